@@ -25,14 +25,21 @@ pub(crate) async fn grade_programs(
     let mut rows = Vec::with_capacity(submissions.len());
     for submission in submissions {
         let mut grading = Grading::new(challenges, submission, &|source| Script::new(source, engine.clone()));
+        // Only the work counts, because a browser delays the timers of a hidden tab.
+        let mut time_left_ms = grading.time_allowed().as_secs_f64() * 1_000.0;
         let row = loop {
             // The engine limits the time of a whole task, so no program may share one with a slow predecessor.
             TimeoutFuture::new(0).await;
             if !proceed(rows.len()) {
                 return Ok(None);
             }
+            let start = js_sys::Date::now();
             if let Some(row) = grading.advance(&deadline(SLICE_MS)) {
                 break row;
+            }
+            time_left_ms -= js_sys::Date::now() - start;
+            if time_left_ms < 0.0 {
+                break grading.out_of_time();
             }
         };
         rows.push(row);

@@ -1,7 +1,9 @@
 //! [`ConsistencyModel`]: the extensible form of [`Model`].
 
-use crate::dependencies::sessions;
-use crate::{Anomaly, Budget, Case, Model, Object, Unexplained, Verdict};
+use crate::check::inapplicable;
+use crate::dependencies::{any_violation, sessions};
+use crate::isolation::Order;
+use crate::{Anomaly, Budget, Case, Isolation, Model, Object, TransactionId, Unexplained, Verdict};
 
 /// Any consistency model that can be checked.
 ///
@@ -16,6 +18,14 @@ pub enum ConsistencyModel {
     StrongSessionSerializable,
     /// Snapshot isolation in which each snapshot has the earlier transactions of its process.
     StrongSessionSnapshotIsolation,
+    /// One of Elle's other models. [`Self::from`] gives the variant for any [`Isolation`].
+    Further(Isolation),
+}
+
+impl From<Isolation> for ConsistencyModel {
+    fn from(isolation: Isolation) -> Self {
+        Self::searchable().find(|model| model.id() == isolation.id()).unwrap_or(Self::Further(isolation))
+    }
 }
 
 impl From<Model> for ConsistencyModel {
@@ -27,6 +37,12 @@ impl From<Model> for ConsistencyModel {
 impl ConsistencyModel {
     /// Returns every model.
     pub fn all() -> impl Iterator<Item = Self> {
+        let further = Isolation::ALL.iter().copied().map(Self::from).filter(|model| matches!(model, Self::Further(_)));
+        Self::searchable().chain(further)
+    }
+
+    /// Returns the models that have a search of their own.
+    fn searchable() -> impl Iterator<Item = Self> {
         Model::ALL
             .into_iter()
             .chain(Model::TRANSACTIONAL)
@@ -39,9 +55,19 @@ impl ConsistencyModel {
         Self::all().filter(move |model| Model::for_object(object).contains(&model.basic()))
     }
 
-    /// Returns the model with this id.
+    /// Returns the model with this id, or with another of its names in Elle.
     pub fn from_id(id: &str) -> Option<Self> {
-        Self::all().find(|model| model.id() == id)
+        Isolation::from_name(id).map(Self::from).or_else(|| Self::searchable().find(|model| model.id() == id))
+    }
+
+    /// Returns it as a set of forbidden anomalies, if it is about transactions.
+    pub fn isolation(self) -> Option<Isolation> {
+        Isolation::from_name(self.id())
+    }
+
+    /// Returns Elle's name for one of its [anomalies](Self::anomalies): with `-process` if it needs a session's order.
+    pub fn name_of(self, anomaly: &Anomaly) -> &'static str {
+        self.isolation().map_or_else(|| anomaly.name(), |isolation| isolation.name_of(anomaly))
     }
 
     /// Returns the id used on the command line.
@@ -50,6 +76,7 @@ impl ConsistencyModel {
             Self::Basic(model) => model.id(),
             Self::StrongSessionSerializable => "strong-session-serializable",
             Self::StrongSessionSnapshotIsolation => "strong-session-snapshot-isolation",
+            Self::Further(isolation) => isolation.id(),
         }
     }
 
@@ -59,39 +86,90 @@ impl ConsistencyModel {
             Self::Basic(model) => model,
             Self::StrongSessionSerializable => Model::Serializable,
             Self::StrongSessionSnapshotIsolation => Model::SnapshotIsolation,
+            Self::Further(isolation) => isolation.level.basic(),
         }
     }
 
     /// Checks a history, like [`check_model`](crate::check_model).
     pub fn check(self, case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
-        self.reduced(case, |case, model| crate::check_model(case, model, budget))
+        self.verdict(case, budget, crate::check_model)
     }
 
     /// Checks a history without explaining a violation, like [`decide_model`](crate::decide_model).
     pub fn decide(self, case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
-        self.reduced(case, |case, model| crate::decide_model(case, model, budget))
+        self.verdict(case, budget, crate::decide_model)
     }
 
     /// Names the anomalies behind a verdict, like [`anomalies_within`](crate::anomalies_within).
     pub fn anomalies(self, case: Case<'_>, verdict: &Verdict, budget: &Budget<'_>) -> Vec<Anomaly> {
+        if let Self::Further(isolation) = self
+            && let Ok(found) = any_violation(case, isolation, budget)
+        {
+            return found.map(|(anomaly, _)| anomaly).into_iter().collect();
+        }
         self.reduced(case, |case, model| crate::anomalies_within(case, model, verdict, budget))
             .into_iter()
             .map(sessions::explain)
             .collect()
     }
 
-    /// Finds the first result that cannot be explained, like [`first_unexplained`](crate::first_unexplained).
+    /// Finds the first result that cannot be explained, like [`first_unexplained`](crate::first_unexplained). For a
+    /// [further](Self::Further) model, [`Isolation::check`] finds it instead.
     pub fn first_unexplained(self, case: Case<'_>, verdict: &Verdict, budget: &mut Budget<'_>) -> Option<Unexplained> {
+        if matches!(self, Self::Further(_)) {
+            return None;
+        }
         self.reduced(case, |case, model| crate::first_unexplained(case, model, verdict, budget))
     }
 
-    /// Calls `check` with a history and a basic model that have the same verdict.
+    fn verdict(self, case: Case<'_>, budget: &mut Budget<'_>, check: Checker) -> Verdict {
+        match self {
+            Self::Further(isolation) => further_verdict(isolation, case, budget, check),
+            _ => self.reduced(case, |case, model| check(case, model, budget)),
+        }
+    }
+
+    /// Calls `check` with a history and a basic model that have the same verdict. A further model only implies it.
     fn reduced<T>(self, case: Case<'_>, check: impl FnOnce(Case<'_>, Model) -> T) -> T {
         match self {
-            Self::Basic(model) => check(case, model),
+            Self::Basic(_) | Self::Further(_) => check(case, self.basic()),
             Self::StrongSessionSerializable | Self::StrongSessionSnapshotIsolation => {
                 check(Case { history: &sessions::with_session_order(case.history), ..case }, self.basic())
             }
         }
+    }
+}
+
+/// Checks a basic model, with or without explaining a violation.
+type Checker = fn(Case<'_>, Model, &mut Budget<'_>) -> Verdict;
+
+/// Decides by the dependencies between the transactions, or else by the search for a weaker and a stronger model.
+fn further_verdict(isolation: Isolation, case: Case<'_>, budget: &mut Budget<'_>, check: Checker) -> Verdict {
+    let weaker = isolation.level.basic();
+    if let Some(reason) = inapplicable(case, weaker) {
+        return Verdict::Undecided { reason };
+    }
+    let reason = match any_violation(case, isolation, budget) {
+        Ok(None) => return Verdict::Valid { witness: Vec::new() },
+        Ok(Some((_, transactions))) => {
+            let index = |id| if let TransactionId::Committed(index) = id { Some(index) } else { None };
+            let mut conflict: Vec<usize> = transactions.into_iter().filter_map(index).collect();
+            conflict.sort_unstable();
+            return Verdict::Invalid { conflict };
+        }
+        Err(reason) => reason,
+    };
+    if let violated @ Verdict::Invalid { .. } = check(case, weaker, budget) {
+        return violated;
+    }
+    let stronger = match isolation.order {
+        Order::None if weaker == Model::Serializable => weaker.into(),
+        Order::None => Model::SnapshotIsolation.into(),
+        Order::Session => ConsistencyModel::StrongSessionSnapshotIsolation,
+        Order::RealTime => Model::StrictSerializable.into(),
+    };
+    match ConsistencyModel::decide(stronger, case, budget) {
+        Verdict::Valid { .. } => Verdict::Valid { witness: Vec::new() },
+        Verdict::Invalid { .. } | Verdict::Undecided { .. } => Verdict::Undecided { reason },
     }
 }

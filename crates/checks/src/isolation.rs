@@ -5,9 +5,9 @@ use crate::{Anomaly, Budget, Case, Model, Phenomenon, Reason, TransactionId};
 
 /// A set of forbidden anomalies, for testing a store with unique values.
 ///
-/// A [`ConsistencyModel`](crate::ConsistencyModel) holds only once it is proved, so a long history may stay undecided.
-/// Here, as in Elle, a history passes if it has none of the anomalies.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Each is also a [`ConsistencyModel`](crate::ConsistencyModel), which gives a verdict on a whole history and can search
+/// if values repeat. This type finds the response with which a history first violates the model.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Isolation {
     id: &'static str,
     pub(crate) level: Level,
@@ -15,7 +15,7 @@ pub struct Isolation {
 }
 
 /// The levels of Adya (1999), and the two of Bailis et al. that concern atomic visibility.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Level {
     ReadUncommitted,
     ReadCommitted,
@@ -30,7 +30,7 @@ pub(crate) enum Level {
 }
 
 /// Which of the transactions that ended before another began must precede it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Order {
     None,
     /// Those of its process.
@@ -131,11 +131,12 @@ impl Isolation {
     /// Returns the violation in the shortest prefix of a history that has one.
     ///
     /// Version orders are searched only if the known dependencies of the whole history have no anomaly. `budget`
-    /// limits each such search. Keys whose values repeat are not checked.
+    /// limits each such search.
     ///
     /// # Errors
     ///
-    /// If none was found, but no transaction has ended, the budget ran out, or a search needs a key whose values repeat.
+    /// If none was found, but no transaction has ended, the budget ran out, the values of a key repeat, or the
+    /// unknown order of writes leaves `consistent-view` open.
     pub fn check(self, case: Case<'_>, budget: &Budget<'_>) -> Result<Option<Violation>, Reason> {
         first_violation(case, self, budget)
     }
@@ -143,6 +144,17 @@ impl Isolation {
     /// Does the same as [`Self::check`], but also returns `None` if that is undecided.
     pub fn first_violation(self, case: Case<'_>, budget: &Budget<'_>) -> Option<Violation> {
         self.check(case, budget).ok()?
+    }
+
+    /// Returns the same level without an order of sessions or of real time, if it has one.
+    pub fn unordered(self) -> Option<Self> {
+        let is_base = |other: &Self| other.level == self.level && other.order == Order::None;
+        Self::ALL.iter().copied().find(is_base).filter(|base| *base != self)
+    }
+
+    /// Returns whether it orders the transactions of each process, but not all by real time.
+    pub fn is_session(self) -> bool {
+        self.order == Order::Session
     }
 
     /// Returns Elle's name for an anomaly that was found under this model.

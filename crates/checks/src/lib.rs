@@ -43,6 +43,7 @@ mod eventual;
 mod fast;
 mod history;
 mod isolation;
+pub mod logs;
 mod model;
 mod search;
 mod unexplained;

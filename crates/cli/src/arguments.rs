@@ -275,8 +275,8 @@ pub(crate) struct Check {
     pub(crate) file: String,
     /// Consistency model: linearizable, sequential, causal, pram, read-your-writes, monotonic-reads,
     /// monotonic-writes, writes-follow-reads or eventual. For transactions: strict-serializable, serializable,
-    /// snapshot-isolation, read-committed or read-uncommitted. Optional for a bank, whose total is checked regardless,
-    /// and for generated ids, which are checked for duplicates
+    /// snapshot-isolation, read-committed, or another of Elle's names, such as read-atomic or PL-2.99. Optional for a
+    /// bank, whose total is checked regardless. Generated ids and Kafka's sends and polls need none
     #[arg(long, value_parser = model)]
     pub(crate) model: Option<ConsistencyModel>,
     /// Object type: register, cas-register, kv, list-append, set, counter, queue, lock, transactions or bank
@@ -290,7 +290,7 @@ pub(crate) struct Check {
     /// {"x":1,"y":2} [default: nil, 0 or empty, depending on the object]
     #[arg(long, value_name = "V", allow_hyphen_values = true)]
     pub(crate) initial: Option<String>,
-    /// For eventual consistency, treat each process's last read as final: nothing changes after it
+    /// For eventual consistency and Kafka, treat each process's last read as final: nothing changes after it
     #[arg(long)]
     pub(crate) final_reads: bool,
     /// Time limit for checking the history and explaining the verdict

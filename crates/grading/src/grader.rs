@@ -16,6 +16,7 @@ use consistory_kernel::{StepId, Time};
 use consistory_protocol_api::AnySpec;
 use consistory_protocol_api::notation::milliseconds_text;
 use consistory_scene::Text;
+use consistory_session::scenario::is_undecided;
 use consistory_session::scenario::spelling::standard_statement;
 use consistory_session::views::halt::Halt;
 use consistory_session::words::args::{count, nested, plain};
@@ -121,7 +122,13 @@ impl Grader {
         let has_own = self.assignment.as_ref().is_some_and(Assignment::has_expectations);
         let is_assigned = passes(self.assignment.is_some(), |outcome| &outcome.deviations);
         let is_reached = passes(has_own || !self.criteria.expected.is_empty(), |outcome| &outcome.unmet);
-        Row { is_assigned, is_reached, ..Row::new(submission, outcome) }
+        let is_open = |outcome: &Outcome| !outcome.is_met() && outcome.failures().all(is_undecided);
+        Row {
+            is_assigned,
+            is_reached,
+            is_undecided: outcome.as_ref().is_ok_and(is_open),
+            ..Row::new(submission, outcome)
+        }
     }
 
     /// Flags each run that repeats an earlier one of another student, notes that on the earlier one, and fails the

@@ -393,6 +393,9 @@ grading.program.no-verdict:
 grading.program.undecided:
   en: "Undecided: grade it again on an idle machine, or read the program."
   zh: "无法判定：请在空闲的机器上重新批改，或阅读该程序。"
+grading.program.out-of-time:
+  en: "The tests did not finish within %{seconds} s, so there is no verdict. Open the program and test it by itself."
+  zh: "测试在 %{seconds} 秒内没有完成，因此无法判定。请打开该程序单独测试。"
 grading.program.missing:
   en: "no program was handed in."
   zh: "没有提交程序。"

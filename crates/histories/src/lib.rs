@@ -3,7 +3,7 @@
 //! **Library.** Programs may depend on it.
 //!
 //! [`read`] turns the bytes of a file into a [`ParsedHistory`] or a [`ParseError`]; [`Reader`] does the same
-//! incrementally. This crate uses no clock and no file system, so it runs in the browser as well as in the CLI.
+//! incrementally, and also reads the sends and polls of Kafka as a [`LogHistory`]. This crate uses no clock and no file system, so it runs in the browser as well as in the CLI.
 //!
 //! # Example
 //!
@@ -36,6 +36,7 @@ mod bank;
 mod compat;
 mod error;
 mod format;
+mod logs;
 mod message;
 mod options;
 mod parse;
@@ -50,6 +51,7 @@ pub use bank::{BankInvariants, BankViolation};
 pub use compat::*;
 pub use error::{ParseError, ParseErrorKind, Position};
 pub use format::Format;
+pub use logs::{LogHistory, LogOperation, LogVerdict};
 pub use message::{Message, WORDS};
 pub use options::{BYTES_MAX, OPERATIONS_MAX, ReadOptions};
 pub use parse::form::parse_value;

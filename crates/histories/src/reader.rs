@@ -1,11 +1,11 @@
 //! Reads a file, either at once or incrementally so that the caller can interleave other work.
 
-use crate::assemble::assemble;
+use crate::assemble::{assemble, assemble_logs, has_logs};
 use crate::parse::detect::detect_format;
 use crate::parse::document::Document;
 use crate::parse::text;
 use crate::parse::textbook::{self, Textbook};
-use crate::{Format, ParseError, ParsedHistory, ReadOptions};
+use crate::{Format, LogHistory, ParseError, ParsedHistory, ReadOptions};
 use std::borrow::Cow;
 
 /// Parses a whole history file.
@@ -47,6 +47,19 @@ impl<'t> Reader<'t> {
             }
         }
         Ok(true)
+    }
+
+    /// Returns whether the records parsed so far send to logs or poll them, and so need [`Self::finish_logs`].
+    pub fn has_logs(&self) -> bool {
+        has_logs(&self.document.records)
+    }
+
+    /// Builds a history of sends and polls from the records parsed so far.
+    pub fn finish_logs(mut self) -> Result<LogHistory, ParseError> {
+        if self.format == Format::Json {
+            self.document.sort_by_time();
+        }
+        assemble_logs(self.document)
     }
 
     /// Builds the history from the records parsed so far. Pass the same [`ReadOptions`] as to [`Self::new`].

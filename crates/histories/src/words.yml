@@ -45,6 +45,24 @@ note.nil: { en: "Reads of nil (%{count}) match any value, as in Knossos, because
 note.old-nil: { en: "Reads of nil after a write (%{count}) are treated as reads of the initial value. Knossos accepts them; to do the same, specify the object's initial value.", zh: "%{count} 次在写入之后读到 nil，按读到初始值处理。Knossos 接受这类读操作；若要同样处理，请指定对象的初始值。" }
 note.texts: { en: "The history appends strings, so each key starts as the empty string.", zh: "历史中的操作是追加字符串，因此每个键的初始值为空字符串。" }
 note.ties: { en: "Records of different processes with equal times are treated as concurrent. If their order is known, number all records in a field named index.", zh: "不同进程中时间相同的记录按并发处理。若已知其先后顺序，请用 index 字段为所有记录编号。" }
+log.aborted: { en: "%{name}: message %{message} is at offset %{offset} of key %{key}, although its send failed", zh: "%{name}：消息 %{message} 的发送已失败，它却位于键 %{key} 的偏移量 %{offset}" }
+log.access: { en: "Expected a list of sends and polls, such as [[:send 7 1] [:poll]], whose results are [:send 7 [OFFSET 1]] and [:poll {7 [[OFFSET 1]]}].", zh: "应为发送和拉取组成的列表，例如 [[:send 7 1] [:poll]]，其结果形如 [:send 7 [偏移量 1]] 和 [:poll {7 [[偏移量 1]]}]。" }
+log.conflict: { en: "%{name}: offset %{offset} of key %{key} has two messages, %{other} and %{message}", zh: "%{name}：键 %{key} 的偏移量 %{offset} 上有两条消息：%{other} 和 %{message}" }
+log.duplicate: { en: "%{name}: message %{message} of key %{key} has two offsets, %{other} and %{offset}", zh: "%{name}：键 %{key} 的消息 %{message} 有两个偏移量：%{other} 和 %{offset}" }
+log.empty: { en: "no send or poll returned an offset, so there is nothing to check", zh: "没有任何发送或拉取返回偏移量，因此无从检查" }
+log.function: { en: "Unknown operation %{function}; supported operations for logs: send, poll, txn, assign, subscribe, crash.", zh: "未知操作 %{function}；日志支持的操作：send、poll、txn、assign、subscribe、crash。" }
+log.lost: { en: "%{name}: message %{message} was acknowledged at offset %{offset} of key %{key}, but polls returned only other offsets, including later ones", zh: "%{name}：消息 %{message} 已确认位于键 %{key} 的偏移量 %{offset}，拉取返回了更大的偏移量，却从未返回它" }
+log.not-yet: { en: "no poll has reached message %{message} at offset %{offset} of key %{key}, but a later one might; end the history with polls of every key from its beginning", zh: "还没有拉取读到键 %{key} 的偏移量 %{offset} 上的消息 %{message}，但之后的拉取可能读到；请在历史末尾从头拉取每个键" }
+log.poll-back: { en: "%{name}: a process that had read key %{key} up to offset %{previous} got message %{message} at offset %{offset}", zh: "%{name}：某进程已读到键 %{key} 的偏移量 %{previous}，却又得到偏移量 %{offset} 上的消息 %{message}" }
+log.repeat: { en: "The completion of this operation must have the same keys and messages as its sends.", zh: "该操作的完成记录必须与其发送具有相同的键和消息。" }
+log.send-back: { en: "%{name}: message %{message} of key %{key} got offset %{offset}, but an earlier one of the same process had got %{previous}", zh: "%{name}：键 %{key} 的消息 %{message} 得到偏移量 %{offset}，而同一进程更早的消息得到的是 %{previous}" }
+log.skip: { en: "%{name}: a process read key %{key} at offset %{previous} and then at %{next}, skipping message %{message} at offset %{offset}", zh: "%{name}：某进程读到键 %{key} 的偏移量 %{previous} 之后直接读到 %{next}，跳过了偏移量 %{offset} 上的消息 %{message}" }
+log.unseen: { en: "%{name}: message %{message} was acknowledged at offset %{offset} of key %{key}, but not even the final polls returned it", zh: "%{name}：消息 %{message} 已确认位于键 %{key} 的偏移量 %{offset}，但连最终拉取也没有返回它" }
+log.unsent: { en: "%{name}: a poll returned %{message} at offset %{offset} of key %{key}, but no process had sent that", zh: "%{name}：拉取在键 %{key} 的偏移量 %{offset} 上返回了 %{message}，但没有进程发送过它" }
+log.valid: { en: "the sends and polls agree, and every acknowledged offset was polled", zh: "发送与拉取互不矛盾，且每个已确认的偏移量都被拉取到了" }
+note.log-offsets: { en: "Not checked: whether the messages that were acknowledged without an offset were polled.", zh: "未检查：确认时没有偏移量的消息是否被拉取到。" }
+note.log-subscriptions: { en: "Not checked: where a poll continues after subscribe, since the system may reassign the keys.", zh: "未检查 subscribe 之后的拉取从何处继续，因为系统可能重新分配键。" }
+note.log-transactions: { en: "Not checked: cycles between transactions, and reads of a transaction's own sends.", zh: "未检查事务之间的依赖环，以及事务读到自己所发消息的情况。" }
 note.unique-ids: { en: "The operations generate ids, so the history is checked for duplicate ids instead of a consistency model.", zh: "这些操作用于生成 ID，因此检查的是 ID 是否重复，而非一致性模型。" }
 note.columns:
   en: "Time runs from left to right: operations whose columns overlap are concurrent."

@@ -31,9 +31,9 @@ pub use contract::{LINE_BYTES_MAX, Workload};
 pub use external::{Bridge, RECORDING_BYTES_MAX, is_recording, replay};
 pub use host::{Inspection, Instruction, Log, Output, register};
 pub use options::Options;
-#[cfg(feature = "quickjs")]
-pub use script::QuickJs;
 pub use script::{Engine, EngineLimits, Interpreter, Script, Stop};
+#[cfg(feature = "quickjs")]
+pub use script::{QuickJs, Supervised};
 pub use testing::{Clue, Explanation, Failure, Figures, Test, Trial};
 
 /// The id of the protocol that hosts all programs.

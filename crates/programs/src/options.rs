@@ -20,6 +20,7 @@ const REQUESTS_MAX: u64 = 100_000;
 
 /// The options of a test. They have the same names on the command line, in addresses and in recordings.
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent switches")]
 pub struct Options {
     given: BTreeMap<String, String>,
     pub(crate) version: Version,
@@ -51,6 +52,10 @@ pub struct Options {
     pub(crate) models: Vec<Isolation>,
     /// Whether transactions end with a read of all keys from each node.
     pub(crate) has_final_reads: bool,
+    /// Whether a poll from 0 must begin with the first message, and listed offsets must have been committed.
+    pub(crate) has_strict_offsets: bool,
+    /// Whether `roaming` is on. See [`Self::has_roaming_clients`].
+    allows_roaming: bool,
 }
 
 /// How transactions and logs use their keys.
@@ -74,10 +79,13 @@ pub(crate) enum Version {
     /// latency. A script's messages always take some time. A client ignores a message without `in_reply_to`, an error
     /// needs no code, and a `src` may be a service or `c0`.
     Third,
+    /// A client stays with its node even if there are fewer clients than nodes. Final polls are repeated while they lack
+    /// acknowledged messages.
+    Fourth,
 }
 
 impl Version {
-    const LATEST: Self = Self::Third;
+    const LATEST: Self = Self::Fourth;
 }
 
 /// A kind of fault.
@@ -136,7 +144,7 @@ impl Options {
             nemesis_interval: rest.decimal("nemesis-interval", "0.1", "600")?.unwrap_or(10 * SECOND),
             recovery: rest.decimal("recovery-time", "0.1", "600")?.unwrap_or(10 * SECOND),
             client_timeout: rest.decimal("client-timeout", "0.1", "100")?.unwrap_or(patience),
-            allows_services: rest.choice("services", &[("on", true), ("off", false)])?.unwrap_or(true),
+            allows_services: rest.switch("services")?.unwrap_or(true),
             availability: rest.take("availability", "0–1, total", fraction)?,
             messages_max: rest.integer("max-messages", 0..=1_000_000)?,
             spread_max: rest.integer("max-stable-latency", 0..=1_000_000)?,
@@ -147,7 +155,9 @@ impl Options {
                 transaction_length: rest.integer("max-txn-length", 1..=64)?.unwrap_or(4),
             },
             models: rest.models()?.unwrap_or_else(|| vec![Isolation::STRICT_SERIALIZABLE]),
-            has_final_reads: rest.choice("final-reads", &[("on", true), ("off", false)])?.unwrap_or(false),
+            has_final_reads: rest.switch("final-reads")?.unwrap_or(false),
+            has_strict_offsets: rest.switch("strict-offsets")?.unwrap_or(false),
+            allows_roaming: rest.switch("roaming")?.unwrap_or(false),
             given,
         };
         if let Some(name) = rest.0.keys().next() {
@@ -183,6 +193,11 @@ impl Options {
         self.nemeses
             .iter()
             .find_map(|nemesis| if let Nemesis::Scripted(schedule) = nemesis { Some(*schedule) } else { None })
+    }
+
+    /// Returns whether each request goes to a random node, so that few clients reach all nodes.
+    pub(crate) fn has_roaming_clients(&self) -> bool {
+        self.clients < self.nodes && (self.allows_roaming || self.version < Version::Fourth)
     }
 
     pub(crate) fn is_given(&self, name: &str) -> bool {
@@ -246,6 +261,10 @@ impl Reader {
     fn choice<T: Clone>(&mut self, name: &str, choices: &[(&str, T)]) -> Read<T> {
         let names: Vec<&str> = choices.iter().map(|(name, _)| *name).collect();
         self.take(name, &names.join(", "), |text| Some(choices.iter().find(|(name, _)| *name == text)?.1.clone()))
+    }
+
+    fn switch(&mut self, name: &str) -> Read<bool> {
+        self.choice(name, &[("on", true), ("off", false)])
     }
 
     /// Reads consecutive names. Returns their number, and whether they begin with `n0`.

@@ -74,6 +74,12 @@ program.error.txn: { en: "The field “txn” must repeat %{request}, with only 
 program.error.txn-list: { en: "A read must return an array or null: %{output}", zh: "读操作必须返回数组或 null：%{output}" }
 
 # Verdicts
+program.no-success: { en: "No request succeeded, so there is nothing to check.", zh: "没有任何请求成功，因此无从检查。" }
+program.txn.no-reads: { en: "No transaction with a read committed, so there is nothing to check.", zh: "含读取的事务无一提交，因此无从检查。" }
+program.never-served: { en: "No request of this type succeeded in any run, so it was not checked: %{type}.", zh: "%{type} 请求在所有运行中都无一成功，因此没有得到检查。" }
+program.never-completed: { en: "The scripted faults were not completed in any run, because the nodes did not act as Raft's do within the time limit.", zh: "节点没有在时限内像 Raft 那样行动，因此脚本化故障在所有运行中都没有完成。" }
+program.figures.incomplete: { en: "Runs in which the scripted faults were not completed: %{runs}", zh: "脚本化故障没有完成的运行次数：%{runs}" }
+program.txn.open: { en: "The checker could not decide %{model}, because the reads do not reveal the order of the writes. Use txn-list-append, and no value twice.", zh: "读取结果没有揭示写入的顺序，检查器无法判定 %{model}。请使用 txn-list-append，且不要重复写入同一个值。" }
 program.undecided: { en: "The checker could not decide, because too many operations overlap or have an unknown outcome. Use fewer clients.", zh: "相互重叠或结果未知的操作过多，检查器无法判定。请减少客户端。" }
 program.wrong: { en: "At %{time}, %{client} got %{value} from %{node} for %{operation}. %{reason}", zh: "在 %{time}，%{client} 的 %{operation} 从 %{node} 得到 %{value}。%{reason}" }
 program.value.missing: { en: "null (no such key)", zh: "null（键不存在）" }
@@ -169,6 +175,8 @@ program.log.narrowed: { en: "Of a long poll, only key %{key} is shown.", zh: "�
 program.log.conflict: { en: "Offset %{offset} of key %{key} has two messages, %{other} and %{message}.", zh: "键 %{key} 的偏移量 %{offset} 上有两条消息：%{other} 和 %{message}。" }
 program.log.duplicate: { en: "Message %{message} of key %{key} has two offsets, %{other} and %{offset}.", zh: "键 %{key} 的消息 %{message} 有两个偏移量：%{other} 和 %{offset}。" }
 program.log.skip: { en: "A client read key %{key} at offset %{previous} and then at %{next}, skipping message %{message} at offset %{offset}.", zh: "客户端读到键 %{key} 的偏移量 %{previous} 之后直接读到 %{next}，跳过了偏移量 %{offset} 上的消息 %{message}。" }
+program.log.late-start: { en: "A poll of key %{key} from offset 0 began at %{next}, skipping message %{message} at offset %{offset}.", zh: "对键 %{key} 从偏移量 0 开始的拉取却从 %{next} 起返回，跳过了偏移量 %{offset} 上的消息 %{message}。" }
+program.log.uncommitted: { en: "Offset %{offset} of key %{key} is listed as committed, but no client had committed that far.", zh: "键 %{key} 的偏移量 %{offset} 被列为已提交，但没有客户端提交到这个位置。" }
 program.log.poll-back: { en: "A client that had read key %{key} up to offset %{previous} got message %{message} at offset %{offset}.", zh: "客户端已读到键 %{key} 的偏移量 %{previous}，却又得到偏移量 %{offset} 上的消息 %{message}。" }
 program.log.send-back: { en: "Message %{message} of key %{key} got offset %{offset}, but an earlier one of the same client had got %{previous}.", zh: "键 %{key} 的消息 %{message} 得到偏移量 %{offset}，而同一客户端更早的消息得到的是 %{previous}。" }
 program.log.aborted: { en: "Message %{message} is at offset %{offset} of key %{key}, but its send got an error that rules out any effect. If the outcome is unknown, use code 0 or 13.", zh: "消息 %{message} 位于键 %{key} 的偏移量 %{offset}，但发送它时得到的错误表示绝不会生效。结果未知时，请使用错误码 0 或 13。" }
@@ -231,6 +239,8 @@ program.challenge.stage.atomic: { en: "Read atomic, under load", zh: "高负载�
 program.challenge.stage.partitions: { en: "With partitions", zh: "有网络分区" }
 program.challenge.stage.crashes: { en: "With crashes", zh: "有崩溃" }
 program.challenge.stage.failover: { en: "One node crashes permanently", zh: "一个节点永久崩溃" }
+program.challenge.stage.offsets: { en: "Polls from the start, and committed offsets", zh: "从头拉取与已提交的偏移量" }
+program.challenge.stage.crashes-failover: { en: "Restarts, and then a permanent crash", zh: "多次重启之后永久崩溃" }
 program.challenge.stage.restarts: { en: "Three nodes that crash often", zh: "三个频繁崩溃的节点" }
 program.challenge.stage.isolation: { en: "Three nodes that are isolated in turn", zh: "三个轮流被隔离的节点" }
 program.challenge.stage.two-candidates: { en: "Two candidates in one term", zh: "同一任期的两个候选人" }
@@ -260,7 +270,7 @@ program.challenge.efficient-broadcast.hint1: { en: "Sending each broadcast to 24
 program.challenge.efficient-broadcast.hint2: { en: "The suggested grid has paths of eight hops. With one node at the centre, two suffice.", zh: "建议的网格中有长达八跳的路径。以一个节点为中心，两跳就够了。" }
 program.challenge.efficient-broadcast.hint3: { en: "Keep a set of unacknowledged messages for each neighbour. Every 250 ms, send those sets that are not empty.", zh: "为每个邻居维护一个未确认消息的集合。每隔 250 毫秒发送其中非空的集合。" }
 program.challenge.log.title: { en: "A replicated log", zh: "多副本日志" }
-program.challenge.log.task: { en: "Three nodes keep short logs, as Kafka does. All must agree on each offset. A poll may be behind, but must not skip a message. Without faults, every request must succeed within 500 ms; under partitions and crashes, half of them. In the end one node crashes permanently, and each acknowledged message must still be on another.", zh: "三个节点像 Kafka 一样保存若干较短的日志，对每个偏移量必须保持一致。拉取可以滞后，但不能跳过消息。没有故障时，每个请求都必须在 500 毫秒内成功；有网络分区和崩溃时，须有一半成功。最后会有一个节点永久崩溃，每条已确认的消息仍须保存在其他节点上。" }
+program.challenge.log.task: { en: "Three nodes keep short logs, as Kafka does. All must agree on each offset. A poll may be behind, but must not skip a message, even a committed one. A listed offset may be behind too, but never ahead of the commits. Without faults, every request must succeed within 500 ms; under partitions and crashes, half of them. In the end one node crashes permanently, and each acknowledged message must still be on another.", zh: "三个节点像 Kafka 一样保存若干较短的日志，对每个偏移量必须保持一致。拉取可以滞后，但不能跳过消息，已提交的也不例外。列出的偏移量也可以滞后，但不能超过已提交的值。没有故障时，每个请求都必须在 500 毫秒内成功；有网络分区和崩溃时，须有一半成功。最后会有一个节点永久崩溃，每条已确认的消息仍须保存在其他节点上。" }
 program.challenge.log.hint1: { en: "Let one node assign all offsets of a key, such as `node.ids[0]`. The others forward `send` to it. No election is needed.", zh: "让一个节点（例如 `node.ids[0]`）分配某个键的全部偏移量，其他节点把 `send` 转发给它。不需要选举。" }
 program.challenge.log.hint2: { en: "That node writes the log to `node.storage`, sends it to the others, and acknowledges once one of them has stored it too. Any node can serve polls from its copy.", zh: "该节点把日志写入 `node.storage` 并发给其他节点，等其中一个也保存之后再确认。任何节点都可以用自己的副本响应拉取。" }
 program.challenge.log.hint3: { en: "After a timeout the message may be in the log all the same. Do not append it again, and respond with error 0, which leaves the outcome open.", zh: "超时之后，消息仍可能已在日志中。不要再次追加，而应响应错误 0，表示结果未知。" }

@@ -1,7 +1,7 @@
 //! Reads the name of a session, such as `T1`, `Session A` or `事务一`.
 
 /// The words that precede a session's number or letter. None follows a word that it begins with.
-const NOUNS: [&str; 28] = [
+const NOUNS: [&str; 29] = [
     "transaction",
     "connection",
     "terminal",
@@ -11,6 +11,7 @@ const NOUNS: [&str; 28] = [
     "client",
     "thread",
     "window",
+    "mysql",
     "trans",
     "conn",
     "sess",
@@ -32,8 +33,8 @@ const NOUNS: [&str; 28] = [
     "线程",
 ];
 /// The words that may precede a name.
-const INTRODUCTIONS: [&str; 12] =
-    ["back ", "now ", "then ", "switch ", "in ", "on ", "to ", "from ", "the ", "在", "回到", "切换到"];
+const INTRODUCTIONS: [&str; 13] =
+    ["meanwhile, ", "back ", "now ", "then ", "switch ", "in ", "on ", "to ", "from ", "the ", "在", "回到", "切换到"];
 /// The first four numbers in words.
 const CARDINALS: [[&str; 4]; 2] = [["one", "two", "three", "four"], ["一", "二", "三", "四"]];
 const ORDINALS: [[&str; 4]; 2] = [["first ", "second ", "third ", "fourth "], ["第一个", "第二个", "第三个", "第四个"]];
@@ -82,7 +83,11 @@ pub(crate) enum Label {
 
 impl Label {
     pub(crate) fn read(text: &str) -> Option<Self> {
+        if let Some(label) = after_step(text).and_then(Self::read).filter(|label| label.is_of_step()) {
+            return Some(label);
+        }
         let (name, rest) = read_name(text)?;
+        let has_second_comment = rest.starts_with("  ") && rest.trim_start().starts_with("-- ");
         let rest = rest.strip_prefix('中').unwrap_or(rest).trim_start();
         let is_only_decoration = |text: &str| undecorated(text).trim_matches([':', '.', '。']).is_empty();
         if is_only_decoration(rest) {
@@ -98,11 +103,16 @@ impl Label {
         let is_title = |(other, after): (Name, &str)| {
             other.style == name.style && (is_only_decoration(after) || read_name(after).is_some())
         };
-        if !rest.starts_with(['-', '=', '<', '>', '(']) && next.is_some_and(is_title) {
+        if (has_second_comment || !rest.starts_with(['-', '=', '<', '>', '('])) && next.is_some_and(is_title) {
             return Some(Self::Columns);
         }
         let is_sentence = rest.starts_with(|next: char| next.is_alphanumeric() || next == '\'');
         Some(if is_sentence { Self::Mention(name) } else { Self::Remarked(name) })
+    }
+
+    /// Returns whether it can be what follows the number of a step. After `T1`, a user or another `T` is a remark.
+    fn is_of_step(self) -> bool {
+        self.certain().is_some_and(|name| !["", "t", "user"].contains(&name.style.noun))
     }
 
     /// Returns the name, if it is certainly meant as a mark.
@@ -112,6 +122,16 @@ impl Label {
             Self::Mention(_) | Self::Columns => None,
         }
     }
+}
+
+/// Returns the text after the number of a step or an instant: `Step 1`, `(1)`, `1.`, `t1:` or `T1 时刻`.
+fn after_step(text: &str) -> Option<&str> {
+    let text = undecorated(text);
+    let numbered = ["step", "time", "t", "步骤", ""].into_iter().find_map(|word| {
+        strip(text, word).map(str::trim_start).filter(|rest| rest.starts_with(|next: char| next.is_ascii_digit()))
+    })?;
+    let rest = numbered.trim_start_matches(|next: char| next.is_ascii_digit()).trim_start();
+    Some(rest.strip_prefix("时刻").unwrap_or(rest).trim_start_matches([':', ',', '.', '：', '，', '、']))
 }
 
 fn undecorated(text: &str) -> &str {

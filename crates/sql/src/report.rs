@@ -22,6 +22,8 @@ pub struct Report {
     pub waiting: Vec<ProcessId>,
     /// Those whose transactions have not ended. Most anomalies are found only at a commit.
     pub open: Vec<ProcessId>,
+    /// Whether the run has ended before every statement was sent.
+    is_cut_short: bool,
 }
 
 /// One result.
@@ -59,7 +61,21 @@ impl Report {
         }
         let console = results::console(run)?;
         report.open = report.sessions.iter().copied().filter(|client| console.is_in_transaction(*client)).collect();
+        report.is_cut_short =
+            report.rows.iter().filter(|row| !row.is_resumed).count() < script.all_statements().count();
         Ok(report)
+    }
+
+    /// Returns whether marks were probably not recognised: the only session is not the first, or it begins a transaction
+    /// within another.
+    pub fn may_lack_marks(&self) -> bool {
+        let is_nested_begin = |note: &Text| ["sql.note.repeated_begin", "sql.note.implicit_commit"].contains(&note.key);
+        matches!(self.sessions[..], [only] if only.0 > 1 || self.notes.iter().any(is_nested_begin))
+    }
+
+    /// Returns whether a run without an anomaly shows that the script has none.
+    pub fn is_conclusive(&self) -> bool {
+        self.open.is_empty() && !self.is_cut_short && !self.may_lack_marks()
     }
 
     /// Returns how many sessions were found, and how to mark them if that is only one.

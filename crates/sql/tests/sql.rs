@@ -115,6 +115,20 @@ fn sessions_are_marked_in_several_ways() {
 }
 
 #[test]
+fn a_step_or_an_instant_may_precede_a_name() {
+    for layout in
+        ["-- Step # (Session @)", "-- (#) Session @", "-- #. Transaction @", "-- t#: session @", "-- T# 时刻，事务@"]
+    {
+        let step =
+            |(number, name): (u8, char)| layout.replace('#', &number.to_string()).replace('@', &name.to_string());
+        let text: Vec<String> = (1..).zip("ABBAB".chars()).map(|one| step(one) + "\nread x;\n").collect();
+        let script = Script::read(&text.concat(), Engine::Postgres).expect(layout);
+        let clients: Vec<u16> = script.statements().iter().map(|statement| statement.client.0).collect();
+        assert_eq!(clients, [1, 2, 2, 1, 2], "{layout}");
+    }
+}
+
+#[test]
 fn every_usual_name_works_in_every_position() {
     let names = [
         ["T1", "T2"],
@@ -373,6 +387,7 @@ fn what_is_refused_is_named_with_its_line() {
         ("set autocommit = 0", "PostgreSQL refuses"),
         ("| Session 1 | Session 2 |", "side by side"),
         ("-- T1          T2", "side by side"),
+        ("-- Session 1      -- Session 2", "side by side"),
         ("Transaction A     Transaction B", "side by side"),
         ("shop=*# commit;", "“shop=*#” is a client's prompt"),
         ("mysql> commit;", "“mysql>” is a client's prompt"),

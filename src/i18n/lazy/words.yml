@@ -273,14 +273,31 @@ model.strict-serializable: { en: "Strict serializable", zh: "严格可串行化"
 model.strict-serializable.says: { en: "The committed transactions are equivalent to a serial order that respects real time.", zh: "已提交的事务等价于某个符合实时先后关系的串行顺序。" }
 model.serializable: { en: "Serializable", zh: "可串行化" }
 model.serializable.says: { en: "The committed transactions are equivalent to some serial order, regardless of real time.", zh: "已提交的事务等价于某个串行顺序，不要求符合实时先后关系。" }
-model.session-serializable: { en: "Strong session serializable", zh: "强会话可串行化" }
-model.session-serializable.says:
-  en: "Serializable, in an order that keeps each client's transactions in their own order."
-  zh: "可串行化，且串行顺序保持每个客户端自己的事务顺序。"
-model.session-snapshot: { en: "Strong session snapshot isolation", zh: "强会话快照隔离" }
-model.session-snapshot.says:
-  en: "Snapshot isolation, and each snapshot contains the earlier transactions of its client."
-  zh: "满足快照隔离，且每个快照都包含同一客户端之前的事务。"
+model.session: { en: "%{model} (strong session)", zh: "%{model}（强会话）" }
+model.session.says:
+  en: "%{model}, and each client's transactions take effect in their own order."
+  zh: "满足%{model}，且每个客户端的事务按其自身的顺序生效。"
+model.real-time: { en: "%{model} (strong)", zh: "%{model}（强）" }
+model.real-time.says:
+  en: "%{model}, and a transaction takes effect after those that ended before it began."
+  zh: "满足%{model}，且每个事务都在它开始前已结束的那些事务之后生效。"
+model.monotonic-atomic-view: { en: "Monotonic atomic view", zh: "单调原子视图" }
+model.monotonic-atomic-view.says:
+  en: "Once a transaction has read one write of another, its later reads see that one's other writes, or newer values."
+  zh: "事务一旦读到另一个事务的某次写入，之后的读取就能看到对方的其他写入或更新的值。"
+model.read-atomic: { en: "Read atomic", zh: "读原子" }
+model.read-atomic.says: { en: "A transaction sees all writes of another, or none.", zh: "一个事务的写入对其他事务要么全部可见，要么全不可见。" }
+model.cursor-stability: { en: "Cursor stability", zh: "游标稳定性" }
+model.cursor-stability.says: { en: "Read committed, without lost updates.", zh: "满足读已提交，且没有丢失更新。" }
+model.consistent-view: { en: "Consistent view", zh: "一致视图" }
+model.consistent-view.says:
+  en: "A transaction sees all effects of the transactions on which it depends: no read skew and no lost updates."
+  zh: "事务能看到它所依赖的事务的全部效果：没有读偏斜，也没有丢失更新。"
+model.repeatable-read: { en: "Repeatable read", zh: "可重复读" }
+model.repeatable-read.says:
+  en: "Serializable, except for reads by a condition, which these histories do not have. This is Adya's definition; databases use the name for weaker levels."
+  zh: "除按条件读取外都可串行化，而这里的历史没有这类读取。这是 Adya 的定义；数据库常把这个名称用于更弱的级别。"
+verdict.further: { en: "More models of Elle", zh: "Elle 的其他模型" }
 model.snapshot-isolation: { en: "Snapshot isolation", zh: "快照隔离" }
 model.snapshot-isolation.says: { en: "Each transaction reads from one snapshot of committed data. Two concurrent transactions that write the same key cannot both commit.", zh: "每个事务只读取已提交数据的一个快照；写同一个键的两个并发事务不能都提交。" }
 model.read-committed: { en: "Read committed", zh: "读已提交" }
@@ -746,6 +763,8 @@ subject.queue: { en: "queue", zh: "队列" }
 subject.register: { en: "register", zh: "寄存器" }
 subject.set: { en: "set", zh: "集合" }
 subject.transactions: { en: "transactions", zh: "事务" }
+own.logs: { en: "Sends and polls: %{verdict} (%{summary}).", zh: "发送与拉取：%{verdict}（%{summary}）。" }
+subject.logs: { en: "logs with offsets", zh: "带偏移量的日志" }
 subject.unique-ids: { en: "unique ids", zh: "唯一 ID" }
 
 # Screen reader announcements

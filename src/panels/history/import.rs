@@ -279,7 +279,7 @@ impl Import {
     /// Checks one model at a time, yielding to the browser in between.
     async fn check(self, imported: Imported) {
         let Ok(history) = &imported.0.read else { return };
-        let mut checker = IncrementalChecker::with_session_models();
+        let mut checker = IncrementalChecker::with_all_models();
         while checker.step(&history.seen) {
             TimeoutFuture::new(0).await;
             if IMPORTED.with_borrow(|now| now.as_ref() != Some(&imported)) {

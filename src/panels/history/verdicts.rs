@@ -190,16 +190,16 @@ pub(super) fn panel(
         return html! { <p class="empty">{ store.word("verdict.judging") }</p> };
     };
     let deepest = verdicts.models.iter().map(|model| model.depth).max().unwrap_or_default();
-    let rows = (0..=deepest).map(|depth| {
-        let row_models = verdicts.models.iter().enumerate().filter(move |(_, model)| model.depth == depth);
+    let row = |is_member: &dyn Fn(&ModelVerdict) -> bool| {
         html! {
-            <ul key={depth} class="models">
-                for (position, verdict) in row_models {
+            <ul class="models">
+                for (position, verdict) in verdicts.models.iter().enumerate().filter(|(_, model)| is_member(model)) {
                     { model(store, position, verdict, chosen) }
                 }
             </ul>
         }
-    });
+    };
+    let rows = (0..=deepest).map(|depth| row(&|model| model.depth == depth && !model.is_further()));
     html! {
         <section class="verdicts" aria-label={store.word("verdict.title")}>
             { subtitle(store, "verdict.title") }
@@ -208,6 +208,12 @@ pub(super) fn panel(
                 <p>{ store.word("versus.divided") }{ ": " }{ store.text(&CapOutcome::describe(availability, verdicts)) }</p>
             }
             { for rows }
+            if verdicts.models.iter().any(ModelVerdict::is_further) {
+                <details>
+                    <summary>{ store.word("verdict.further") }</summary>
+                    { row(&ModelVerdict::is_further) }
+                </details>
+            }
             if let Some(model) = chosen.and_then(|position| verdicts.models.get(position)) {
                 { explanation(store, model, history, playback, client_name) }
             }

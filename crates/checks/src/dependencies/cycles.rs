@@ -8,7 +8,7 @@ use Phenomenon::{CircularInformationFlow, LongFork, ReadSkew, WriteCycle, WriteS
 use std::cmp::Reverse;
 
 /// Edges that the search for a short cycle of one kind may visit: a few tenths of a second.
-const CYCLE_SEARCH_EDGES: u64 = 20_000_000;
+pub(super) const CYCLE_SEARCH_EDGES: u64 = 20_000_000;
 
 /// Says whether a kind of anomaly is forbidden.
 type Forbids<'a> = &'a dyn Fn(Phenomenon) -> bool;
@@ -103,7 +103,7 @@ pub(super) fn weakest(known: &Findings<'_>, cycles: &[Vec<Edge<'_>>]) -> Option<
 }
 
 /// Classifies a cycle of edges as an anomaly.
-fn classify(known: &Findings<'_>, cycle: &[Edge<'_>]) -> Anomaly {
+pub(super) fn classify(known: &Findings<'_>, cycle: &[Edge<'_>]) -> Anomaly {
     let mut kinds = Vec::new();
     let mut steps = Vec::new();
     let mut entered: Option<&Edge<'_>> = None;
@@ -116,16 +116,20 @@ fn classify(known: &Findings<'_>, cycle: &[Edge<'_>]) -> Anomaly {
             entered = None;
         }
     }
+    Anomaly { phenomenon: phenomenon(&kinds), in_real_time: kinds.contains(&Kind::RealTime), steps }
+}
+
+/// Returns the anomaly that a cycle of such dependencies is.
+pub(super) fn phenomenon(kinds: &[Kind]) -> Phenomenon {
     let missed = |kind: &Kind| *kind == Kind::ReadWrite;
     let adjacent = kinds.iter().zip(kinds.iter().cycle().skip(1)).any(|(one, next)| missed(one) && missed(next));
-    let phenomenon = match kinds.iter().filter(|kind| missed(kind)).count() {
+    match kinds.iter().filter(|kind| missed(kind)).count() {
         0 if kinds.contains(&Kind::WriteRead) => CircularInformationFlow,
         0 => WriteCycle,
         1 => ReadSkew,
         _ if adjacent => WriteSkew,
         _ => LongFork,
-    };
-    Anomaly { phenomenon, in_real_time: kinds.contains(&Kind::RealTime), steps }
+    }
 }
 
 /// Returns the evidence for one dependency, given the first and last edge of its path through auxiliary nodes.

@@ -21,7 +21,8 @@ mod verdict;
 mod version_order;
 mod versions;
 mod violation;
+mod visibility;
 
 pub(crate) use verdict::check_transactions;
 pub use verdict::{anomalies, anomalies_within};
-pub(crate) use violation::first_violation;
+pub(crate) use violation::{any_violation, first_violation};

@@ -1,5 +1,7 @@
 //! Expresses the order of each process's transactions as dependencies, so that the usual checkers enforce it.
 
+use super::cycles::phenomenon;
+use super::graph::Kind;
 use super::verdict::actions;
 use crate::search::models::program_order::program_pairs;
 use crate::{Action, Anomaly, Call, Evidence, History, Outcome, Value};
@@ -32,12 +34,27 @@ pub(crate) fn with_session_order(history: &History) -> History {
     history.with_operations(operations)
 }
 
-/// Explains the dependencies on added keys by what they stand for.
+/// Explains the dependencies on added keys by what they stand for, and classifies the cycle accordingly.
 pub(crate) fn explain(mut anomaly: Anomaly) -> Anomaly {
     for step in &mut anomaly.steps {
         if step.tie.key().and_then(|key| key.members().next()) == Some(&Value::text(TAG)) {
             step.tie = Evidence::HadEnded;
+            anomaly.in_real_time = true;
         }
     }
+    if anomaly.in_real_time {
+        let kinds: Vec<Kind> = anomaly.steps.iter().map(|step| kind(&step.tie)).collect();
+        anomaly.phenomenon = phenomenon(&kinds);
+    }
     anomaly
+}
+
+/// Returns the dependency that a step of a cycle stands for.
+fn kind(evidence: &Evidence) -> Kind {
+    match evidence {
+        Evidence::HadEnded => Kind::RealTime,
+        Evidence::Read { .. } => Kind::WriteRead,
+        Evidence::Missed { .. } | Evidence::Supposed { is_read: true, .. } => Kind::ReadWrite,
+        _ => Kind::WriteWrite,
+    }
 }

@@ -1,11 +1,14 @@
-//! What follows from the other accesses of a writer and its reader: the order of their versions, and fractured reads.
+//! What follows from the other accesses of a writer and its reader: the order of their versions, fractured reads and lost
+//! updates.
 
-use super::graph::{Edge, Kind};
+use super::cycles::{CYCLE_SEARCH_EDGES, classify};
+use super::graph::{Edge, Edges, Graph, Kind, Shape};
 use super::infer::Dependencies;
 use super::verdict::actions;
 use crate::history::transaction::holds;
 use crate::isolation::Level;
 use crate::{Action, Anomaly, Evidence, Operation, Phenomenon, Step, Value};
+use std::collections::BTreeMap;
 
 impl<'h> Dependencies<'h> {
     /// Adds a write–write edge wherever a transaction has read a register and then written it. Each runs beside a
@@ -41,7 +44,31 @@ impl<'h> Dependencies<'h> {
         })
     }
 
-    fn write_read_edges(&self) -> impl Iterator<Item = &Edge<'h>> {
+    /// Finds a cycle of overwrites and anti-dependencies on one key, which is Adya's G-cursor: a transaction has read a
+    /// version, and its write has replaced a later one.
+    pub(super) fn overwritten_unseen(&self) -> Option<Anomaly> {
+        let txns = self.found.edges.txns;
+        let is_about_versions = |edge: &&Edge<'h>| {
+            matches!(edge.kind, Kind::WriteWrite | Kind::ReadWrite) && edge.from < txns && edge.to < txns
+        };
+        let known: Vec<Edge<'h>> = self.found.edges.all.iter().filter(is_about_versions).copied().collect();
+        // A transaction gets a node for each key, so that no path changes keys.
+        let mut nodes = BTreeMap::new();
+        let mut node = |txn: u32, key: Option<&'h Value>| {
+            let next = u32::try_from(nodes.len()).unwrap_or(u32::MAX);
+            *nodes.entry((txn, key)).or_insert(next)
+        };
+        let all =
+            known.iter().map(|edge| Edge { from: node(edge.from, edge.key), to: node(edge.to, edge.key), ..*edge });
+        let all = all.collect();
+        let edges = Edges { all, ..Edges::new(u32::try_from(nodes.len()).ok()?) };
+        let graph = Graph::new(&edges, Shape::Instants, |_| true);
+        let cycle = graph.cycle(&graph.components(), |edge| edge.kind == Kind::ReadWrite, CYCLE_SEARCH_EDGES)?;
+        let cycle: Vec<Edge<'h>> = cycle.into_iter().map(|number| known[number as usize]).collect();
+        Some(Anomaly { phenomenon: Phenomenon::LostUpdate, ..classify(&self.found, &cycle) })
+    }
+
+    pub(super) fn write_read_edges(&self) -> impl Iterator<Item = &Edge<'h>> {
         self.found.edges.all.iter().filter(|edge| edge.kind == Kind::WriteRead)
     }
 }
@@ -53,12 +80,13 @@ pub(super) fn first_read<'h>(operation: &'h Operation, key: &Value) -> Option<&'
 }
 
 /// Returns the key and the result of each read.
-fn reads(operation: &Operation) -> impl Iterator<Item = (&Value, &Value)> {
+pub(super) fn reads(operation: &Operation) -> impl Iterator<Item = (&Value, &Value)> {
     let keys = actions(operation).iter().filter(|action| matches!(action, Action::Read(_))).map(Action::key);
     keys.zip(operation.returned().into_iter().flat_map(Value::members))
 }
 
-fn last_update<'h>(operation: &'h Operation, key: &Value) -> Option<&'h Action> {
+/// Returns a transaction's last change to a key.
+pub(super) fn last_update<'h>(operation: &'h Operation, key: &Value) -> Option<&'h Action> {
     actions(operation).iter().rfind(|action| !matches!(action, Action::Read(_)) && action.key() == key)
 }
 

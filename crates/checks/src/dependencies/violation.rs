@@ -1,7 +1,7 @@
 //! Finds the first anomaly that an [`Isolation`] forbids.
 
 use super::cycles::{most_severe, weakest};
-use super::graph::Shape;
+use super::graph::{Edge, Shape};
 use super::infer::Dependencies;
 use super::updates::first_read;
 use super::verdict::{RealTimeScope, actions, relevant, shrink};
@@ -63,6 +63,27 @@ pub(crate) fn first_violation(
     Ok(Some(Violation { name: isolation.name_of(&anomaly), anomaly, transactions, last, extra_check }))
 }
 
+/// Returns any anomaly that a model forbids in a whole history, with the transactions that prove it.
+pub(crate) fn any_violation(
+    case: Case<'_>,
+    isolation: Isolation,
+    budget: &Budget<'_>,
+) -> Result<Option<(Anomaly, Vec<TransactionId>)>, Reason> {
+    if let Some(finding) = find(case, isolation, Some(budget))? {
+        return Ok(Some((finding.anomaly, finding.transactions)));
+    }
+    // Only read uncommitted allows reads that contradict each other about the order of writes. Its write cycles are then unknown.
+    let has_no_order = |dependencies: Dependencies<'_>| {
+        dependencies.found.anomalies.iter().any(|anomaly| anomaly.phenomenon == Phenomenon::IncompatibleOrder)
+    };
+    if isolation.level == Level::ReadUncommitted
+        && Dependencies::new(case.history, case.initial).is_some_and(has_no_order)
+    {
+        return Err(Reason::Ambiguous);
+    }
+    Ok(None)
+}
+
 /// Finds any forbidden anomaly. `search` is the budget for trying version orders.
 fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Result<Option<Finding>, Reason> {
     let Isolation { level, order, .. } = isolation;
@@ -74,12 +95,21 @@ fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Re
         let extra_check = extra_check(case.history, level, &anomaly);
         return Ok(Some(Finding::new(anomaly, extra_check)));
     }
+    if level == Level::CursorStability
+        && let Some(anomaly) = dependencies.overwritten_unseen()
+    {
+        return Ok(Some(Finding::new(anomaly, None)));
+    }
     if matches!(level, Level::MonotonicAtomicView | Level::ReadAtomic) {
         if !dependencies.is_traceable {
             return Err(Reason::Ambiguous);
         }
-        let anomaly = dependencies.fractured_read(level, case.initial);
-        return Ok(anomaly.map(|anomaly| Finding::new(anomaly, Some(ExtraCheck::FracturedReads))));
+        let extra_check = Some(ExtraCheck::FracturedReads);
+        if let Some(anomaly) = dependencies.fractured_read(level, case.initial) {
+            return Ok(Some(Finding::new(anomaly, extra_check)));
+        }
+        let found = dependencies.fractured_in_every_order(level);
+        return Ok(found.map(|(anomaly, transactions)| Finding { anomaly, transactions, extra_check }));
     }
     let Some(budget) = search else { return Ok(None) };
     let finding = dependencies.in_every_order(isolation, budget)?;
@@ -133,11 +163,23 @@ impl Dependencies<'_> {
     /// Returns the least severe cycle, if every version order has one. Its transactions are sorted.
     fn in_every_order(&self, isolation: Isolation, budget: &Budget<'_>) -> Result<Option<Finding>, Reason> {
         let model = isolation.level.basic();
-        if !model.is_at_least(Model::SnapshotIsolation) {
-            return Ok(None);
-        }
         if !self.is_traceable {
             return Err(Reason::Ambiguous);
+        }
+        if isolation.level == Level::ConsistentView && !self.found.open.is_empty() {
+            // No search is specific to this level, but an order that gives snapshot isolation has no read skew.
+            return match self.completion(Model::SnapshotIsolation, &mut { *budget }) {
+                Completion::Order(_) => Ok(None),
+                Completion::GaveUp => Err(Reason::Budget),
+                Completion::Impossible(cycles) => {
+                    let finding = self.in_cycles(&cycles)?;
+                    let is_forbidden = isolation.level.forbids(finding.anomaly.phenomenon);
+                    if is_forbidden { Ok(Some(finding)) } else { Err(Reason::Ambiguous) }
+                }
+            };
+        }
+        if !model.is_at_least(Model::SnapshotIsolation) {
+            return Ok(None);
         }
         let shape = if model == Model::SnapshotIsolation { Shape::Snapshots } else { Shape::Instants };
         let mut budget = *budget;
@@ -145,17 +187,21 @@ impl Dependencies<'_> {
             Order::None => self.completion(model, &mut budget),
             Order::Session | Order::RealTime => self.complete(shape, RealTimeScope::All, &mut budget),
         };
-        let cycles = match completion {
-            Completion::Order(_) => return Ok(None),
-            Completion::GaveUp => return Err(Reason::Budget),
-            Completion::Impossible(cycles) => cycles,
-        };
-        let anomaly = weakest(&self.found, &cycles).ok_or(Reason::Ambiguous)?;
+        match completion {
+            Completion::Order(_) => Ok(None),
+            Completion::GaveUp => Err(Reason::Budget),
+            Completion::Impossible(cycles) => self.in_cycles(&cycles).map(Some),
+        }
+    }
+
+    /// Returns the least severe of the cycles, of which every version order has one.
+    fn in_cycles(&self, cycles: &[Vec<Edge<'_>>]) -> Result<Finding, Reason> {
+        let anomaly = weakest(&self.found, cycles).ok_or(Reason::Ambiguous)?;
         let mut finding = Finding::new(anomaly, Some(ExtraCheck::VersionOrders));
-        finding.transactions.extend(self.members(&cycles).into_iter().map(TransactionId::Committed));
+        finding.transactions.extend(self.members(cycles).into_iter().map(TransactionId::Committed));
         finding.transactions.sort_unstable();
         finding.transactions.dedup();
-        Ok(Some(finding))
+        Ok(finding)
     }
 }
 

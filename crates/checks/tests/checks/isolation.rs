@@ -10,7 +10,7 @@ const SESSIONS: [&str; 2] = ["strong-session-serializable", "strong-session-snap
 const LOST_UPDATE: &str = "c1 0..9 txn r:x w:x:1 -> [nil]\nc2 0..9 txn r:x w:x:1 -> [nil]";
 const OWN_WRITE_MISSED: &str = "c1 0..1 txn w:x:1\nc1 2..3 txn r:x -> [nil]";
 
-fn with_case<T>(text: &str, check: impl FnOnce(Case<'_>) -> T) -> T {
+pub(crate) fn with_case<T>(text: &str, check: impl FnOnce(Case<'_>) -> T) -> T {
     check(Case {
         history: &history(text, Object::Transactions),
         object: Object::Transactions,
@@ -19,7 +19,7 @@ fn with_case<T>(text: &str, check: impl FnOnce(Case<'_>) -> T) -> T {
 }
 
 /// Returns `y`, `n` or `?` for each model.
-fn verdicts(text: &str, models: &[&str]) -> String {
+pub(crate) fn verdicts(text: &str, models: &[&str]) -> String {
     let verdict =
         |id: &&str| with_case(text, |case| ConsistencyModel::from_id(id).unwrap().check(case, &mut Budget::default()));
     models.iter().map(verdict).map(|verdict| verdict.is_valid().map_or('?', |is| if is { 'y' } else { 'n' })).collect()

@@ -4,6 +4,7 @@ mod anomalies;
 mod brute;
 mod budgets;
 mod conflicts;
+mod elle_models;
 mod eventual;
 mod isolation;
 mod large;

@@ -9,6 +9,7 @@ use consistory_kernel::ProcessId;
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::{Arg, CheckState, Field};
 use consistory_session::export::Format;
+use consistory_session::scenario::is_undecided;
 use consistory_session::scenario::{self, CustomText, Expectations};
 use consistory_session::views::halt::Halt;
 use consistory_session::views::metrics::{Measurement, measure};
@@ -46,6 +47,9 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
         if let Some(results) = results {
             report.text = results.text + &format_ending(&report.value);
             report.value["sql"] = results.value;
+            if results.may_lack_marks && report.status == Status::Success {
+                report.status = Status::Undecided;
+            }
         }
         Ok(report)
     });
@@ -58,7 +62,7 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
     } else {
         print(&report.text)?;
     }
-    Ok(if report.is_success { Status::Success } else { Status::Violated })
+    Ok(report.status)
 }
 
 pub(crate) fn transcript(arguments: &Scenario) -> Result<Status, CliError> {
@@ -94,7 +98,7 @@ struct Report {
     text: String,
     trace: String,
     history: String,
-    is_success: bool,
+    status: Status,
 }
 
 impl ReportOptions {
@@ -108,7 +112,8 @@ impl ReportOptions {
         let mut notes: Vec<String> = halt.map(halt::describe).into_iter().collect();
         notes.extend(notice.as_ref().map(describe_problem).or_else(|| skipped_note(&run)));
         notes.extend(expectation_notes(expectations, is_enforced));
-        if self.enforce_expectations && expectations.count == 0 {
+        let has_nothing_to_enforce = self.enforce_expectations && expectations.count == 0;
+        if has_nothing_to_enforce {
             notes.push(NO_EXPECTATIONS.to_owned());
         }
         notes.extend(assumption_notes(&run));
@@ -116,9 +121,16 @@ impl ReportOptions {
         let link = (&run as &dyn Session).checked_link(ViewState::default(), codec());
         let link = link.inspect_err(|problem| notes.push(describe_problem(problem))).ok();
         let is_met = !is_enforced || expectations.unmet.is_empty() && expectations.unreached.is_empty();
-        let is_success = run.findings().is_empty() && is_met && halt.is_none();
+        let is_open = expectations.unreached.is_empty() && expectations.unmet.iter().all(|one| is_undecided(&one.text));
+        let status = if !run.findings().is_empty() || halt.is_some() || !(is_met || is_open) {
+            Status::Violated
+        } else if !is_met || has_nothing_to_enforce {
+            Status::Undecided
+        } else {
+            Status::Success
+        };
         let value = summary(&run, halt, link.as_deref(), &notes);
-        Report { text: format_text(&value, &run), value, trace, history, is_success }
+        Report { text: format_text(&value, &run), value, trace, history, status }
     }
 }
 

@@ -13,6 +13,8 @@ use serde_json::{Value, json};
 pub(super) struct Results {
     pub(super) value: Value,
     pub(super) text: String,
+    /// Whether the sessions were probably not recognised, so that nothing ran concurrently.
+    pub(super) may_lack_marks: bool,
 }
 
 /// Runs a script, and reports its results.
@@ -55,7 +57,7 @@ fn results(report: &Report, run: &dyn Session) -> Results {
     }
     summary.push(format!("sessions   {}\n", english(&report.sessions_text())));
     let found: Vec<String> = anomalies.iter().map(|check| english(&check.name)).collect();
-    let found = match (found.is_empty(), report.open.is_empty()) {
+    let found = match (found.is_empty(), report.is_conclusive()) {
         (true, true) => "none".to_owned(),
         (true, false) => "not decided".to_owned(),
         (false, _) => found.join(", "),
@@ -71,5 +73,6 @@ fn results(report: &Report, run: &dyn Session) -> Results {
     value["statements"] = json!(statements);
     value["anomalies"] = anomalies.iter().map(|check| check.id).collect();
     value["waiting"] = json!(waiting);
-    Results { value, text: format!("{}\n{}", table::aligned(&lines), summary.concat()) }
+    let text = format!("{}\n{}", table::aligned(&lines), summary.concat());
+    Results { value, text, may_lack_marks: report.may_lack_marks() }
 }

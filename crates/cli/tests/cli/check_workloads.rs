@@ -66,3 +66,33 @@ fn an_oversized_file_is_refused_without_being_read() {
     file.set_len(0).expect("it can be emptied");
     assert!(output.status == 2 && output.err.contains("exceeds the limit of 512 MB"), "{}", output.err);
 }
+
+#[test]
+fn sends_and_polls_need_no_model() {
+    let sent = ("send", "[[:send 7 1]]", "[[:send 7 [0 1]]]");
+    let polled = |pairs| sequence(&[sent, ("poll", "[[:poll]]", pairs)]);
+    check("", &polled("[[:poll {7 [[0 1]]}]]"), 0, "valid      kafka, 2 operations");
+    check("", &polled("[[:poll {7 [[0 2]]}]]"), 1, "inconsistent-offsets: offset 0 of key 7");
+    check("--json", &polled("[[:poll {}]]"), 3, r#""reason":"not-yet""#);
+    check("--json --final-reads", &polled("[[:poll {}]]"), 1, r#""name":"unseen""#);
+    check("--model serializable", &polled("[[:poll {}]]"), 2, "");
+}
+
+#[test]
+fn transactions_take_elles_models_and_names() {
+    let history = sequence(&[("txn", "[[:append 1 5]]", "[[:append 1 5]]"), ("txn", "[[:r 1 nil]]", "[[:r 1 []]]")]);
+    check("--model PL-2.99", &history, 0, "valid      repeatable-read");
+    check("--model strong-snapshot-isolation", &history, 1, "G-single-realtime");
+    let session = history.replace(":process 1", ":process 0");
+    check("--model strong-session-serializable --json", &session, 1, r#""name":"G-single-process""#);
+}
+
+#[test]
+fn a_history_that_observes_nothing_is_undecided() {
+    let write = sequence(&[("write", "1", "1")]);
+    let read = sequence(&[("read", "nil", "1")]);
+    check("--model linearizable", &write, 0, "valid");
+    for history in [write.replace(":ok", ":info"), write.clone() + &read.replace(":ok", ":fail")] {
+        check("--model linearizable", &history, 3, "no operation has returned anything");
+    }
+}

@@ -195,7 +195,8 @@ fn the_model_must_apply_to_the_object() {
     rejects(
         "linearizable",
         "transactions",
-        "strict-serializable, serializable, snapshot-isolation, read-committed, read-uncommitted, strong-session-serializable, strong-session-snapshot-isolation.",
+        "strict-serializable, serializable, snapshot-isolation, read-committed, read-uncommitted, strong-session-serializable, \
+         strong-session-snapshot-isolation, monotonic-atomic-view, ",
     );
     rejects("serializable", "kv", "linearizable, sequential, ");
     rejects("strict-serializable", "register", "linearizable, sequential, ");

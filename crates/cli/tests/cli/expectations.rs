@@ -1,6 +1,6 @@
 //! Expectations that are skipped are reported, and `--enforce-expectations` enforces them.
 
-use crate::command::{run_cli, run_cli_with_input, temp_file};
+use crate::command::{consistory, run_cli, run_cli_with_input, temp_file};
 use serde_json::json;
 
 const UNMET: &str = "protocol raft\nset nodes=3\nrun 5ms\nexpect leader\n";
@@ -83,4 +83,18 @@ fn actions_of_a_link_that_overrides_make_inapplicable_are_reported() {
     assert!(run_cli(&format!("export {faster} --format mermaid")).err.contains(note));
     let sweep = run_cli(&format!("sweep {faster} --seeds 1..2 --metric messages"));
     assert!(sweep.err.contains("2 of 2 runs skipped actions"), "{}", sweep.err);
+}
+
+#[test]
+fn an_undecided_history_meets_no_expectation_and_gives_status_3() {
+    // The model is one of transactions, so no checker decides it for Raft's keys.
+    let run = "protocol raft\nrun 1s\nclient c1 write x 1\nrun 1s\n";
+    for expectation in ["history satisfies serializable", "not history violates serializable"] {
+        assert_eq!(run_cli_with_input("run -", &format!("{run}expect {expectation}\n")).status, 3, "{expectation}");
+        let file = temp_file("undecided-history.scn", run);
+        let graded = consistory(["grade", &file, "--expect", expectation, "--csv"]);
+        assert!(graded.status == 3 && graded.out.contains(",undecided,"), "{}{}", graded.out, graded.err);
+    }
+    assert_eq!(run_cli_with_input("run - --enforce-expectations", run).status, 3);
+    assert_eq!(run_cli_with_input("run -", "protocol raft\nexpect not history violates linearizable").status, 1);
 }

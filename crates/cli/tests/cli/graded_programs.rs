@@ -25,3 +25,13 @@ fn invalid_arguments_name_a_remedy() {
         assert!(output.status == 2 && output.err.contains(expected), "{arguments}: {}", output.err);
     }
 }
+
+#[test]
+fn a_slow_submission_does_not_keep_the_others_from_being_graded() {
+    let source = "const all = Array.from({ length: 300000 }, (_, index) => index); for (;;) all.toSorted();";
+    let slow = temp_file("graded-slow.js", source);
+    let right = temp_file("graded-beside-slow.js", ECHO);
+    let output = consistory(["grade", &slow, &right, "--from", "#/code/challenge/echo", "--csv"]);
+    let rows: Vec<&str> = output.out.lines().skip(1).collect();
+    assert!(output.status == 3 && rows[0].contains(",undecided,") && rows[1].contains(",yes,"), "{}", output.out);
+}

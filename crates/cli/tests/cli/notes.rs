@@ -25,7 +25,12 @@ fn check(text: &str, expected: &[&str]) {
     let is_same =
         lines.len() == expected.len() && lines.iter().zip(expected).all(|(line, start)| line.starts_with(start));
     assert!(is_same, "expected {expected:?}, got {lines:?} {} for\n{text:.400}", output.err);
-    assert_eq!(output.status, i32::from(!expected[0].starts_with("ok")));
+    let status = match expected[expected.len() - 1].split(' ').next() {
+        Some("ok") => 0,
+        Some("undecided") => 3,
+        _ => 1,
+    };
+    assert_eq!(output.status, status);
 }
 
 #[test]
@@ -133,4 +138,11 @@ fn notes_may_be_longer_than_a_lesson_and_in_utf16() {
     assert!(consistory(["lesson", "check", &file]).out.contains("notes.md:30004:1:"));
     let output = run_cli_with_input("lesson check --notes -", &"x".repeat(4 * 1024 * 1024 + 1));
     assert_eq!((output.status, output.err.contains("larger than 4 MiB")), (2, true), "{}", output.err);
+}
+
+#[test]
+fn a_document_on_another_site_is_listed_as_not_checked() {
+    let remote = block("#/course/open?url=https://lessons.example/cap.md");
+    check(&(block("protocol raft") + &remote), &["4:1: not checked", "ok (figures: 2)"]);
+    check(&remote, &["1:1: not checked", "undecided (figures: 1)"]);
 }

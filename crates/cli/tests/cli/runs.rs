@@ -274,3 +274,13 @@ fn text_has_plain_names_and_json_its_released_keys() {
     assert!(text.contains(" value=12") && !text.contains("field"), "{text}");
     assert!(run_cli("run crdt-counter --json").json()["nodes"][0]["fields"].get("crdt_field_value").is_some());
 }
+
+#[test]
+fn a_script_that_did_not_run_as_meant_is_not_free_of_anomalies() {
+    let script = "-- Alice\nbegin;\n-- Bob\nbegin;\n-- Alice\ncommit;\n-- Bob\ncommit;";
+    let unmarked = run_cli(&format!("run {}", temp_file("unknown-names.sql", script)));
+    assert!(unmarked.status == 3 && unmarked.out.contains("anomalies  not decided"), "{}", unmarked.out);
+    let marked = temp_file("known-names.sql", &script.replace("Alice", "T1").replace("Bob", "T2"));
+    assert!(run_cli(&format!("run {marked}")).out.contains("anomalies  none"));
+    assert!(run_cli(&format!("run {marked} --until 0ms")).out.contains("anomalies  not decided"));
+}

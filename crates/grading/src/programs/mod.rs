@@ -18,7 +18,11 @@ use assessment::Assessment;
 use consistory_programs::{Challenge, Script};
 use consistory_scene::{Arg, Text};
 use consistory_session::SessionError;
-use consistory_session::words::args::nested;
+use consistory_session::words::args::{nested, plain};
+use std::time::Duration;
+
+/// The real time for the test of one program: many times what a solution needs in the page.
+const TIME_PER_PROGRAM: Duration = Duration::from_mins(5);
 
 /// Gives a program its JavaScript engine.
 pub type Load<'a> = &'a dyn Fn(&str) -> Result<Script, SessionError>;
@@ -69,6 +73,20 @@ impl<'a> Grading<'a> {
             programs: parts.iter().filter_map(Part::program).collect(),
             ..Row::new(self.submission, outcome)
         })
+    }
+
+    /// Returns the real time after which the caller should settle for [`Self::out_of_time`]. Each event of a program has
+    /// a limit of its own, but a test has many thousands.
+    pub fn time_allowed(&self) -> Duration {
+        self.parts.iter().flatten().flat_map(|part| &part.assessment).map(|_| TIME_PER_PROGRAM).sum()
+    }
+
+    /// Returns the row of a submission whose tests were not finished, which is undecided.
+    pub fn out_of_time(&self) -> Row {
+        let seconds = plain(self.time_allowed().as_secs());
+        let problem = SessionError::new(Text::key("grading.program.out-of-time").with("seconds", seconds));
+        let programs = self.parts.iter().flatten().filter_map(Part::program).collect();
+        Row { is_undecided: true, programs, ..Row::new(self.submission, Err(problem)) }
     }
 }
 

@@ -169,3 +169,15 @@ fn any_spelling_of_a_challenge_keeps_a_students_files_together() {
         assert_eq!(students, [("s01", 2), ("s02", 1)], "{names:?}");
     }
 }
+
+#[test]
+fn a_test_that_is_given_up_is_undecided_and_keeps_its_link() {
+    let upload =
+        upload::read("file", link("echo", ECHO).as_bytes(), Options { has_programs: true, ..Options::default() });
+    let submissions = upload.unwrap().submissions;
+    let mut grading = Grading::new(&[challenge("echo"), challenge("counter")], &submissions[0], &load);
+    assert!(grading.advance(&|| true).is_none());
+    let row = grading.out_of_time();
+    assert!(row.is_undecided && !row.is_met() && row.programs.len() == 1);
+    assert_says(&row, "within 300 s");
+}

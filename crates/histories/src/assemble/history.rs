@@ -1,13 +1,14 @@
 //! Assembles a history from the records of a file.
 
+use super::clock::Clock;
 use super::infer::infer_workload;
 use super::initial::{PERHAPS_ZERO, reads_unwritten_zero};
 use super::nil::NilPolicy;
 use super::operation::{Event, Operation, name, numbers, operations};
-use super::{bank, call, keys, nemesis, txn, unique_ids};
+use super::{bank, call, keys, txn, unique_ids};
 use crate::error::TOO_MANY_OPERATIONS;
 use crate::parse::document::Document;
-use crate::parse::record::{Actor, Kind, Record, Time, nanoseconds};
+use crate::parse::record::{Actor, Kind};
 use crate::{Format, Message, ParseError, ParsedHistory, ReadOptions, Workload};
 use consistory_checks::{Action, Call, Object, RecordError, Recorder, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,9 +37,6 @@ pub(crate) fn assemble(
     let subject = options.subject.unwrap_or_else(|| infer_workload(&operations));
     reject_maps(&operations, subject)?;
     let clock = Clock::new(&records);
-    let is_nemesis = |(_, record): &(usize, &Record)| record.actor == Actor::Nemesis;
-    let nemesis = records.iter().enumerate().filter(is_nemesis);
-    let nemesis = nemesis.filter_map(|(index, record)| Some((record, clock.time(record, index)?)));
     let mut notes = if generates_ids { vec![Message::new(crate::unique_ids::NOTE)] } else { Vec::new() };
     let initial = match options.initial {
         Some(Value::Number(number)) if writes_numbers_as_texts(&operations) => Value::text(&number.to_string()),
@@ -96,10 +94,7 @@ pub(crate) fn assemble(
     if is_register && options.initial.is_none() && initial == Value::Nil && reads_unwritten_zero(&history) {
         notes.push(Message::new(PERHAPS_ZERO));
     }
-    let faults = nemesis::faults(nemesis);
-    for record in records.iter().filter(|record| record.actor == Actor::Nemesis) {
-        skipped.add("passed.nemesis", record.position);
-    }
+    let faults = clock.faults(&records, &mut skipped);
     Ok(ParsedHistory {
         subject,
         history,
@@ -141,28 +136,6 @@ fn appends_to_texts(operations: &[Operation<'_>], subject: Workload) -> bool {
     let appends = |one: &Operation<'_>| one.function() == Some("append") && matches!(one.value, Value::Text(_));
     let reads_text = |one: &Operation<'_>| one.is_read() && matches!(one.returned(), Some(Value::Text(_)));
     subject == Workload::Of(Object::KeyValue) && operations.iter().any(appends) && operations.iter().any(reads_text)
-}
-
-/// How the records of a file express time.
-struct Clock {
-    has_timestamps: bool,
-    is_in_seconds: bool,
-}
-
-impl Clock {
-    fn new(records: &[Record]) -> Self {
-        let clients = || records.iter().filter(|record| record.actor != Actor::Nemesis);
-        let has_timestamps = clients().all(|record| record.time.is_some());
-        Self { has_timestamps, is_in_seconds: clients().any(|record| matches!(record.time, Some(Time::Seconds(_)))) }
-    }
-
-    /// Returns the time of a record in nanoseconds, or `index` if some records have no time.
-    fn time(&self, record: &Record, index: usize) -> Option<u64> {
-        if !self.has_timestamps {
-            return Some(index as u64);
-        }
-        record.time.map(|time| nanoseconds(time, self.is_in_seconds))
-    }
 }
 
 /// Feeds the operations to a [`Recorder`] in order.

@@ -2,10 +2,12 @@
 
 mod bank;
 mod call;
+mod clock;
 mod history;
 mod infer;
 mod initial;
 mod keys;
+mod logs;
 mod nemesis;
 mod nil;
 mod operation;
@@ -14,3 +16,4 @@ mod unique_ids;
 
 pub(crate) use history::assemble;
 pub(crate) use initial::PERHAPS_ZERO;
+pub(crate) use logs::{assemble_logs, has_logs};

@@ -78,6 +78,18 @@ impl Form<'_> {
         Ok(Value::list(pairs))
     }
 
+    /// Like [`Self::value_with_map`], but also converts the map in each member `[:poll {…}]`.
+    pub(crate) fn value_with_polls(&self) -> Result<Value, Message> {
+        let Self::List(accesses) = self else { return self.value_with_map() };
+        let convert = |access: &Self| match access {
+            Self::List(parts) if parts.first().and_then(Self::word) == Some("poll") => {
+                parts.iter().map(Self::value_with_map).collect::<Result<Vec<_>, _>>().map(Value::list)
+            }
+            _ => access.value(),
+        };
+        accesses.iter().map(convert).collect::<Result<Vec<_>, _>>().map(Value::list)
+    }
+
     /// Converts a generated id, which may be any data because it is only compared. A map becomes a set of pairs, and a
     /// number that a value cannot hold becomes its text.
     pub(crate) fn id(&self) -> Result<Value, Message> {

@@ -72,6 +72,8 @@ pub(crate) struct Record {
     pub(crate) index: Option<i64>,
     /// Whether a read is marked as final.
     pub(crate) is_final: bool,
+    /// Whether an assignment of logs also moves the consumer to their beginning.
+    pub(crate) seeks_to_beginning: bool,
 }
 
 /// The source text of a record, for error messages.
@@ -102,7 +104,8 @@ impl Origin<'_> {
 }
 
 /// The fields of a record that are read. The others may hold anything.
-const FIELDS: [&str; 10] = ["process", "type", "f", "key", "value", "result", "time", "index", "final", "final?"];
+const FIELDS: [&str; 11] =
+    ["process", "type", "f", "key", "value", "result", "time", "index", "final", "final?", "seek-to-beginning?"];
 
 /// The values of the [`FIELDS`] in one record.
 struct Fields<'f, 't>([Option<&'f Form<'t>>; FIELDS.len()]);
@@ -159,16 +162,35 @@ impl Record {
             _ => None,
         };
         let position = origin.start.position();
-        let (key, value, map) = (Value::Nil, None, None);
-        let mut record = Self { position, actor, kind, function, key, value, map, result, time, index, is_final };
-        // The value of a `fail` or `info` record describes the error, so it is not parsed.
-        if record.actor != Actor::Nemesis && matches!(kind, Kind::Invoke | Kind::Ok) {
+        let seeks_to_beginning = field("seek-to-beginning?") == Some(&Form::Bool(true));
+        let mut record = Self {
+            position,
+            actor,
+            kind,
+            function,
+            key: Value::Nil,
+            value: None,
+            map: None,
+            result,
+            time,
+            index,
+            is_final,
+            seeks_to_beginning,
+        };
+        // The value of a `fail` or `info` record describes the error, and that of Kafka's diagnosis the brokers.
+        let is_diagnosis = record.function.as_deref() == Some("debug-topic-partitions");
+        if record.actor != Actor::Nemesis && matches!(kind, Kind::Invoke | Kind::Ok) && !is_diagnosis {
             let read = |name: &str, form: &Form<'_>| form.value().map_err(|message| origin.error(name, message));
             record.key = field("key").map(|form| read("key", form)).transpose()?.unwrap_or_default();
             let form = fields.get("value");
             let is_id = record.function.as_deref() == Some(unique_ids::FUNCTION);
             record.map = (matches!(form, Some(Form::Map(_))) && !is_id).then(|| origin.position("value"));
-            let value = form.map(if is_id { Form::id } else { Form::value_with_map }).transpose();
+            let convert = match record.function.as_deref() {
+                Some(unique_ids::FUNCTION) => Form::id,
+                Some("poll" | "txn") => Form::value_with_polls,
+                _ => Form::value_with_map,
+            };
+            let value = form.map(convert).transpose();
             record.value = value.map_err(|message| origin.error("value", message))?;
         }
         Ok(record)

@@ -6,6 +6,7 @@ mod errors;
 mod faults;
 mod formats;
 mod limits;
+mod logs;
 mod mutations;
 mod operations;
 mod snapshots;

@@ -53,11 +53,12 @@ pub static CHALLENGES: &[Challenge] = &[
         "calm": "time-limit=1 rate=400 concurrency=2n availability=total",
         "partitions": "nemesis=partition availability=total test-count=3",
         "crashes": "nemesis=kill availability=0.5 test-count=8"),
-    challenge!("broadcast", Broadcast, "concurrency=3 time-limit=8 rate=8 client-timeout=0.5 recovery-time=5 availability=total",
+    challenge!("broadcast", Broadcast, "concurrency=3 roaming=on time-limit=8 rate=8 client-timeout=0.5 recovery-time=5 availability=total",
         "calm": "time-limit=4",
         "partitions": "nemesis=partition nemesis-interval=2 test-count=10"),
     challenge!("efficient-broadcast", Broadcast,
-        "node-count=25 concurrency=4 latency=100 latency-dist=constant time-limit=5 rate=50 client-timeout=0.5 recovery-time=4 availability=total",
+        "node-count=25 concurrency=4 roaming=on latency=100 latency-dist=constant time-limit=5 rate=50 \
+            client-timeout=0.5 recovery-time=4 availability=total",
         "budget": "max-messages=10 max-stable-latency=800 test-count=2",
         "partitions": "rate=8 nemesis=partition nemesis-interval=1 test-count=3"),
     challenge!("counter", GCounter, "node-count=3 time-limit=6 rate=10 client-timeout=0.5 recovery-time=5 nemesis-interval=1",
@@ -86,7 +87,9 @@ pub static CHALLENGES: &[Challenge] = &[
         "calm": "concurrency=2n rate=60 availability=total test-count=2",
         "partitions": "nemesis=partition test-count=4",
         "crashes": "nemesis=kill test-count=4",
-        "failover": "nemesis=isolate,failover test-count=12"),
+        "failover": "nemesis=isolate,failover test-count=12",
+        "offsets": "concurrency=2n rate=60 strict-offsets=on test-count=2",
+        "crashes-failover": "nemesis=kill,failover test-count=4"),
     challenge!("transactions", TxnRwRegister,
         "node-count=3 time-limit=4 rate=20 latency=50 key-count=3 max-writes-per-key=8 client-timeout=0.5 \
             recovery-time=3 availability=total consistency-models=read-committed final-reads=on",
@@ -137,7 +140,9 @@ impl Challenge {
 
     /// Returns the stage to which the options of a run belong.
     pub fn stage_of(&self, options: &Options) -> Option<usize> {
-        let is_same = |other: &Options| other.pairs().eq(options.pairs());
+        // Links before version 4 lack this option, because their clients always roamed.
+        let is_compared = |(name, _): &(&str, &str)| *name != "roaming";
+        let is_same = |other: &Options| other.pairs().filter(is_compared).eq(options.pairs().filter(is_compared));
         self.stages().iter().position(|stage| is_same(stage) || stage.runs().any(|run| is_same(&run)))
     }
 

@@ -12,7 +12,7 @@ mod workload;
 
 pub(crate) use json::AsJson;
 pub(crate) use label::HEADER;
-pub(crate) use log::{LogOp, Offsets, Record, records};
+pub(crate) use log::{LogOp, Offsets, records};
 pub use message::LINE_BYTES_MAX;
 pub(crate) use message::{Message, abridged, envelope, with_id};
 pub(crate) use operation::{Op, ResponseError};

@@ -3,10 +3,14 @@
 mod memo;
 #[cfg(feature = "quickjs")]
 mod quickjs;
+#[cfg(feature = "quickjs")]
+mod supervised;
 
 pub(crate) use memo::{Effect, Fault, FaultKind, Memo, Shown, State};
 #[cfg(feature = "quickjs")]
 pub use quickjs::QuickJs;
+#[cfg(feature = "quickjs")]
+pub use supervised::Supervised;
 
 use crate::contract::SERVICES;
 use crate::options::Version;
@@ -88,7 +92,7 @@ impl EngineLimits {
     pub(crate) fn of(version: Version) -> Self {
         let memory = match version {
             Version::First => 32 << 20,
-            Version::Second | Version::Third => 64 << 20,
+            Version::Second | Version::Third | Version::Fourth => 64 << 20,
         };
         Self { memory, work: 5_000_000, milliseconds: 5_000 }
     }

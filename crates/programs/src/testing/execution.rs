@@ -4,8 +4,9 @@ use super::plan::{Plan, operation};
 use super::schedule::Driver;
 use super::{Explanation, Failure, Figures, history, judge};
 use crate::contract::Op;
-use crate::host::{Config, Host, has_one_leader};
+use crate::host::{Config, Host, fault, has_one_leader};
 use crate::options::Options;
+use crate::script::FaultKind;
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, ProcessId, StepId, Time};
 use std::cell::OnceCell;
 use std::collections::VecDeque;
@@ -33,6 +34,8 @@ pub struct Trial {
     pub(crate) executed: Plan,
     /// Whether it has run to its end, and has one leader there.
     pub(super) has_leader: bool,
+    /// Whether one of its events has exceeded the limit on real time.
+    pub(super) has_stalled: bool,
     /// Computed on demand, once for all clones.
     pub(super) explanation: Rc<OnceCell<Explanation>>,
     /// What it measured.
@@ -46,6 +49,14 @@ impl Trial {
     pub fn options(&self) -> &Options {
         &self.config.options
     }
+
+    /// Withholds the verdict on the last run of a stage if all its runs have left the same thing unchecked, as when no
+    /// request has succeeded. `stage` are their totals.
+    pub fn conclude_stage(&mut self, stage: &Figures) {
+        if self.failure.is_none() {
+            self.failure = stage.omission(self.options()).map(Failure::unchecked);
+        }
+    }
 }
 
 impl Execution {
@@ -55,7 +66,7 @@ impl Execution {
         Self { config, world, journal, plan, position: 0, applied: Vec::new(), unsent: VecDeque::new(), driver: None }
     }
 
-    fn is_idle(&self, client: ProcessId) -> bool {
+    pub(super) fn is_idle(&self, client: ProcessId) -> bool {
         self.world.client(client).is_none_or(|client| client.pending.is_none())
     }
 
@@ -89,6 +100,9 @@ impl Execution {
             return self.world.step(&mut self.journal);
         }
         self.world.run_to(Moment::after(time), &mut self.journal);
+        if self.repeat_polls(self.position) {
+            return true;
+        }
         if let Some((moment, edit)) = self.plan.edits.get(self.position).cloned() {
             self.position += 1;
             let edit = self.next_in_line(edit).filter(|edit| self.world.apply(edit, &mut self.journal).is_ok());
@@ -133,17 +147,20 @@ impl Execution {
         let Options { clients, nodes, .. } = *self.config.options;
         let mut others = (0..clients).map(|offset| (client.0 + offset) % clients);
         let index = others.find(|index| self.is_idle(self.config.client(*index)))?;
-        let target = if clients < nodes { *target } else { Some(ProcessId(index % nodes)) };
+        let target = if self.config.options.has_roaming_clients() { *target } else { Some(ProcessId(index % nodes)) };
         Some(Edit::invoke(self.config.client(index), op.clone(), target))
     }
 
     pub(crate) fn finish(self) -> Trial {
         let world = self.world.typed::<Host>();
         let calls = history::calls(self.journal.operations().iter(), |step| self.journal.step(step));
-        let figures = Figures::of(world, &calls, &self.applied);
+        let mut figures = Figures::of(world, &calls, &self.applied);
+        figures.given_up = usize::from(self.plan.is_given_up);
         let failure = judge::finished(&self, &calls, &figures);
-        let executed = Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending, schedule: None };
+        let executed =
+            Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending, ..Plan::default() };
         let has_leader = world.halted().is_none() && has_one_leader(world);
-        Trial { config: self.config, executed, has_leader, explanation: Rc::default(), figures, failure }
+        let has_stalled = fault(world).is_some_and(|(_, fault)| fault.kind == FaultKind::RealTime);
+        Trial { config: self.config, executed, has_leader, has_stalled, explanation: Rc::default(), figures, failure }
     }
 }

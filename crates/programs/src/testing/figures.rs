@@ -3,8 +3,10 @@
 use super::history::Call;
 use super::plan::operation;
 use super::unserved::unserved;
+use crate::challenge::CHALLENGES;
 use crate::contract::Op;
 use crate::host::{Host, Lags};
+use crate::options::Options;
 use crate::options::SECOND;
 use consistory_checks::Value;
 use consistory_kernel::{Edit, MS, Moment, Time, World};
@@ -38,6 +40,9 @@ pub struct Figures {
     stable_latencies: Vec<Time>,
     /// For each type of request, the number of runs in which it never succeeded but was excused.
     excused: BTreeMap<&'static str, usize>,
+    runs: usize,
+    /// The number of runs whose scripted faults were not completed.
+    pub(super) given_up: usize,
 }
 
 /// The requests within the time limit, without those that a response leads to.
@@ -55,7 +60,9 @@ impl Load {
         let requests = edits.iter().filter(|(_, edit)| operation(edit).is_some_and(|op| !op.is_final()));
         let duration =
             requests.clone().next().map_or(0, |(first, _)| options.time_limit.min(world.time() - first.time));
-        Self { sent: requests.count() as u64, expected: options.gap.map_or(0, |gap| duration / gap), duration }
+        // Scripted faults make their own requests, whatever the rate.
+        let gap = options.gap.filter(|_| options.schedule().is_none());
+        Self { sent: requests.count() as u64, expected: gap.map_or(0, |gap| duration / gap), duration }
     }
 
     fn per_second(self, requests: u64) -> Arg {
@@ -79,6 +86,8 @@ impl Figures {
             latencies: calls.iter().filter_map(|call| Some(call.result()?.0.time - call.invoked_at)).collect(),
             stable_latencies: stable_latencies(calls, &Lags::default()),
             excused: excused.map(|one| (one.first.op.name(), 1)).collect(),
+            runs: 1,
+            given_up: 0,
         }
     }
 
@@ -99,6 +108,8 @@ impl Figures {
 
     /// Adds those of another run.
     pub fn add(&mut self, other: &Self) {
+        self.runs += other.runs;
+        self.given_up += other.given_up;
         self.ok += other.ok;
         self.failed += other.failed;
         self.unknown += other.unknown;
@@ -118,6 +129,24 @@ impl Figures {
     /// Returns each type of request that was not checked in some runs because none succeeded, with their number.
     pub fn excused(&self) -> impl Iterator<Item = (&'static str, usize)> {
         self.excused.iter().map(|(name, runs)| (*name, *runs))
+    }
+
+    /// Says what all runs of a stage with these totals have left unchecked, if that leaves no verdict.
+    pub(super) fn omission(&self, options: &Options) -> Option<Text> {
+        if self.ok == 0 {
+            return Some(Text::key("program.no-success"));
+        }
+        // A challenge has other stages for that, and must accept a correct program that its scripts cannot steer.
+        if CHALLENGES.iter().any(|challenge| challenge.stage_of(options).is_some()) {
+            return None;
+        }
+        if self.given_up == self.runs {
+            return Some(Text::key("program.never-completed"));
+        }
+        // Otherwise only a few requests are excused, which faults may prevent by chance.
+        let is_waived = options.availability == Some(0);
+        let (name, _) = self.excused().find(|(_, runs)| is_waived && *runs == self.runs)?;
+        Some(Text::key("program.never-served").with("type", plain(name)))
     }
 
     /// Returns the number of operations.
@@ -171,6 +200,9 @@ impl Figures {
         }
         for (name, runs) in self.excused() {
             lines.push(Text::key("program.figures.excused").with("type", plain(name)).with("runs", plain(runs)));
+        }
+        if self.given_up > 0 {
+            lines.push(Text::key("program.figures.incomplete").with("runs", plain(self.given_up)));
         }
         if self.lag >= NOTABLE_LAG {
             lines.push(Text::key("program.figures.lag").with("lag", rounded(self.lag)));

@@ -18,7 +18,7 @@ pub(super) struct Call {
     step: StepId,
     serial: u32,
     /// Its position among all invocations and ends.
-    position: usize,
+    pub(super) position: usize,
     pub(super) end: Option<End>,
 }
 
@@ -37,7 +37,7 @@ pub(super) struct End {
     /// The node that responded, or the client after a timeout.
     pub(super) from: ProcessId,
     pub(super) outcome: Outcome<Value>,
-    position: usize,
+    pub(super) position: usize,
 }
 
 impl Call {

@@ -3,6 +3,7 @@
 mod execution;
 mod explanation;
 mod figures;
+mod final_polls;
 mod history;
 mod judge;
 mod open;

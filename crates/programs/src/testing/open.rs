@@ -11,12 +11,12 @@ use consistory_session::words::args::{list, nested, plain};
 use consistory_session::{Command, LiveRun, Opened, Session, SessionError};
 
 impl Script {
-    /// Starts a run with the requests and faults of its seed. Scripted faults depend on what the program does, so
-    /// for those it is executed once in advance.
+    /// Starts a run with the requests and faults of its seed. Scripted faults and final polls depend on what the
+    /// program does, so for those it is executed once in advance.
     pub fn open(&self, options: &Options) -> Result<Opened, SessionError> {
         let config = Config::of_script(self, options.clone());
         let mut plan = Plan::new(&config, 0);
-        if plan.schedule.is_some() {
+        if plan.is_adaptive() {
             let mut execution = Execution::new(config.clone(), plan);
             while execution.step() {}
             plan = execution.finish().executed;

@@ -122,10 +122,13 @@ impl Test {
         Some(Execution::new(config.clone(), Plan::new(config, 0)))
     }
 
-    fn after_seed(&mut self, trial: Trial) -> Option<Execution> {
+    fn after_seed(&mut self, mut trial: Trial) -> Option<Execution> {
         let stage = self.runs[self.passed].0;
         self.figures.resize_with(self.figures.len().max(stage + 1), Figures::default);
         self.figures[stage].add(&trial.figures);
+        if self.runs.get(self.passed + 1).is_none_or(|(next, _)| *next != stage) {
+            trial.conclude_stage(&self.figures[stage]);
+        }
         self.has_elected |= self.passed == 0 && trial.has_leader;
         if trial.failure.is_none() {
             self.passed += 1;
@@ -141,6 +144,10 @@ impl Test {
 
     fn after_candidate(&mut self, trial: Trial) -> Option<Execution> {
         let best = self.failed.as_mut()?;
+        // Such a run has taken seconds, and so might each further one.
+        if trial.has_stalled {
+            return None;
+        }
         let cost = trial.figures.events + START_EVENTS * u64::from(trial.config.options.nodes);
         let kind = |trial: &Trial| trial.failure.as_ref().map(|failure| (failure.cause, failure.line));
         let executed = trial.cause().filter(|_| kind(&trial) == kind(best));

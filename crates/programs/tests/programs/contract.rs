@@ -30,7 +30,7 @@ fn a_write_after_a_definite_error_must_not_be_seen() {
         ))
     };
     assert_verdict(&lying(14), "workload=lin-kv availability=0", "not linearizable");
-    assert_verdict(&lying(13), "workload=lin-kv availability=0", "passed");
+    assert_verdict(&lying(13), "workload=lin-kv availability=0", "was not checked: write");
 }
 
 #[test]

@@ -26,18 +26,18 @@ fn invalid_options_say_what_is_allowed() {
 
 #[test]
 fn extreme_options_run() {
-    for settings in [
-        "node-count=49 concurrency=500",
-        "node-count=1",
-        "latency=0 latency-dist=exponential",
-        "latency=10000",
-        "rate=0.000001",
-        "rate=0",
+    for (settings, expected) in [
+        ("node-count=49 concurrency=500", "passed"),
+        ("node-count=1", "passed"),
+        ("latency=0 latency-dist=exponential", "passed"),
+        ("latency=10000", "passed"),
+        ("rate=0.000001", "passed"),
+        ("rate=0", "nothing to check"),
     ] {
         assert_verdict(
             &solution("echo"),
             &format!("nemesis=kill,partition nemesis-interval=0.1 availability=0 {settings}"),
-            "passed",
+            expected,
         );
     }
 }
@@ -64,7 +64,7 @@ fn addresses_round_trip_and_name_no_command() {
     for (link, expected) in [
         (&link[..link.len() - 9], "damaged"),
         (&format!("{link}&bin=sh"), "no option “bin”"),
-        (&link.replace("version=3", "version=4"), "newer version"),
+        (&link.replace("version=4", "version=5"), "newer version"),
         (&large, "256 KB"),
         ("#/code/x", "no workload"),
     ] {

@@ -117,3 +117,22 @@ fn a_client_commits_what_it_has_polled_and_continues_there() {
     assert_eq!(logs(session.as_ref())[2..], [first, [r#"poll {"7":2}"#, "list_committed_offsets "], first].concat());
     assert_eq!(Inspection::of(session.as_ref()).unwrap().failure(), None);
 }
+
+#[test]
+fn the_final_polls_continue_until_the_acknowledged_messages_appear() {
+    let after = |seconds: u8| {
+        let slice = format!("performance.now() < {seconds}000 ? [] : {SLICE}");
+        complete(&changed(&[(SLICE, &slice)]), &[options(&format!("{SETTINGS} time-limit=1 recovery-time=1"))])
+    };
+    assert_eq!(verdict(&after(12)), "passed");
+    assert!(verdict(&after(14)).contains("anomaly unseen"));
+}
+
+#[test]
+fn a_run_in_the_page_has_the_repeated_polls_too() {
+    let source = changed(&[(SLICE, &format!("performance.now() < 5000 ? [] : {SLICE}"))]);
+    for milliseconds in [4_000, 20_000] {
+        let session = run(&source, &format!("{SETTINGS} time-limit=1 recovery-time=1"), milliseconds);
+        assert_eq!(Inspection::of(session.as_ref()).unwrap().failure(), None);
+    }
+}

@@ -75,7 +75,9 @@ fn lag_explains_a_missed_deadline_if_it_takes_most_of_the_time() {
         assert_eq!(verdict(&run(bridge(""), |_, _| None)), expected, "init");
         assert_eq!(verdict(&run(bridge("workload=broadcast"), late_set(60_000))), expected, "broadcast");
         let empty_log = |_, body: &Value| Some(json!({ "offset": body["msg"], "msgs": {}, "offsets": {} }));
-        assert_eq!(verdict(&run(bridge("workload=kafka"), empty_log)), expected, "kafka");
+        // The final polls give a node as much time again.
+        let doubled = lagging("workload=kafka", 2 * period.start..2 * period.end, 2 * length);
+        assert_eq!(verdict(&run(doubled, empty_log)), expected, "kafka");
     }
 }
 

@@ -114,3 +114,14 @@ fn a_recording_of_the_second_version_keeps_its_run() {
     assert_eq!((trial.figures.ok, &trial.failure), (22, &None));
     assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "3d928c7547683c44 passed");
 }
+
+#[test]
+fn the_few_clients_of_a_link_keep_roaming() {
+    let Shared { options, source, .. } = parse(THIRD_VERSION);
+    let options = options.with("concurrency", "1").unwrap();
+    let digest = |options: &Options| outcome(script(&source).open(options).unwrap().session.as_mut(), 20_000);
+    assert_eq!(digest(&options), digest(&options.with("roaming", "on").unwrap()));
+    let latest = options.runs().next().unwrap();
+    assert_ne!(digest(&latest), digest(&options));
+    assert_eq!(digest(&latest.with("roaming", "on").unwrap()), digest(&options));
+}

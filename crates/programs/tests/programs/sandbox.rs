@@ -1,6 +1,9 @@
 //! A script reaches nothing, and each kind of excess ends with a message.
 
 use crate::{assert_verdict, complete, logs, options, run, verdict};
+use consistory_programs::{Engine, EngineLimits, Interpreter, Script, Stop, Supervised, Test};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
 
 #[track_caller]
 fn assert_end(source: &str, part: &str, is_undecided: bool) {
@@ -58,4 +61,31 @@ fn a_random_number_is_new_but_independent_of_earlier_instants() {
     };
     assert_eq!(draws(""), draws("Math.random()"));
     assert_eq!(draws("").split(' ').collect::<std::collections::BTreeSet<_>>().len(), 12);
+}
+
+/// An engine that allows an event less real time.
+struct Impatient(Supervised);
+
+impl Engine for Impatient {
+    fn start(&self, mut limits: EngineLimits) -> Result<Box<dyn Interpreter>, Stop> {
+        limits.milliseconds = 1_000;
+        self.0.start(limits)
+    }
+}
+
+#[test]
+fn a_loop_around_a_slow_built_in_function_ends_without_a_verdict() {
+    // The engine would poll after about 3,000 searches, each of which compares 40 million characters.
+    let source = "const text = 'a'.repeat(20000), part = 'a'.repeat(2000) + 'b';
+        node.on('echo', () => { while (!text.includes(part)); });";
+    let attempts = Arc::new(AtomicU32::new(0));
+    let counted = attempts.clone();
+    let (verdict, is_undecided) = Supervised::run(move |engine| {
+        counted.fetch_add(1, Ordering::Relaxed);
+        let mut test = Test::new(&Script::new(source, Impatient(engine)).unwrap(), &[options("")]);
+        test.advance(&|| false);
+        (verdict(&test), test.failed().unwrap().failure.as_ref().unwrap().is_undecided)
+    });
+    assert!(verdict.contains("too long without a pause") && is_undecided, "{verdict}");
+    assert_eq!(attempts.load(Ordering::Relaxed), 2, "the first attempt is abandoned");
 }

@@ -51,7 +51,7 @@ fn a_cycle_is_listed_edge_by_edge() {
         &[&["G-single-realtime, stale read"], &edges[..]].concat(),
     );
     // One client alternates between the nodes.
-    let session = format!("{REGISTERS} concurrency=1 consistency-models=strong-session-serializable");
+    let session = format!("{REGISTERS} concurrency=1 roaming=on consistency-models=strong-session-serializable");
     assert_report(&local(Workload::TxnRwRegister), &session, &["G-single-process", edges[0]]);
     let writes = format!("{LISTS} consistency-models=strong-read-uncommitted");
     assert_report(&local(Workload::TxnListAppend), &writes, &["G0", "without the"]);

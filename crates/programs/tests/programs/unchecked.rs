@@ -55,3 +55,30 @@ fn an_element_that_was_read_must_stay_although_its_addition_timed_out() {
     assert_verdict(&source(""), settings, "passed");
     assert_verdict(&source("all.delete(r.body.element);"), settings, "had read from");
 }
+
+#[test]
+fn a_stage_without_any_success_is_undecided() {
+    for (source, settings) in
+        [("node.on('echo', () => {});", "availability=0 test-count=2"), (crate::solution("echo").as_str(), "rate=0")]
+    {
+        let test = complete(source, &[options(settings)]);
+        assert!(verdict(&test).contains("nothing to check"), "{}", verdict(&test));
+        assert!(test.failed().unwrap().failure.as_ref().unwrap().is_undecided);
+    }
+}
+
+#[test]
+fn what_no_run_has_checked_is_undecided() {
+    let blind = "node.on('txn', (r) => node.reply(r, r.body.txn.some(([kind]) => kind === 'r')
+        ? { type: 'error', code: 30 } : { type: 'txn_ok', txn: r.body.txn }));";
+    let unreplicated = "node.on('write', (r) => node.reply(r, { type: 'write_ok' })); node.on('read', () => {});";
+    for (source, settings, expected) in [
+        (blind, "workload=txn-rw-register rate=40", "No transaction with a read"),
+        (&without_cas(11), "workload=lin-kv rate=40 availability=0 test-count=2", "was not checked: cas"),
+        (unreplicated, "workload=lin-kv node-count=3 nemesis=figure-8 availability=0", "were not completed"),
+    ] {
+        let test = complete(source, &[options(settings)]);
+        assert!(verdict(&test).contains(expected), "{}", verdict(&test));
+        assert!(test.failed().unwrap().failure.as_ref().unwrap().is_undecided);
+    }
+}

@@ -54,7 +54,7 @@ fn services_follow_the_version_of_a_link() {
     assert_eq!(logs(session.as_ref()), ["write_ok", "cas_ok", "write_ok", r#"current value "b" is not 1"#, "fast"]);
     assert_eq!(logs(run(source, "node-count=1 rate=0 latency=10", 100).as_ref())[4], "slow");
 
-    let link = Address::of_run(session.as_ref()).unwrap().to_string().replace("version=3", "version=2");
+    let link = Address::of_run(session.as_ref()).unwrap().to_string().replace("version=4", "version=2");
     let Ok(Address::Shared { options, .. }) = Address::parse(&link) else { panic!("{link}") };
     let mut earlier = script(source).open(&options).unwrap().session;
     seek(earlier.as_mut(), 100);
@@ -88,4 +88,14 @@ fn faults_excuse_only_a_few_requests_of_a_type() {
     check("nemesis=partition", "passed");
     check("nemesis=partition nemesis-interval=0.1 time-limit=100", "No request of this type");
     check("", "No request of this type");
+}
+
+#[test]
+fn a_client_stays_with_its_node_unless_it_may_roam() {
+    let source = "node.on('echo', (r) => {
+        if (r.src !== 'c' + (node.ids.indexOf(node.id) + 1)) throw new Error('a client of another node');
+        node.reply(r, { type: 'echo_ok', echo: r.body.echo });
+    });";
+    assert_verdict(source, "node-count=5 concurrency=2", "passed");
+    assert_verdict(source, "node-count=5 concurrency=2 roaming=on", "another node");
 }

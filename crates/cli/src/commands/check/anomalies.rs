@@ -1,8 +1,8 @@
 //! Formats transaction anomalies: the name, the transactions involved, and one sentence per edge.
 
-use consistory_checks::{Anomaly, History, Operation, TransactionId};
+use consistory_checks::{Anomaly, ConsistencyModel, History, Operation, TransactionId};
 use consistory_scene::{Arg, Text};
-use consistory_session::analysis::anomalies::{describe_step, name};
+use consistory_session::analysis::anomalies::{describe_step, name_with_id};
 use consistory_session::words::{Language, sentence};
 use serde_json::{Value as Json, json};
 use std::fmt::Write;
@@ -38,12 +38,21 @@ impl<'h> LabelledAnomaly<'h> {
     }
 }
 
+fn elle_name(model: Option<ConsistencyModel>, anomaly: &Anomaly) -> &'static str {
+    model.map_or_else(|| anomaly.name(), |model| model.name_of(anomaly))
+}
+
 fn in_english(text: &Text) -> String {
     sentence(Language::English, text, &|id| id.to_string())
 }
 
 /// Converts the anomalies to JSON, using `operation` for each transaction.
-pub(super) fn to_json(anomalies: &[Anomaly], history: &History, operation: &dyn Fn(usize, &Operation) -> Json) -> Json {
+pub(super) fn to_json(
+    model: Option<ConsistencyModel>,
+    anomalies: &[Anomaly],
+    history: &History,
+    operation: &dyn Fn(usize, &Operation) -> Json,
+) -> Json {
     let one = |anomaly: &Anomaly| {
         let labelled = LabelledAnomaly::new(anomaly, history);
         let transaction = |(id, record): &(TransactionId, &Operation)| {
@@ -61,7 +70,7 @@ pub(super) fn to_json(anomalies: &[Anomaly], history: &History, operation: &dyn 
         };
         let edge = |(step, explanation): (&consistory_checks::Step, String)| json!({"from": labelled.name_of(step.from), "to": labelled.name_of(step.to), "because": explanation});
         json!({
-            "name": anomaly.name(),
+            "name": elle_name(model, anomaly),
             "operations": labelled.transactions.iter().map(transaction).collect::<Vec<_>>(),
             "edges": anomaly.steps.iter().zip(labelled.sentences()).map(edge).collect::<Vec<_>>(),
         })
@@ -70,12 +79,17 @@ pub(super) fn to_json(anomalies: &[Anomaly], history: &History, operation: &dyn 
 }
 
 /// Formats the anomalies as text, using `line` for each transaction.
-pub(super) fn format_text(anomalies: &[Anomaly], history: &History, line: &dyn Fn(&Operation) -> String) -> String {
+pub(super) fn format_text(
+    model: Option<ConsistencyModel>,
+    anomalies: &[Anomaly],
+    history: &History,
+    line: &dyn Fn(&Operation) -> String,
+) -> String {
     let mut text = String::new();
     for anomaly in anomalies {
         let labelled = LabelledAnomaly::new(anomaly, history);
         // Writing to a string cannot fail.
-        let _ = writeln!(text, "{}:", in_english(&name(anomaly)));
+        let _ = writeln!(text, "{}:", in_english(&name_with_id(anomaly, elle_name(model, anomaly))));
         for (id, operation) in &labelled.transactions {
             let _ = writeln!(text, "  {} ={}", labelled.name_of(*id), line(operation));
         }

@@ -7,15 +7,22 @@ use crate::output::CliError;
 use crate::source::read_at_most;
 use consistory_checks::{Object, Operation, Value};
 use consistory_histories::{
-    BYTES_MAX, BankInvariants, ParsedHistory, ReadOptions, Workload, check_size, parse_value, read,
+    BYTES_MAX, BankInvariants, LogHistory, Message, ParsedHistory, ReadOptions, Reader, SkippedRecords, Workload,
+    check_size, parse_value,
 };
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::fs;
 
+/// The contents of a history file.
+pub(super) enum Input {
+    Objects(ParsedHistory),
+    Logs(LogHistory),
+}
+
 /// Reads and parses the history file.
-pub(super) fn read_history(arguments: &Check) -> Result<ParsedHistory, CliError> {
+pub(super) fn read_history(arguments: &Check) -> Result<Input, CliError> {
     let initial = arguments.initial.as_deref().map(|text| initial(text, arguments.object)).transpose()?;
     let (name, bytes) = read_bytes(&arguments.file)?;
     let format = arguments.format.map(|format| match format {
@@ -25,14 +32,20 @@ pub(super) fn read_history(arguments: &Check) -> Result<ParsedHistory, CliError>
     });
     let (subject, initial) = (arguments.object, initial.as_ref());
     let options = ReadOptions { format, subject, initial, ..ReadOptions::new(&name) };
-    let mut parsed = read(&bytes, &options).map_err(|error| CliError::new(format!("{name}{error}")))?;
+    let invalid = |error| CliError::new(format!("{name}{error}"));
+    let mut reader = Reader::new(bytes.into(), &options).map_err(invalid)?;
+    while reader.read_records(usize::MAX).map_err(invalid)? {}
+    if subject.is_none() && reader.has_logs() {
+        return reader.finish_logs().map(Input::Logs).map_err(invalid);
+    }
+    let mut parsed = reader.finish(&options).map_err(invalid)?;
     if arguments.final_reads {
         parsed.history.mark_last_reads_final();
     }
     if let Some(model) = arguments.model {
         parsed.retain_notes_for(model.basic());
     }
-    Ok(parsed)
+    Ok(Input::Objects(parsed))
 }
 
 /// Reads a file, or standard input for `-`, and returns its display name and its bytes. A file above the size limit is
@@ -92,13 +105,13 @@ pub(super) fn invariants(arguments: &Check, parsed: &ParsedHistory) -> Result<Ba
 }
 
 /// Formats the parser's notes and skipped records, one per line.
-pub(super) fn format_notes(parsed: &ParsedHistory) -> String {
+pub(super) fn format_notes(notes: &[Message], passed_over: &[SkippedRecords]) -> String {
     let mut output = String::new();
-    for note in &parsed.notes {
+    for note in notes {
         // Writing to a string cannot fail.
         let _ = writeln!(output, "note       {note}");
     }
-    for skipped in &parsed.passed_over {
+    for skipped in passed_over {
         let (records, first, reason) = (counted(skipped.count, "record"), skipped.first, &skipped.reason);
         let _ = writeln!(output, "skipped    {records} {reason}; the first is at {first}");
     }
@@ -106,13 +119,12 @@ pub(super) fn format_notes(parsed: &ParsedHistory) -> String {
 }
 
 /// Adds the parser's notes and skipped records to `json`, if there are any.
-pub(super) fn add_notes(json: &mut Json, parsed: &ParsedHistory) {
-    if !parsed.notes.is_empty() {
-        json["notes"] = parsed.notes.iter().map(|note| json!(note.to_string())).collect();
+pub(super) fn add_notes(json: &mut Json, notes: &[Message], passed_over: &[SkippedRecords]) {
+    if !notes.is_empty() {
+        json["notes"] = notes.iter().map(|note| json!(note.to_string())).collect();
     }
-    if !parsed.passed_over.is_empty() {
-        let skipped = parsed.passed_over.iter();
-        let skipped = skipped.map(|skipped| {
+    if !passed_over.is_empty() {
+        let skipped = passed_over.iter().map(|skipped| {
             let (line, reason) = (skipped.first.line, skipped.reason.to_string());
             json!({"count": skipped.count, "first_line": line, "reason": reason})
         });

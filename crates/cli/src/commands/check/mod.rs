@@ -5,14 +5,16 @@ mod bank;
 mod deadline;
 mod eventual;
 mod input;
+mod logs;
 mod report;
 mod unique_ids;
 
 use crate::arguments::Check;
 use crate::output::{CliError, Status, print};
-use consistory_checks::{Case, ConsistencyModel, Model, Object, Reason, Verdict};
+use consistory_checks::{Action, Call, Case, ConsistencyModel, Model, Object, Operation, Reason, Verdict};
 use consistory_histories::{ParsedHistory, Workload};
 use deadline::Output;
+use input::Input;
 use report::{Report, render};
 use std::time::Duration;
 
@@ -20,7 +22,10 @@ pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
     if let Some(subject) = arguments.object {
         require_applicable_model(subject, arguments.model)?;
     }
-    let parsed = input::read_history(arguments)?;
+    let parsed = match input::read_history(arguments)? {
+        Input::Objects(parsed) => parsed,
+        Input::Logs(history) => return logs::report(arguments, &history),
+    };
     if let Some(ids) = parsed.check_unique_ids() {
         return unique_ids::report(arguments, &parsed, &ids);
     }
@@ -47,6 +52,10 @@ fn check(arguments: &Check, parsed: &ParsedHistory, model: ConsistencyModel) -> 
     let output = |report: Report<'_>| render(arguments, parsed, &report);
     if is_empty(parsed) {
         return output(Report::new(model.id(), &Verdict::Undecided { reason: Reason::Empty }));
+    }
+    if !has_observation(parsed) {
+        let why = Some("no operation has returned anything that could violate a model");
+        return output(Report { why, ..Report::new(model.id(), &Verdict::Undecided { reason: Reason::Empty }) });
     }
     let undecided = output(Report::new(model.id(), &Verdict::Undecided { reason: Reason::Budget }));
     let allowed = Duration::from_micros(arguments.budget);
@@ -76,6 +85,22 @@ fn check(arguments: &Check, parsed: &ParsedHistory, model: ConsistencyModel) -> 
 
 fn is_empty(parsed: &ParsedHistory) -> bool {
     parsed.history.operations().is_empty() && parsed.history.aborted().is_empty()
+}
+
+/// Returns whether an operation has succeeded, and one that observes the object has if any was tried.
+fn has_observation(parsed: &ParsedHistory) -> bool {
+    let observes = |operation: &&Operation| match &operation.call {
+        Call::Read | Call::Dequeue | Call::Contains(_) | Call::CompareAndSet(..) | Call::Acquire => true,
+        Call::Transaction(actions) => actions.iter().any(|action| matches!(action, Action::Read(_))),
+        _ => false,
+    };
+    let all = parsed.history.operations().iter().chain(parsed.history.aborted());
+    let mut succeeded = parsed.history.operations().iter().filter(|operation| operation.returned().is_some());
+    if all.filter(observes).count() > 0 {
+        succeeded.any(|operation| observes(&operation))
+    } else {
+        succeeded.next().is_some()
+    }
 }
 
 fn require_applicable_model(subject: Workload, model: Option<ConsistencyModel>) -> Result<(), CliError> {

@@ -41,12 +41,22 @@ pub(super) fn print_report(arguments: &Check, parsed: &ParsedHistory, report: &R
     print(&render(arguments, parsed, report).text)
 }
 
+/// Returns the exit status for a verdict.
+pub(super) fn status(verdict: &Verdict) -> Status {
+    match verdict {
+        Verdict::Valid { .. } => Status::Success,
+        Verdict::Invalid { .. } => Status::Violated,
+        Verdict::Undecided { .. } => Status::Undecided,
+    }
+}
+
 /// Formats a verdict as the arguments ask.
 pub(super) fn render(arguments: &Check, parsed: &ParsedHistory, report: &Report<'_>) -> Output {
-    let (status, bare) = match report.verdict {
-        Verdict::Valid { .. } => (Status::Success, Verdict::Valid { witness: Vec::new() }),
-        Verdict::Invalid { .. } => (Status::Violated, Verdict::Invalid { conflict: Vec::new() }),
-        Verdict::Undecided { reason } => (Status::Undecided, Verdict::Undecided { reason: *reason }),
+    let status = status(report.verdict);
+    let bare = match report.verdict {
+        Verdict::Valid { .. } => Verdict::Valid { witness: Vec::new() },
+        Verdict::Invalid { .. } => Verdict::Invalid { conflict: Vec::new() },
+        Verdict::Undecided { reason } => Verdict::Undecided { reason: *reason },
     };
     let verdict = if arguments.no_explain { &bare } else { report.verdict };
     let Report { model, why, anomalies, unexplained, .. } = *report;
@@ -60,14 +70,15 @@ pub(super) fn render(arguments: &Check, parsed: &ParsedHistory, report: &Report<
         }
         if parsed.subject == Workload::Of(Object::Transactions) {
             let operation = |index: usize, operation: &Operation| operation_json(index, operation, parsed);
-            json["anomalies"] = anomalies::to_json(anomalies, &parsed.history, &operation);
+            json["anomalies"] = anomalies::to_json(arguments.model, anomalies, &parsed.history, &operation);
         }
-        input::add_notes(&mut json, parsed);
+        input::add_notes(&mut json, &parsed.notes, &parsed.passed_over);
         return Output { text: format!("{json}\n"), status };
     }
     let line = |operation: &Operation| format_operation(operation, parsed);
-    let anomalies = anomalies::format_text(anomalies, &parsed.history, &line);
-    let text = format_text(parsed, &Report { verdict, ..*report }) + &anomalies + &input::format_notes(parsed);
+    let anomalies = anomalies::format_text(arguments.model, anomalies, &parsed.history, &line);
+    let notes = input::format_notes(&parsed.notes, &parsed.passed_over);
+    let text = format_text(parsed, &Report { verdict, ..*report }) + &anomalies + &notes;
     Output { text, status }
 }
 
@@ -154,7 +165,7 @@ pub(super) fn counted(count: usize, noun: &str) -> String {
 }
 
 /// Formats a value. Of a long one, such as a read of a large set, only the beginning and the end are kept.
-fn format_value(value: &Value) -> String {
+pub(super) fn format_value(value: &Value) -> String {
     let text = value.to_string();
     let starts = || text.char_indices().map(|(start, _)| start);
     match (starts().nth(VALUE_CHARS_MAX / 2), starts().nth_back(VALUE_CHARS_MAX / 2 - 1)) {

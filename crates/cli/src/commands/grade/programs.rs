@@ -1,13 +1,14 @@
 //! Grades programs, if `--from` is a programming challenge or an assignment that has some.
 
 use super::Grade;
+use crate::commands::test::with_engine;
 use crate::output::CliError;
 use consistory_course::Address;
 use consistory_grading::programs::Grading;
 use consistory_grading::report::Row;
 use consistory_grading::{Submission, unwrapped};
-use consistory_programs::{CHALLENGES, Challenge, Script};
-use consistory_session::SessionError;
+use consistory_programs::{CHALLENGES, Challenge};
+use std::time::Instant;
 
 /// Returns the programming challenges of `--from`. If there are none, runs are graded.
 pub(super) fn assigned(arguments: &Grade) -> Result<Vec<&'static Challenge>, CliError> {
@@ -27,7 +28,14 @@ pub(super) fn assigned(arguments: &Grade) -> Result<Vec<&'static Challenge>, Cli
 
 /// Tests the programs of a submission.
 pub(super) fn row(challenges: &[&'static Challenge], submission: &Submission) -> Row {
-    Grading::new(challenges, submission, &load).advance(&|| false).expect("nothing interrupts the tests")
+    let challenges = challenges.to_vec();
+    let submission = submission.clone();
+    with_engine(move |load| {
+        let mut grading = Grading::new(&challenges, &submission, load);
+        let start = Instant::now();
+        let allowed = grading.time_allowed();
+        grading.advance(&|| start.elapsed() > allowed).unwrap_or_else(|| grading.out_of_time())
+    })
 }
 
 fn reject_options_of_runs(arguments: &Grade) -> Result<(), CliError> {
@@ -44,8 +52,4 @@ fn reject_options_of_runs(arguments: &Grade) -> Result<(), CliError> {
             Err(CliError::new(format!("{name}: a programming challenge has its own test; omit this option.")))
         }
     }
-}
-
-fn load(source: &str) -> Result<Script, SessionError> {
-    crate::commands::test::script(source).map_err(SessionError::new)
 }

@@ -36,8 +36,9 @@ pub(crate) fn execute(command: &LessonCommand) -> Result<Status, CliError> {
         LessonCommand::Check { files, notes } => {
             // A file that cannot be read is reported before the others are run.
             let inputs: Vec<_> = files.iter().map(|file| Input::read(file, *notes)).collect::<Result<_, _>>()?;
-            let passes: Vec<bool> = inputs.iter().map(Input::check).collect::<Result<_, _>>()?;
-            Ok(if passes.contains(&false) { Status::Violated } else { Status::Success })
+            let statuses: Vec<Status> = inputs.iter().map(Input::check).collect::<Result<_, _>>()?;
+            let worst = [Status::Violated, Status::Undecided].into_iter().find(|status| statuses.contains(status));
+            Ok(worst.unwrap_or(Status::Success))
         }
         LessonCommand::Link { file } => {
             let (name, text) = read(file)?;
@@ -62,6 +63,10 @@ struct Input {
 struct Report {
     /// A line for each problem, with its position.
     problems: Vec<String>,
+    /// A line for each part that could not be checked.
+    unchecked: Vec<String>,
+    /// Whether the file has only such parts.
+    is_undecided: bool,
     /// What the file contains.
     summary: String,
 }
@@ -87,23 +92,38 @@ impl Input {
         Ok(Self { text: decode(&name, &bytes)?, name, is_notes: false })
     }
 
-    /// Prints its problems or its summary. Returns whether it has no problems.
-    fn check(&self) -> Result<bool, CliError> {
+    /// Prints its problems or its summary, and what was not checked.
+    fn check(&self) -> Result<Status, CliError> {
         let Self { name, text, is_notes } = self;
-        let Report { problems, summary } =
+        let Report { problems, unchecked, is_undecided, summary } =
             if *is_notes { notes::check(name, text) } else { check_document(name, text) };
-        let success = problems.is_empty().then(|| format!("{name}: ok ({summary})"));
-        problems.iter().chain(&success).try_for_each(|line| print(&format!("{}\n", escape_line(line))))?;
-        Ok(problems.is_empty())
+        let (status, conclusion) = if !problems.is_empty() {
+            (Status::Violated, None)
+        } else if is_undecided {
+            (Status::Undecided, Some(format!("{name}: undecided ({summary})")))
+        } else {
+            (Status::Success, Some(format!("{name}: ok ({summary})")))
+        };
+        let mut lines = problems.iter().chain(&unchecked).chain(&conclusion);
+        lines.try_for_each(|line| print(&format!("{}\n", escape_line(line))))?;
+        Ok(status)
     }
 }
 
 fn check_document(name: &str, text: &str) -> Report {
-    let (problems, summary) = match Document::parse(text) {
-        Ok(document) => (document.check(), summary(&document)),
-        Err(problems) => (problems, String::new()),
+    let document = Document::parse(text);
+    let (problems, summary) = match &document {
+        Ok(document) => (document.check(), summary(document)),
+        Err(problems) => (problems.clone(), String::new()),
     };
-    Report { problems: problems.iter().map(|problem| describe(name, problem)).collect(), summary }
+    let lacks_solution = matches!(&document, Ok(Document::Challenge(one)) if one.examples(true).next().is_none());
+    let unchecked = lacks_solution.then(|| format!("{name}: not checked: whether it can be solved; add a solution."));
+    Report {
+        problems: problems.iter().map(|problem| describe(name, problem)).collect(),
+        unchecked: unchecked.into_iter().collect(),
+        is_undecided: false,
+        summary,
+    }
 }
 
 fn summary(document: &Document) -> String {

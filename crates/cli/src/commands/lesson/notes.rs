@@ -28,14 +28,23 @@ pub(super) fn check(name: &str, text: &str) -> Report {
     let mut figures = blocks(text);
     figures.retain(|block| block.label.eq_ignore_ascii_case(LABEL));
     let mut problems = Vec::new();
+    let mut unchecked = Vec::new();
+    let mut unchecked_figures = 0;
     for block in &figures {
         let mut found = check_block(block);
         found.sort_by_key(|problem| problem.line);
         for Problem { line, column, message } in found {
             problems.push(format!("{name}:{}:{column}: {message}", block.line + line));
         }
+        let Some(address) = link_of(block).and_then(|(fragment, _)| Address::parse(&fragment)) else { continue };
+        if has_remote_document(&address) {
+            unchecked
+                .push(format!("{name}:{}:1: not checked: a document on another site; check its file.", block.line));
+            unchecked_figures += usize::from(!matches!(address, Address::Assignment(_)));
+        }
     }
-    Report { problems, summary: format!("figures: {}", figures.len()) }
+    let is_undecided = unchecked_figures > 0 && unchecked_figures == figures.len();
+    Report { problems, unchecked, is_undecided, summary: format!("figures: {}", figures.len()) }
 }
 
 /// What is wrong with a block.
@@ -57,20 +66,15 @@ fn check_block(block: &Block<'_>) -> Vec<Problem> {
     if block.label != LABEL {
         problems.push(Problem::new(0, format!("Write the label in lower case: {LABEL}.")));
     }
-    let mut statements = Vec::new();
     for (line, number) in block.code.lines().map(str::trim).zip(1..) {
-        if let Some(option) = line.strip_prefix("#|") {
-            if !option.split_once(':').is_some_and(|(name, _)| OPTIONS.contains(&name.trim())) {
-                let names = OPTIONS.join(", ");
-                problems.push(Problem::new(number, format!("Write an option as “#| NAME: VALUE”. Names: {names}.")));
-            }
-        } else if line.starts_with("#/") || !(line.is_empty() || line.starts_with('#')) {
-            statements.push((line, number));
+        if let Some(option) = line.strip_prefix("#|")
+            && !option.split_once(':').is_some_and(|(name, _)| OPTIONS.contains(&name.trim()))
+        {
+            let names = OPTIONS.join(", ");
+            problems.push(Problem::new(number, format!("Write an option as “#| NAME: VALUE”. Names: {names}.")));
         }
     }
-    if let [(link, number)] = statements[..]
-        && let Some(fragment) = fragment_of(link)
-    {
+    if let Some((fragment, number)) = link_of(block) {
         problems.extend(check_link(&fragment).into_iter().map(|message| Problem::new(number, message)));
     } else {
         problems.extend(check_run(open_text(&block.code)).iter().map(|error| Problem {
@@ -80,6 +84,15 @@ fn check_block(block: &Block<'_>) -> Vec<Problem> {
         }));
     }
     problems
+}
+
+/// Returns the fragment and the line of a block's only statement, if that is a link.
+fn link_of(block: &Block<'_>) -> Option<(String, u32)> {
+    let is_statement = |line: &str| line.starts_with("#/") || !(line.is_empty() || line.starts_with('#'));
+    let statements: Vec<_> =
+        block.code.lines().map(str::trim).zip(1..).filter(|(line, _)| is_statement(line)).collect();
+    let [(link, number)] = statements[..] else { return None };
+    Some((fragment_of(link)?, number))
 }
 
 /// Returns the fragment of a line that is just a link. Like `fences.js`, it does not look into text or a redirect.
@@ -128,6 +141,14 @@ fn check_page(address: &Address) -> Vec<String> {
             None => Vec::new(),
         },
         _ => Vec::new(),
+    }
+}
+
+fn has_remote_document(address: &Address) -> bool {
+    match address {
+        Address::Assignment(assignment) => assignment.items.iter().any(has_remote_document),
+        Address::Document(origin, _) | Address::Essay(origin, _) => origin.text(Language::English).is_none(),
+        _ => false,
     }
 }
 

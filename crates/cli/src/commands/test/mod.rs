@@ -3,6 +3,7 @@
 #[cfg(unix)]
 mod cleanup;
 mod cluster;
+mod engine;
 mod logging;
 mod options;
 mod pipes;
@@ -11,6 +12,7 @@ mod recording;
 mod report;
 mod starvation;
 
+pub(crate) use engine::with_engine;
 pub(crate) use options::Test;
 
 use crate::output::{CliError, Status};
@@ -20,50 +22,53 @@ use consistory_programs::{Address, Figures, Options, Script, Trial};
 use consistory_scene::Text;
 use consistory_session::words::{Language, sentence_with};
 use recording::Recording;
-use report::Report;
+use report::{Output, Report, Style};
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Instant;
 
 pub(crate) fn execute(arguments: &Test) -> Result<Status, CliError> {
     let stages = arguments.stages()?;
     let progress = (!arguments.logging.is_on()).then(|| Progress::spinner("testing"));
-    let report = match (&arguments.js, &arguments.bin) {
-        (Some(file), _) => test_script(file, &stages)?,
-        (None, Some(program)) => test_executable(arguments, program, &stages)?,
+    let style = Style { is_json: arguments.json, challenge: arguments.challenge };
+    let output = match (&arguments.js, &arguments.bin) {
+        (Some(file), _) => test_script(file, &stages, style)?,
+        (None, Some(program)) => test_executable(arguments, program, &stages)?.render(style),
         (None, None) => unreachable!("clap requires one of them"),
     };
     drop(progress);
-    report.print(arguments)
+    output.print()
 }
 
 fn english(text: &Text) -> String {
     sentence_with(Language::English, &[consistory_programs::WORDS], text, &|id| id.to_string())
 }
 
-#[cfg(feature = "javascript")]
-pub(super) fn script(source: &str) -> Result<Script, Text> {
-    Script::new(source, consistory_programs::QuickJs).map_err(|error| error.text)
-}
-
-#[cfg(not(feature = "javascript"))]
-pub(super) fn script(_source: &str) -> Result<Script, Text> {
-    Err(Text::plain("this build has no JavaScript engine; install it with its default features"))
-}
-
-fn test_script(file: &str, stages: &[Options]) -> Result<Report, CliError> {
+fn test_script(file: &str, stages: &[Options], style: Style) -> Result<Output, CliError> {
     let (name, bytes) = read_at_most(file, Script::BYTES_MAX as u64 + 1)?;
-    let script = Script::decode(&bytes).map_err(|error| error.text).and_then(|source| script(&source));
-    let script = script.map_err(|text| CliError::new(format!("{name}: {}", english(&text))))?;
-    let mut test = consistory_programs::Test::new(&script, stages);
-    test.advance(&|| false);
-    let link = |trial: &Trial| Some(Address::of_run(trial.open().ok()?.session.as_ref())?.to_string());
-    Ok(Report {
-        passed: test.progress().0,
-        figures: test.figures().to_vec(),
-        failed: test.failed().cloned(),
-        link: test.failed().and_then(link),
-        ..Report::default()
-    })
+    // Options cannot be sent to another thread, but their texts can.
+    let owned = |stage: &Options| stage.pairs().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    let stages: Vec<BTreeMap<String, String>> = stages.iter().map(owned).collect();
+    let output = with_engine(move |load| {
+        let stages: Vec<Options> = stages.iter().map(options_from).collect();
+        let script = Script::decode(&bytes).and_then(|source| load(&source)).map_err(|error| english(&error.text))?;
+        let mut test = consistory_programs::Test::new(&script, &stages);
+        test.advance(&|| false);
+        let link = |trial: &Trial| Some(Address::of_run(trial.open().ok()?.session.as_ref())?.to_string());
+        let report = Report {
+            passed: test.progress().0,
+            figures: test.figures().to_vec(),
+            failed: test.failed().cloned(),
+            link: test.failed().and_then(link),
+            ..Report::default()
+        };
+        Ok(report.render(style))
+    });
+    output.map_err(|message: String| CliError::new(format!("{name}: {message}")))
+}
+
+fn options_from(given: &BTreeMap<String, String>) -> Options {
+    Options::parse(given.iter().map(|(name, value)| (name.as_str(), value.as_str()))).expect("they were valid before")
 }
 
 fn test_executable(arguments: &Test, program: &Path, stages: &[Options]) -> Result<Report, CliError> {
@@ -74,15 +79,19 @@ fn test_executable(arguments: &Test, program: &Path, stages: &[Options]) -> Resu
     let mut report = Report::default();
     for (stage, options) in stages.iter().enumerate() {
         report.figures.push(Figures::default());
-        for run in options.runs() {
+        let mut runs = options.runs().peekable();
+        while let Some(run) = runs.next() {
             let bridge = cluster::run(program, arguments, &run)?;
             let check_start = Instant::now();
-            let trial = bridge.judge();
+            let mut trial = bridge.judge();
             *report.check_time.get_or_insert_default() += check_start.elapsed();
+            report.figures[stage].add(&trial.figures);
+            if runs.peek().is_none() {
+                trial.conclude_stage(&report.figures[stage]);
+            }
             if arguments.record.is_some() || trial.failure.is_some() {
                 report.recording = Some(Recording::save(&trial, arguments.record.as_deref())?);
             }
-            report.figures[stage].add(&trial.figures);
             if trial.failure.is_some() {
                 return Ok(Report { failed: Some(trial), ..report });
             }

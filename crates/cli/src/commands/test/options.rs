@@ -88,6 +88,8 @@ run_options! {
     nodes: "NAMES",
     /// Number of clients, or a multiple of the nodes such as 2n [default: 1n]
     concurrency: "N",
+    /// Whether each request goes to a random node if there are fewer clients than nodes [default: off]
+    roaming: "on|off",
     /// How long clients send requests [default: 60]
     time_limit: "SECONDS",
     /// Requests per second [default: 5]
@@ -109,6 +111,9 @@ run_options! {
     consistency_models: "MODELS",
     /// Whether transactions end with a read of all keys, on which the nodes must agree [default: off]
     final_reads: "on|off",
+    /// Whether in kafka a poll from 0 must begin with the first message, and listed offsets must have been committed
+    /// [default: off]
+    strict_offsets: "on|off",
     /// Number of keys that transactions and kafka use at a time [default: 10]
     key_count: "N",
     /// Most reads and writes in a transaction [default: 4]

@@ -1,10 +1,10 @@
 //! Prints the result of a test.
 
+use super::english;
 use super::recording::Recording;
-use super::{Test, english};
 use crate::output::{CliError, Status, escape_line, print, print_json};
 use consistory_kernel::Time;
-use consistory_programs::{Clue, Explanation, Failure, Figures, Trial};
+use consistory_programs::{Challenge, Clue, Explanation, Failure, Figures, Trial};
 use consistory_scene::Text;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -21,6 +21,35 @@ pub(super) struct Report {
     pub(super) recording: Option<Recording>,
     /// How long it took to judge the runs of an executable.
     pub(super) check_time: Option<Duration>,
+}
+
+/// How to print a report.
+#[derive(Clone, Copy)]
+pub(super) struct Style {
+    pub(super) is_json: bool,
+    /// The challenge whose stages were run.
+    pub(super) challenge: Option<&'static Challenge>,
+}
+
+/// A report that is ready to be printed. Unlike a [`Report`], it can be sent between threads.
+pub(super) struct Output {
+    status: Status,
+    content: Content,
+}
+
+enum Content {
+    Json(Value),
+    Text(String),
+}
+
+impl Output {
+    pub(super) fn print(&self) -> Result<Status, CliError> {
+        match &self.content {
+            Content::Json(json) => print_json(json)?,
+            Content::Text(text) => print(text)?,
+        }
+        Ok(self.status)
+    }
 }
 
 fn sentences(texts: &[Text]) -> Vec<String> {
@@ -63,34 +92,33 @@ fn trace_json(explanation: &Explanation) -> Value {
 }
 
 impl Report {
-    pub(super) fn print(&self, arguments: &Test) -> Result<Status, CliError> {
+    pub(super) fn render(&self, style: Style) -> Output {
         let (status, verdict) = match self.failed.as_ref().and_then(|trial| trial.failure.as_ref()) {
             None => (Status::Success, "passed"),
             Some(failure) if failure.is_undecided => (Status::Undecided, "undecided"),
             Some(_) => (Status::Violated, "failed"),
         };
-        if arguments.json {
-            print_json(&self.json(verdict))?;
+        let content = if style.is_json {
+            Content::Json(self.json(verdict))
         } else {
-            let lines: Vec<_> =
-                self.lines(arguments, verdict).iter().map(|line| escape_line(line).into_owned() + "\n").collect();
-            print(&lines.concat())?;
-        }
-        Ok(status)
+            let lines = self.lines(style.challenge, verdict);
+            Content::Text(lines.iter().map(|line| escape_line(line).into_owned() + "\n").collect())
+        };
+        Output { status, content }
     }
 
-    fn lines(&self, arguments: &Test, verdict: &str) -> Vec<String> {
+    fn lines(&self, challenge: Option<&Challenge>, verdict: &str) -> Vec<String> {
         let mut lines = Vec::new();
         let mut section = |title: String, items: Vec<String>| {
             lines.extend((!items.is_empty()).then_some(title));
             lines.extend(items.iter().map(|item| format!("  {item}")));
         };
         for (stage, figures) in self.figures.iter().enumerate() {
-            let title = arguments.challenge.and_then(|challenge| challenge.stage_title(stage));
+            let title = challenge.and_then(|challenge| challenge.stage_title(stage));
             // A test ends with the stage that does not pass.
             let outcome = if stage + 1 == self.figures.len() { verdict } else { "passed" };
             // The user has not chosen the rate of a challenge.
-            let rate = if arguments.challenge.is_none() { figures.low_rate() } else { None };
+            let rate = if challenge.is_none() { figures.low_rate() } else { None };
             section(
                 title.map_or("Totals".to_owned(), |key| format!("{}: {outcome}", english(&Text::key(key)))),
                 figures.lines().iter().chain(&rate).map(english).collect(),

@@ -113,6 +113,10 @@ impl Failure {
         Self { is_undecided: true, ..Self::new(Text::key("program.undecided")) }
     }
 
+    pub(in crate::testing) fn unchecked(text: Text) -> Self {
+        Self { text, ..Self::undecided() }
+    }
+
     /// Describes an anomaly among `calls`, which is certain once `last` has ended.
     pub(super) fn of_anomaly(config: &Config, name: &'static str, reason: Text, calls: &[&Call], last: &Call) -> Self {
         let at = last.end.as_ref().map(|end| (end.step, end.time));

@@ -43,7 +43,7 @@ pub(super) fn finished(run: &Execution, calls: &[Call], figures: &Figures) -> Op
         return Some(allow_for_lag(&run.config, failure));
     }
     let wrong = results(&run.config, calls).map(|failure| allow_for_lag(&run.config, failure));
-    let missed = || goals_despite_lag(run, calls, figures).or_else(|| transactions::require_a_write(calls));
+    let missed = || goals_despite_lag(run, calls, figures).or_else(|| transactions::require_writes_and_reads(calls));
     let mut failure = wrong.or_else(missed)?;
     if failure.anomaly.is_some() {
         let failed = calls.iter().filter(|call| call.result().is_none() && failure.evidence.contains(&call.invoked_at));

@@ -24,19 +24,25 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
         config.options.models.iter().filter_map(|model| match model.check(case, &Budget::new(SEARCH_STEPS)) {
             Ok(violation) => Some(explain(config, &sessions, *model, &violation?)),
             Err(Reason::Empty) => None,
+            Err(Reason::Ambiguous) => {
+                let text = Text::key("program.txn.open").with("model", plain(model.id()));
+                Some(Failure::unchecked(text))
+            }
             Err(_) => Some(Failure::undecided()),
         });
     failures.min_by_key(|failure| (failure.is_undecided, failure.at))
 }
 
-/// Withholds the verdict on a whole run in which every write has failed, since any model allows that.
-pub(super) fn require_a_write(calls: &[Call]) -> Option<Failure> {
-    let is_write = |access: &Access| !matches!(access, Access::Read { .. });
-    let has_write =
-        |call: &&Call| matches!(&call.op, Op::Txn(transaction) if transaction.accesses().iter().any(is_write));
-    let writers: Vec<&Call> = calls.iter().filter(has_write).collect();
-    let is_empty = !writers.is_empty() && writers.iter().all(|call| call.result().is_none());
-    is_empty.then(|| Failure { text: Text::key("program.txn.no-writes"), ..Failure::undecided() })
+/// Withholds the verdict on a whole run in which every write has failed, or every read, since any model allows that.
+pub(super) fn require_writes_and_reads(calls: &[Call]) -> Option<Failure> {
+    [(false, "program.txn.no-writes"), (true, "program.txn.no-reads")].into_iter().find_map(|(is_read, key)| {
+        let is_wanted = |access: &Access| matches!(access, Access::Read { .. }) == is_read;
+        let has_access =
+            |call: &&Call| matches!(&call.op, Op::Txn(transaction) if transaction.accesses().iter().any(is_wanted));
+        let tried: Vec<&Call> = calls.iter().filter(has_access).collect();
+        let is_empty = !tried.is_empty() && tried.iter().all(|call| call.result().is_none());
+        is_empty.then(|| Failure::unchecked(Text::key(key)))
+    })
 }
 
 /// Lists the transactions as T1, T2 and so on, and then the dependencies between them.

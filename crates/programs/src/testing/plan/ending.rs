@@ -3,7 +3,8 @@
 use super::{Plan, operation};
 use crate::contract::{LogOp, Op, Scan, Transaction, Workload};
 use crate::host::Config;
-use crate::options::{Nemesis, Options, SECOND};
+use crate::options::{Nemesis, Options, SECOND, Version};
+use crate::testing::final_polls;
 use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Time};
 use std::collections::BTreeSet;
 
@@ -22,6 +23,9 @@ impl Plan {
         }
         let start = self.edits.last().map_or(0, |(moment, _)| moment.time) + PAUSE;
         self.ending = Some(start);
+        if options.workload == Workload::Kafka && options.version >= Version::Fourth {
+            self.spare_polls = final_polls::ROUNDS_MAX;
+        }
         if self.edits.iter().any(|(_, edit)| operation(edit).is_none()) {
             self.push(start, Edit::Calm);
         }

@@ -24,6 +24,10 @@ pub(crate) struct Plan {
     pub(crate) ending: Option<Time>,
     /// What adds further edits during the run, starting at `until`.
     pub(crate) schedule: Option<Schedule>,
+    /// Whether its schedule has reached the time limit before its end.
+    pub(crate) is_given_up: bool,
+    /// How often the final polls may still be repeated.
+    pub(crate) spare_polls: u32,
 }
 
 impl Plan {
@@ -39,6 +43,11 @@ impl Plan {
         plan.add_requests(config, start, &mut random);
         plan.edits.sort_by_key(|(moment, _)| *moment);
         plan.with_ending(config)
+    }
+
+    /// Returns whether its edits depend on what the program does.
+    pub(crate) fn is_adaptive(&self) -> bool {
+        self.schedule.is_some() || self.spare_polls > 0
     }
 
     fn push(&mut self, time: Time, edit: Edit) {

@@ -60,15 +60,13 @@ impl Plan {
                 (workload, _) => Op::Read { key: (workload == Workload::LinKv).then_some(key), is_final: false },
             };
             let client = consumer.unwrap_or_else(|| random.below(options.clients));
-            // A client stays with one node, unless that would leave nodes without requests.
-            let node =
-                if options.clients < options.nodes { random.below(options.nodes) } else { client % options.nodes };
+            let node = if options.has_roaming_clients() { random.below(options.nodes) } else { client % options.nodes };
             requests.push(Request { time, client: config.client(client), node: ProcessId(node), op });
         }
         match options.version {
             Version::First => {}
             // Otherwise a store that keeps the largest value, or takes 0 for a missing one, would pass.
-            Version::Second | Version::Third => {
+            Version::Second | Version::Third | Version::Fourth => {
                 random.replace_values(requests.iter_mut().map(|request| &mut request.op));
             }
         }

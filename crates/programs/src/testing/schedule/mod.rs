@@ -65,8 +65,8 @@ impl Driver {
     pub(super) fn react(&mut self, world: &AnyWorld, journal: &Journal, plan: &mut Plan) -> bool {
         let now = world.time();
         self.cluster.observe(world, journal);
-        let is_over =
-            now >= self.deadline || self.task.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_ready();
+        plan.is_given_up = now >= self.deadline;
+        let is_over = plan.is_given_up || self.task.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_ready();
         plan.edits.extend(self.cluster.take_edits().into_iter().map(|edit| (Moment::after(now), edit)));
         plan.until = if is_over { now } else { self.cluster.wakes_at().min(self.deadline) };
         is_over

@@ -8,6 +8,11 @@ const SHOWN_MAX: usize = 8;
 
 /// Returns the formal and the common name of an anomaly: `G-single, read skew`.
 pub fn name(anomaly: &Anomaly) -> Text {
+    name_with_id(anomaly, anomaly.name())
+}
+
+/// Like [`name`], with the formal name that a [model gives it](consistory_checks::ConsistencyModel::name_of).
+pub fn name_with_id(anomaly: &Anomaly, id: &str) -> Text {
     let name_key = match anomaly.phenomenon {
         Phenomenon::WriteCycle => "anomaly.write-cycle",
         Phenomenon::AbortedRead => "anomaly.aborted-read",
@@ -24,7 +29,7 @@ pub fn name(anomaly: &Anomaly) -> Text {
         Phenomenon::WriteSkew => "anomaly.write-skew",
     };
     let name = Arg::Word(name_key);
-    Text::key("anomaly.name").with("id", Arg::Plain(anomaly.name().to_owned())).with("name", name)
+    Text::key("anomaly.name").with("id", Arg::Plain(id.to_owned())).with("name", name)
 }
 
 /// Describes one edge of an anomaly: why a transaction precedes or contradicts another. `party` names a transaction.

@@ -1,9 +1,10 @@
 //! Imports a history file into the form that the history panels show.
 
 use crate::verdicts::Verdicts;
-use consistory_checks::{Action, Call, Model, Object, Operation, Value};
+use consistory_checks::{Action, Call, History, Model, Object, Operation, Value};
 use consistory_histories::{
-    BankInvariants, Message, ParseError, ParsedHistory, ReadOptions, Reader, Workload, parse_value,
+    BankInvariants, Fault, LogHistory, Message, ParseError, ParsedHistory, ReadOptions, Reader, SkippedRecords,
+    Workload, parse_value,
 };
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_resources::SessionError;
@@ -37,11 +38,11 @@ pub struct ImportedHistory {
     pub notes: Vec<Text>,
     /// The faults, with the names that the file gives them.
     pub bands: Vec<FaultInterval>,
-    /// The violation of a bank's invariants if its reads show one, or a duplicate among generated ids.
+    /// The violation of a bank's invariants if its reads show one, a duplicate among generated ids, or an anomaly of logs.
     pub breach: Option<Text>,
     /// Whether consistency models apply and the initial state is known, so that they can be checked.
     pub can_be_judged: bool,
-    /// The result for a history of generated ids that has no duplicate.
+    /// The result for generated ids or for logs, unless it is a [`breach`](Self::breach).
     pub unique_ids: Option<Text>,
     /// Whether it is a bank whose initial balances are unknown.
     pub needs_balances: bool,
@@ -121,6 +122,10 @@ impl HistoryReader {
 
     /// Returns the imported history.
     pub fn finish(self) -> Result<ImportedHistory, SessionError> {
+        if self.subject.is_none() && self.reader.has_logs() {
+            let history = self.reader.finish_logs().map_err(|cause| error(&cause))?;
+            return Ok(ImportedHistory::of_logs(&history, self.has_final_reads));
+        }
         let recorded = self.reader.finish(&reading(&self.name, self.subject, self.initial.as_ref()));
         let mut recorded = recorded.map_err(|cause| error(&cause))?;
         if self.has_final_reads {
@@ -138,16 +143,10 @@ impl ImportedHistory {
     fn new(recorded: &ParsedHistory, has_initial: bool) -> Self {
         let operations = recorded.history.operations();
         let ends = || operations.iter().flat_map(|one| [Some(one.invoked_at), one.ended_at]).flatten();
-        let first = ends().chain(recorded.faults.iter().map(|fault| fault.from)).min().unwrap_or(0);
-        let is_timed = recorded.is_timed && ends().max().unwrap_or(0).saturating_sub(first) >= TIMED_NS;
-        // Microseconds, as everywhere in the page.
-        let time = |time: u64| if is_timed { time.saturating_sub(first) / 1_000 } else { time.saturating_sub(first) };
-        let mut clients: BTreeMap<String, usize> = BTreeMap::new();
-        let mut client = |process: u64| {
-            let next = clients.len();
-            let index = *clients.entry(recorded.process_name(process)).or_insert(next);
-            ProcessId(u16::try_from(index).unwrap_or(u16::MAX))
-        };
+        let axis = Axis::new(&ends(), &recorded.faults, recorded.is_timed);
+        let time = |time: u64| axis.time(time);
+        let mut clients = Clients::default();
+        let mut client = |process: u64| clients.id(recorded.process_name(process));
         let ids = recorded.check_unique_ids();
         let label_of = |operation: &Operation| {
             Text::plain(truncated(&if ids.is_some() { id_label(operation) } else { label(operation) }))
@@ -174,10 +173,6 @@ impl ImportedHistory {
         for aborted in aborted {
             seen.push(failed(aborted, client(aborted.process), label_of(aborted), &time));
         }
-        let bands = recorded.faults.iter().map(|fault| {
-            let (from, until) = (time(fault.from), fault.until.map(time));
-            FaultInterval { what: fault.what.clone(), from, until }
-        });
         let is_bank = recorded.subject == Workload::Bank;
         let terms =
             if has_initial { BankInvariants::from_balances(&recorded.initial) } else { BankInvariants::default() };
@@ -186,26 +181,16 @@ impl ImportedHistory {
         let ids_summary = |has_duplicate: bool| {
             ids.as_ref().filter(|ids| ids.duplicate.is_some() == has_duplicate).map(|ids| text(&ids.summary))
         };
-        let mut names = vec![String::new(); clients.len()];
-        for (name, index) in clients {
-            names[index] = name;
-        }
-        let skipped = recorded.passed_over.iter().map(|skipped| {
-            let reason = Arg::Text(Box::new(text(&skipped.reason)));
-            let count = Arg::Number(i64::try_from(skipped.count).unwrap_or(i64::MAX));
-            let line = Arg::Number(i64::try_from(skipped.first.line).unwrap_or(i64::MAX));
-            Text::key("note.left-out").with("count", count).with("reason", reason).with("line", line)
-        });
         Self {
-            bands: bands.collect(),
+            bands: axis.bands(&recorded.faults),
             subject: if ids.is_some() { "subject.unique-ids" } else { subject_name(recorded.subject) },
-            notes: recorded.notes.iter().map(text).chain(skipped).collect(),
+            notes: notes(&recorded.notes, &recorded.passed_over),
             breach: breach.map(|breach| text(&breach.told)).or_else(|| ids_summary(true)),
             can_be_judged: !needs_balances && ids.is_none(),
             unique_ids: ids_summary(false),
             needs_balances,
-            clients: names,
-            is_timed,
+            clients: clients.names,
+            is_timed: axis.is_timed,
             seen: ClientHistory {
                 operations: seen,
                 history: recorded.history.clone(),
@@ -213,6 +198,53 @@ impl ImportedHistory {
                 initial: recorded.initial.clone(),
                 faults: Vec::new(),
             },
+        }
+    }
+
+    fn of_logs(history: &LogHistory, is_settled: bool) -> Self {
+        let ends = history.operations.iter().flat_map(|one| [Some(one.invoked_at), one.ended_at]).flatten();
+        let axis = Axis::new(&ends, &history.faults, history.is_timed);
+        let mut clients = Clients::default();
+        let observed = history.operations.iter().map(|operation| ObservedOperation {
+            client: clients.id(operation.process.clone()),
+            label: Text::plain(truncated(&value_text(&operation.value))),
+            state: match operation.has_succeeded {
+                Some(true) => OperationState::Ok,
+                Some(false) => OperationState::Failed,
+                None => OperationState::Unknown,
+            },
+            invoked_at: axis.time(operation.invoked_at),
+            ended_at: operation.ended_at.map(|time| axis.time(time)),
+            step: StepId::NONE,
+            last_step: None,
+            place: None,
+        });
+        let operations = observed.collect();
+        let result = history.check(is_settled);
+        let outcome = match result.verdict.is_valid() {
+            Some(true) => "verdict.holds",
+            Some(false) => "verdict.fails",
+            None => "verdict.undecided",
+        };
+        let summary = Text::key("own.logs").with("verdict", Arg::Word(outcome));
+        let summary = summary.with("summary", Arg::Text(Box::new(text(&result.summary))));
+        Self {
+            seen: ClientHistory {
+                operations,
+                history: History::default(),
+                object: Object::ListAppend,
+                initial: Value::Nil,
+                faults: Vec::new(),
+            },
+            subject: "subject.logs",
+            notes: notes(&history.notes, &history.passed_over),
+            bands: axis.bands(&history.faults),
+            breach: result.anomaly.map(|_| summary.clone()),
+            can_be_judged: false,
+            unique_ids: result.anomaly.is_none().then_some(summary),
+            needs_balances: false,
+            clients: clients.names,
+            is_timed: axis.is_timed,
         }
     }
 
@@ -255,6 +287,63 @@ impl ImportedHistory {
         }
         verdicts
     }
+}
+
+/// How the times of a file become those of the page.
+struct Axis {
+    first: u64,
+    is_timed: bool,
+}
+
+impl Axis {
+    /// `times` are those of all invocations and ends.
+    fn new(times: &(impl Iterator<Item = u64> + Clone), faults: &[Fault], has_timestamps: bool) -> Self {
+        let first = times.clone().chain(faults.iter().map(|fault| fault.from)).min().unwrap_or(0);
+        let span = times.clone().max().unwrap_or(0).saturating_sub(first);
+        Self { first, is_timed: has_timestamps && span >= TIMED_NS }
+    }
+
+    /// Converts nanoseconds to microseconds, as everywhere in the page.
+    fn time(&self, time: u64) -> Time {
+        time.saturating_sub(self.first) / if self.is_timed { 1_000 } else { 1 }
+    }
+
+    fn bands(&self, faults: &[Fault]) -> Vec<FaultInterval> {
+        let band = |fault: &Fault| FaultInterval {
+            what: fault.what.clone(),
+            from: self.time(fault.from),
+            until: fault.until.map(|time| self.time(time)),
+        };
+        faults.iter().map(band).collect()
+    }
+}
+
+/// The processes of a file, numbered in the order in which they appear.
+#[derive(Default)]
+struct Clients {
+    names: Vec<String>,
+    indices: BTreeMap<String, usize>,
+}
+
+impl Clients {
+    fn id(&mut self, name: String) -> ProcessId {
+        let index = *self.indices.entry(name).or_insert_with_key(|name| {
+            self.names.push(name.clone());
+            self.names.len() - 1
+        });
+        ProcessId(u16::try_from(index).unwrap_or(u16::MAX))
+    }
+}
+
+/// Lists the parser's notes, and the records that it has skipped.
+fn notes(notes: &[Message], passed_over: &[SkippedRecords]) -> Vec<Text> {
+    let skipped = passed_over.iter().map(|skipped| {
+        let reason = Arg::Text(Box::new(text(&skipped.reason)));
+        let count = Arg::Number(i64::try_from(skipped.count).unwrap_or(i64::MAX));
+        let line = Arg::Number(i64::try_from(skipped.first.line).unwrap_or(i64::MAX));
+        Text::key("note.left-out").with("count", count).with("reason", reason).with("line", line)
+    });
+    notes.iter().map(text).chain(skipped).collect()
 }
 
 /// Converts an aborted operation.

@@ -1,6 +1,6 @@
 //! Checks a client history against the consistency models, and describes the verdicts.
 
-use crate::anomalies::{describe_step, name};
+use crate::anomalies::{describe_step, name_with_id};
 use crate::imported::truncated;
 use consistory_checks::{
     Budget, Case, ConsistencyModel, Model, Object, Reason, TransactionId, Verdict, anomalies, check_next_model,
@@ -16,12 +16,6 @@ pub const SEARCH_BUDGET: u64 = 20_000;
 
 /// Maximum number of conflicting operations that are described after the first unexplained one. More are only counted.
 const DESCRIBED_MAX: usize = 8;
-
-/// The session variants of the transactional models, with the translation keys of their names and definitions.
-const SESSION_MODELS: [(ConsistencyModel, &str, &str); 2] = [
-    (ConsistencyModel::StrongSessionSerializable, "model.session-serializable", "model.session-serializable.says"),
-    (ConsistencyModel::StrongSessionSnapshotIsolation, "model.session-snapshot", "model.session-snapshot.says"),
-];
 
 /// The verdict for one consistency model.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,6 +38,13 @@ pub struct ModelVerdict {
     pub witnesses: Vec<WitnessOrder>,
     /// The conflicting operations, as indices into [`ClientHistory::operations`].
     pub conflict: Vec<usize>,
+}
+
+impl ModelVerdict {
+    /// Returns whether it is about one of [Elle's other models](ConsistencyModel::Further).
+    pub fn is_further(&self) -> bool {
+        matches!(ConsistencyModel::from_id(self.id), Some(ConsistencyModel::Further(_)))
+    }
 }
 
 /// Why a verdict is undecided.
@@ -103,6 +104,7 @@ pub struct IncrementalChecker {
     verdicts: Vec<(Model, Verdict)>,
     models: Vec<ModelVerdict>,
     has_session_models: bool,
+    has_further_models: bool,
 }
 
 impl IncrementalChecker {
@@ -113,6 +115,11 @@ impl IncrementalChecker {
         Self { has_session_models: true, ..Self::default() }
     }
 
+    /// Like [`Self::with_session_models`], but for every [`ConsistencyModel`].
+    pub fn with_all_models() -> Self {
+        Self { has_further_models: true, ..Self::with_session_models() }
+    }
+
     /// Checks the next model, or describes the next verdict. Returns `false` when nothing is left to do.
     pub fn step(&mut self, history: &ClientHistory) -> bool {
         let case = Case { history: &history.history, object: history.object, initial: &history.initial };
@@ -121,21 +128,27 @@ impl IncrementalChecker {
         }
         let next = match self.verdicts.get(self.models.len()) {
             Some((model, _)) => Some(model_verdict(history, (*model).into(), &self.verdicts)),
-            None => self.next_session_verdict(history, case),
+            None => self.next_variant_verdict(history, case),
         };
         next.map(|next| self.models.push(next)).is_some()
     }
 
-    fn next_session_verdict(&self, history: &ClientHistory, case: Case<'_>) -> Option<ModelVerdict> {
-        let next = SESSION_MODELS.get(self.models.len() - self.verdicts.len());
-        let &(model, name, says) = next.filter(|_| self.has_session_models)?;
+    fn next_variant_verdict(&self, history: &ClientHistory, case: Case<'_>) -> Option<ModelVerdict> {
+        let is_listed = |model: &ConsistencyModel| match model {
+            ConsistencyModel::Basic(_) => false,
+            ConsistencyModel::Further(_) => self.has_further_models,
+            _ => self.has_session_models,
+        };
+        let mut variants = ConsistencyModel::for_object(history.object).filter(is_listed);
+        let model = variants.nth(self.models.len() - self.verdicts.len())?;
         let basic = self.models.iter().find(|basic| basic.id == model.basic().id())?;
         let verdict = if basic.holds == Some(false) {
             basic.clone()
         } else {
             model_verdict(history, model, &[(model.basic(), model.check(case, &mut Budget::new(SEARCH_BUDGET)))])
         };
-        Some(ModelVerdict { id: model.id(), name: Text::key(name), says: Text::key(says), ..verdict })
+        let (name, says) = variant_texts(model)?;
+        Some(ModelVerdict { id: model.id(), name, says, ..verdict })
     }
 
     /// Returns the verdicts computed so far.
@@ -191,7 +204,7 @@ fn describe_anomaly(history: &ClientHistory, model: ConsistencyModel, verdict: &
     let steps = anomaly.steps.iter().map(|edge| describe_step(&anomaly, edge, &party)).reduce(|list, next| {
         Text::key("anomaly.list").with("one", Arg::Text(Box::new(list))).with("other", Arg::Text(Box::new(next)))
     })?;
-    let name = Arg::Text(Box::new(name(&anomaly)));
+    let name = Arg::Text(Box::new(name_with_id(&anomaly, model.name_of(&anomaly))));
     Some(Text::key("anomaly.told").with("name", name).with("steps", Arg::Text(Box::new(steps))))
 }
 
@@ -355,4 +368,27 @@ pub fn model_keys(model: Model) -> (&'static str, &'static str) {
         Model::ReadCommitted => ("model.read-committed", "model.read-committed.says"),
         Model::ReadUncommitted => ("model.read-uncommitted", "model.read-uncommitted.says"),
     }
+}
+
+/// Returns the name and the definition of one of Elle's models that is no [`Model`].
+fn variant_texts(model: ConsistencyModel) -> Option<(Text, Text)> {
+    let isolation = model.isolation()?;
+    if let Some(base) = isolation.unordered() {
+        let (name, says) = if isolation.is_session() {
+            ("model.session", "model.session.says")
+        } else {
+            ("model.real-time", "model.real-time.says")
+        };
+        let base = Arg::Word(model_keys(Model::from_id(base.id())?).0);
+        return Some((Text::key(name).with("model", base.clone()), Text::key(says).with("model", base)));
+    }
+    let (name, says) = match isolation.id() {
+        "monotonic-atomic-view" => ("model.monotonic-atomic-view", "model.monotonic-atomic-view.says"),
+        "read-atomic" => ("model.read-atomic", "model.read-atomic.says"),
+        "cursor-stability" => ("model.cursor-stability", "model.cursor-stability.says"),
+        "consistent-view" => ("model.consistent-view", "model.consistent-view.says"),
+        "repeatable-read" => ("model.repeatable-read", "model.repeatable-read.says"),
+        _ => return None,
+    };
+    Some((Text::key(name), Text::key(says)))
 }

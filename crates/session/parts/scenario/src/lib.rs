@@ -58,7 +58,7 @@ pub use goal::Goal;
 #[doc(hidden)]
 pub use keyword::Keyword;
 #[doc(hidden)]
-pub use observations::{OBSERVATIONS, measured_value, register_observations};
+pub use observations::{OBSERVATIONS, is_undecided, measured_value, register_observations};
 pub use parse::{Action, Condition, Expected, Line, Script, Statement};
 #[doc(hidden)]
 pub use print::stable_statement;

@@ -4,7 +4,7 @@
 
 use crate::counts::range_of;
 use crate::request_errors::{known_errors, last_error};
-use consistory_checks::{Budget, Case, ConsistencyModel};
+use consistory_checks::{Budget, Case, ConsistencyModel, Reason, Verdict};
 use consistory_kernel::OperationStage;
 use consistory_protocol_api::Recording;
 use consistory_protocol_api::notation::parse_duration;
@@ -24,6 +24,11 @@ pub(crate) const KEYWORDS: [&str; 5] = ["returned", "outcome", "took", "history"
 const SEARCH_BUDGET: u64 = 200_000;
 /// The key of the sentence that states a metric's value.
 const METRIC_VALUE: &str = "observation.value";
+
+/// The key of the sentence that the checker has reached no verdict. An expectation is then unmet, even with `not`.
+const UNDECIDED: &str = "observation.undecided";
+/// The key of the sentence that there is no history. No expectation about it is then met.
+const NO_HISTORY: &str = "observation.no-history";
 
 /// Whether an expectation holds, and a sentence that states the facts.
 type Observation = (bool, Text);
@@ -87,7 +92,8 @@ fn evaluate(timeline: &Recording, words: &[&str]) -> Result<Option<SessionError>
     };
     let malformed = || SessionError::new(ErrorMessage::InvalidObservation.text().with("form", plain(form)));
     let (holds, facts) = observation.ok_or_else(malformed)?;
-    Ok((holds == is_negated).then(|| SessionError::new(unmet(words, facts))))
+    Ok((holds == is_negated || [UNDECIDED, NO_HISTORY].contains(&facts.key))
+        .then(|| SessionError::new(unmet(words, facts))))
 }
 
 /// Says that an expectation is not met, and what is true instead.
@@ -101,6 +107,11 @@ pub fn measured_value(unmet: &Text) -> Option<&Arg> {
         Some(Arg::Text(text)) if text.key == METRIC_VALUE => text.arg("value"),
         _ => None,
     }
+}
+
+/// Returns whether the message of an unmet expectation only says that the checker has reached no verdict.
+pub fn is_undecided(unmet: &Text) -> bool {
+    unmet.key == UNDECIDED || unmet.args.iter().any(|(_, arg)| matches!(arg, Arg::Text(text) if is_undecided(text)))
 }
 
 /// Returns the last event of a client's operations, if it has any. Returns `None` if there is no such client.
@@ -182,13 +193,15 @@ fn history(timeline: &Recording, arguments: &[&str]) -> Option<Observation> {
     let events = operation_events(timeline, timeline.world().steps());
     let ClientHistory { history, object, initial, .. } = ClientHistory::from_events(events, timeline.spec.object, &[]);
     let case = Case { history: &history, object, initial: &initial };
-    let is_valid = model.check(case, &mut Budget::new(SEARCH_BUDGET)).is_valid();
-    let key = match is_valid {
-        Some(true) => "observation.satisfied",
-        Some(false) => "observation.violated",
-        None => "observation.undecided",
+    let verdict = model.check(case, &mut Budget::new(SEARCH_BUDGET));
+    let key = match verdict {
+        Verdict::Valid { .. } => "observation.satisfied",
+        Verdict::Invalid { .. } => "observation.violated",
+        Verdict::Undecided { reason: Reason::Empty } => NO_HISTORY,
+        Verdict::Undecided { reason: Reason::NotYet } => "observation.not-yet",
+        Verdict::Undecided { .. } => UNDECIDED,
     };
-    Some((is_valid == Some(*verb == "satisfies"), Text::key(key).with("model", plain(model.id()))))
+    Some((verdict.is_valid() == Some(*verb == "satisfies"), Text::key(key).with("model", plain(model.id()))))
 }
 
 fn metric(timeline: &Recording, arguments: &[&str]) -> Result<Option<Observation>, SessionError> {

@@ -1,5 +1,7 @@
 //! Importing history files into the form of a run's history.
 
+use consistory_analysis::verdicts::IncrementalChecker;
+use consistory_checks::Isolation;
 use consistory_scene::{Arg, OperationState, Text};
 use consistory_session::SessionError;
 use consistory_session::analysis::imported::{FaultInterval, HistoryReader, ImportedHistory};
@@ -109,4 +111,28 @@ fn generated_ids_are_checked_for_duplicates_only() {
         (imported.breach.map(|text| text.key), imported.unique_ids.map(|text| text.key))
     };
     assert_eq!((results(1), results(2)), ((Some("ids.duplicate"), None), (None, Some("ids.unique"))));
+}
+
+#[test]
+fn sends_and_polls_get_their_verdict_instead_of_models() {
+    let send = |offset: u8| {
+        format!(
+            "{{:type :invoke :f :send :value [[:send 7 {offset}]]}} {{:type :ok :f :send :value [[:send 7 [0 {offset}]]]}}"
+        )
+    };
+    let one = read(&send(1));
+    assert!(!one.can_be_judged && one.breach.is_none() && one.unique_ids.is_some());
+    let two = read(&(send(1) + &send(2)));
+    assert_eq!(two.seen.operations.len(), 2);
+    assert!(format!("{:?}", two.breach).contains("inconsistent-offsets"));
+}
+
+#[test]
+fn transactions_get_a_verdict_for_every_model() {
+    let imported = read("{:type :invoke :f :txn :value [[:w 1 1]]} {:type :ok :f :txn :value [[:w 1 1]]}");
+    let mut checker = IncrementalChecker::with_all_models();
+    while checker.step(&imported.seen) {}
+    let models = checker.verdicts().models;
+    assert_eq!(models.len(), Isolation::ALL.len());
+    assert!(models.iter().all(|model| model.holds == Some(true)));
 }

@@ -82,6 +82,12 @@ observation.satisfied:
 observation.violated:
   en: "the history violates the model (%{model})"
   zh: "历史违反该模型（%{model}）"
+observation.no-history:
+  en: "the history has no operations to check against the model (%{model})"
+  zh: "历史中没有可供该模型检查的操作（%{model}）"
+observation.not-yet:
+  en: "the reads have not converged yet (%{model})"
+  zh: "读取结果尚未收敛（%{model}）"
 observation.undecided:
   en: "the checker cannot decide the model (%{model})"
   zh: "检查器无法判定该模型（%{model}）"

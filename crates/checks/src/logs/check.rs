@@ -1,0 +1,219 @@
+//! Takes the operations in the order of their ends, so that an anomaly is found at the first one that shows it.
+
+use super::operation::{End, Request};
+use super::{Anomaly, Kind, Operation, Record};
+use crate::Value;
+use std::collections::BTreeMap;
+
+/// The contents of the logs, according to operations that do not contradict each other.
+pub struct Logs<'h> {
+    operations: &'h [Operation],
+    by_key: BTreeMap<&'h Value, Log<'h>>,
+}
+
+/// What the operations so far say about one key. Each `usize` is the index of an operation.
+#[derive(Default)]
+struct Log<'h> {
+    /// The sends of each message.
+    sends: BTreeMap<&'h Value, Vec<usize>>,
+    entries: BTreeMap<i64, Entry>,
+    offsets: BTreeMap<Value, Vec<i64>>,
+    /// The ranges of offsets that polls have passed over, by the offset that follows each.
+    gaps: BTreeMap<i64, Gap>,
+    /// The last offset that each producer has got, and the send that got it.
+    last_sent: BTreeMap<u64, (i64, usize)>,
+}
+
+struct Entry {
+    message: Value,
+    /// The first operation that has shown it.
+    source: usize,
+    first_poll: Option<usize>,
+}
+
+#[derive(Clone, Copy)]
+struct Gap {
+    start: i64,
+    end: i64,
+    poll: usize,
+    /// Whether it lies between two messages of one poll.
+    is_internal: bool,
+}
+
+type Checked = Result<(), Box<Anomaly>>;
+
+fn anomaly<T>(kind: Kind, record: &Record, operations: &[usize], last: usize) -> Result<T, Box<Anomaly>> {
+    Err(Box::new(Anomaly { kind, record: record.clone(), operations: operations.to_vec(), last }))
+}
+
+impl<'h> Logs<'h> {
+    /// Reconstructs the logs.
+    ///
+    /// # Errors
+    ///
+    /// The first anomaly, except for those of [`Self::unpolled`].
+    pub fn check(operations: &'h [Operation]) -> Result<Self, Box<Anomaly>> {
+        let mut logs = Self { operations, by_key: BTreeMap::new() };
+        let mut ends = Vec::new();
+        for (index, operation) in operations.iter().enumerate() {
+            for access in &operation.accesses {
+                if let Request::Send { key, message, .. } = &access.0 {
+                    logs.log(key).sends.entry(message).or_default().push(index);
+                }
+            }
+            ends.extend(operation.ended().map(|instant| (instant, index)));
+        }
+        ends.sort_unstable();
+        for (_, index) in ends {
+            logs.observe(index)?;
+        }
+        Ok(logs)
+    }
+
+    /// Returns, for each key, the first record that was acknowledged before an instant and that no poll has returned.
+    /// Its kind is [`Kind::LostWrite`] or [`Kind::Unseen`], and its first operation is the send.
+    pub fn unpolled(&self, before: u64) -> impl Iterator<Item = Anomaly> {
+        let is_unpolled = move |entry: &Entry| {
+            entry.first_poll.is_none() && self.operations[entry.source].ended().is_some_and(|end| end < before)
+        };
+        self.by_key.iter().filter_map(move |(&key, log)| {
+            let (&offset, entry) = log.entries.iter().find(|(_, entry)| is_unpolled(entry))?;
+            let record = Record::new(key.clone(), offset, entry.message.clone());
+            let send = entry.source;
+            Some(match log.entries.range(offset..).find_map(|(_, entry)| entry.first_poll) {
+                Some(poll) => Anomaly { kind: Kind::LostWrite, record, operations: vec![send, poll], last: poll },
+                None => Anomaly { kind: Kind::Unseen, record, operations: vec![send], last: send },
+            })
+        })
+    }
+
+    /// Returns whether no operation has shown a record.
+    pub fn is_empty(&self) -> bool {
+        self.by_key.values().all(|log| log.entries.is_empty())
+    }
+
+    fn log(&mut self, key: &'h Value) -> &mut Log<'h> {
+        self.by_key.entry(key).or_default()
+    }
+
+    fn observe(&mut self, index: usize) -> Checked {
+        let operations = self.operations;
+        let operation = &operations[index];
+        for access in &operation.accesses {
+            match (&access.0, operation.end) {
+                (Request::Send { key, message, offset: Some(offset) }, End::Succeeded(_)) => {
+                    let record = Record::new(key.clone(), *offset, message.clone());
+                    self.log(key).acknowledge(&record, index, operation.producer)?;
+                }
+                (Request::Send { key, message, .. }, End::Failed(_)) => {
+                    self.log(key).check_origin(operations, key, message, index)?;
+                }
+                (Request::Poll { start, records }, End::Succeeded(_)) => self.observe_poll(index, start, records)?,
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    fn observe_poll(&mut self, poll: usize, start: &BTreeMap<Value, i64>, records: &'h [Record]) -> Checked {
+        let operations = self.operations;
+        let mut previous = BTreeMap::new();
+        let mut gaps = Vec::new();
+        for record in records {
+            let log = self.log(&record.key);
+            log.add(record, poll)?.first_poll.get_or_insert(poll);
+            log.check_origin(operations, &record.key, &record.message, poll)?;
+            let within = previous.insert(&record.key, record.offset).map(|offset| offset.saturating_add(1));
+            let Some(expected) = within.or_else(|| start.get(&record.key).copied()) else { continue };
+            let is_internal = within.is_some();
+            if record.offset < expected {
+                let kind = Kind::NonmonotonicPoll { previous: expected - 1, is_internal };
+                return anomaly(kind, record, &[poll], poll);
+            }
+            if record.offset > expected {
+                gaps.push((&record.key, Gap { start: expected, end: record.offset, poll, is_internal }));
+            }
+        }
+        // Messages in the wrong order have gaps too, but none is skipped.
+        gaps.into_iter().try_for_each(|(key, gap)| self.log(key).pass_over(key, gap))
+    }
+}
+
+impl Log<'_> {
+    fn add(&mut self, record: &Record, operation: usize) -> Result<&mut Entry, Box<Anomaly>> {
+        match self.entries.get(&record.offset) {
+            Some(known) if known.message == record.message => {}
+            Some(other) => {
+                let kind = Kind::InconsistentOffsets(other.message.clone());
+                return anomaly(kind, record, &[other.source, operation], operation);
+            }
+            None => self.add_offset(record, operation)?,
+        }
+        let new = || Entry { message: record.message.clone(), source: operation, first_poll: None };
+        Ok(self.entries.entry(record.offset).or_insert_with(new))
+    }
+
+    fn add_offset(&mut self, record: &Record, operation: usize) -> Checked {
+        let offsets = self.offsets.entry(record.message.clone()).or_default();
+        if let Some(&other) = offsets.first()
+            && offsets.len() >= self.sends.get(&record.message).map_or(0, Vec::len)
+        {
+            let first = self.entries[&other].source;
+            return anomaly(Kind::Duplicate(other), record, &[first, operation], operation);
+        }
+        offsets.push(record.offset);
+        match self.gaps.range(record.offset..).next() {
+            Some((_, gap)) if gap.start <= record.offset => {
+                anomaly(gap.kind(), record, &[operation, gap.poll], operation)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn acknowledge(&mut self, record: &Record, send: usize, producer: u64) -> Checked {
+        self.add(record, send)?;
+        match self.last_sent.insert(producer, (record.offset, send)) {
+            Some((previous, earlier)) if previous >= record.offset => {
+                anomaly(Kind::NonmonotonicSend(previous), record, &[earlier, send], send)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn pass_over(&mut self, key: &Value, gap: Gap) -> Checked {
+        if let Some((&offset, entry)) = self.entries.range(gap.start..gap.end).next() {
+            let record = Record::new(key.clone(), offset, entry.message.clone());
+            return anomaly(gap.kind(), &record, &[entry.source, gap.poll], gap.poll);
+        }
+        // Of two gaps with the same end, the longer one contains the other.
+        let known = self.gaps.entry(gap.end).or_insert(gap);
+        if gap.start < known.start {
+            *known = gap;
+        }
+        Ok(())
+    }
+
+    /// Checks that a message, if it is in the log, comes from a send that had begun and not failed when `last` ended.
+    fn check_origin(&self, operations: &[Operation], key: &Value, message: &Value, last: usize) -> Checked {
+        let Some(&offset) = self.offsets.get(message).and_then(|offsets| offsets.first()) else { return Ok(()) };
+        let Some(now) = operations[last].ended() else { return Ok(()) };
+        let sends = self.sends.get(message).into_iter().flatten().copied();
+        let mut begun = sends.filter(|send| operations[*send].invoked <= now);
+        let has_failed = |send: usize| matches!(operations[send].end, End::Failed(instant) if instant <= now);
+        if !begun.clone().all(has_failed) {
+            return Ok(());
+        }
+        let record = Record::new(key.clone(), offset, message.clone());
+        let poll = self.entries[&offset].source;
+        match begun.next() {
+            Some(send) => anomaly(Kind::AbortedRead, &record, &[send, poll], last),
+            None => anomaly(Kind::GarbageRead, &record, &[poll], last),
+        }
+    }
+}
+
+impl Gap {
+    fn kind(self) -> Kind {
+        Kind::Skip { previous: self.start.saturating_sub(1), next: self.end, is_internal: self.is_internal }
+    }
+}

@@ -1,0 +1,88 @@
+//! [`Operation`]: what a client did with logs.
+
+use crate::Value;
+use std::collections::BTreeMap;
+
+/// A message at its place in a log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Record {
+    /// The name of the log.
+    pub key: Value,
+    /// The position in the log. Offsets need not be consecutive.
+    pub offset: i64,
+    /// The message.
+    pub message: Value,
+}
+
+impl Record {
+    /// Creates a record.
+    pub fn new(key: Value, offset: i64, message: Value) -> Self {
+        Self { key, offset, message }
+    }
+}
+
+/// A send or a poll.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Access(pub(super) Request);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Request {
+    Send { key: Value, message: Value, offset: Option<i64> },
+    Poll { start: BTreeMap<Value, i64>, records: Vec<Record> },
+}
+
+impl Access {
+    /// A send, with the offset that was acknowledged, if any.
+    pub fn send(key: Value, message: Value, offset: Option<i64>) -> Self {
+        Self(Request::Send { key, message, offset })
+    }
+
+    /// A poll that has returned `records`. It must continue at the offset that `start` has for a key, and may begin
+    /// anywhere in the other keys.
+    pub fn poll(start: BTreeMap<Value, i64>, records: Vec<Record>) -> Self {
+        Self(Request::Poll { start, records })
+    }
+}
+
+/// One or several accesses. Its instants only order the invocations and the ends of all operations.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Operation {
+    pub(super) producer: u64,
+    pub(super) invoked: u64,
+    pub(super) accesses: Vec<Access>,
+    pub(super) end: End,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    Unknown,
+    Succeeded(u64),
+    Failed(u64),
+}
+
+impl Operation {
+    /// Creates an operation with an unknown outcome. The sends of one producer must get increasing offsets.
+    pub fn new(producer: u64, invoked: u64, accesses: Vec<Access>) -> Self {
+        Self { producer, invoked, accesses, end: End::Unknown }
+    }
+
+    /// Records that it has succeeded at an instant.
+    #[must_use]
+    pub fn succeeded(self, instant: u64) -> Self {
+        Self { end: End::Succeeded(instant), ..self }
+    }
+
+    /// Records that it has failed at an instant, and so has no effect.
+    #[must_use]
+    pub fn failed(self, instant: u64) -> Self {
+        Self { end: End::Failed(instant), ..self }
+    }
+
+    pub(super) fn ended(&self) -> Option<u64> {
+        match self.end {
+            End::Unknown => None,
+            End::Succeeded(instant) | End::Failed(instant) => Some(instant),
+        }
+    }
+}

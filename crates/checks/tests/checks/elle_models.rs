@@ -1,0 +1,135 @@
+//! Elle's models as [`ConsistencyModel`]s: their names, their verdicts and the names of their anomalies.
+
+use crate::isolation::{verdicts, with_case};
+use consistory_checks::{Budget, ConsistencyModel, Isolation, Object};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+/// Two transactions write the same two keys, and a third reads one key from each.
+const ONE_OF_EACH: &str = "c1 0..1 txn w:x:1 w:y:1\nc2 0..1 txn w:x:2 w:y:2\nc3 2..3 txn r:x r:y -> [1,2]";
+
+#[test]
+fn one_list_has_all_models_with_their_aliases() {
+    let mut listed: Vec<&str> = ConsistencyModel::for_object(Object::Transactions).map(ConsistencyModel::id).collect();
+    let mut known: Vec<&str> = Isolation::ALL.iter().map(|model| model.id()).collect();
+    listed.sort_unstable();
+    known.sort_unstable();
+    assert_eq!(listed, known);
+    for (alias, id) in [("strong-serializable", "strict-serializable"), ("PL-2.99", "repeatable-read")] {
+        assert_eq!(ConsistencyModel::from_id(alias).map(ConsistencyModel::id), Some(id));
+    }
+}
+
+#[test]
+fn each_model_forbids_its_own_anomalies() {
+    let models = ["monotonic-atomic-view", "read-atomic", "cursor-stability", "consistent-view", "repeatable-read"];
+    for (text, expected) in [
+        (ONE_OF_EACH, "ynynn"),
+        ("c1 0..1 txn w:x:1 w:y:1\nc2 2..3 txn r:x r:y -> [1,nil]", "nnynn"),
+        ("c1 0..9 txn r:x w:x:1 -> [nil]\nc2 0..9 txn r:x w:x:2 -> [nil]", "yynnn"),
+        ("c1 0..9 txn r:x append:x:1 -> [[]]\nc2 1..2 txn append:x:2\nc3 10..11 txn r:x -> [[2,1]]", "yynnn"),
+        ("c1 0..9 txn r:y w:x:1 -> [nil]\nc2 0..9 txn r:x w:y:1 -> [nil]", "yyyyn"),
+    ] {
+        assert_eq!(verdicts(text, &models), expected, "{text}");
+    }
+}
+
+#[test]
+fn what_the_dependencies_leave_open_is_searched_or_undecided() {
+    let models = ["cursor-stability", "strong-read-committed", "repeatable-read"];
+    let repeated = "c1 0..1 txn w:x:1\nc2 2..3 txn w:x:1\nc3 4..5 txn r:x -> [1]";
+    assert_eq!(verdicts(repeated, &models), "yyy");
+    assert_eq!(verdicts(&repeated.replace("[1]", "[7]"), &models), "nnn");
+    assert_eq!(verdicts("c1 0..9 txn r:x w:x:1 -> [nil]\nc2 0..9 txn r:x w:x:1 -> [nil]", &models), "??n");
+    assert_eq!(verdicts("", &models), "???");
+    let reversed = "c1 0..1 txn append:x:1 append:x:2\nc1 2..3 txn r:x -> [[2,1]]";
+    assert_eq!(verdicts(reversed, &["read-uncommitted", "strong-read-uncommitted"]), "??");
+}
+
+#[test]
+fn a_cycle_through_a_session_is_named_as_in_a_test() {
+    for (text, expected) in [
+        ("c1 0..1 txn append:x:1\nc1 2..3 txn r:x -> [[]]", "G-single-process"),
+        ("c1 0..1 txn append:x:1\nc1 2..3 txn append:x:2\nc2 4..5 txn r:x -> [[2,1]]", "G0-process"),
+        ("c1 0..1 txn r:y -> [[1]]\nc1 2..3 txn append:x:1\nc2 0..9 txn r:x append:y:1 -> [[1]]", "G1c-process"),
+    ] {
+        for id in ["strong-session-serializable", "strong-session-snapshot-isolation"] {
+            let model = ConsistencyModel::from_id(id).unwrap();
+            let names = with_case(text, |case| {
+                let verdict = model.check(case, &mut Budget::default());
+                let first = model.isolation().unwrap().check(case, &Budget::default()).unwrap().unwrap();
+                [model.name_of(&model.anomalies(case, &verdict, &Budget::default())[0]), first.name]
+            });
+            assert_eq!(names, [expected; 2], "{id}: {text}");
+        }
+    }
+}
+
+const KEYS: [&str; 3] = ["x", "y", "z"];
+
+/// A transaction that reads keys in order, each from the transaction with an index, and then writes its own index.
+struct Txn {
+    reads: Vec<(usize, Option<usize>)>,
+    writes: [bool; 3],
+}
+
+/// Tries every order of the commits against the definition: no read is older than a write of a transaction that has been seen.
+fn has_atomic_order(txns: &[Txn], order: &mut Vec<usize>, is_monotonic: bool) -> bool {
+    if order.len() < txns.len() {
+        return (0..txns.len()).any(|next| {
+            if order.contains(&next) {
+                return false;
+            }
+            order.push(next);
+            let is_found = has_atomic_order(txns, order, is_monotonic);
+            order.pop();
+            is_found
+        });
+    }
+    let rank = |txn: Option<usize>| order.iter().position(|other| Some(*other) == txn);
+    txns.iter().enumerate().all(|(reader, txn)| {
+        txn.reads.iter().enumerate().all(|(position, &(key, source))| {
+            let visible = if is_monotonic { &txn.reads[..position] } else { &txn.reads };
+            let mut seen = visible.iter().filter_map(|(_, writer)| *writer);
+            rank(source) < rank(Some(reader))
+                && seen.all(|writer| !txns[writer].writes[key] || rank(Some(writer)) <= rank(source))
+        })
+    })
+}
+
+fn text(txns: &[Txn]) -> String {
+    let line = |(index, txn): (usize, &Txn)| {
+        let reads = txn.reads.iter().map(|(key, _)| format!("r:{}", KEYS[*key]));
+        let writes =
+            KEYS.iter().zip(txn.writes).filter(|(_, writes)| *writes).map(|(key, _)| format!("w:{key}:{index}"));
+        let seen = txn.reads.iter().map(|(_, source)| source.map_or("nil".to_owned(), |source| source.to_string()));
+        let actions: Vec<String> = reads.chain(writes).collect();
+        format!("c{index} 0..9 txn {} -> [{}]", actions.join(" "), seen.collect::<Vec<_>>().join(","))
+    };
+    txns.iter().enumerate().map(line).collect::<Vec<_>>().join("\n")
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::with_cases(600) })]
+
+    #[test]
+    fn atomic_visibility_agrees_with_its_definition(
+        writers in prop::collection::vec(any::<[bool; 3]>(), 2..4),
+        readers in prop::collection::vec((0..3_usize, any::<[usize; 3]>()), 1..3),
+    ) {
+        let writers: Vec<[bool; 3]> = writers.into_iter().map(|[x, y, z]| [x || !y, y, z]).collect();
+        let read = |key: usize, choice: usize| {
+            let sources: Vec<usize> = (0..writers.len()).filter(|writer| writers[*writer][key]).collect();
+            (key, sources.get(choice % sources.len().max(1)).copied())
+        };
+        let reader = |(first, choices): &(usize, [usize; 3])| Txn {
+            reads: (0..3).map(|step| read((first + step) % 3, choices[step])).collect(),
+            writes: [false; 3],
+        };
+        let blind = writers.iter().map(|writes| Txn { reads: Vec::new(), writes: *writes });
+        let txns: Vec<Txn> = blind.chain(readers.iter().map(reader)).collect();
+        let answer = |is_monotonic| if has_atomic_order(&txns, &mut Vec::new(), is_monotonic) { 'y' } else { 'n' };
+        let expected = String::from_iter([answer(true), answer(false)]);
+        prop_assert_eq!(verdicts(&text(&txns), &["monotonic-atomic-view", "read-atomic"]), expected, "{}", text(&txns));
+    }
+}

@@ -1,0 +1,37 @@
+//! [`Clock`]: the times of a file's records.
+
+use super::nemesis;
+use crate::Fault;
+use crate::parse::record::{Actor, Record, Time, nanoseconds};
+use crate::skip_log::SkipLog;
+
+/// How the records of a file express time.
+pub(super) struct Clock {
+    pub(super) has_timestamps: bool,
+    is_in_seconds: bool,
+}
+
+impl Clock {
+    pub(super) fn new(records: &[Record]) -> Self {
+        let clients = || records.iter().filter(|record| record.actor != Actor::Nemesis);
+        let has_timestamps = clients().all(|record| record.time.is_some());
+        Self { has_timestamps, is_in_seconds: clients().any(|record| matches!(record.time, Some(Time::Seconds(_)))) }
+    }
+
+    /// Returns the time of a record in nanoseconds, or `index` if some records have no time.
+    pub(super) fn time(&self, record: &Record, index: usize) -> Option<u64> {
+        if !self.has_timestamps {
+            return Some(index as u64);
+        }
+        record.time.map(|time| nanoseconds(time, self.is_in_seconds))
+    }
+
+    /// Returns the faults of the nemesis, and notes that its records are no operations.
+    pub(super) fn faults(&self, records: &[Record], skipped: &mut SkipLog) -> Vec<Fault> {
+        let nemesis = || records.iter().enumerate().filter(|(_, record)| record.actor == Actor::Nemesis);
+        for (_, record) in nemesis() {
+            skipped.add("passed.nemesis", record.position);
+        }
+        nemesis::faults(nemesis().filter_map(|(index, record)| Some((record, self.time(record, index)?))))
+    }
+}

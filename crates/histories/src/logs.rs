@@ -1,0 +1,115 @@
+//! The workload `kafka` of Jepsen and Maelstrom: clients send messages to logs, and poll them with their offsets.
+
+use crate::{Fault, Message, SkippedRecords};
+use consistory_checks::logs::{Anomaly, Kind, Logs, Operation};
+use consistory_checks::{Reason, Value, Verdict};
+use std::collections::BTreeMap;
+
+/// The contents of a file of sends and polls. No consistency model applies to it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LogHistory {
+    /// The sends, polls and transactions, in the order of their invocations.
+    pub operations: Vec<LogOperation>,
+    /// The records that were skipped, grouped by reason.
+    pub passed_over: Vec<SkippedRecords>,
+    /// Notes for the user on what is not checked.
+    pub notes: Vec<Message>,
+    /// The faults that Jepsen's nemesis injected.
+    pub faults: Vec<Fault>,
+    /// Whether the file has timestamps, which are then in nanoseconds. Otherwise times are record indices.
+    pub is_timed: bool,
+    /// The same operations, for the checker.
+    pub(crate) checked: Vec<Operation>,
+    /// For each key, the last operation that has polled it after seeking to its beginning, as Jepsen's final polls do.
+    pub(crate) final_polls: BTreeMap<Value, usize>,
+}
+
+/// An operation as its file has it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LogOperation {
+    /// The name of its process.
+    pub process: String,
+    /// `send`, `poll` or `txn`.
+    pub function: String,
+    /// Its sends and polls, with their results if it has succeeded. A map is a list of pairs.
+    pub value: Value,
+    /// Whether it has succeeded, or `None` if that is unknown.
+    pub has_succeeded: Option<bool>,
+    /// The time of its invocation.
+    pub invoked_at: u64,
+    /// The time of its completion, if the file has that.
+    pub ended_at: Option<u64>,
+    /// The positions of its invocation and its completion among all of them.
+    pub(crate) positions: (usize, Option<usize>),
+}
+
+/// The result of checking sends and polls.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct LogVerdict {
+    /// The verdict. A conflict has indices into [`LogHistory::operations`].
+    pub verdict: Verdict,
+    /// Jepsen's name of the anomaly, if there is one.
+    pub anomaly: Option<&'static str>,
+    /// A description of the result.
+    pub summary: Message,
+}
+
+impl LogHistory {
+    /// Looks for an anomaly. An acknowledged message that no poll has reached is one only if a final poll lacks it, or
+    /// if `is_settled` says that no further poll would return it.
+    pub fn check(&self, is_settled: bool) -> LogVerdict {
+        let logs = match Logs::check(&self.checked) {
+            Ok(logs) => logs,
+            Err(anomaly) => return invalid(*anomaly),
+        };
+        let mut pending = None;
+        for mut anomaly in logs.unpolled(u64::MAX) {
+            let final_poll = self.final_poll_after(&anomaly).filter(|_| anomaly.kind == Kind::Unseen);
+            if anomaly.kind != Kind::Unseen || final_poll.is_some() || is_settled {
+                anomaly.operations.extend(final_poll);
+                return invalid(anomaly);
+            }
+            pending.get_or_insert(anomaly);
+        }
+        let (verdict, summary) = match pending {
+            Some(anomaly) => (Verdict::Undecided { reason: Reason::NotYet }, about("log.not-yet", &anomaly)),
+            None if logs.is_empty() => (Verdict::Undecided { reason: Reason::Empty }, Message::new("log.empty")),
+            None => (Verdict::Valid { witness: Vec::new() }, Message::new("log.valid")),
+        };
+        LogVerdict { verdict, anomaly: None, summary }
+    }
+
+    /// Returns a final poll of a record's key that began after the record was acknowledged.
+    fn final_poll_after(&self, unseen: &Anomaly) -> Option<usize> {
+        let poll = *self.final_polls.get(&unseen.record.key)?;
+        let (_, acknowledged) = self.operations[unseen.last].positions;
+        let (invoked, _) = self.operations[poll].positions;
+        (acknowledged? < invoked).then_some(poll)
+    }
+}
+
+fn invalid(anomaly: Anomaly) -> LogVerdict {
+    let name = anomaly.kind.name();
+    let summary = match &anomaly.kind {
+        Kind::InconsistentOffsets(other) => about("log.conflict", &anomaly).with("other", other),
+        Kind::Duplicate(other) => about("log.duplicate", &anomaly).with("other", other),
+        Kind::Skip { previous, next, .. } => about("log.skip", &anomaly).with("previous", previous).with("next", next),
+        Kind::NonmonotonicPoll { previous, .. } => about("log.poll-back", &anomaly).with("previous", previous),
+        Kind::NonmonotonicSend(previous) => about("log.send-back", &anomaly).with("previous", previous),
+        Kind::AbortedRead => about("log.aborted", &anomaly),
+        Kind::GarbageRead => about("log.unsent", &anomaly),
+        Kind::LostWrite => about("log.lost", &anomaly),
+        _ => about("log.unseen", &anomaly),
+    };
+    let mut conflict = anomaly.operations;
+    conflict.sort_unstable();
+    conflict.dedup();
+    LogVerdict { verdict: Verdict::Invalid { conflict }, anomaly: Some(name), summary: summary.with("name", name) }
+}
+
+fn about(key: &'static str, Anomaly { record, .. }: &Anomaly) -> Message {
+    Message::new(key).with("key", &record.key).with("offset", record.offset).with("message", &record.message)
+}

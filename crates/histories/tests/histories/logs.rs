@@ -1,0 +1,114 @@
+//! Histories of Jepsen's and Maelstrom's workload `kafka`.
+
+use consistory_histories::{LogHistory, ParseError, ReadOptions, Reader};
+
+fn read(text: &str) -> Result<LogHistory, ParseError> {
+    let mut reader = Reader::new(text.as_bytes().into(), &ReadOptions::new("history"))?;
+    while reader.read_records(usize::MAX)? {}
+    assert!(reader.has_logs());
+    reader.finish_logs()
+}
+
+fn operation(process: u8, function: &str, argument: &str, end: &str, result: &str) -> String {
+    let record = |kind, value| format!("{{:process {process} :type :{kind} :f :{function} :value {value}}}\n");
+    record("invoke", argument) + &record(end, result)
+}
+
+fn send(process: u8, offset: u8, message: u8) -> String {
+    operation(process, "send", &format!("[[:send 7 {message}]]"), "ok", &format!("[[:send 7 [{offset} {message}]]]"))
+}
+
+fn poll(pairs: &str) -> String {
+    operation(9, "poll", "[[:poll]]", "ok", &format!("[[:poll {{\"7\" [{pairs}]}}]]"))
+}
+
+fn assign(function: &str, keys: &str) -> String {
+    operation(9, function, keys, "ok", keys)
+}
+
+/// Returns the name of the anomaly, or else the key of the summary.
+fn result(operations: &[String]) -> &'static str {
+    let result = read(&operations.concat()).unwrap().check(false);
+    result.anomaly.unwrap_or(result.summary.key)
+}
+
+#[test]
+fn each_anomaly_has_jepsens_name() {
+    let three = send(0, 0, 10) + &send(0, 1, 11) + &send(0, 4, 12);
+    let refused = operation(1, "send", "[[:send 7 13]]", "fail", "[[:send 7 13]]");
+    for (expected, rest) in [
+        ("log.valid", vec![poll("[0 10]"), poll(""), poll("[1 11] [4 12]")]),
+        ("inconsistent-offsets", vec![send(1, 1, 13)]),
+        ("duplicate", vec![poll("[0 10] [1 11] [4 12] [5 12]")]),
+        ("nonmonotonic-send", vec![send(0, 3, 13)]),
+        ("poll-skip", vec![poll("[0 10]"), poll("[4 12]")]),
+        ("int-poll-skip", vec![poll("[0 10] [4 12]")]),
+        ("nonmonotonic-poll", vec![poll("[0 10] [1 11]"), poll("[1 11]")]),
+        ("int-nonmonotonic-poll", vec![poll("[1 11] [0 10]")]),
+        ("G1a", vec![refused.clone(), poll("[5 13]")]),
+        ("log.valid", vec![refused.replace("fail", "info"), poll("[0 10] [1 11] [4 12] [5 13]")]),
+        ("garbage-read", vec![poll("[5 13]")]),
+        ("lost-write", vec![poll("[1 11] [4 12]")]),
+    ] {
+        assert_eq!(result(&[three.clone(), rest.concat()]), expected, "{rest:?}");
+    }
+}
+
+#[test]
+fn a_consumer_continues_only_in_the_keys_that_it_keeps() {
+    let again = |between: String| result(&[send(0, 0, 10), poll("[0 10]"), between, poll("[0 10]")]);
+    assert_eq!(again(assign("assign", "[7 8]")), "nonmonotonic-poll");
+    for between in [
+        assign("assign", "[8]") + &assign("assign", "[7]"),
+        assign("assign", "[7] :seek-to-beginning? true"),
+        assign("subscribe", "[7]"),
+        operation(9, "crash", "nil", "info", "nil"),
+    ] {
+        assert_eq!(again(between.clone()), "log.valid", "{between}");
+    }
+}
+
+#[test]
+fn an_unpolled_message_is_unseen_only_after_a_final_poll() {
+    let last = assign("assign", "[7] :seek-to-beginning? true") + &poll("");
+    assert_eq!(result(&[send(0, 0, 10), last.clone()]), "unseen");
+    assert_eq!(result(&[last, send(0, 0, 10)]), "log.not-yet");
+    assert_eq!(read(&send(0, 0, 10)).unwrap().check(true).anomaly, Some("unseen"));
+    assert_eq!(result(&[poll("")]), "log.empty");
+}
+
+#[test]
+fn json_and_tables_give_the_same_result() {
+    let json = r#"{"process":0,"type":"invoke","f":"send","value":[["send",7,10]]}
+        {"process":0,"type":"ok","f":"send","value":[["send",7,[0,10]]]}
+        {"process":1,"type":"invoke","f":"poll","value":[["poll"]]}
+        {"process":1,"type":"ok","f":"poll","value":[["poll",{"7":[[0,11]]}]]}"#;
+    let table = "0\t:invoke\t:send\t[[:send 7 10]]\n0\t:ok\t:send\t[[:send 7 [0 10]]]\n\
+        1\t:invoke\t:poll\t[[:poll]]\n1\t:ok\t:poll\t[[:poll {7 [[0 11]]}]]\n";
+    for text in [json, table] {
+        assert_eq!(result(&[text.to_owned()]), "inconsistent-offsets", "{text}");
+    }
+}
+
+#[test]
+fn what_is_not_checked_is_named() {
+    let transaction = operation(0, "txn", "[[:send 7 1] [:poll]]", "ok", "[[:send 7 [nil 1]] [:poll {7 [[0 1]]}]]");
+    let diagnosis = operation(9, "debug-topic-partitions", "[7]", "ok", "{:partitions {7 {:leader 1.5}}}");
+    let history = read(&(transaction + &diagnosis + &assign("subscribe", "[7]"))).unwrap();
+    let notes: Vec<&str> = history.notes.iter().map(|note| note.key).collect();
+    assert_eq!(notes, ["note.log-transactions", "note.log-offsets", "note.log-subscriptions"]);
+}
+
+#[test]
+fn a_malformed_operation_is_an_error_at_its_line() {
+    for (text, line, key) in [
+        (operation(0, "send", "[[:send 7 1]]", "ok", "[[:send 7 1]]"), 2, "log.access"),
+        (operation(0, "send", "5", "info", "5"), 1, "log.access"),
+        (operation(0, "send", "[[:send 7 1]]", "ok", "[[:send 7 [0 2]]]"), 1, "log.repeat"),
+        (poll("[0]"), 2, "log.access"),
+        (poll("") + &operation(0, "read", "nil", "ok", "1"), 3, "log.function"),
+    ] {
+        let error = read(&text).unwrap_err();
+        assert_eq!((error.place.map(|place| place.line), error.sentence.key), (Some(line), key), "{text}");
+    }
+}

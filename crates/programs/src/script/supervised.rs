@@ -1,0 +1,118 @@
+//! [`Supervised`]: keeps the limit on real time even if the engine does not poll for an interrupt.
+//!
+//! The engine polls only after 10,000 branches and calls, which takes minutes in a loop around a slow built-in function,
+//! and a thread cannot be stopped from outside. So the work runs on a thread of its own, which is abandoned if a call
+//! overruns. The work then starts again. Being deterministic it reaches the same call, which now fails at once.
+
+use super::{Engine, EngineLimits, INTERRUPTED, Interpreter, QuickJs, Stop};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::mpsc::{RecvTimeoutError, channel};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+use std::{panic, thread};
+
+/// How often the supervisor looks at the clock.
+const INTERVAL: Duration = Duration::from_millis(100);
+/// The engine gets this much longer, so that it can stop by itself and name the program's line.
+const GRACE: Duration = Duration::from_millis(500);
+/// That of a main thread on Linux. The engine limits only its own share.
+const STACK_BYTES: usize = 8 << 20;
+
+/// The native engine, within [`Supervised::run`].
+#[derive(Clone)]
+pub struct Supervised(Arc<Mutex<Attempt>>);
+
+/// What one thread shares with its supervisor. A call is identified by the hash of all its interpreter's inputs.
+#[derive(Default)]
+struct Attempt {
+    /// The call in progress, and when it is overdue.
+    current: Option<(u64, Instant)>,
+    /// The calls that have overrun in earlier attempts.
+    overrun: Vec<u64>,
+    is_abandoned: bool,
+}
+
+impl Supervised {
+    /// Returns the result of `work`, which may be called again and must then do the same.
+    pub fn run<T: Send + 'static>(work: impl Fn(Self) -> T + Send + Sync + 'static) -> T {
+        let work = Arc::new(work);
+        let mut overrun = Vec::new();
+        loop {
+            let engine = Self(Arc::new(Mutex::new(Attempt { overrun: overrun.clone(), ..Attempt::default() })));
+            match engine.attempt(work.clone()) {
+                Ok(result) => return result,
+                Err(call) => overrun.push(call),
+            }
+        }
+    }
+
+    /// Returns the result, or the call that has overrun.
+    fn attempt<T: Send + 'static>(&self, work: Arc<impl Fn(Self) -> T + Send + Sync + 'static>) -> Result<T, u64> {
+        let (sender, receiver) = channel();
+        let engine = self.clone();
+        let worker = thread::Builder::new().stack_size(STACK_BYTES).spawn(move || drop(sender.send(work(engine))));
+        let worker = worker.expect("the system can start a thread");
+        loop {
+            match receiver.recv_timeout(INTERVAL) {
+                Ok(result) => return Ok(result),
+                Err(RecvTimeoutError::Disconnected) => {
+                    panic::resume_unwind(worker.join().expect_err("only a panic leaves no result"))
+                }
+                Err(RecvTimeoutError::Timeout) => {}
+            }
+            let mut attempt = self.lock();
+            if let Some((call, _)) = attempt.current.filter(|(_, overdue)| *overdue < Instant::now()) {
+                attempt.is_abandoned = true;
+                return Err(call);
+            }
+        }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Attempt> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Engine for Supervised {
+    fn start(&self, limits: EngineLimits) -> Result<Box<dyn Interpreter>, Stop> {
+        Ok(Box::new(Watched {
+            interpreter: QuickJs.start(limits)?,
+            engine: self.clone(),
+            allowed: Duration::from_millis(limits.milliseconds.into()) + GRACE,
+            inputs: DefaultHasher::new(),
+        }))
+    }
+}
+
+struct Watched {
+    interpreter: Box<dyn Interpreter>,
+    engine: Supervised,
+    allowed: Duration,
+    inputs: DefaultHasher,
+}
+
+impl Watched {
+    fn watch<T>(&mut self, input: &str, run: impl FnOnce(&mut dyn Interpreter) -> Result<T, Stop>) -> Result<T, Stop> {
+        input.hash(&mut self.inputs);
+        let call = self.inputs.finish();
+        let mut attempt = self.engine.lock();
+        if attempt.is_abandoned || attempt.overrun.contains(&call) {
+            return Err(Stop::new(INTERRUPTED.to_owned(), String::new(), true));
+        }
+        attempt.current = Some((call, Instant::now() + self.allowed));
+        drop(attempt);
+        let result = run(self.interpreter.as_mut());
+        self.engine.lock().current = None;
+        result
+    }
+}
+
+impl Interpreter for Watched {
+    fn evaluate(&mut self, file: &str, source: &str) -> Result<(), Stop> {
+        self.watch(source, |interpreter| interpreter.evaluate(file, source))
+    }
+
+    fn call(&mut self, input: &str) -> Result<String, Stop> {
+        self.watch(input, |interpreter| interpreter.call(input))
+    }
+}

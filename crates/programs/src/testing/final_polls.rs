@@ -1,0 +1,65 @@
+//! Repeats the final polls of `kafka` while they lack acknowledged messages, as Jepsen's `FinalPolls` does.
+
+use super::Execution;
+use super::history::{Call, calls};
+use super::plan::operation;
+use crate::contract::{LogOp, Offsets, Op, Scan, records};
+use consistory_checks::Value;
+use consistory_kernel::{Edit, MS, Moment, Time};
+
+/// The time between two rounds of polls.
+const INTERVAL: Time = 200 * MS;
+/// The number of further rounds. Maelstrom polls for ten seconds.
+pub(super) const ROUNDS_MAX: u32 = 50;
+
+impl Execution {
+    /// If the next edits are the last scans, and no poll has reached some acknowledged message, postpones them and
+    /// scans its key once more. Returns whether it has.
+    pub(super) fn repeat_polls(&mut self, position: usize) -> bool {
+        let is_last_scan = |edit| matches!(operation(edit), Some(Op::Log(LogOp::Scan(scan))) if scan.is_last);
+        let remaining = &self.plan.edits[position..];
+        if self.plan.spare_polls == 0 || !remaining.first().is_some_and(|(_, edit)| is_last_scan(edit)) {
+            return false;
+        }
+        let keys = keys_behind(&calls(self.journal.operations().iter(), |step| self.journal.step(step)));
+        if keys.is_empty() {
+            self.plan.spare_polls = 0;
+            return false;
+        }
+        self.plan.spare_polls -= 1;
+        let last_scans = self.plan.edits.split_off(position);
+        for (moment, edit) in &last_scans {
+            if let Edit::Invoke { client, target, .. } = *edit
+                && self.is_idle(client)
+            {
+                let scan = Op::Log(LogOp::Scan(Scan::new(&keys, false)));
+                self.plan.edits.push((*moment, Edit::invoke(client, scan, target)));
+            }
+        }
+        let postponed = last_scans.into_iter().map(|(moment, edit)| (Moment::after(moment.time + INTERVAL), edit));
+        self.plan.edits.extend(postponed);
+        true
+    }
+}
+
+/// Returns the keys whose highest acknowledged offset no poll has reached.
+fn keys_behind(calls: &[Call]) -> Vec<u32> {
+    let mut acknowledged = Offsets::new();
+    let mut polled = Offsets::new();
+    let raise = |offsets: &mut Offsets, key, offset: i64| {
+        let highest = offsets.entry(key).or_insert(offset);
+        *highest = offset.max(*highest);
+    };
+    for call in calls {
+        match (&call.op, call.result()) {
+            (Op::Log(LogOp::Send { key, .. }), Some((_, Value::Number(offset)))) => {
+                raise(&mut acknowledged, *key, *offset);
+            }
+            (Op::Log(LogOp::Poll(..)), Some((_, result))) => {
+                records(result).for_each(|record| raise(&mut polled, record.key, record.offset));
+            }
+            _ => {}
+        }
+    }
+    acknowledged.iter().filter(|(key, offset)| polled.get(key) < Some(offset)).map(|(key, _)| *key).collect()
+}

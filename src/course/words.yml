@@ -500,9 +500,18 @@ course.grading.expected:
 course.grading.no-assignment:
   en: "Choose the assignment above."
   zh: "请先在上方选择题目。"
+course.grading.item:
+  en: "Item to grade"
+  zh: "要批改的项目"
+course.grading.all-programs:
+  en: "All programming challenges"
+  zh: "所有编程挑战"
+course.grading.no-item:
+  en: "This assignment has several challenges. Choose one under “Item to grade” above."
+  zh: "这份作业有多个挑战。请在上方的“要批改的项目”中选择一个。"
 course.grading.bad-assignment:
-  en: "The assignment must be a challenge or a scenario, as a link or as text, or the link of an assignment with programming challenges."
-  zh: "题目必须是挑战或场景的链接或文本，或含有编程挑战的作业的链接。"
+  en: "The assignment must be a challenge or a scenario, as a link or as text, or the link of an assignment that has challenges."
+  zh: "题目必须是挑战或场景的链接或文本，或含有挑战的作业的链接。"
 course.grading.submissions:
   en: "Submissions"
   zh: "学生提交"

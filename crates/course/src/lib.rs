@@ -41,6 +41,7 @@ mod document;
 pub mod essay;
 pub mod exercise;
 mod first_answers;
+mod graded_items;
 pub mod handout;
 pub mod host_state;
 mod illustration;

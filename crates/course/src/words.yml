@@ -297,6 +297,14 @@ course.scorm.final:
   zh: "你已完成本活动。由于只计首次作答，你可以继续在这里练习，得分不会改变。"
 course.scorm.review: { en: "This visit is for review. It does not change your grade.", zh: "本次访问仅供复习，不会改变你的成绩。" }
 
+# Grading an assignment
+course.graded.nothing:
+  en: "This assignment has only lessons and quizzes, for which students hand in no link. Collect their scores with a SCORM package, or add a challenge."
+  zh: "这份作业只有课文和测验，学生没有可提交的链接。请用 SCORM 包收集得分，或在作业中加入挑战。"
+course.graded.no-item:
+  en: "The assignment has no challenge as its item %{number}. Choose one of its challenges."
+  zh: "作业的第 %{number} 项不是挑战。请选择其中的一个挑战。"
+
 # The rules of an assignment
 course.rule.first-answers:
   en: "First answers count"

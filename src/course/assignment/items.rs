@@ -6,7 +6,7 @@ use crate::store::Store;
 use consistory_course::{Address, Document, Origin};
 
 /// Returns an item's title and its kind.
-pub(super) fn describe(store: &Store, item: &Address) -> (String, String) {
+pub(in crate::course) fn describe(store: &Store, item: &Address) -> (String, String) {
     let document = match item {
         Address::Quiz(one) => {
             return (quiz::title(store, one), store.text(&quiz::summary(&one.plan().unwrap_or_default())));

@@ -6,6 +6,7 @@ mod programs;
 mod rules;
 
 pub(crate) use form::AssignmentForm;
+pub(super) use items::describe;
 pub(super) use rules::{has_rule, is_restricted, lesson_handout};
 
 use super::layout::Page;

@@ -1,5 +1,7 @@
-//! What the submissions are graded against: a challenge of the course, or the lecturer's own challenge or scenario.
+//! What the submissions are graded against: a challenge of the course, or the lecturer's own challenge, scenario or
+//! assignment.
 
+use crate::course::assignment::describe;
 use crate::course::files::Picker;
 use crate::course::overview::parse;
 use crate::course::remote::download;
@@ -21,21 +23,36 @@ const OWN: &str = "*";
 pub(super) struct Assignment {
     /// The id of a challenge, the address of a programming challenge, [`OWN`], or nothing.
     choice: String,
-    /// A link or a text of a challenge or a scenario, or the link of an assignment with programs.
+    /// A link or a text of a challenge or a scenario, or the link of an assignment.
     source: String,
+    /// The index of the item that has been chosen in that assignment.
+    item: Option<usize>,
     /// Further expectations, one per line.
     expected: String,
 }
 
 impl Assignment {
-    /// Returns the programming challenges that it sets. If there are none, runs are graded.
-    pub(super) fn programs(&self) -> Vec<&'static consistory_programs::Challenge> {
+    /// Returns the page of the course that it names, if any.
+    fn linked_page(&self) -> Option<Address> {
         let link = if self.choice == OWN { self.source.trim() } else { &self.choice };
         // The text of a challenge may mention a link.
-        if link.contains('\n') {
-            return Vec::new();
+        if link.contains('\n') { None } else { Address::parse_task(&unwrapped(link)) }
+    }
+
+    /// Returns that page, or the part to grade if it is an assignment.
+    fn graded_page(&self) -> Result<Option<Address>, SessionError> {
+        match self.linked_page() {
+            Some(Address::Assignment(assignment) | Address::Assigning(assignment)) => {
+                let page = assignment.graded_page(self.item)?;
+                page.map(Some).ok_or_else(|| SessionError::new(Text::key("course.grading.no-item")))
+            }
+            page => Ok(page),
         }
-        Address::parse_task(&unwrapped(link)).map(|address| address.programs()).unwrap_or_default()
+    }
+
+    /// Returns the programming challenges that it sets. If there are none, runs are graded.
+    pub(super) fn programs(&self) -> Vec<&'static consistory_programs::Challenge> {
+        self.graded_page().ok().flatten().map(|page| page.programs()).unwrap_or_default()
     }
 
     /// Builds the grader, and loads what it needs.
@@ -46,11 +63,11 @@ impl Assignment {
             None if self.choice != OWN || self.source.trim().is_empty() => {
                 return Err(problem("course.grading.no-assignment"));
             }
-            None if self.source.trim().contains('\n') => self.source.clone(),
-            None => match Address::parse(&unwrapped(&self.source)) {
+            None => match self.graded_page()? {
                 Some(Address::Document(Origin::Url(url), _)) => download(&url).await?.to_string(),
                 Some(Address::Document(origin, _)) => origin.text(store.language()).transpose()?.unwrap_or_default(),
-                _ => self.source.clone(),
+                Some(_) => return Err(problem("course.grading.bad-assignment")),
+                None => self.source.clone(),
             },
         };
         let link = extract_fragment(&source).filter(|_| !source.trim().contains('\n'));
@@ -85,7 +102,11 @@ pub(super) fn assignment_form(store: &Store, assignment: &UseStateHandle<Assignm
     };
     let text_of =
         |event: InputEvent| event.target_dyn_into().map(|field: HtmlTextAreaElement| field.value()).unwrap_or_default();
-    let on_source = change(|assignment, value| assignment.source = value);
+    let on_source = change(|assignment, value| {
+        assignment.source = value;
+        assignment.item = None;
+    });
+    let on_item = change(|assignment, value| assignment.item = value.parse().ok());
     let picker = Picker::for_document(store, {
         let on_source = on_source.clone();
         move |text| on_source.emit(text)
@@ -95,6 +116,8 @@ pub(super) fn assignment_form(store: &Store, assignment: &UseStateHandle<Assignm
             { label(store, "copy-label", "course-own", "course.grading.own-source") }
             <textarea id="course-own" class="input copy-field" rows="4" spellcheck="false" value={assignment.source.clone()} oninput={on_source.reform(text_of)} />
             <div class="actions">{ picker.button(store, "course.editor.open") }</div>
+            // Without a node in its place, the text field above would be replaced and lose the focus.
+            { item_list(store, assignment, &on_item).unwrap_or_default() }
             if assignment.programs().is_empty() {
                 { label(store, "copy-label", "course-expected", "course.grading.expected") }
                 <textarea
@@ -120,6 +143,32 @@ pub(super) fn assignment_form(store: &Store, assignment: &UseStateHandle<Assignm
             }
         </>
     }
+}
+
+/// Renders the list of what can be graded in a linked assignment, if that has challenges.
+fn item_list(store: &Store, form: &Assignment, on_item: &Callback<String>) -> Option<Html> {
+    let (Address::Assignment(assignment) | Address::Assigning(assignment)) = form.linked_page()? else { return None };
+    let challenges = assignment.challenges();
+    if challenges.is_empty() {
+        return None;
+    }
+    let has_programs = assignment.programs().next().is_some();
+    let unchosen = if has_programs { "course.grading.all-programs" } else { "course.grading.pick" };
+    let mut list = Vec::new();
+    if has_programs || challenges.len() > 1 {
+        list.push((String::new(), store.word(unchosen)));
+    }
+    for (index, item) in challenges {
+        list.push((index.to_string(), format!("{}. {}", index + 1, describe(store, item).0)));
+    }
+    let chosen = form.item.map_or_else(|| list[0].0.clone(), |index| index.to_string());
+    let onchange = on_item.reform(|event| input_value(&event));
+    Some(html! {
+        <>
+            { label(store, "copy-label", "course-item", "course.grading.item") }
+            <div class="actions">{ choices(Some("course-item".to_owned()), None, list, &chosen, onchange) }</div>
+        </>
+    })
 }
 
 #[derive(PartialEq, Properties)]

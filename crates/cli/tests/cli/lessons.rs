@@ -51,3 +51,28 @@ fn a_challenge_grades_as_a_file_and_as_a_link() {
         }
     }
 }
+
+#[test]
+fn the_challenge_of_an_assignment_is_graded_or_asked_for() {
+    let run = temp_file("elected.scn", "protocol raft\nset seed=4 clients=0\nat 50ms timeout n3\nrun 1s\n");
+    let several = "challenge/block-2pc&item=challenge/elect-n3";
+    let mixed = "challenge/elect-n3&item=program/echo";
+    for (items, options, status, message) in [
+        ("challenge/elect-n3", "", 0, ""),
+        (several, "", 2, "or --item 3 (Get n3 elected)."),
+        (several, "--item 3", 0, ""),
+        (several, "--item 2", 1, ""),
+        (several, "--item 1", 2, "no challenge as its item 1"),
+        (mixed, "", 2, "only the assignment's programs are graded"),
+        (mixed, "--item 2", 0, ""),
+        ("quiz", "", 2, "only lessons and quizzes"),
+        ("open%3Furl%3Dhttps://example.org/a.md", "", 2, "download https://example.org/a.md"),
+        ("challenge/elect-n", "", 2, "check that it is complete"),
+    ] {
+        let link = format!("https://example.org/#/course/assignment?title=Week+5&item=lesson/cap&item={items}");
+        let output = consistory(["grade", &run, "--from", &link].into_iter().chain(options.split_whitespace()));
+        assert!(output.status == status && output.err.contains(message), "{items} {options}: {}", output.err);
+    }
+    let output = consistory(["grade", &run, "--from", "#/course/challenge/elect-n3", "--item", "1"]);
+    assert!(output.status == 2 && output.err.contains("omit this option"), "{}", output.err);
+}

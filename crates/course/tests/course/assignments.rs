@@ -1,6 +1,8 @@
 //! An assignment's address, its score, and how it is resumed.
 
-use consistory_course::{Address, Assignment, AssignmentRecord, Grade, Origin, Progress, Score, scorm};
+use crate::lessons::LESSON;
+use consistory_course::{Address, Assignment, AssignmentRecord, CHALLENGES, Grade, Origin, Progress, Score, scorm};
+use consistory_session::words::Language;
 
 const LINK: &str =
     "#/course/assignment?title=Week+4&item=lesson/paxos&item=challenge/block-2pc&item=quiz%3Ftopics%3Dcuts,models";
@@ -74,4 +76,17 @@ fn the_best_grades_survive_visits_and_devices() {
     laptop.merge(Progress::from_json(phone.to_json().as_bytes()).unwrap());
     let score = laptop.assignments[&key].score(&own);
     assert_eq!((score.points, score.is_complete), (275, true));
+}
+
+#[test]
+fn a_lecturers_own_challenge_is_graded_but_not_their_lesson() {
+    let mut own = assignment("#/course/assignment?item=lesson/paxos");
+    own.add(Address::Document(Origin::pack(LESSON), None)).unwrap();
+    assert!(own.graded_page(None).is_err());
+    let challenge = Address::Document(Origin::pack(CHALLENGES[0].text(Language::English)), None);
+    own.add(challenge.clone()).unwrap();
+    assert_eq!(own.graded_page(None).unwrap(), Some(challenge));
+    own.add(Address::Document(Origin::Url("https://example.org/a.md".to_owned()), None)).unwrap();
+    assert_eq!(own.graded_page(None).unwrap(), None);
+    assert_eq!([1, 2, 3, 4].map(|index| own.graded_page(Some(index)).is_ok()), [false, true, true, false]);
 }

@@ -239,6 +239,7 @@ scenarios! {
         course_progress => course::progress_moves_between_devices_and_works_offline,
         course_remote => teaching::lessons_from_other_sites_are_untrusted,
         course_grading => teaching::spreadsheet_is_graded_and_watched,
+        course_grading_items => teaching::challenge_of_an_assignment_is_graded,
         course_scorm => scorm::scorm_package_reports_the_score,
         course_splice => splice::host_gets_the_score_and_restores_the_answers,
         course_questions => questions::open_question_is_in_view_and_not_played,

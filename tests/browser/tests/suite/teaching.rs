@@ -137,3 +137,25 @@ pub(crate) fn spreadsheet_is_graded_and_watched(engine: Engine) {
     wait_for_text(&browser, "button:focus", "李娜");
     page.assert_no_errors();
 }
+
+pub(crate) fn challenge_of_an_assignment_is_graded(engine: Engine) {
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
+    page.open_scenario("protocol raft\nset seed=4 clients=0\nat 50ms timeout n3\nrun 1s");
+    let link = browser.wait_until("the link", || page.attribute("data-link").filter(|link| link.starts_with("#/s/")));
+    page.set_fragment("#/course/grade");
+    browser.select("Assignment", "My own challenge, scenario or assignment");
+    drop_file(&browser, ".course-grading", "class.csv", &format!("Name,Link\nAnn,{link}\n"));
+    for (items, outcome) in [
+        ("&item=challenge/elect-n3", "1 of 1 passed"),
+        ("", "only lessons and quizzes"),
+        ("&item=challenge/block-2pc&item=challenge/elect-n3", "several challenges"),
+    ] {
+        browser.fill("Its link or its text", &format!("#/course/assignment?item=lesson/cap{items}"));
+        wait_for_text(&browser, ".course-grading", outcome);
+    }
+    browser.select("Item to grade", "3. Get n3 elected");
+    wait_for_text(&browser, ".course-grading", "1 of 1 passed");
+    page.assert_no_errors();
+}

@@ -1,5 +1,6 @@
 //! `consistory grade`: grades whether each run matches the assignment and meets the expectations.
 
+mod item;
 mod options;
 mod programs;
 mod report;
@@ -39,10 +40,11 @@ pub(crate) fn execute_run(arguments: &Run) -> Result<Status, CliError> {
 }
 
 pub(crate) fn execute(arguments: &Grade) -> Result<Status, CliError> {
-    let challenges = programs::assigned(arguments)?;
+    let from = item::graded_source(arguments)?;
+    let challenges = programs::assigned(arguments, from.as_deref())?;
     let mut options = arguments.grading.input.options();
     options.has_programs = !challenges.is_empty();
-    let grader = grader(arguments, if options.has_programs { None } else { arguments.from.as_deref() })?;
+    let grader = grader(arguments, if options.has_programs { None } else { from.as_deref() })?;
     let submissions = submissions(arguments.links.iter(), options)?;
     if arguments.json {
         submissions.guesses.iter().for_each(|text| note(text));

@@ -7,13 +7,14 @@ use consistory_grading::gradebook::{Export, Platform, TITLE_DEFAULT};
 use consistory_grading::spreadsheet::{Encoding, Options};
 use consistory_grading::{Kind, Note, Remedy, english};
 use consistory_kernel::Time;
+use std::num::NonZeroUsize;
 
 #[derive(Args)]
 pub(crate) struct Grade {
     /// Links, programs (.js), lists of links (text, CSV, .xlsx, .ods), ZIP archives or folders with each student's files, or - for standard input
     #[arg(value_name = "LINK", required = true)]
     pub(crate) links: Vec<String>,
-    /// The scenario whose settings, steps and expectations each run must have, the challenge that it must solve, or the link of a programming challenge or of an assignment that has some
+    /// The scenario whose settings, steps and expectations each run must have, the challenge that it must solve, or the link of a programming challenge or of an assignment
     #[arg(long, value_name = "SCENARIO")]
     pub(crate) from: Option<String>,
     /// An expectation for the end of each run, for example "stale-read reached"
@@ -35,6 +36,9 @@ pub(crate) struct Grade {
 #[derive(Args, Clone, Default, PartialEq)]
 #[command(next_help_heading = "Grading")]
 pub(crate) struct Grading {
+    /// Number of the item to grade, if --from is an assignment [default: its programming challenges, or else its only challenge]
+    #[arg(long, value_name = "N", requires = "from")]
+    pub(crate) item: Option<NonZeroUsize>,
     #[command(flatten)]
     pub(crate) limits: Limits,
     #[command(flatten)]

@@ -11,8 +11,8 @@ use consistory_programs::{CHALLENGES, Challenge};
 use std::time::Instant;
 
 /// Returns the programming challenges of `--from`. If there are none, runs are graded.
-pub(super) fn assigned(arguments: &Grade) -> Result<Vec<&'static Challenge>, CliError> {
-    let link = unwrapped(arguments.from.as_deref().unwrap_or_default());
+pub(super) fn assigned(arguments: &Grade, from: Option<&str>) -> Result<Vec<&'static Challenge>, CliError> {
+    let link = unwrapped(from.unwrap_or_default());
     let challenges = Address::parse_task(&link).map(|address| address.programs()).unwrap_or_default();
     if !challenges.is_empty() {
         reject_options_of_runs(arguments)?;

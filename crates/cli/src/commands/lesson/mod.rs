@@ -7,7 +7,7 @@ use crate::output::{CliError, Status, escape_line, note, print};
 use crate::source::{is_file, read_at_most};
 use clap::Subcommand;
 use consistory_course::{Address, Document, Origin, WORDS};
-use consistory_grading::{Criteria, spreadsheet};
+use consistory_grading::{Criteria, spreadsheet, unwrapped};
 use consistory_session::SessionError;
 use consistory_session::words::{Language, sentence_with};
 use std::path::Path;
@@ -139,16 +139,11 @@ fn summary(document: &Document) -> String {
 /// Returns the criteria of the challenge that `--from` names: a Markdown file or a link. `None` for any other argument.
 pub(crate) fn challenge_criteria(argument: &str) -> Result<Option<Criteria>, CliError> {
     let is_markdown = Path::new(argument).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md"));
+    let link = unwrapped(argument);
     let (name, text) = if is_markdown && is_file(argument) {
         read(argument)?
-    } else if argument.contains("#/course") {
-        let text = match Address::parse(argument) {
-            Some(Address::Document(origin, _) | Address::Essay(origin, _)) => origin.text(Language::English),
-            _ => None,
-        };
-        let text =
-            text.ok_or_else(|| CliError::new("--from: the link contains no challenge; use its Markdown file."))?;
-        ("--from".to_owned(), text.map_err(|problem| CliError::new(describe("--from", &problem)))?)
+    } else if link.contains("#/course") {
+        ("--from".to_owned(), linked_text(&link)?)
     } else {
         return Ok(None);
     };
@@ -156,6 +151,22 @@ pub(crate) fn challenge_criteria(argument: &str) -> Result<Option<Criteria>, Cli
         return Err(CliError::new(format!("{name}: a lesson cannot be graded; use a challenge or a scenario.")));
     };
     challenge.criteria().map(Some).map_err(|problem| CliError::new(describe(&name, &problem)))
+}
+
+/// Returns the text of the document in the link that `--from` names.
+fn linked_text(link: &str) -> Result<String, CliError> {
+    let error = |problem: &str| CliError::new(format!("--from: {problem}"));
+    match Address::parse(link) {
+        Some(Address::Document(Origin::Url(url), _) | Address::Essay(Origin::Url(url), _)) => {
+            Err(error(&format!("the document is on another site; download {url} and use that Markdown file.")))
+        }
+        Some(Address::Document(origin, _) | Address::Essay(origin, _)) => {
+            let text = origin.text(Language::English).transpose();
+            text.map(Option::unwrap_or_default).map_err(|problem| CliError::new(describe("--from", &problem)))
+        }
+        Some(_) => Err(error("the link contains no challenge; use the link of a challenge or of an assignment.")),
+        None => Err(error("the link names no page of the course; check that it is complete.")),
+    }
 }
 
 /// Reads a file, or standard input for `-`. Returns its display name and its text.
@@ -182,6 +193,7 @@ fn describe(name: &str, problem: &SessionError) -> String {
     }
 }
 
-fn message(problem: &SessionError) -> String {
+/// Renders a problem of the course in English.
+pub(crate) fn message(problem: &SessionError) -> String {
     sentence_with(Language::English, &WORDS, &problem.text, &|id| format!("n{}", id.0 + 1))
 }

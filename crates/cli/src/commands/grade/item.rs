@@ -1,0 +1,50 @@
+//! Selects what is graded if `--from` is the link of an assignment.
+
+use super::Grade;
+use crate::commands::lesson::message;
+use crate::output::{CliError, note};
+use consistory_course::{Address, Assignment, Document, Origin};
+use consistory_grading::unwrapped;
+use consistory_session::words::Language;
+
+/// Returns `--from`, with an assignment's link replaced by that of the part to grade.
+pub(super) fn graded_source(arguments: &Grade) -> Result<Option<String>, CliError> {
+    let chosen = arguments.grading.item.map(|number| number.get() - 1);
+    let address = arguments.from.as_deref().and_then(|from| Address::parse(&unwrapped(from)));
+    let Some(Address::Assignment(assignment) | Address::Assigning(assignment)) = address else {
+        if chosen.is_some() {
+            return Err(CliError::new("--item: --from is not the link of an assignment; omit this option."));
+        }
+        return Ok(arguments.from.clone());
+    };
+    let choices = choices(&assignment);
+    let page = assignment.graded_page(chosen).map_err(|problem| match chosen {
+        Some(_) => CliError::new(format!("--item: {} {choices}", message(&problem)).trim_end()),
+        None => CliError::new(format!("--from: {}", message(&problem))),
+    })?;
+    let page =
+        page.ok_or_else(|| CliError::new(format!("--from: the assignment has several challenges. {choices}")))?;
+    if matches!(page, Address::Assignment(_)) && !choices.is_empty() {
+        note(&format!("--from: only the assignment's programs are graded, not its challenges. {choices}"));
+    }
+    Ok(Some(page.to_string()))
+}
+
+/// Returns the sentence that names the option for each challenge. It is empty if there is none.
+fn choices(assignment: &Assignment) -> String {
+    let challenges = assignment.challenges().into_iter();
+    let options: Vec<String> =
+        challenges.map(|(index, item)| format!("--item {} ({})", index + 1, title(item))).collect();
+    if options.is_empty() { String::new() } else { format!("To grade one, add {}.", options.join(" or ")) }
+}
+
+fn title(item: &Address) -> String {
+    let document = match item {
+        Address::Document(Origin::Url(url), _) => return url.clone(),
+        Address::Document(origin, _) => {
+            origin.text(Language::English).and_then(|text| Document::parse(&text.ok()?).ok())
+        }
+        _ => None,
+    };
+    document.map_or_else(|| "damaged".to_owned(), |document| document.title().to_owned())
+}

@@ -1,0 +1,51 @@
+//! Decides which items of an assignment the grader checks submissions against.
+
+use crate::address::{Address, Origin};
+use crate::assignment::Assignment;
+use crate::document::Document;
+use consistory_scene::Text;
+use consistory_session::SessionError;
+use consistory_session::words::Language;
+use consistory_session::words::args::plain;
+
+impl Assignment {
+    /// Returns the items that may be challenges, with their indices. A document on another site is among them, and so is a
+    /// damaged one, whose problem the grader then reports.
+    pub fn challenges(&self) -> Vec<(usize, &Address)> {
+        self.items.iter().enumerate().filter(|(_, item)| may_be_challenge(item)).collect()
+    }
+
+    /// Returns the page to grade against: the item at the `chosen` index, or else the assignment itself if it has programming
+    /// challenges, or else its only challenge. `None` means that one of several challenges must be chosen.
+    ///
+    /// # Errors
+    ///
+    /// If nothing is handed in for the chosen item, or for any.
+    pub fn graded_page(&self, chosen: Option<usize>) -> Result<Option<Address>, SessionError> {
+        if let Some(index) = chosen {
+            let item =
+                self.items.get(index).filter(|item| matches!(item, Address::Program(_)) || may_be_challenge(item));
+            let problem = || SessionError::new(Text::key("course.graded.no-item").with("number", plain(index + 1)));
+            return item.cloned().map(Some).ok_or_else(problem);
+        }
+        if self.programs().next().is_some() {
+            return Ok(Some(self.at(None)));
+        }
+        match self.challenges().as_slice() {
+            [] => Err(SessionError::new(Text::key("course.graded.nothing"))),
+            [(_, only)] => Ok(Some((*only).clone())),
+            _ => Ok(None),
+        }
+    }
+}
+
+fn may_be_challenge(item: &Address) -> bool {
+    match item {
+        Address::Document(Origin::Challenge(_) | Origin::Url(_), _) => true,
+        Address::Document(origin @ Origin::Packed(_), _) => {
+            let text = origin.text(Language::English).and_then(Result::ok);
+            !matches!(text.map(|text| Document::parse(&text)), Some(Ok(Document::Lesson(_))))
+        }
+        _ => false,
+    }
+}

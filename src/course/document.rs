@@ -1,5 +1,6 @@
 //! Opens a lesson or a challenge: parses it, loads its protocols, and says where it comes from.
 
+use super::assignment::withheld;
 use super::challenge::ChallengeView;
 use super::essay::EssayPage;
 use super::layout::{Study, loading_page, problem_page};
@@ -48,7 +49,12 @@ pub(super) fn DocumentPage(props: &DocumentProps) -> Html {
         (Ok(parsed), None) => parsed,
     };
     let origin = props.origin.clone();
-    let address = Some(Address::Document(origin.clone(), None));
+    let address = Address::Document(origin.clone(), None);
+    let has_questions = matches!(&parsed.view, View::Lesson(lesson) if lesson.questions() > 0);
+    if has_questions && let Some(page) = withheld(store, &address, &parsed.title) {
+        return page;
+    }
+    let address = Some(address);
     let content = match parsed.view.clone() {
         View::Lesson(lesson) if props.is_essay => {
             let step = props.step.as_ref().and_then(|step| lesson.find(step));

@@ -647,6 +647,7 @@ course.assignment.lead: { en: "All items count equally, and your best result in 
 course.assignment.lead-embedded: { en: "All items count equally, and your best result in each is kept: open one again to improve it. An unsolved challenge earns partial credit for the goals that you reach. Only what you do here counts.", zh: "各项权重相同，每项保留你的最好成绩，重新打开即可再做。未通过的挑战按已达成的目标得到部分分数。只有在这里完成的内容才计入成绩。" }
 course.assignment.lead-first: { en: "All items count equally. An unsolved challenge earns partial credit for the goals that you reach. What you did earlier, including your first answers, counts once you open it here.", zh: "各项权重相同。未通过的挑战按已达成的目标得到部分分数。以前做过的内容（包括当时的首次作答），在这里打开后即计入成绩。" }
 course.assignment.lead-first-embedded: { en: "All items count equally. An unsolved challenge earns partial credit for the goals that you reach. Only what you do here counts.", zh: "各项权重相同。未通过的挑战按已达成的目标得到部分分数。只有在这里完成的内容才计入成绩。" }
+course.assignment.withheld: { en: "The questions are hidden, because your first answers count and this visit does not record them. To answer, leave the preview and enter the activity for a grade.", zh: "题目已隐藏：这些题目只计首次作答，而本次访问不会记录作答。如需答题，请退出预览，再正式进入本活动。" }
 course.assignment.rules: { en: "Rules", zh: "作业规则" }
 course.assignment.score: { en: "Score: %{percent}", zh: "得分：%{percent}" }
 course.assignment.completed: { en: "%{number} of %{total} items completed", zh: "已完成 %{number}/%{total} 项" }

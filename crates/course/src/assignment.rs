@@ -139,7 +139,17 @@ impl Assignment {
     /// Returns whether an item is graded by its first answers. With new exercises, every take of a quiz is, because the
     /// same ones can be repeated outside the assignment.
     pub fn counts_first_answers(&self, index: usize) -> bool {
-        let is_quiz = matches!(self.items.get(index), Some(Address::Quiz(_)));
+        self.grades_by_first_answers(self.items.get(index))
+    }
+
+    /// Returns whether a visit that records nothing withholds a page with questions, because its first answers would count.
+    /// The page need not be an item: a link can lead to another address of the same lesson or quiz.
+    pub fn withholds_in_preview(&self, page: &Address) -> bool {
+        self.grades_by_first_answers(Some(page))
+    }
+
+    fn grades_by_first_answers(&self, page: Option<&Address>) -> bool {
+        let is_quiz = matches!(page, Some(Address::Quiz(_)));
         self.rules.contains(&Rule::FirstAnswers) || (is_quiz && self.rules.contains(&Rule::NewExercises))
     }
 

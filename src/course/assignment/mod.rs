@@ -2,11 +2,13 @@
 
 mod form;
 mod items;
+mod preview;
 mod programs;
 mod rules;
 
 pub(crate) use form::AssignmentForm;
 pub(super) use items::describe;
+pub(super) use preview::withheld;
 pub(super) use rules::{has_rule, is_restricted, lesson_handout};
 
 use super::layout::Page;

@@ -51,6 +51,9 @@ pub(super) fn QuizPage(QuizProps { quiz }: &QuizProps) -> Html {
         let plan = quiz.plan()?.into_iter().filter(|_| *is_loaded && quiz.seed.is_some());
         plan.enumerate().map(|(index, topic)| quiz.exercise(index, topic)).collect::<Result<Rc<[Exercise]>, _>>()
     });
+    if let Some(page) = assignment::withheld(store, &Address::Quiz(quiz.clone()), &title(store, quiz)) {
+        return page;
+    }
     match (Result::clone(&exercises), waiting) {
         (Err(problem), _) => problem_page(store, &[problem], None),
         _ if quiz.seed.is_none() => html! { <QuizForm quiz={quiz.clone()} /> },

@@ -112,3 +112,15 @@ fn each_retake_has_new_exercises_and_is_resumed() {
         }
     }
 }
+
+#[test]
+fn a_preview_withholds_what_is_graded_by_first_answers() {
+    let pages = ["lesson/raft-elections", "quiz?topics=cuts&seed=ann"];
+    let pages = pages.map(|page| Address::parse(&format!("#/course/{page}")).unwrap());
+    for (rule, expected) in
+        [("first-answers", [true, true]), ("new-exercises", [false, true]), ("no-hints", [false, false])]
+    {
+        let own = assignment(&format!("{LINK}&rule={rule}"));
+        assert_eq!(pages.each_ref().map(|page| own.withholds_in_preview(page)), expected, "{rule}");
+    }
+}

@@ -1,0 +1,22 @@
+//! Withholds questions in a host's preview, where a learner could otherwise try them before the answers that count.
+
+use crate::browser::url::param;
+use crate::course::layout::Page;
+use crate::course::score;
+use crate::store::Store;
+use consistory_course::Address;
+use yew::prelude::*;
+
+/// Returns what to show instead of a page with questions, if it is withheld.
+pub(in crate::course) fn withheld(store: &Store, page: &Address, title: &str) -> Option<Html> {
+    let Some(Address::Assignment(assignment)) = score::assigned(store) else { return None };
+    if param("preview").is_none() || !assignment.withholds_in_preview(page) {
+        return None;
+    }
+    Some(html! {
+        <Page title={title.to_owned()}>
+            <p class="course-lead">{ store.word("course.assignment.withheld") }</p>
+            <div class="actions">{ super::onward(store) }</div>
+        </Page>
+    })
+}

@@ -287,15 +287,21 @@ course.problem.long-formula:
   en: "The formula has more than %{max} commands, groups, subscripts and superscripts. Split it."
   zh: "公式中的命令、分组和上下标超过 %{max} 个。请把它拆开。"
 course.scorm.unsaved:
-  en: "Your score is not saved, because the learning platform is not responding. Keep this page open: it tries again, and this notice disappears once it succeeds."
-  zh: "学习平台没有响应，你的得分尚未保存。请不要关闭本页：系统会自动重试，保存成功后此提示会消失。"
+  en: "Your work is not saved: the learning platform cannot be reached, or your login has expired. This page keeps trying. If this notice stays, log in again in a new tab of this browser and continue the activity there."
+  zh: "你的作答尚未保存：无法连接学习平台，或登录已过期。本页会自动重试。如果此提示一直不消失，请在本浏览器的新标签页中重新登录，并在那里继续本活动。"
+course.scorm.replaced:
+  en: "You have opened this activity in another tab, so this tab no longer saves. Continue in the other tab, or exit the activity and enter it again."
+  zh: "你已在另一个标签页中打开本活动，因此本标签页不再保存。请在另一个标签页中继续，或退出本活动后重新进入。"
+course.scorm.restored:
+  en: "The browser has restored this page from its history, without your latest work. To continue, exit the activity and enter it again."
+  zh: "本页是浏览器从历史记录中恢复的，不含你最新的作答。如需继续，请退出本活动后重新进入。"
 course.scorm.completed:
   en: "You have completed this activity, and can still improve your score here. Moodle records a better score; another platform may not. A new attempt would start empty."
   zh: "你已完成本活动，但仍可在这里提高得分。Moodle 会记录更高的得分，其他平台则不一定。若开始新的尝试，一切都要从头做起。"
 course.scorm.final:
   en: "You have completed this activity. Only your first answers count, so you can practise here without changing your score."
   zh: "你已完成本活动。由于只计首次作答，你可以继续在这里练习，得分不会改变。"
-course.scorm.review: { en: "This visit is for review. It does not change your grade.", zh: "本次访问仅供复习，不会改变你的成绩。" }
+course.scorm.review: { en: "Your work in this visit is not recorded, and does not change your grade.", zh: "本次访问中的作答不会被记录，也不会改变你的成绩。" }
 
 # Grading an assignment
 course.graded.nothing:

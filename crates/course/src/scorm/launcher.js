@@ -1,5 +1,8 @@
 // Shows a page of the course, and reports its score and answers to the SCORM 1.2 runtime of a learning management system.
 
+import { LocalCopy } from "./local_copy.js";
+import { showNotice } from "./notices.js";
+
 /**
  * The part of the runtime's API that is used here.
  * @typedef {object} Runtime
@@ -13,18 +16,28 @@
 /**
  * Looks for the runtime in a window and its ancestors.
  * @param {Window | null} start
- * @returns {Runtime | undefined}
+ * @returns {{runtime: Runtime, host: Window} | undefined}
  */
 function findRuntime(start) {
   for (let frame = start; frame; frame = frame.parent === frame ? null : frame.parent) {
     try {
       const runtime = /** @type {Window & {API?: Runtime}} */ (frame).API;
-      if (runtime) return runtime;
+      if (runtime) return { runtime, host: frame };
     } catch {
       // This window has another origin, but one of its ancestors may not.
     }
   }
   return undefined;
+}
+
+/**
+ * Returns whether a page was taken from the browser's cache, as after Back or in a restored tab. Moodle's page contains the
+ * stored values, which are then outdated.
+ * @param {Window} host
+ */
+function isRestored(host) {
+  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (host.performance.getEntriesByType("navigation"));
+  return navigation?.type === "back_forward" && navigation.transferSize === 0;
 }
 
 /** The pause before a failed call is repeated, in milliseconds. */
@@ -43,11 +56,6 @@ async function isServerReachable() {
   } catch {
     return false;
   }
-}
-
-/** @param {"unsaved" | "review" | "completed" | undefined} id The notice to show, if any. */
-function showNotice(id) {
-  for (const notice of document.querySelectorAll("p")) notice.hidden = notice.id !== id;
 }
 
 /**
@@ -69,8 +77,6 @@ function timespan(milliseconds) {
 class Interactions {
   /** @type {Map<number, Answer>} The answers that the page has reported in this visit, by their index. */
   answers = new Map();
-  /** @type {Map<string, string>} The values that the runtime has accepted. */
-  accepted = new Map();
 
   /** @param {string[]} ids The package's questions. */
   constructor(ids) {
@@ -118,10 +124,7 @@ class Interactions {
    */
   write(visit, form) {
     try {
-      for (const { element, [form]: value } of this.elements()) {
-        if (this.accepted.get(element) === value) continue;
-        if (visit.set(`interactions.${element}`, value)) this.accepted.set(element, value);
-      }
+      for (const { element, [form]: value } of this.elements()) visit.update(`interactions.${element}`, value);
     } catch {
       // The list is optional in SCORM 1.2, and the score is saved without it.
     }
@@ -139,6 +142,16 @@ class Visit {
   state = "";
   /** Called when the results of earlier visits have been adopted. */
   onConnect = () => {};
+  /** Called when the visit no longer saves, because it could overwrite newer work. */
+  onStop = () => {};
+  /** Whether the visit has been stopped or finished. */
+  isStopped = false;
+  /** @type {LocalCopy | undefined} The browser's copy of the result, in a graded visit. */
+  copy;
+  /** @type {Map<string, string>} The values that the runtime has, by their elements. */
+  accepted = new Map();
+  /** @type {string | undefined} The suspend data of the result that the server is known to have. */
+  saved;
   /** Whether the visit is a preview or without credit, so that nothing is written. */
   isUngraded = false;
   /** Whether the platform has opened a completed attempt for review. It then decides whether new results count. */
@@ -159,35 +172,92 @@ class Visit {
     return this.isComplete ? "completed" : "incomplete";
   }
 
+  get isSaved() {
+    return this.suspendData(this.best) === this.saved;
+  }
+
   /** Whether the result is written. A review that changes nothing leaves no trace. */
   get isWritten() {
     return !this.isUngraded && (!this.isReview || this.hasChanged);
   }
 
+  /** Connects to the runtime if that is still needed, and stops the visit if it may not save. */
+  prepare() {
+    if (!this.runtime && !this.isStopped) this.connect();
+    this.stopIfReplaced();
+  }
+
+  stopIfReplaced() {
+    if (!this.isStopped && this.copy?.isReplaced) this.stop("replaced");
+  }
+
+  /**
+   * Ends all calls to the runtime. Even `LMSFinish` would send outdated values.
+   * @param {"replaced" | "restored"} reason
+   */
+  stop(reason) {
+    this.isStopped = true;
+    clearTimeout(this.retry);
+    showNotice(reason);
+    this.onStop();
+  }
+
   /** Initialises the runtime, and adopts the result of earlier visits. */
   connect() {
-    const runtime = findRuntime(window) ?? findRuntime(window.opener);
+    const found = findRuntime(window) ?? findRuntime(window.opener);
+    if (!found) return;
+    if (isRestored(found.host)) return this.stop("restored");
     try {
-      if (!runtime || String(runtime.LMSInitialize("")) !== "true") return;
+      if (String(found.runtime.LMSInitialize("")) !== "true") return;
     } catch {
       // A runtime may throw when its server is unreachable.
       return;
     }
-    this.runtime = runtime;
+    this.runtime = found.runtime;
+    this.readMode();
+    if (!this.isUngraded) this.copy = new LocalCopy(this.get("core.student_id"), this.get("core.lesson_location"));
+    this.readResult();
+    this.writeCopy();
+    this.onConnect();
+  }
+
+  readMode() {
     const mode = this.get("core.lesson_mode");
-    this.isReview = mode === "review";
-    // Moodle calls every review "no-credit", but records what it is sent.
-    this.isUngraded = mode === "browse" || (!this.isReview && this.get("core.credit") === "no-credit");
-    const [score, status, state] = this.get("suspend_data").split(" ");
-    const scores = [score, this.get("core.score.raw")].map(parseFloat).filter(Number.isFinite);
+    const status = this.get("core.lesson_status");
+    this.isReview = mode === "review" && ["completed", "passed", "failed"].includes(status);
+    // Moodle calls every review "no-credit", but records what it is sent. It never opens an unfinished attempt for review.
+    this.isUngraded = !this.isReview && (["browse", "review"].includes(mode) || this.get("core.credit") === "no-credit");
+    if (mode === "browse" && status === "not attempted") this.markBrowsed();
+  }
+
+  /** Gives a preview its status. Moodle completes an attempt that has none when the visit ends. */
+  markBrowsed() {
+    try {
+      this.set("core.lesson_status", "browsed");
+      this.runtime?.LMSCommit("");
+    } catch {
+      // A runtime may throw when its server is unreachable.
+    }
+  }
+
+  /** Adopts what the platform has stored, or the browser's copy where that has more. */
+  readResult() {
+    for (const element of ["suspend_data", "core.score.raw", "core.lesson_status"]) this.accepted.set(element, this.get(element));
+    const stored = this.get("suspend_data");
+    const latest = this.copy?.latest?.result ?? stored;
+    const [score, status, state] = latest.split(" ");
+    // An old tab on another device may have lowered the stored score.
+    const scores = [score, this.get("core.score.raw"), this.copy?.earlier?.result ?? ""].map(parseFloat).filter(Number.isFinite);
     this.best = Math.round(Math.max(this.best, ...scores));
     this.isComplete ||= status === "completed" || ["completed", "passed"].includes(this.get("core.lesson_status"));
     this.state = state || this.state;
     // What the page has reported without that state may not be the first answers.
     if (state) this.interactions.answers.clear();
-    // The last visit may have ended before its score arrived.
-    this.hasChanged ||= this.best > Math.round(Number(this.get("core.score.raw")));
-    this.onConnect();
+    this.interactions.record(this.copy?.latest?.answers ?? []);
+    // The last visit may have ended before its work or its score arrived.
+    const isBehind = latest !== stored || this.best > Math.round(Number(this.get("core.score.raw")));
+    this.hasChanged ||= isBehind;
+    this.saved = isBehind ? undefined : stored;
   }
 
   /** @param {string} element The name after `cmi.`. */
@@ -201,6 +271,17 @@ class Visit {
    */
   set(element, value) {
     return String(this.runtime?.LMSSetValue(`cmi.${element}`, String(value))) === "true";
+  }
+
+  /**
+   * Sets a value unless the runtime has it already. Sending it again could replace a newer one from another device.
+   * @param {string} element The name after `cmi.`.
+   * @param {string} value
+   */
+  update(element, value) {
+    if (this.accepted.get(element) !== value && !this.set(element, value)) return false;
+    this.accepted.set(element, value);
+    return true;
   }
 
   /** @param {{score: number, max: number, complete: boolean, state?: string, answers?: Answer[]}} result */
@@ -224,14 +305,19 @@ class Visit {
   async save() {
     clearTimeout(this.retry);
     this.retry = undefined;
-    if (!this.runtime) this.connect();
+    this.prepare();
+    if (this.isStopped) return;
+    this.writeCopy();
+    const result = this.suspendData(this.best);
     if (!this.runtime || (this.isWritten && !this.writeResult())) return this.onFailure();
     // Without a network, Moodle hands the values to `sendBeacon` and reports success.
     const isReachable = await isServerReachable();
+    if (this.isStopped) return;
     if (!isReachable && this.hasReachedServer && this.isWritten) return this.onFailure();
     this.hasReachedServer ||= isReachable;
     // Another save may have failed in the meantime.
     if (this.retry !== undefined) return;
+    if (result === this.suspendData(this.best)) this.saved = result;
     if (this.isUngraded) showNotice("review");
     else showNotice(this.isReview ? "completed" : undefined);
   }
@@ -239,7 +325,7 @@ class Visit {
   onFailure() {
     showNotice("unsaved");
     this.interactions.write(this, "other");
-    this.writeOtherValues(this.isComplete ? "incomplete" : "browsed");
+    if (!this.isSaved) this.writeOtherValues(this.isComplete ? "incomplete" : "browsed");
     clearTimeout(this.retry);
     this.retry = setTimeout(() => this.save(), RETRY_MS);
   }
@@ -268,13 +354,13 @@ class Visit {
     try {
       // These are set every time, since a closing window may not get its last calls through.
       this.set("core.exit", "suspend");
-      this.set("core.session_time", timespan(performance.now()));
-      this.set("suspend_data", this.suspendData(score));
+      this.writeDuration();
+      this.writeSuspendData(this.suspendData(score));
       this.set("core.score.min", 0);
       this.set("core.score.max", 100);
-      const hasScore = score < 0 || this.set("core.score.raw", score);
+      const hasScore = score < 0 || this.update("core.score.raw", String(score));
       const keepsStatus = this.isReview || this.get("core.lesson_status") === "passed";
-      const hasStatus = keepsStatus || this.set("core.lesson_status", status);
+      const hasStatus = keepsStatus || this.update("core.lesson_status", status);
       return String(this.runtime?.LMSCommit("")) === "true" && hasScore && hasStatus;
     } catch {
       // A runtime may throw when its server is unreachable.
@@ -282,14 +368,38 @@ class Visit {
     }
   }
 
+  writeCopy() {
+    this.copy?.write(this.suspendData(this.best), [...this.interactions.answers.values()]);
+  }
+
+  writeDuration() {
+    this.set("core.session_time", timespan(performance.now()));
+  }
+
+  /**
+   * Sets the suspend data. Its version changes only with it, so that the two are always stored together.
+   * @param {string} data
+   */
+  writeSuspendData(data) {
+    const isNew = data !== this.accepted.get("suspend_data");
+    if (!this.update("suspend_data", data) || !this.copy) return;
+    const lacksVersion = !this.copy.hasVersion && !this.accepted.has("core.lesson_location");
+    if (isNew || lacksVersion) this.update("core.lesson_location", this.copy.nextVersion());
+  }
+
+  /** Ends the visit. A result that is saved is not sent again, because another device may have saved a newer one. */
   finish() {
     clearTimeout(this.retry);
-    if (!this.runtime) this.connect();
+    this.prepare();
+    if (this.isStopped) return;
     if (this.isWritten) {
-      // A save may have been lost unnoticed. The status and the answers stay, because two commits in a row can arrive in either order.
-      if (this.hasChanged) this.writeOtherValues(this.status);
-      this.writeResult();
+      // The status and the answers stay, because two commits in a row can arrive in either order.
+      if (this.hasChanged && !this.isSaved) this.writeOtherValues(this.status);
+      if (!this.isSaved || this.retry !== undefined) this.writeResult();
+      else this.writeDuration();
     }
+    // Leaving aborts the check of the last save, which must not count as a failure.
+    this.isStopped = true;
     this.runtime?.LMSFinish("");
   }
 }
@@ -298,10 +408,15 @@ class Visit {
 function launch(frame) {
   const url = new URL(frame.dataset.url ?? "");
   const visit = new Visit(frame.dataset.questions?.split(" ") ?? []);
+  visit.onStop = () => {
+    frame.inert = true;
+  };
   visit.save();
+  if (visit.isStopped) return;
   // Work in the full page would not be graded.
   url.searchParams.set("graded", "1");
   const show = () => {
+    if (visit.isUngraded) url.searchParams.set("preview", "1");
     const seed = "needsSeed" in frame.dataset ? visit.get("core.student_id") : "";
     const added = String(new URLSearchParams(Object.entries({ seed, state: visit.state }).filter(([, value]) => value)));
     const address = added ? `${url.href}${url.hash.includes("?") ? "&" : "?"}${added}` : url.href;
@@ -310,7 +425,7 @@ function launch(frame) {
   show();
   // If the runtime responds late, only the fragment changes, so the page adds the earlier results to its own.
   visit.onConnect = () => {
-    if (visit.state) show();
+    if (visit.state || visit.isUngraded) show();
   };
   addEventListener("message", (event) => {
     if (event.source !== frame.contentWindow || event.origin !== url.origin || event.data?.context !== "consistory") return;
@@ -319,7 +434,11 @@ function launch(frame) {
     // A link in a lesson may lead to another one, whose score does not count.
     if (event.data.event === "score" && event.data.value.assigned) visit.record(event.data.value);
   });
+  addEventListener("storage", () => visit.stopIfReplaced());
   addEventListener("pagehide", () => visit.finish(), { once: true });
+  addEventListener("pageshow", (event) => {
+    if (event.persisted) visit.stop("restored");
+  });
 }
 
 for (const frame of document.querySelectorAll("iframe")) launch(frame);

@@ -37,10 +37,12 @@ pub fn files(title: &str, page: &str, language: &str, address: &Address) -> [(&'
                 script defer src="launcher.js" {}
             }
             body {
-                p #unsaved role="alert" hidden { (words.template("course.scorm.unsaved").unwrap_or_default()) }
                 p #review hidden { (words.template("course.scorm.review").unwrap_or_default()) }
                 p #completed hidden { (words.template(completed).unwrap_or_default()) }
                 iframe title=(title) data-url=(url) data-needs-seed[needs_seed] data-questions=(questions) allow="fullscreen; clipboard-write" {}
+                p #unsaved .warning role="alert" hidden { (words.template("course.scorm.unsaved").unwrap_or_default()) }
+                p #replaced .warning role="alert" hidden { (words.template("course.scorm.replaced").unwrap_or_default()) }
+                p #restored .warning role="alert" hidden { (words.template("course.scorm.restored").unwrap_or_default()) }
             }
         }
     };
@@ -51,7 +53,14 @@ pub fn files(title: &str, page: &str, language: &str, address: &Address) -> [(&'
     [
         ("imsmanifest.xml", manifest),
         ("index.html", launcher.into_string()),
-        ("launcher.js", include_str!("launcher.js").to_owned()),
+        ("launcher.js", script()),
         ("launcher.css", include_str!("launcher.css").to_owned()),
     ]
+}
+
+/// Joins the launcher's modules into a classic script. A module would not load in a player that opens the package from disk.
+fn script() -> String {
+    let modules = [include_str!("local_copy.js"), include_str!("notices.js"), include_str!("launcher.js")];
+    let lines = modules.into_iter().flat_map(str::lines).filter(|line| !line.starts_with("import "));
+    lines.flat_map(|line| [line.strip_prefix("export ").unwrap_or(line), "\n"]).collect()
 }

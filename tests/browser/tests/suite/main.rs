@@ -53,6 +53,7 @@ mod programs;
 mod questions;
 mod responsive;
 mod scorm;
+mod scorm_tabs;
 mod side_panel;
 mod splice;
 mod startup;
@@ -241,6 +242,9 @@ scenarios! {
         course_grading => teaching::spreadsheet_is_graded_and_watched,
         course_grading_items => teaching::challenge_of_an_assignment_is_graded,
         course_scorm => scorm::scorm_package_reports_the_score,
+        course_scorm_notice => scorm::notice_of_a_failed_save_stays_in_view,
+        course_scorm_preview => scorm::preview_withholds_questions_whose_first_answers_count,
+        course_scorm_tabs => scorm_tabs::old_tab_keeps_newer_work,
         course_splice => splice::host_gets_the_score_and_restores_the_answers,
         course_questions => questions::open_question_is_in_view_and_not_played,
         course_deployment => course::missing_files_are_reported,

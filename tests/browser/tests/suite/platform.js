@@ -32,26 +32,62 @@ class Platform {
   condition = "working";
   /** Whether the package has called `LMSFinish`. */
   isFinished = false;
+  /** @type {Values} The values in the page of the last visit. */
+  initial = {};
 
-  /** @param {Values} session Values of the visit that replace the usual ones. */
+  /**
+   * Starts a visit in the only tab.
+   * @param {Values} session Values of the visit that replace the usual ones.
+   */
   launch(session = {}) {
-    // See `scorm_check_mode` and `get_scorm_default`.
-    const isReview = ["completed", "passed", "failed"].includes(this.stored["core.lesson_status"]);
-    const mode = { "core.lesson_mode": isReview ? "review" : "normal", "core.credit": isReview ? "no-credit" : "credit" };
-    host.API = this.runtime({ ...this.stored, "core.student_id": "s 1024", ...mode, ...session });
-    this.isFinished = false;
-    document.body.innerHTML = "<iframe src=index.html width=1200 height=700></iframe>";
+    document.body.replaceChildren();
+    this.openTab("first", session);
   }
 
-  exit() {
-    document.querySelector("iframe")?.setAttribute("src", "about:blank");
+  /** Starts a visit with the button Preview. */
+  preview() {
+    this.launch({ "core.lesson_mode": "browse", "core.credit": "no-credit" });
   }
 
   /**
-   * Subjects the launcher's requests to the condition, and shortens its pauses.
+   * Starts a visit in a further tab, which is the next frame.
+   * @param {"first" | "second"} device
+   * @param {Values} session
+   */
+  openTab(device, session = {}) {
+    // See `scorm_check_mode` and `get_scorm_default`.
+    const isReview = ["completed", "passed", "failed"].includes(this.stored["core.lesson_status"]);
+    const mode = { "core.lesson_mode": isReview ? "review" : "normal", "core.credit": isReview ? "no-credit" : "credit" };
+    this.initial = { ...this.stored, "core.student_id": "s 1024", ...mode, ...session };
+    this.showPlayer(device);
+  }
+
+  /** Shows the page of the last visit again with its old values, as the browser's cache does after Back. */
+  goBack() {
+    Object.assign(performance, { getEntriesByType: () => [{ type: "back_forward", transferSize: 0 }] });
+    document.body.replaceChildren();
+    this.showPlayer("first");
+  }
+
+  /** @param {"first" | "second"} device */
+  showPlayer(device) {
+    host.API = this.runtime(this.initial);
+    this.isFinished = false;
+    document.body.insertAdjacentHTML("beforeend", `<iframe src=index.html name=${device} width=1200 height=700></iframe>`);
+  }
+
+  /** @param {number} tab */
+  exit(tab = 0) {
+    this.isFinished = false;
+    document.querySelectorAll("iframe")[tab].src = "about:blank";
+  }
+
+  /**
+   * Subjects the launcher's requests to the condition, shortens its pauses, and gives the second device a storage of its own.
    * @param {Window} launcher
    */
   attach(launcher) {
+    if (launcher.name === "second") Object.defineProperty(launcher, "localStorage", { value: launcher.sessionStorage });
     const request = launcher.fetch.bind(launcher);
     launcher.fetch = (...values) => (this.condition === "offline" ? Promise.reject(new TypeError()) : request(...values));
     const wait = launcher.setTimeout.bind(launcher);
@@ -65,13 +101,15 @@ class Platform {
   runtime(initial) {
     const standard = new host.Scorm12API({});
     standard.loadFromFlattenedJSON(Object.fromEntries(Object.entries(initial).map(([name, value]) => [`cmi.${name}`, value])));
+    // The runtime never reads from the server again, so it knows nothing of other visits.
+    /** @type {Record<string, string | number>} */
     const current = { ...initial };
-    let tried = { ...initial };
+    let tried = { ...current };
     // `CollectData` sends what has changed since its last call, whatever became of that. `datamodel.php` stores it in any mode.
     const send = () => {
       const changed = Object.entries(current).filter(([name, value]) => name !== "core.session_time" && value !== tried[name]);
       tried = { ...current };
-      if (this.condition === "working") Object.assign(this.stored, Object.fromEntries(changed));
+      if (this.condition === "working") Object.assign(this.stored, Object.fromEntries(changed.map(([name, value]) => [name, String(value)])));
       return String(this.condition !== "refusing");
     };
     return {
@@ -82,13 +120,15 @@ class Platform {
           this.errors.push(element);
           return "false";
         }
-        // Scores are compared as numbers.
-        current[element.replace("cmi.", "")] = element.includes("score") ? String(Number(value)) : value;
+        // A score that is set becomes a number, and so differs from the same score as it was loaded.
+        current[element.replace("cmi.", "")] = element.includes("score") ? Number(value) : value;
         return "true";
       },
       LMSCommit: (empty) => (standard.LMSCommit(empty) === "true" ? send() : "false"),
       LMSFinish: (empty) => {
         this.isFinished = standard.LMSFinish(empty) === "true";
+        // `StoreData` completes an attempt that has no status, in any mode.
+        current["core.lesson_status"] ??= "completed";
         return send();
       },
     };

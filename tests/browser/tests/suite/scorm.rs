@@ -65,10 +65,56 @@ pub(crate) fn scorm_package_reports_the_score(engine: Engine) {
     failed_saves_are_repeated(&browser);
 }
 
+pub(crate) fn preview_withholds_questions_whose_first_answers_count(engine: Engine) {
+    let site = sites::embeddable();
+    let browser = Browser::start_with(engine, Settings::ReducedMotion);
+    let _platform = open_assignment(&browser, &site.address(), "&rule=first-answers");
+    browser.execute("platform.preview()", &[]);
+    enter_page(&browser);
+    browser.click("link", "Raft elections");
+    for title in ["Raft elections", "Quiz"] {
+        wait_for_text(&browser, ".course-page h1", title);
+        wait_for_text(&browser, ".course-page", "The questions are hidden, because your first answers count");
+        browser.click("link", "Next item");
+    }
+    wait_for_text(&browser, ".course-article", "Get n3 elected");
+    browser.leave_frame();
+    exit(&browser);
+    assert_eq!(browser.execute("return platform.stored", &[]), json!({ "core.lesson_status": "browsed" }));
+
+    launch(&browser);
+    browser.click("link", "Raft elections");
+    browser.click("button", "Next");
+    answer(&browser, "One of them soon*", "Right.");
+    wait_for_result(&browser, json!(["incomplete", "5", null]));
+}
+
+pub(crate) fn notice_of_a_failed_save_stays_in_view(engine: Engine) {
+    let site = sites::embeddable();
+    let browser = Browser::start(engine);
+    let _platform = open_assignment(&browser, &site.address(), "");
+    browser.resize(1366, 500);
+    set_condition(&browser, "refusing");
+    browser.execute("document.body.style.paddingTop = '250px'; platform.launch()", &[]);
+    let shown = "scrollTo(0, arguments[0]);
+        const notice = frames[0].document.querySelector('#unsaved:not([hidden])');
+        if (!notice) return null;
+        const { top, bottom } = notice.getBoundingClientRect();
+        const offset = frames[0].frameElement.getBoundingClientRect().top;
+        return offset + top >= 0 && offset + bottom <= innerHeight + 1 ? notice.textContent : null";
+    for position in [1000, 400, 300, 0] {
+        let condition = format!("the notice to be in view at {position}");
+        let text =
+            browser.wait_until(condition, || browser.execute(shown, &[json!(position)]).as_str().map(str::to_owned));
+        assert!(text.contains("your login has expired"), "{text}");
+    }
+}
+
 fn read_only_and_forgetful_visits(browser: &Browser) {
     let cases = [
         (json!({ "suspend_data": "100 completed" }), json!(["completed", "100", null])),
-        (json!({ "core.lesson_mode": "browse" }), json!([null, null, "review"])),
+        (json!({ "core.lesson_mode": "browse" }), json!(["browsed", null, "review"])),
+        (json!({ "core.lesson_mode": "review" }), json!([null, null, "review"])),
         (json!({ "core.credit": "no-credit" }), json!([null, null, "review"])),
     ];
     for (session, expected) in cases {
@@ -85,16 +131,15 @@ fn failed_saves_are_repeated(browser: &Browser) {
         set_condition(browser, if condition == "starting" { condition } else { "working" });
         browser.execute("platform.launch()", &[]);
         if condition != "starting" {
-            let has_probed = "return frames[0].performance.getEntriesByType('resource').some((one) => one.initiatorType === 'fetch')";
-            browser.wait_until("the first save", || (browser.execute(has_probed, &[]) == json!(true)).then_some(()));
+            wait_for_saves(browser, 0, 1);
         }
         set_condition(browser, condition);
         report_half(browser);
         if condition == "lossy" {
-            // Nothing tells the launcher of this loss. It repeats the score at the end, and the next visit the status.
+            // Nothing tells the launcher of this loss. The next visit sends the browser's copy.
+            wait_for_saves(browser, 0, 2);
             set_condition(browser, "working");
             exit(browser);
-            assert_eq!(browser.execute("return platform.stored['core.score.raw']", &[]), json!("50"));
             browser.execute("platform.launch()", &[]);
         } else {
             let status = (condition != "starting").then_some("incomplete");
@@ -107,10 +152,6 @@ fn failed_saves_are_repeated(browser: &Browser) {
             json!("50 completed kept"),
             "{condition}"
         );
-        if condition == "lossy" {
-            // The page reports its answers again when it is opened.
-            report_half(browser);
-        }
         assert_eq!(interaction(browser, 0), json!(["1_question-1", "fill-in", "Yes", "Yes", "correct"]), "{condition}");
         exit(browser);
     }
@@ -118,14 +159,39 @@ fn failed_saves_are_repeated(browser: &Browser) {
 
 /// Tells the launcher, as its page would, that the lesson is completed with half of its points.
 fn report_half(browser: &Browser) {
-    let report = "const launcher = frames[0], frame = launcher.document.querySelector('iframe');
+    report(browser, 0, json!({ "score": 50, "complete": true, "state": "kept" }));
+}
+
+/// Tells the launcher in a tab of a result, whose score is in percent.
+pub(crate) fn report(browser: &Browser, tab: usize, result: Value) {
+    let script = "const launcher = frames[arguments[0]], frame = launcher.document.querySelector('iframe');
         if (!frame?.src) return null;
         const answers = [{ id: '1_question-1', response: 'Yes', expected: 'Yes', correct: true }];
-        const value = { score: 1, max: 2, complete: true, assigned: true, state: 'kept', answers };
+        const value = { max: 100, complete: false, assigned: true, answers, ...arguments[1] };
         const data = { context: 'consistory', event: 'score', value };
         launcher.dispatchEvent(new MessageEvent('message', { data, source: frame.contentWindow, origin: new URL(frame.src).origin }));
         return true;";
-    browser.wait_until("the launcher", || browser.execute(report, &[]).as_bool());
+    let arguments = [json!(tab), result];
+    browser.wait_until("the launcher", || browser.execute(script, &arguments).as_bool());
+}
+
+/// Waits until the launcher in a tab has checked this often that the server responds, which ends a save.
+pub(crate) fn wait_for_saves(browser: &Browser, tab: usize, saves: usize) {
+    let count = "return frames[arguments[0]].performance.getEntriesByType('resource')
+        .filter((one) => one.initiatorType === 'fetch').length >= arguments[1] || null";
+    browser.wait_until(format!("save {saves}"), || browser.execute(count, &[json!(tab), json!(saves)]).as_bool());
+}
+
+/// Downloads the package of a lesson, a quiz and a challenge, and opens a platform that has it.
+pub(crate) fn open_assignment(browser: &Browser, site: &str, rules: &str) -> Host {
+    let items = "item=lesson/raft-elections&item=quiz%3Ftopics%3Dcuts,models&item=challenge/elect-n3";
+    Page::open(browser, &format!("{site}?lang=en#/course/assign?title=Week+5&{items}{rules}"));
+    let downloads = Downloads::capture(browser);
+    browser.fill("Public address of Consistory", site);
+    browser.click("button", "Download SCORM package");
+    let platform = system(downloads.wait_for("week-5-scorm.zip"));
+    browser.load(&format!("{}system.html", platform.address()));
+    platform
 }
 
 /// Returns what the server has stored of a question.
@@ -138,6 +204,10 @@ pub(crate) fn interaction(browser: &Browser, index: usize) -> Value {
 /// Starts a visit, and enters the frame of the page.
 pub(crate) fn launch(browser: &Browser) -> Page<'_> {
     browser.execute("platform.launch()", &[]);
+    enter_page(browser)
+}
+
+fn enter_page(browser: &Browser) -> Page<'_> {
     let is_launched = "return Boolean(frames[0].document.querySelector('iframe')?.src) || null";
     browser.wait_until("the launcher", || browser.execute(is_launched, &[]).as_bool());
     browser.enter_frame();

@@ -1,0 +1,148 @@
+//! An old tab with a SCORM package leaves the newer work of another tab or device as it is.
+
+use crate::scorm::{open_assignment, report, set_condition, wait_for_saves};
+use consistory_browser_tests::{Browser, Engine, sites};
+use serde_json::json;
+
+const OLD: usize = 0;
+const NEW: usize = 1;
+
+pub(crate) fn old_tab_keeps_newer_work(engine: Engine) {
+    let site = sites::embeddable();
+    let browser = Browser::start(engine);
+    let _platform = open_assignment(&browser, &site.address(), "");
+    // The cases report in place of the page, and are faster if it does not load.
+    drop(site);
+    let cases = [
+        closing_sends_nothing,
+        replaced_tab_saves_nothing,
+        unsaved_work_moves_to_the_new_tab,
+        unsaved_work_yields_to_another_device,
+        lowered_score_is_restored,
+        review_without_a_better_score_sends_none,
+        deleted_attempt_stays_deleted,
+        restored_page_saves_nothing,
+    ];
+    for case in cases {
+        browser.execute("platform.stored = {}; platform.launch()", &[]);
+        wait_for_saves(&browser, OLD, 1);
+        work(&browser, OLD, 5, "old");
+        wait_for_saves(&browser, OLD, 2);
+        case(&browser);
+        assert_eq!(browser.execute("return platform.errors", &[]), json!([]));
+        browser.reload();
+    }
+}
+
+fn closing_sends_nothing(browser: &Browser) {
+    do_newer_work(browser, "second");
+    close(browser, OLD);
+    assert_stored(browser, 38, "new");
+}
+
+fn replaced_tab_saves_nothing(browser: &Browser) {
+    do_newer_work(browser, "first");
+    work(browser, OLD, 10, "further");
+    assert_stored(browser, 38, "new");
+    wait_for_notice(browser, "replaced");
+    close(browser, OLD);
+    assert_stored(browser, 38, "new");
+}
+
+fn unsaved_work_moves_to_the_new_tab(browser: &Browser) {
+    fail_to_save(browser);
+    open_tab(browser, NEW, "first");
+    set_condition(browser, "working");
+    let is_saved = "return platform.stored.suspend_data === '10 incomplete unsaved' || null";
+    browser.wait_until("the save", || browser.execute(is_saved, &[]).as_bool());
+    assert_stored(browser, 10, "unsaved");
+    let address = browser.execute("return frames[1].document.querySelector('iframe').src", &[]);
+    assert!(address.as_str().unwrap().ends_with("state=unsaved"), "{address}");
+}
+
+fn unsaved_work_yields_to_another_device(browser: &Browser) {
+    fail_to_save(browser);
+    close(browser, OLD);
+    set_condition(browser, "working");
+    do_newer_work(browser, "second");
+    open_tab(browser, NEW + 1, "first");
+    assert_stored(browser, 38, "new");
+}
+
+/// No tab can know of another device, but that device still has its score.
+fn lowered_score_is_restored(browser: &Browser) {
+    do_newer_work(browser, "second");
+    work(browser, OLD, 10, "further");
+    assert_stored(browser, 10, "further");
+    open_tab(browser, NEW + 1, "second");
+    assert_stored(browser, 38, "further");
+}
+
+fn review_without_a_better_score_sends_none(browser: &Browser) {
+    close(browser, OLD);
+    browser.execute("platform.stored['core.lesson_status'] = 'completed'; platform.launch()", &[]);
+    wait_for_notice(browser, "completed");
+    open_tab(browser, NEW, "second");
+    work(browser, NEW, 38, "new");
+    work(browser, OLD, 5, "practice");
+    assert_eq!(browser.execute("return platform.stored['core.score.raw']", &[]), json!("38"));
+}
+
+fn deleted_attempt_stays_deleted(browser: &Browser) {
+    close(browser, OLD);
+    browser.execute("platform.stored = {}", &[]);
+    open_tab(browser, NEW, "second");
+    open_tab(browser, NEW + 1, "first");
+    assert_eq!(browser.execute("return platform.stored.suspend_data", &[]), json!("-1 incomplete"));
+}
+
+fn restored_page_saves_nothing(browser: &Browser) {
+    close(browser, OLD);
+    browser.execute("platform.goBack()", &[]);
+    wait_for_notice(browser, "restored");
+    close(browser, OLD);
+    assert_stored(browser, 5, "old");
+}
+
+fn work(browser: &Browser, tab: usize, score: usize, state: &str) {
+    report(browser, tab, json!({ "score": score, "state": state }));
+}
+
+fn do_newer_work(browser: &Browser, device: &str) {
+    open_tab(browser, NEW, device);
+    work(browser, NEW, 38, "new");
+    close(browser, NEW);
+    assert_stored(browser, 38, "new");
+}
+
+fn fail_to_save(browser: &Browser) {
+    set_condition(browser, "refusing");
+    work(browser, OLD, 10, "unsaved");
+    wait_for_notice(browser, "unsaved");
+}
+
+/// Opens a further tab, which has this index, and waits for its launcher.
+fn open_tab(browser: &Browser, tab: usize, device: &str) {
+    browser.execute("platform.openTab(arguments[0])", &[json!(device)]);
+    let is_launched = "return Boolean(frames[arguments[0]].document.querySelector('iframe')?.src) || null";
+    browser.wait_until("the launcher", || browser.execute(is_launched, &[json!(tab)]).as_bool());
+}
+
+fn close(browser: &Browser, tab: usize) {
+    browser.execute("platform.exit(arguments[0])", &[json!(tab)]);
+    let is_closed = "return frames[arguments[0]].location.href === 'about:blank' || null";
+    browser.wait_until("the tab to close", || browser.execute(is_closed, &[json!(tab)]).as_bool());
+}
+
+/// Waits for a notice in the old tab.
+fn wait_for_notice(browser: &Browser, id: &str) {
+    let shown = "return frames[0].document.querySelector('p:not([hidden])')?.id ?? null";
+    browser.wait_until(format!("the notice “{id}”"), || (browser.execute(shown, &[]) == id).then_some(()));
+}
+
+#[track_caller]
+fn assert_stored(browser: &Browser, score: usize, state: &str) {
+    let script = "return ['core.lesson_status', 'core.score.raw', 'suspend_data'].map((name) => platform.stored[name])";
+    let expected = json!(["incomplete", score.to_string(), format!("{score} incomplete {state}")]);
+    assert_eq!(browser.execute(script, &[]), expected);
+}

@@ -79,7 +79,7 @@ def main(source):
     font.flavor = "woff2"
     font.save(FOLDER / "inter.woff2")
     table = rust_table(TTFont(FOLDER / "inter.woff2"))
-    (FOLDER.parent / "src/figure/font/advances.rs").write_text(table, encoding="utf-8", newline="\n")
+    (FOLDER.parent / "src/graphics/font/advances.rs").write_text(table, encoding="utf-8", newline="\n")
     for weight in [REGULAR, BOLD]:
         instance = instantiateVariableFont(reopen(font), {"wght": weight}, updateFontNames=True)
         instance.flavor = None

@@ -34,6 +34,7 @@ mod compat;
 pub mod diagram;
 pub mod figure;
 mod flight;
+mod graphics;
 mod large_cluster;
 pub mod layout;
 mod message;

@@ -1,6 +1,6 @@
 //! The axes, series and marks that describe a chart. Their texts are already translated.
 
-use crate::figure::canvas::as_length;
+use crate::graphics::as_length;
 
 /// The number of series that have their own colour and marker.
 pub const SERIES_MAX: usize = 6;

@@ -4,8 +4,7 @@ use super::plane::{FONT, Plane, widest};
 use super::scale::Scale;
 use super::{Axis, Series, Style};
 use crate::Rect;
-use crate::figure::canvas::as_length;
-use crate::figure::{Align, Ink, Item, Shape};
+use crate::graphics::{Align, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 
 /// The height of a line of text, in pixels.

@@ -2,7 +2,7 @@
 
 use super::scale::Scale;
 use crate::Rect;
-use crate::figure::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 
 /// The font of a chart's labels.

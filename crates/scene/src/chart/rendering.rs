@@ -3,7 +3,7 @@
 use super::layout::{GAP, Layout, SYMBOL};
 use super::plane::{FONT, Plane};
 use super::{Axis, SERIES_MAX, Series, Style};
-use crate::figure::{Align, Ink, Item, Shape};
+use crate::graphics::{Align, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Tone};
 

@@ -1,6 +1,6 @@
 //! [`Scale`]: the values along an axis, and the round ones among them.
 
-use crate::figure::canvas::{as_length, whole};
+use crate::graphics::{as_length, whole};
 
 /// The room beyond the extreme values, relative to their distance.
 const MARGIN: f64 = 0.03;

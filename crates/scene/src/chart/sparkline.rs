@@ -2,7 +2,7 @@
 
 use super::{Plane, as_value};
 use crate::Rect;
-use crate::figure::Shape;
+use crate::graphics::Shape;
 use crate::layout::Point;
 use consistory_kernel::Time;
 

@@ -2,8 +2,9 @@
 
 use super::Chip;
 use super::block::{Element, into_block};
-use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing};
-use crate::figure::drawing::{Align, Fill, Ink, Item, Shape};
+use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Fill, Ink, Item, Shape};
 use crate::{Rect, Text, Tone};
 
 /// The greatest length of a unit, and the least at which units are drawn one by one.

@@ -1,9 +1,10 @@
 //! [`Block`]: an element together with the space that it reserves.
 
+use super::canvas::{CHARACTER, Canvas, ROW};
 use super::processes::{Cluster, Processes};
+use super::sizing::Sizing;
 use super::stack::{Column, Either, MessageRoom, Row};
 use crate::Rect;
-use crate::figure::canvas::{CHARACTER, Canvas, ROW, Sizing};
 use consistory_kernel::ProcessId;
 use core::any::Any;
 use core::fmt;

@@ -1,8 +1,7 @@
 //! [`Bracket`]: a named set of nodes, such as a quorum, marked along one side of their cards.
 
-use crate::figure::canvas::{Canvas, Layer, as_length};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::focus::Target;
+use super::canvas::{Canvas, Layer};
+use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;

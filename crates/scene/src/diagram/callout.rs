@@ -1,7 +1,7 @@
 //! [`Callout`]: a label that points at the node where something important has just happened.
 
 use super::Chip;
-use crate::figure::canvas::{CHIP_HEIGHT, Canvas};
+use super::canvas::{CHIP_HEIGHT, Canvas};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, length};
 use consistory_kernel::ProcessId;

@@ -2,9 +2,10 @@
 
 use super::Chip;
 use super::block::{Block, Element};
+use super::canvas::{CHARACTER, Canvas};
+use super::sizing::Sizing;
 use crate::Rect;
-use crate::figure::canvas::{CHARACTER, Canvas, Sizing, as_length};
-use crate::figure::drawing::Align;
+use crate::graphics::{Align, as_length};
 
 /// The least height of a line with a text, the height that a cell reserves, and the least with a large text.
 const LINE_MIN: f64 = 14.0;

@@ -1,11 +1,12 @@
 //! [`Chart`]: lines and bars over two labelled axes.
 
 use super::block::{Element, into_block};
+use super::canvas::{CHARACTER, Canvas, Layer};
 use super::chip::Chip;
 use super::overlay::Stroke;
+use super::sizing::Sizing;
 use crate::chart::{Plane, as_value, widest};
-use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{LineStyle, Plot, Rect, Text, Tone, Widget, length};
 

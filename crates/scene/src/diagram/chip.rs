@@ -1,9 +1,9 @@
 //! [`Chip`], the labelled box from which the other elements are built, and [`Chips`], a list of them.
 
 use super::block::{Element, into_block};
-use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::focus::Target;
+use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length, whole};
 use crate::layout::Point;
 use crate::{Arg, Cell, Rect, Subject, Text, Tone};
 

@@ -1,8 +1,10 @@
 //! The clients of a large figure, which show only their names.
 
 use super::block::{Block, Element};
+use super::canvas::Canvas;
+use super::sizing::Sizing;
 use crate::Rect;
-use crate::figure::canvas::{Canvas, Sizing, as_length, whole};
+use crate::graphics::{as_length, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 

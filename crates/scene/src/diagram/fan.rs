@@ -2,10 +2,10 @@
 
 use super::Stroke;
 use super::block::{Block, Element, into_block};
-use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::focus::Target;
-use crate::figure::messages::{Carried, Carrier};
+use super::canvas::{Canvas, Layer};
+use super::routing::{Carried, Carrier};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length};
 use crate::layout::Point;
 use crate::{Card, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -161,13 +161,17 @@ impl Fan {
             None => item.shapes.push(Shape::curve(curve).stroked(Ink::Line, 1.5)),
         }
         canvas.add(if row.stroke.is_some() { Layer::Lines } else { Layer::Frames }, item);
-        canvas.paths.carriers.push(Carrier { carries: Carried::Link(self.source, row.id), curve, is_labelled: false });
+        canvas.routing.carriers.push(Carrier {
+            carries: Carried::Link(self.source, row.id),
+            curve,
+            is_labelled: false,
+        });
         let mut back = curve;
         back.reverse();
         // Carrying the whole link would make the trails of heartbeats prominent.
         let flights = canvas.sizing.scene.flights.iter();
         for flight in flights.filter(|flight| flight.from == row.id && flight.to == self.source) {
-            canvas.paths.carriers.push(Carrier { carries: Carried::One(flight.id), curve: back, is_labelled: false });
+            canvas.routing.carriers.push(Carrier { carries: Carried::One(flight.id), curve: back, is_labelled: false });
         }
     }
 }

@@ -1,8 +1,9 @@
 //! [`Frame`]: a box around other content, headed by a title or by a node's card.
 
 use super::block::{Block, Element, into_block};
-use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use super::canvas::{CHARACTER, Canvas, Layer};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Status, Text, Tone};
 use consistory_kernel::ProcessId;

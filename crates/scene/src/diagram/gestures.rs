@@ -1,7 +1,6 @@
 //! [`Gestures`]: the scenario statements that a user issues by dragging between lanes, or by clicking one.
 
-use crate::figure::LaneControl;
-use crate::figure::canvas::Canvas;
+use super::canvas::Canvas;
 use crate::{Rect, Text};
 use consistory_kernel::ProcessId;
 
@@ -15,6 +14,20 @@ pub struct Gestures {
     drag: &'static str,
     click: Option<&'static str>,
     hint: Text,
+}
+
+/// A process's lane in a space-time diagram, with the scenario statements that gestures on it issue.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LaneControl {
+    /// Where a gesture on the lane starts, in CSS pixels. The lane runs along its middle.
+    pub area: Rect,
+    /// The statement of a click.
+    pub click: Option<String>,
+    /// The statement of a drag to each of [the lanes](crate::figure::Drawing::controls).
+    pub drags: Vec<Option<String>>,
+    /// The sentence that explains the gestures.
+    pub hint: Text,
 }
 
 impl Gestures {

@@ -1,11 +1,12 @@
 //! [`Graph`]: chips on a grid with arrows between them, such as a state machine.
 
 use super::block::{Element, into_block};
+use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas};
 use super::chip::Chip;
 use super::overlay::Arrow;
+use super::sizing::Sizing;
 use crate::Rect;
-use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Sizing};
-use crate::figure::drawing::Align;
+use crate::graphics::Align;
 use crate::layout::Point;
 use std::collections::BTreeMap;
 

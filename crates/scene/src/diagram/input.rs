@@ -1,9 +1,10 @@
 //! [`Input`]: the place of a node's text field.
 
 use super::block::{Element, into_block};
+use super::canvas::Canvas;
 use super::label::Label;
+use super::sizing::Sizing;
 use crate::Rect;
-use crate::figure::canvas::{Canvas, Sizing};
 use consistory_kernel::ProcessId;
 
 /// The height of a text field.

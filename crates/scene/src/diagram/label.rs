@@ -1,8 +1,9 @@
 //! [`Label`]: text without a box.
 
 use super::block::{Element, into_block};
-use crate::figure::canvas::{CHARACTER, Canvas, Layer, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Font, Ink, Item};
+use super::canvas::{CHARACTER, Canvas, Layer};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Font, Ink, Item, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 

@@ -1,9 +1,9 @@
 //! [`Arrow`]s between the elements of different blocks, and the strokes and labels of curves.
 
+use super::canvas::{Canvas, Layer};
 use super::chip::Chip;
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Ink, Item, Shape};
-use crate::figure::messages::{Carried, Carrier};
+use super::routing::{Carried, Carrier};
+use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::route::{on_curve, quadratic};
 use crate::{Rect, Tone, length};
@@ -175,7 +175,7 @@ impl Arrow {
         // Content moves from its place to its new one. The gap between neighbours would be too short for it.
         let moves_content =
             matches!((&self.from, &self.to, self.course), (Anchor::Key(_), Anchor::Key(_), Course::Bent(0)));
-        canvas.paths.carriers.extend(self.carries.map(|carries| Carrier {
+        canvas.routing.carriers.extend(self.carries.map(|carries| Carrier {
             carries,
             curve: if moves_content { straight(from.centre, to.centre) } else { curve },
             is_labelled: self.label.is_some(),

@@ -1,11 +1,12 @@
 //! [`Diagram::payloads`]: the state that a message carries, as tiles in its pill.
 
 use super::block::Element;
+use super::canvas::{CHIP_HEIGHT, Canvas};
+use super::sizing::Sizing;
 use super::tiles::TAG_HEIGHT;
 use super::{Block, Chip, Diagram};
 use crate::Rect;
-use crate::figure::canvas::{CHIP_HEIGHT, Canvas, Sizing};
-use crate::figure::drawing::{Font, Ink, Item, Shape};
+use crate::graphics::{Font, Ink, Item, Shape};
 use consistory_kernel::{MessageId, ProcessId};
 
 const FONT: Font = Font::bold(14.0);
@@ -87,7 +88,7 @@ impl Element for WithPayloads {
         self.root.paint(canvas, rect);
         for (message, chips) in self.payloads.iter().filter(|(_, chips)| !chips.is_empty()) {
             let items = pill(canvas, chips);
-            canvas.paths.payloads.push((*message, items));
+            canvas.routing.payloads.push((*message, items));
         }
     }
 }

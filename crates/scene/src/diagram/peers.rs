@@ -1,8 +1,10 @@
 //! [`Block::peers`]: large cards with room for messages between them, and small clients beside them.
 
 use super::block::{Block, Element};
+use super::canvas::{Canvas, ROW};
+use super::sizing::Sizing;
 use crate::Rect;
-use crate::figure::canvas::{Canvas, ROW, Sizing, as_length, whole};
+use crate::graphics::{as_length, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 

@@ -1,9 +1,10 @@
 //! [`Pipeline`]: nodes that pass items on, each with the items that it holds on its card.
 
 use super::block::{Block, Element, into_block};
+use super::canvas::{Canvas, Layer};
+use super::sizing::Sizing;
 use super::{Chip, Frame};
-use crate::figure::canvas::{Canvas, Layer, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Text};
 use consistory_kernel::ProcessId;

@@ -1,9 +1,9 @@
 //! The blocks that hold nothing but cards and clients.
 
 use super::block::Element;
-use crate::figure::Variant;
-use crate::figure::canvas::{Canvas, as_length, whole};
-use crate::figure::sizing::{MESSAGE_ROOM, Sizing};
+use super::canvas::Canvas;
+use super::sizing::{MESSAGE_ROOM, Sizing};
+use crate::graphics::{Variant, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;

@@ -1,10 +1,10 @@
 //! [`Region`]: an outline around elements of different blocks.
 
+use super::canvas::{Canvas, Layer};
 use super::chip::Chip;
 use super::outline::outline;
 use super::overlay::{Anchor, Stroke};
-use crate::figure::canvas::{Canvas, Layer, as_length};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::route::{on_curve, quadratic};
 use crate::{Rect, Text, Tone, length};

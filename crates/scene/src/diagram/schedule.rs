@@ -1,11 +1,11 @@
 //! [`Schedule`]: the statements of several clients in one order, with a column for each client.
 
 use super::block::{Element, into_block};
+use super::canvas::{CHIP_HEIGHT, Canvas, Layer};
 use super::overlay::straight;
+use super::sizing::Sizing;
 use super::{Chip, Stroke};
-use crate::figure::canvas::{CHIP_HEIGHT, Canvas, Layer, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::focus::Target;
+use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;

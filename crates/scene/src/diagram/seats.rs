@@ -1,8 +1,9 @@
 //! [`Seats`]: a quorum as places that its members fill.
 
 use super::block::{Element, into_block};
-use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
-use crate::figure::drawing::{Align, Fill, Font, Ink, Item, Shape};
+use super::canvas::{Canvas, Layer};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Arg, Rect, Text, Tone};
 use consistory_kernel::ProcessId;

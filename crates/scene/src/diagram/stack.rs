@@ -1,8 +1,9 @@
 //! The containers: rows, columns, lists, outlines, and the choice between a wide and a narrow arrangement.
 
 use super::block::{Block, Element};
-use crate::figure::canvas::{Canvas, Layer, ROW, Sizing, as_length};
-use crate::figure::drawing::{Ink, Item, Shape};
+use super::canvas::{Canvas, Layer, ROW};
+use super::sizing::Sizing;
+use crate::graphics::{Ink, Item, Shape, as_length};
 use crate::{Rect, Tone};
 use consistory_kernel::ProcessId;
 

@@ -1,9 +1,10 @@
 //! [`Table`]: chips in aligned columns, such as a finger table, aligned logs or a membership matrix.
 
 use super::block::{Element, into_block};
+use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
 use super::chip::Chip;
-use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Ink, Item, Shape};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Ink, Item, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, Widget};
 use core::ops::Range;

@@ -1,10 +1,10 @@
 //! [`Tiles`]: chips that grow to fill their block, each with its metadata in a second line.
 
 use super::block::{Element, into_block};
+use super::canvas::{CHARACTER, Canvas, Layer, ROW};
+use super::sizing::Sizing;
 use super::{Chip, Stroke};
-use crate::figure::canvas::{CHARACTER, Canvas, Layer, ROW, Sizing, as_length};
-use crate::figure::drawing::{Align, Font, Item, Shape};
-use crate::figure::focus::Target;
+use crate::graphics::{Align, Font, Item, Shape, Target, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 

@@ -1,10 +1,11 @@
 //! [`Tree`]: labelled nodes and edges, such as a Merkle tree.
 
 use super::block::{Element, into_block};
+use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW};
 use super::chip::Chip;
 use super::overlay::{Stroke, straight};
-use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW, Sizing, as_length};
-use crate::figure::drawing::{Align, Ink, Item, Shape};
+use super::sizing::Sizing;
+use crate::graphics::{Align, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;

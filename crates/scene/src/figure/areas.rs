@@ -1,7 +1,7 @@
 //! Divides the view's space between the clients and the cards, and arranges cards in rows or a grid.
 
-use super::canvas::{as_length, whole};
-use super::variant::{CLIENT_SIZE_MIN, Variant};
+use crate::graphics::variant::CLIENT_SIZE_MIN;
+use crate::graphics::{Variant, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;

@@ -1,6 +1,7 @@
 //! Decides what a card says and how much of its log it shows, for the page and for pictures.
 
-use super::{CardHeading, CellMetrics, Font, Variant};
+use super::CardHeading;
+use crate::graphics::{CellMetrics, Font, Variant};
 use crate::{Arg, Card, Cell, Health, QuorumProgress, Status, Strip, StripKind, Text};
 
 /// The content of a card in one size. The page writes it as HTML, and an export as SVG.

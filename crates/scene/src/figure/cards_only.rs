@@ -3,7 +3,7 @@
 use super::Viewport;
 use super::areas::{Area, MARGIN, clients, grid, mini_width, rows, tiny_width};
 use super::layout::{Boxes, HINT_HEIGHT_MIN, Layout, MARGIN_TOP};
-use super::variant::Variant;
+use crate::graphics::Variant;
 use crate::layout::{self, Point};
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;

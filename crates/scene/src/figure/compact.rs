@@ -1,10 +1,11 @@
 //! Lays out a scene in a view that it shares with others. The view has no buttons, and keeps all text at 12 px or more.
 
-use super::canvas::{CHARACTER, as_length, whole};
 use super::layout::Boxes;
 use super::plan::note_height;
-use super::{Figure, Layout, Plan, Variant, Viewport};
+use super::{Figure, Layout, Plan, Viewport};
+use crate::diagram::canvas::CHARACTER;
 use crate::diagram::{Arrangement, Diagram};
+use crate::graphics::{Variant, as_length, whole};
 use crate::layout::{self, Point};
 use crate::{Rect, Scene, Text};
 use consistory_kernel::ProcessId;

@@ -1,174 +1,10 @@
-//! Links the words of a caption to what they name in a figure, and decides what is dimmed.
-//!
-//! Nothing is marked up by hand. The elements declare their names, so any text can be linked: a walkthrough's step, a user's
-//! own narration, or a lesson.
+//! [`Focus`]: what stays in full colour while the rest of a figure is dimmed.
 
-use super::{Figure, Item};
-use crate::{Emphasis, Fate, Message, Scene, Status, Text, Tone};
+use super::Figure;
+use crate::graphics::{DIMMED_LINE_OPACITY, DIMMED_OPACITY};
+use crate::graphics::{Item, Target, mentions};
+use crate::{Fate, Message, Scene, Text};
 use consistory_kernel::{Map, MessageId, ProcessId};
-use core::ops::Range;
-
-/// Something in a figure that a caption can name.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Target {
-    /// A node or a client.
-    Process(ProcessId),
-    /// The item with this key.
-    Item(String),
-    /// A message.
-    Message(MessageId),
-    /// The line of a partition.
-    Partition,
-}
-
-/// The names of the things in a figure, in one language.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Vocabulary {
-    phrases: Vec<Phrase>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Phrase {
-    /// In lower case.
-    text: String,
-    /// `None` for a common word, such as "follower", which keeps its targets in focus without being coloured.
-    tone: Option<Tone>,
-    /// That of the target which has given it its tone.
-    rank: u32,
-    targets: Vec<Target>,
-}
-
-/// Words of a text that name something in a figure.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Link {
-    /// Their bytes in the text.
-    pub range: Range<usize>,
-    /// The colour of what they name.
-    pub tone: Tone,
-    /// What they name.
-    pub targets: Vec<Target>,
-}
-
-impl Vocabulary {
-    /// Returns the mentions of names in a text, in the order of the text.
-    pub fn links(&self, text: &str) -> Vec<Link> {
-        let link = |(range, phrase): (Range<usize>, &Phrase)| {
-            Some(Link { range, tone: phrase.tone?, targets: phrase.targets.clone() })
-        };
-        self.mentions(text).into_iter().filter_map(link).collect()
-    }
-
-    /// Adds the names and the labels of messages.
-    pub fn add_messages(&mut self, messages: &[Message], translate: &dyn Fn(&Text) -> String) {
-        // Of an entry in its slots and in flight, the slots have the colour.
-        for message in messages.iter().filter(|message| message.flight.tone != Tone::Client) {
-            for name in [&message.flight.name, &message.label] {
-                self.add(&translate(name), message.tone(), Target::Message(message.flight.id));
-            }
-        }
-    }
-
-    /// Adds the names, roles and epochs of the processes, and the word for a partition.
-    pub(super) fn add_scene(&mut self, scene: &Scene, translate: &dyn Fn(&Text) -> String) {
-        for card in &scene.cards {
-            let target = Target::Process(card.id);
-            self.add(&card.name, Tone::Neutral, target.clone());
-            if matches!(card.status, Status::Up | Status::Paused) {
-                let tone = (card.emphasis != Emphasis::Plain).then_some(card.tone);
-                self.insert(&translate(&card.role), tone, 0, target.clone());
-                // A bare number would match any count.
-                if !card.badge.is_plain() {
-                    self.add(&translate(&card.badge), card.tone, target);
-                }
-            }
-        }
-        for client in &scene.clients {
-            self.add(&client.name, Tone::Client, Target::Process(client.id));
-        }
-        if !scene.groups.is_empty() {
-            self.add_all(&translate(&Text::key("figure.words.partition")), Tone::Bad, &Target::Partition);
-        }
-    }
-
-    /// Adds a name. If things of different colours share it, it is neutral.
-    pub(crate) fn add(&mut self, name: &str, tone: Tone, target: Target) {
-        self.add_ranked(name, tone, 0, target);
-    }
-
-    /// Adds a name that has the colour of its target with the highest rank.
-    pub(crate) fn add_ranked(&mut self, name: &str, tone: Tone, rank: u32, target: Target) {
-        self.insert(name, Some(tone), rank, target);
-    }
-
-    /// Adds names that are separated by `|`.
-    pub(crate) fn add_all(&mut self, names: &str, tone: Tone, target: &Target) {
-        for name in names.split('|') {
-            self.add(name, tone, target.clone());
-        }
-    }
-
-    fn insert(&mut self, name: &str, tone: Option<Tone>, rank: u32, target: Target) {
-        match self.phrases.iter_mut().find(|phrase| phrase.text.eq_ignore_ascii_case(name)) {
-            Some(phrase) => {
-                if rank > phrase.rank {
-                    phrase.tone = tone;
-                    phrase.rank = rank;
-                } else if rank == phrase.rank && phrase.tone != tone {
-                    phrase.tone = Some(Tone::Neutral);
-                }
-                if !phrase.targets.contains(&target) {
-                    phrase.targets.push(target);
-                }
-            }
-            None if name.is_empty() => {}
-            None => self.phrases.push(Phrase { text: name.to_ascii_lowercase(), tone, rank, targets: vec![target] }),
-        }
-    }
-
-    /// Returns every mention in the order of the text. Of two that overlap, the longer counts.
-    fn mentions(&self, text: &str) -> Vec<(Range<usize>, &Phrase)> {
-        let text = text.to_ascii_lowercase();
-        let mut found = Vec::new();
-        for phrase in &self.phrases {
-            found.extend(occurrences(&text, &phrase.text).map(|range| (range, phrase)));
-        }
-        found.sort_by_key(|(range, _)| core::cmp::Reverse(range.len()));
-        let mut kept: Vec<(Range<usize>, &Phrase)> = Vec::new();
-        for (range, phrase) in found {
-            let index = kept.partition_point(|(other, _)| other.end <= range.start);
-            if kept.get(index).is_none_or(|(next, _)| range.end <= next.start) {
-                kept.insert(index, (range, phrase));
-            }
-        }
-        kept
-    }
-}
-
-/// Returns where a text has a phrase or its plural, but not as part of a longer word or number.
-fn occurrences<'t>(text: &'t str, phrase: &'t str) -> impl Iterator<Item = Range<usize>> + 't {
-    let has_plural = phrase.len() > 3 && phrase.ends_with(|last: char| last.is_ascii_alphabetic());
-    text.match_indices(phrase).filter_map(move |(start, _)| {
-        let end = start + phrase.len();
-        let end = end + usize::from(has_plural && text[end..].starts_with('s'));
-        let mut before = text[..start].chars().rev();
-        let mut after = text[end..].chars();
-        let is_joined = |edge: Option<char>, beyond: &mut dyn Iterator<Item = char>| {
-            let next = beyond.next();
-            let next = if matches!(next, Some('.' | '-')) { beyond.next() } else { next };
-            [edge, next].iter().all(|character| character.is_some_and(|character| character.is_ascii_alphanumeric()))
-        };
-        let is_part =
-            is_joined(phrase.chars().next(), &mut before) || is_joined(phrase.chars().next_back(), &mut after);
-        (!is_part).then_some(start..end)
-    })
-}
-
-/// Returns whether a caption contains a name, in any case.
-pub(crate) fn mentions(caption: &str, name: &str) -> bool {
-    !name.is_empty() && occurrences(&caption.to_ascii_lowercase(), &name.to_ascii_lowercase()).next().is_some()
-}
 
 /// What stays in full colour while the rest of a figure is dimmed. The default dims nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -183,9 +19,9 @@ pub struct Focus {
 impl Focus {
     /// The opacity of a dimmed shape that has a colour inside. A dimmed text has the colour [`super::Ink::Faint`] instead, so
     /// that it stays legible on that.
-    pub const DIMMED_OPACITY: f64 = 0.25;
+    pub const DIMMED_OPACITY: f64 = DIMMED_OPACITY;
     /// The opacity of a dimmed line.
-    pub const DIMMED_LINE_OPACITY: f64 = 0.45;
+    pub const DIMMED_LINE_OPACITY: f64 = DIMMED_LINE_OPACITY;
 
     /// Returns the focus of the caption that a figure was laid out for. It has what the caption names, and the ends of
     /// the prominent messages. A caption that names no process, or speaks of all nodes, dims none.
@@ -238,11 +74,11 @@ impl Focus {
         }
         let prominent = messages.iter().filter(|message| !message.is_routine).map(|message| message.flight.id);
         targets.extend(prominent.map(Target::Message));
-        targets.retain(|target| !matches!(target, Target::Message(id) if figure.drawing.paths.receding.contains(id)));
+        targets.retain(|target| !matches!(target, Target::Message(id) if figure.drawing.routing.receding.contains(id)));
         Self::on(figure, messages, &targets)
     }
 
-    /// Returns the focus on what one [`Link`] names.
+    /// Returns the focus on what one [`super::Link`] names.
     pub fn of_targets(figure: &Figure, messages: &[Message], targets: &[Target]) -> Self {
         Self { pointed: Some(targets.to_vec()), ..Self::on(figure, messages, targets) }
     }
@@ -278,36 +114,5 @@ impl Focus {
         let everyone = figure.layout.boxes().map(|(id, _)| *id);
         let dimmed = everyone.filter(|id| !lit.contains(id) && !targets.contains(&Target::Process(*id))).collect();
         Self { dimmed, items, pointed: None }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Target, Vocabulary};
-    use crate::Tone;
-
-    fn linked<'t>(names: &[&str], text: &'t str) -> Vec<&'t str> {
-        let mut vocabulary = Vocabulary::default();
-        for name in names {
-            vocabulary.add(name, Tone::Good, Target::Item((*name).to_owned()));
-        }
-        vocabulary.links(text).into_iter().map(|link| &text[link.range]).collect()
-    }
-
-    #[test]
-    fn only_whole_words_and_numbers_are_linked() {
-        assert_eq!(linked(&["n1", "term 1"], "n12 is in term 10, with ballot 2.n1."), [""; 0]);
-        assert_eq!(linked(&["1.1", "vote"], "1.10 has a pre-vote"), [""; 0]);
-        assert_eq!(linked(&["n1", "term 1"], "Term 1 is n1's."), ["Term 1", "n1"]);
-        assert_eq!(linked(&["k1", "领导者"], "领导者把k1移走"), ["领导者", "k1"]);
-    }
-
-    #[test]
-    fn a_name_is_linked_in_its_longest_form() {
-        assert_eq!(
-            linked(&["vote", "n1"], "n1 has two votes, and n1 needs one vote more"),
-            ["n1", "votes", "n1", "vote"]
-        );
-        assert_eq!(linked(&["index", "commit index"], "the commit index"), ["commit index"]);
     }
 }

@@ -1,8 +1,7 @@
 //! Decides where the badge and the role go on a small card, so that neither is truncated.
 
-use super::font::Font;
-use super::variant::Variant;
 use crate::Card;
+use crate::graphics::{Font, Variant};
 
 /// The width that a card's timer takes from the name's line.
 pub(super) const TIMER_ROOM: f64 = 14.0;

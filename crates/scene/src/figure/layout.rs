@@ -1,8 +1,10 @@
 //! [`Layout`]: the boxes of nodes and clients, and the routes of the messages between them.
 
-use super::canvas::{Placed, Reserved, Sizing, as_length};
-use super::router::{Port, Router};
-use super::variant::Variant;
+use super::router::Router;
+use crate::diagram::canvas::Placed;
+use crate::diagram::routing::{Port, Reserved};
+use crate::diagram::sizing::Sizing;
+use crate::graphics::{Variant, as_length};
 use crate::layout::Point;
 use crate::{Rect, Route};
 use consistory_kernel::ProcessId;

@@ -5,49 +5,49 @@
 //! result is the same on every target and overlaps are found by native tests.
 
 mod areas;
-pub(crate) mod canvas;
 mod card_content;
 mod cards_only;
 mod compact;
-pub(crate) mod drawing;
-pub(crate) mod face;
-pub(crate) mod focus;
-mod font;
+mod drawing;
+mod face;
+mod focus;
 mod heading;
 mod layout;
 mod message_labels;
-pub(crate) mod messages;
+mod messages;
 mod network;
 mod partition;
+mod picture;
 mod plan;
-pub(crate) mod router;
+mod router;
 pub mod schematic;
-pub(crate) mod sizing;
 #[cfg(test)]
 mod tests;
 mod transition;
-mod variant;
 
+pub use crate::diagram::gestures::LaneControl;
+pub use crate::diagram::routing::ROUTE_LENGTH_MIN;
+pub use crate::graphics::{
+    Align, CellMetrics, Font, Ink, Item, Link, Shape, Target, TextLine, TimerMark, Variant, Vocabulary,
+};
 pub use card_content::{CardContent, FaultLabel, StripContent};
-pub use drawing::{Align, Drawing, Ink, Item, LaneControl, Shape, TextLine};
-pub use face::{Face, TimerMark};
-pub use focus::{Focus, Link, Target, Vocabulary};
-pub use font::Font;
+pub use drawing::Drawing;
+pub use face::Face;
+pub use focus::Focus;
 pub use heading::{BadgePlace, CardHeading};
 pub use layout::{HINT_HEIGHT_MIN, Layout, MARGIN_TOP};
 pub use message_labels::{LABELLED_MESSAGES_MAX, MESSAGE_LABEL_HEIGHT, place_message_label};
 pub use messages::{Glyph, Mark, MessageContext, MessageLabel, MessageLayer, Track};
 pub use network::LinkKind;
-pub(crate) use partition::Division;
 pub use partition::{Partition, PartitionLine, partition_lines, register_contours};
-pub use router::ROUTE_LENGTH_MIN;
 pub use transition::{Sprite, Transition};
-pub use variant::{CellMetrics, Variant};
 
+use crate::diagram::canvas::Canvas;
+use crate::diagram::sizing::Sizing;
 use crate::diagram::{Arrangement, Diagram};
 use crate::layout::Point;
 use crate::{Rect, Scene, Text};
-use canvas::{Canvas, Picture, Sizing};
+use picture::{Finisher, Picture};
 use plan::Plan;
 
 /// A viewport below this height shows only the cards if the diagram does not fit.
@@ -200,7 +200,8 @@ impl Figure {
                     .expanded(-compact::GAP / 2.0),
             );
         }
-        let (picture, _) = canvas.finish(area, layout.scale);
+        let (picture, _) =
+            Finisher { sizing, scale: layout.scale, has_badges: true, translate }.finish(canvas.finish(area));
         Self::of(layout, picture, caption)
     }
 

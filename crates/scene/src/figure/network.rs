@@ -1,10 +1,11 @@
 //! Draws what lies between the cards: the cluster's topology, faulty links and partition lines.
 
 use super::Figure;
-use super::drawing::{Align, Drawing, Font, Ink, Item, Shape};
-use super::face::parts::{cross, tag};
+use super::drawing::Drawing;
 use super::layout::{Layout, MARGIN_TOP};
 use super::partition::{Partition, PartitionLine, is_drawn_as_links};
+use crate::graphics::card_parts::{cross, tag};
+use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{KeyRingGeometry, Rect, Route, Scene, Tone};
 use consistory_kernel::ProcessId;

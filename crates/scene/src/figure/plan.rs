@@ -1,9 +1,11 @@
 //! Fits a diagram to its viewport: chooses the sizes, what collapses, and how much room messages get.
 
-use super::canvas::{CHARACTER, Canvas};
-use super::sizing::Sizing;
-use super::{Figure, Font, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Variant, Viewport};
+use super::picture::Finisher;
+use super::{Figure, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Viewport};
+use crate::diagram::canvas::{CHARACTER, Canvas};
+use crate::diagram::sizing::Sizing;
 use crate::diagram::{Block, CardDetail, Diagram, Label, Priority, bracket};
+use crate::graphics::{Font, Variant};
 use crate::{Rect, Scene, Text, Tone};
 
 /// The regular and the tight margin at the sides and the bottom of a diagram. With the tight one, three cards fit side
@@ -186,8 +188,7 @@ impl<'a> Plan<'a> {
     pub(super) fn draw(&self, diagram: &Diagram, caption: &str, translate: &dyn Fn(&Text) -> String) -> Figure {
         let mut canvas = Canvas::new(self.sizing, self.view, Some(diagram), translate);
         canvas.caption = caption;
-        canvas.has_badges = diagram.has_badges;
-        canvas.paths.receding.clone_from(&diagram.receding);
+        canvas.routing.receding.clone_from(&diagram.receding);
         self.root.paint(&mut canvas, self.content);
         write_note(&mut canvas, diagram, self.note);
         diagram.regions.iter().enumerate().for_each(|(index, region)| region.paint(&mut canvas, index));
@@ -198,10 +199,12 @@ impl<'a> Plan<'a> {
         diagram.arrows.iter().for_each(|arrow| arrow.paint(&mut canvas));
         let placed =
             diagram.roles.iter().filter_map(|role| Some((role.clone(), canvas.find(&role.key.as_str().into())?)));
-        canvas.paths.roles = placed.collect();
+        canvas.routing.roles = placed.collect();
         let unit = self.sizing.zoom * self.viewport.scale;
         let area = Rect::from_top_left(0.0, self.top, self.view.width, self.note.top() - self.top);
-        let (picture, placed) = canvas.finish(area, unit);
+        let (picture, placed) =
+            Finisher { sizing: self.sizing, scale: unit, has_badges: diagram.has_badges, translate }
+                .finish(canvas.finish(area));
         let mut layout = Layout::of_diagram(&self.sizing, self.view, area, &placed, unit);
         layout.enlargement = self.viewport.enlargement;
         Figure::of(layout, picture, caption)

@@ -1,11 +1,10 @@
 //! Chooses the route between two boxes: long enough to follow, and clear of cards and content.
 
+use crate::diagram::routing::{ARCH_HEIGHT_MAX, Port, ROUTE_LENGTH_MIN, UP};
 use crate::layout::Point;
 use crate::route::quadratic;
 use crate::{Rect, Route, length};
 
-/// The least length of a route on which a message's direction can be read, in unscaled CSS pixels.
-pub const ROUTE_LENGTH_MIN: f64 = 48.0;
 /// The gap between a box and the end of a route.
 const END_GAP: f64 = 5.5;
 /// Half the distance between the two directions of a link.
@@ -28,31 +27,12 @@ const ASTRAY_COST: f64 = 170.0;
 const AMBIGUOUS: (f64, f64) = (18.0, 90.0);
 /// The cost of ends that do not lean toward each other.
 const LEAN_COST: f64 = 25.0;
-/// The greatest height of an arch above a row.
-pub(crate) const ARCH_HEIGHT_MAX: f64 = 130.0;
 /// The number of points at which a route is tested.
 const SAMPLES: u32 = 24;
 /// The number of points that replace one of those near a card.
 const FINE_SAMPLES: u32 = 8;
 
-/// The outward direction of a box's top side.
-pub(crate) const UP: Point = Point { x: 0.0, y: -1.0 };
 const SIDES: [Point; 4] = [UP, Point { x: 1.0, y: 0.0 }, Point { x: 0.0, y: 1.0 }, Point { x: -1.0, y: 0.0 }];
-
-/// Where the messages of a process start and end.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Port {
-    /// A card, a frame, or a point.
-    pub(crate) rect: Rect,
-    /// The outward direction of the only side that messages use, if the others are closed.
-    pub(crate) side: Option<Point>,
-}
-
-impl From<Rect> for Port {
-    fn from(rect: Rect) -> Self {
-        Self { rect, side: None }
-    }
-}
 
 impl Port {
     fn sides(self) -> impl Iterator<Item = Point> {

@@ -1,7 +1,8 @@
 //! A figure that shows no run: labelled boxes and arrows at given positions.
 
-use super::drawing::{Align, Drawing, Font, Ink, Item, Shape};
+use super::drawing::Drawing;
 use super::{collisions, texts};
+use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Tone, length};
 

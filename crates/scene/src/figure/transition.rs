@@ -3,9 +3,9 @@
 //! A figure always shows the new state. A transition is drawn over it, and is a pure function of the two figures and a
 //! phase, so leaving it out gives the finished picture.
 
-use super::drawing::Fill;
-use super::{Figure, Item};
+use super::Figure;
 use crate::Rect;
+use crate::graphics::{Fill, Item};
 use crate::layout::Point;
 
 /// The size of a landing item at the start, relative to its own.

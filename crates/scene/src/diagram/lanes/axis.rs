@@ -2,9 +2,9 @@
 
 use super::geometry::Geometry;
 use super::{AXIS, Lanes};
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Bracket, Chip};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Text};
 use core::ops::Range;

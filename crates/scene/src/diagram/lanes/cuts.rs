@@ -3,8 +3,8 @@
 use super::Lanes;
 use super::geometry::Geometry;
 use crate::Rect;
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Item, Shape};
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::{Item, Shape};
 use crate::layout::Point;
 
 impl Lanes {

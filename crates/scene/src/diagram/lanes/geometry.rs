@@ -5,8 +5,10 @@ use super::{AXIS, LanePoint, Lanes};
 use crate::Rect;
 use crate::chart::fraction;
 use crate::diagram::bracket::DEPTH_MIN;
-use crate::figure::canvas::{CHIP_HEIGHT, Canvas, Sizing, whole};
-use crate::figure::{Division, ROUTE_LENGTH_MIN};
+use crate::diagram::canvas::{CHIP_HEIGHT, Canvas};
+use crate::diagram::routing::{Division, ROUTE_LENGTH_MIN};
+use crate::diagram::sizing::Sizing;
+use crate::graphics::whole;
 use crate::layout::Point;
 use core::ops::Range;
 

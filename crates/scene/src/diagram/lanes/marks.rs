@@ -2,9 +2,9 @@
 
 use super::geometry::Geometry;
 use super::{LanePoint, Lanes};
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Chip, Stroke};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Ink, Item, Shape};
+use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use core::ops::RangeInclusive;

@@ -5,12 +5,11 @@ use super::spans::{Span, SpanKind};
 use super::{LanePoint, Lanes};
 use crate::chart::fraction;
 use crate::diagram::Chip;
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::{Stroke, label_positions, straight};
-use crate::figure::ROUTE_LENGTH_MIN;
-use crate::figure::canvas::{Canvas, Layer, as_length};
-use crate::figure::drawing::{Ink, Item, Shape};
-use crate::figure::face::parts::cross;
-use crate::figure::messages::{Carried, Carrier};
+use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
+use crate::graphics::card_parts::cross;
+use crate::graphics::{Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Rect, Tone, length};
 use consistory_kernel::MessageId;
@@ -72,7 +71,10 @@ impl Lanes {
         for (id, ends) in &self.flights {
             let [start, end] = self.ends(geometry, *ends);
             let is_short = length(end.x - start.x, end.y - start.y) < ROUTE_LENGTH_MIN;
-            canvas.paths.along_time.push((*id, if is_short { ends.map(|end| geometry.at(end)) } else { [start, end] }));
+            canvas
+                .routing
+                .along_time
+                .push((*id, if is_short { ends.map(|end| geometry.at(end)) } else { [start, end] }));
         }
         let is_shown = |trail: &&Trail| geometry.shows(if self.has_rounds { trail.from.1 } else { trail.to.1 });
         for trail in self.messages.iter().filter(is_shown) {
@@ -116,7 +118,7 @@ impl Lanes {
             item.shapes.push(Shape::circle(start, 2.5).filled(Ink::Tone(stroke.tone)));
         }
         let is_labelled = label.is_some();
-        canvas.paths.carriers.extend(carried.map(|id| Carrier { carries: Carried::One(id), curve, is_labelled }));
+        canvas.routing.carriers.extend(carried.map(|id| Carrier { carries: Carried::One(id), curve, is_labelled }));
         canvas.add(if self.has_rounds { Layer::Content } else { Layer::Lines }, item);
         if let Some(label) = label {
             let width = label.natural_width(canvas);

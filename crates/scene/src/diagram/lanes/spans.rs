@@ -4,8 +4,8 @@ use super::Lanes;
 use super::geometry::Geometry;
 use crate::Rect;
 use crate::diagram::Chip;
-use crate::figure::canvas::Canvas;
-use crate::figure::drawing::Align;
+use crate::diagram::canvas::Canvas;
+use crate::graphics::Align;
 use crate::layout::Point;
 use core::ops::Range;
 

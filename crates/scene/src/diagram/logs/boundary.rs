@@ -1,9 +1,8 @@
 //! [`Boundary`]: the line across the logs after the committed entries.
 
 use super::Slots;
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::focus::Target;
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::{Align, Font, Ink, Item, Shape, Target};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;

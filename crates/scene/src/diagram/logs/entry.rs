@@ -1,6 +1,6 @@
 //! [`Entry`]: one entry of a log, which looks the same in its slot and in a message.
 
-use crate::figure::drawing::{Align, Fill, Font, Ink, Item, Shape, TextLine};
+use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, TextLine};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;

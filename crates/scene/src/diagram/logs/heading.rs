@@ -1,10 +1,9 @@
 //! The part of a log's card that is not the log: its border, name, role, epoch and timer.
 
 use super::{Logs, Remark};
-use crate::figure::canvas::Canvas;
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::face::TimerMark;
-use crate::figure::face::parts::{background, border, cross, tag};
+use crate::diagram::canvas::Canvas;
+use crate::graphics::card_parts::{background, border, cross, tag};
+use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark};
 use crate::layout::Point;
 use crate::{Arg, Card, Emphasis, Rect, Status, Text, TimerArc, Tone};
 

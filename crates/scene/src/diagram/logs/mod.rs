@@ -1,6 +1,7 @@
 //! [`Logs`]: the figure of a replicated log, in which each card is its node's log.
 
 mod boundary;
+mod detours;
 mod entry;
 mod heading;
 mod pills;
@@ -11,14 +12,15 @@ mod sides;
 mod slots;
 
 pub use boundary::Boundary;
+pub(crate) use detours::Detours;
 pub use entry::{Entry, EntryLabel};
 pub(crate) use slots::Slots;
 
 use super::block::{Element, into_block};
 use super::{Bracket, Seats};
-use crate::figure::canvas::{Canvas, Layer, Sizing};
-use crate::figure::drawing::{Align, Font, Ink, Item};
-use crate::figure::focus::Target;
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::diagram::sizing::Sizing;
+use crate::graphics::{Align, Font, Ink, Item, Target};
 use crate::layout::Point;
 use crate::{Emphasis, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -281,7 +283,7 @@ impl Element for Logs {
             rows::paint(self, canvas, rect);
         }
         let last = self.end().saturating_sub(Self::WINDOW)..self.end();
-        canvas.paths.committed = last.filter_map(|index| self.committed(index)).cloned().collect();
+        canvas.routing.committed = last.filter_map(|index| self.committed(index)).cloned().collect();
     }
 }
 

@@ -1,10 +1,10 @@
 //! Places the processes that have no log, such as a controller and the clients, as pills in a band.
 
 use super::{Logs, WIDE};
-use crate::figure::canvas::{Canvas, as_length, whole};
-use crate::figure::drawing::{Align, Font};
-use crate::figure::face::client::Pill;
-use crate::figure::face::parts::{background, border};
+use crate::diagram::canvas::Canvas;
+use crate::graphics::card_parts::{background, border};
+use crate::graphics::pill::Pill;
+use crate::graphics::{Align, Font, as_length, whole};
 use crate::layout::Point;
 use crate::{Card, Rect};
 use consistory_kernel::ProcessId;

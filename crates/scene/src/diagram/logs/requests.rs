@@ -1,9 +1,9 @@
 //! Connects each waiting client to the entry that it waits for.
 
+use super::Detours;
 use super::{Entry, Log, Logs, Slots};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Ink, Item, Shape};
-use crate::figure::messages::Detours;
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::{Ink, Item, Shape};
 use crate::{Client, OperationState, Tone};
 use consistory_kernel::ProcessId;
 
@@ -25,9 +25,9 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
         };
         // The response to a committed entry takes the line's place.
         if let Some(detour) = detour.filter(|_| logs.committed(entry.index).is_none()) {
-            let way = detour.way(1.0);
-            let mut item = Item::new(&format!("request/{}", client.id.0), way.bounds());
-            let dotted = way.shape(0.0, 1.0).stroked(Ink::Tone(Tone::Client), 2.0);
+            let path = detour.path(1.0);
+            let mut item = Item::new(&format!("request/{}", client.id.0), path.bounds());
+            let dotted = path.shape(0.0, 1.0).stroked(Ink::Tone(Tone::Client), 2.0);
             item.shapes.push(Shape { dashes: Some("2 4"), stroke_opacity: 0.8, ..dotted });
             item.owner = Some(client.id);
             canvas.add(Layer::Lines, item);

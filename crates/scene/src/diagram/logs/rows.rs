@@ -1,13 +1,13 @@
 //! Arranges the logs as rows whose slots are aligned by index.
 
+use super::Detours;
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
 use super::{Boundary, EntryLabel, Log, Logs, Slots, WIDE, pills, requests};
 use crate::diagram::bracket;
-use crate::figure::Division;
-use crate::figure::canvas::{Canvas, Layer, as_length};
-use crate::figure::drawing::{Align, Font, Ink, Item, Shape};
-use crate::figure::messages::{Columns, Detours};
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::diagram::routing::{Columns, Division};
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Scene, Text};
 use consistory_kernel::ProcessId;
@@ -228,7 +228,7 @@ impl<'a> Rows<'a> {
         let requests =
             if self.sides.is_divided() { Vec::new() } else { requests::paint(canvas, self.logs, &slots, detours) };
         let hubs = |emphasis| canvas.sizing.scene.cards.iter().filter(move |card| card.emphasis == emphasis);
-        canvas.paths.columns = Some(Columns {
+        canvas.routing.columns = Some(Columns {
             rows: self.logs.logs.iter().map(|log| log.id).collect(),
             hubs: [Emphasis::Strong, Emphasis::Tentative].map(|emphasis| hubs(emphasis).map(|card| card.id).collect()),
             inset: inset(heights.row),
@@ -238,8 +238,8 @@ impl<'a> Rows<'a> {
             detours,
             requests,
         });
-        canvas.paths.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 35.0 } else { 27.0 }));
-        canvas.paths.entries = Some(slots);
+        canvas.routing.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 35.0 } else { 27.0 }));
+        canvas.routing.entries = Some(slots);
     }
 
     /// Returns the middle of the columns that the run's last requests will have, one for each client.

@@ -1,8 +1,8 @@
 //! Sorts the processes into the sides of a partition, and says which side has a majority.
 
 use super::{Log, Logs};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Align, Font, Ink, Item};
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::{Align, Font, Ink, Item};
 use crate::layout::Point;
 use crate::{Arg, Rect, Scene, Text};
 use consistory_kernel::ProcessId;

@@ -2,9 +2,8 @@
 
 use super::entry::{empty_slot, outline_in_red, remark_on};
 use super::{Entry, EntryLabel, Log, Logs};
-use crate::figure::canvas::{Canvas, whole};
-use crate::figure::drawing::{Ink, Item, Shape};
-use crate::figure::focus::Target;
+use crate::diagram::canvas::Canvas;
+use crate::graphics::{Ink, Item, Shape, Target, whole};
 use crate::layout::Point;
 use crate::{Arg, Card, Rect, Subject, Text};
 use core::ops::Range;

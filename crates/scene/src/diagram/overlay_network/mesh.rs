@@ -2,7 +2,9 @@
 
 use super::{Peer, Tie, between};
 use crate::diagram::block::{Element, into_block};
-use crate::figure::canvas::{Canvas, Sizing, as_length};
+use crate::diagram::canvas::Canvas;
+use crate::diagram::sizing::Sizing;
+use crate::graphics::as_length;
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -148,7 +150,7 @@ impl Element for Mesh {
                 between(from, to, from.centre.toward(to.centre, 0.5).toward(centre, inward), aside)
             });
         }
-        canvas.paths.token_height = Some(if self.is_circular { 28.0 } else { 26.0 });
+        canvas.routing.token_height = Some(if self.is_circular { 28.0 } else { 26.0 });
     }
 }
 

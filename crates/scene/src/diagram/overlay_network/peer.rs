@@ -1,9 +1,9 @@
 //! [`Peer`]: a node that is filled in the colour of its state.
 
 use crate::diagram::Chip;
-use crate::figure::canvas::Canvas;
-use crate::figure::face::parts::{background, border, cross, tag};
-use crate::figure::{Align, Font, Ink, Item, Shape, Target, TimerMark};
+use crate::diagram::canvas::Canvas;
+use crate::graphics::card_parts::{background, border, cross, tag};
+use crate::graphics::{Align, Font, Ink, Item, Shape, Target, TimerMark};
 use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Status, Text, Tone};
 use consistory_kernel::ProcessId;

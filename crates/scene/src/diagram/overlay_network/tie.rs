@@ -1,11 +1,11 @@
 //! [`Tie`]: what connects two nodes of an overlay network.
 
 use super::peer::is_disc;
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::label_positions;
 use crate::diagram::{Chip, Stroke};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::face::parts::cross;
-use crate::figure::{Ink, Item, Shape};
+use crate::graphics::card_parts::cross;
+use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::route::quadratic;
 use crate::{Rect, Route, Tone, length};
@@ -105,7 +105,7 @@ impl Tie {
             ..Shape::curve(route.piece(0.0, end)).stroked(Ink::Tone(tone), TRAIL_WIDTH)
         };
         if self.is_message() {
-            canvas.paths.featured.push(([self.from, self.to], curve));
+            canvas.routing.featured.push(([self.from, self.to], curve));
         }
         let [from, to] = [self.from, self.to].map(|id| canvas.name_of(&id.into()));
         let key = format!("{}/{from}-{to}", if self.is_message() { "trail" } else { "structure" });

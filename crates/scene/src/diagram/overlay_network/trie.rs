@@ -3,9 +3,10 @@
 use super::Tie;
 use super::peer::{CARD_RADIUS, add_with_faults, place_blank};
 use crate::diagram::block::{Element, into_block};
+use crate::diagram::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW};
+use crate::diagram::sizing::Sizing;
 use crate::diagram::{Chip, Stroke};
-use crate::figure::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW, Sizing, as_length};
-use crate::figure::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;

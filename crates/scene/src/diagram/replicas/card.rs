@@ -1,9 +1,10 @@
 //! [`Replica`]: a node's card with the state that it holds.
 
 use crate::diagram::block::Element;
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::diagram::sizing::Sizing;
 use crate::diagram::{Block, Chip, Frame};
-use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
-use crate::figure::drawing::Font;
+use crate::graphics::{Font, as_length};
 use crate::{Card, Emphasis, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 

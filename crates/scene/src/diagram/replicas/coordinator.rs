@@ -3,9 +3,9 @@
 use super::card::Values;
 use super::{GAP, Grid, PITCH_MAX, Replica, separated};
 use crate::diagram::block::Element;
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Chip, Role};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Ink, Item, Shape};
+use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Card, Rect, Tone};
 use consistory_kernel::ProcessId;

@@ -10,9 +10,10 @@ use super::block::{Element, into_block};
 use super::bracket::ROW_DEPTH;
 use super::{Bracket, Chip};
 use crate::Rect;
-use crate::figure::canvas::{CHIP_HEIGHT, Canvas, Layer, Sizing, as_length, whole};
-use crate::figure::drawing::{Align, Item, Shape};
-use crate::figure::router::{ARCH_HEIGHT_MAX, UP};
+use crate::diagram::canvas::{CHIP_HEIGHT, Canvas, Layer};
+use crate::diagram::routing::{ARCH_HEIGHT_MAX, UP};
+use crate::diagram::sizing::Sizing;
+use crate::graphics::{Align, Item, Shape, as_length, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 

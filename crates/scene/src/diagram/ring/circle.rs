@@ -2,8 +2,7 @@
 
 use crate::Rect;
 use crate::diagram::overlay_network::between;
-use crate::figure::Shape;
-use crate::figure::canvas::{as_length, whole};
+use crate::graphics::{Shape, as_length, whole};
 use crate::layout::{Point, on_circle};
 use core::f64::consts::TAU;
 

@@ -7,9 +7,10 @@ use super::chip::Chip;
 use super::label::Label;
 use super::overlay::{Stroke, label_curve};
 use super::overlay_network::{Peer, Tie};
-use crate::figure::canvas::{Canvas, Layer, ROW, Sizing, as_length};
-use crate::figure::drawing::{Ink, Item, Shape};
-use crate::figure::messages::{Carried, Carrier};
+use crate::diagram::canvas::{Canvas, Layer, ROW};
+use crate::diagram::routing::{Carried, Carrier};
+use crate::diagram::sizing::Sizing;
+use crate::graphics::{Ink, Item, Shape, as_length};
 use crate::layout::on_circle;
 use crate::{Rect, Text, Tone};
 use circle::{Circle, SEPARATION};
@@ -204,7 +205,7 @@ impl Ring {
                 && stroke.tone != Tone::Muted
             {
                 let carries = Carried::Link(from.id, to.id);
-                canvas.paths.carriers.push(Carrier { carries, curve, is_labelled: false });
+                canvas.routing.carriers.push(Carrier { carries, curve, is_labelled: false });
             }
             let mut item = Item::new(&key, Rect::around_points(&curve));
             stroke.draw(&mut item, curve, true);
@@ -256,7 +257,7 @@ impl Element for Ring {
         let circle = self.circle(rect);
         canvas.traffic = Some(circle.bounds());
         if self.has_cards() {
-            canvas.paths.token_height = Some(24.0);
+            canvas.routing.token_height = Some(24.0);
         }
         self.paint_circle(canvas, &circle);
         if let Some(text) = &self.centre {

@@ -3,9 +3,8 @@
 use super::grid::{Grid, HEADINGS};
 use super::{Chip, SpaceTime};
 use crate::diagram::Stroke;
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::{Ink, Item, Shape};
-use crate::figure::focus::Target;
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::{Ink, Item, Shape, Target};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use core::ops::Range;

@@ -3,9 +3,9 @@
 use super::grid::Grid;
 use super::{Chip, LanePoint};
 use crate::diagram::Seats;
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::seats::NAMED_RADIUS;
-use crate::figure::canvas::{Canvas, Layer, as_length};
-use crate::figure::drawing::Font;
+use crate::graphics::{Font, as_length};
 use crate::layout::Point;
 use crate::{Rect, Subject};
 

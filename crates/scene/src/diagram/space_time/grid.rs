@@ -2,7 +2,8 @@
 
 use super::{Chip, LanePoint, SpaceTime};
 use crate::Rect;
-use crate::figure::canvas::{Canvas, as_length, whole};
+use crate::diagram::canvas::Canvas;
+use crate::graphics::{as_length, whole};
 use crate::layout::Point;
 use core::ops::Range;
 use std::collections::BTreeMap;

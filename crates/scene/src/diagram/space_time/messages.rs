@@ -2,11 +2,11 @@
 
 use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::lanes::lost_trail;
 use crate::diagram::overlay::{Stroke, straight};
-use crate::figure::canvas::{Canvas, Layer};
-use crate::figure::drawing::Item;
-use crate::figure::messages::{Carried, Carrier};
+use crate::diagram::routing::{Carried, Carrier};
+use crate::graphics::Item;
 use crate::layout::Point;
 use crate::route::{on_curve, quadratic};
 use crate::{Rect, length};
@@ -134,7 +134,7 @@ impl SpaceTime {
             if message.to.1 < grid.shown.start || message.from.1 >= grid.shown.end {
                 continue;
             }
-            let is_receding = message.flight.is_some_and(|id| canvas.paths.receding.contains(&id));
+            let is_receding = message.flight.is_some_and(|id| canvas.routing.receding.contains(&id));
             let may_bend = self.phases.is_empty() && !is_receding && !message.is_lost;
             let bend = if may_bend { message.bend(grid, &self.planned) } else { 0.0 };
             let curve = if self.phases.is_empty() { message.curve(grid, bend) } else { message.line_in_phase(grid) };
@@ -144,9 +144,9 @@ impl SpaceTime {
             let is_earlier = (message.to.1..self.phases.len() as u64).contains(&self.present);
             let opacity = if is_earlier { EARLIER_OPACITY } else { TRAIL_OPACITY };
             match message.flight {
-                Some(id) if bend == 0.0 => canvas.paths.along_time.push((id, [curve[0], curve[3]])),
+                Some(id) if bend == 0.0 => canvas.routing.along_time.push((id, [curve[0], curve[3]])),
                 Some(id) => {
-                    canvas.paths.carriers.push(Carrier { carries: Carried::One(id), curve, is_labelled: false });
+                    canvas.routing.carriers.push(Carrier { carries: Carried::One(id), curve, is_labelled: false });
                     canvas.add(Layer::Lines, message.draw(curve, opacity));
                 }
                 None => {

@@ -8,8 +8,9 @@ mod messages;
 use super::block::{Element, into_block};
 use super::gestures::CONTROL_WIDTH;
 use super::{Chip, Gestures, LanePoint};
-use crate::figure::canvas::{Canvas, Layer, Sizing, as_length};
-use crate::figure::drawing::{Align, Ink, Item, Shape};
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::diagram::sizing::Sizing;
+use crate::graphics::{Align, Ink, Item, Shape, as_length};
 use crate::{Card, Emphasis, Rect, Text, Tone};
 pub use areas::Cut;
 use areas::{Phase, Wait};
@@ -195,11 +196,11 @@ impl Element for SpaceTime {
         let mut grid = Grid::new(self, canvas, rect);
         let scene = canvas.sizing.scene;
         canvas
-            .paths
+            .routing
             .lanes
             .extend(scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id)));
-        canvas.paths.token_height = Some(TOKEN_HEIGHT * grid.zoom);
-        canvas.paths.labels_max = Some(LABELS_MAX);
+        canvas.routing.token_height = Some(TOKEN_HEIGHT * grid.zoom);
+        canvas.routing.labels_max = Some(LABELS_MAX);
         self.paint_lanes(canvas, &grid);
         let events: Vec<_> = self.events.iter().filter(|event| grid.shows(event.at)).collect();
         for event in &events {

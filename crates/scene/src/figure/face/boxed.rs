@@ -1,10 +1,10 @@
 //! The face of a card that a diagram only places: its name, role and badge, and what else its [`Variant`] has room for.
 
-use super::parts::{background, border, cross, tag};
-use super::{Face, TimerMark};
-use crate::figure::canvas::as_length;
+use super::Face;
 use crate::figure::heading::TIMER_ROOM;
-use crate::figure::{Align, BadgePlace, CardContent, CardHeading, Font, Ink, Item, Shape, StripContent, Variant};
+use crate::figure::{BadgePlace, CardContent, CardHeading, StripContent};
+use crate::graphics::card_parts::{background, border, cross, tag};
+use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, as_length};
 use crate::layout::Point;
 use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Text, Tone};
 

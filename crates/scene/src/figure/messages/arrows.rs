@@ -1,10 +1,9 @@
 //! Draws the arrows of messages as in a sequence diagram: solid for a request, dashed for a response.
 
 use super::tracks::Span;
-use super::{MessageContext, Track, Way};
-use crate::figure::canvas::{as_length, whole};
-use crate::figure::face::parts::cross;
-use crate::figure::{Ink, Item, Shape};
+use super::{MessageContext, Track};
+use crate::graphics::card_parts::cross;
+use crate::graphics::{Ink, Item, Path, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Route, Tone};
 
@@ -22,13 +21,13 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
     let is_busy = tracks.iter().filter(|track| !track.is_background).count() > THICK_MAX;
     let mut item = Item::new("arrows", Rect::default());
     for (index, track) in tracks.iter().enumerate().rev().filter(|(_, track)| !track.is_carried()) {
-        let is_receding = track.is_background && cx.diagram.paths.receding.contains(&track.message.flight.id);
+        let is_receding = track.is_background && cx.diagram.routing.receding.contains(&track.message.flight.id);
         if !is_receding && tracks[..index].iter().all(|other| other.route != track.route) {
             let is_thick = track.is_pending() && !track.is_background && !is_busy;
-            for way in ways(track, cx) {
-                add_arrow(&mut item.shapes, track, &way, texts, is_thick, cx.layout.scale);
+            for path in ways(track, cx) {
+                add_arrow(&mut item.shapes, track, &path, texts, is_thick, cx.layout.scale);
             }
-            let columns = cx.diagram.paths.columns.as_ref().filter(|_| is_thick && track.loss.is_none());
+            let columns = cx.diagram.routing.columns.as_ref().filter(|_| is_thick && track.loss.is_none());
             item.shapes.extend(columns.and_then(|columns| columns.extent(&track.message, cx.layout)));
         }
     }
@@ -36,61 +35,61 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
 }
 
 /// Returns the way of a message, and between rows a parallel one for each further entry that it carries.
-fn ways(track: &Track, cx: &MessageContext<'_>) -> Vec<Way> {
-    let way = track.course.way;
-    let Some((columns, content)) = cx.diagram.paths.columns.as_ref().zip(track.message.content.as_ref()) else {
-        return vec![way];
+fn ways(track: &Track, cx: &MessageContext<'_>) -> Vec<Path> {
+    let path = track.motion.path;
+    let Some((columns, content)) = cx.diagram.routing.columns.as_ref().zip(track.message.content.as_ref()) else {
+        return vec![path];
     };
     let end = content.entries.last().map_or(0, |last| last.index + 1);
     let shown = content.index.max(columns.slots.indices.start)..end.min(columns.slots.indices.end);
     let parallel = |index: u32| {
         let x = columns.slots.middle(index) * cx.layout.scale;
-        Way::Curve(Route::straight(Point { x, ..way.at(0.0) }, Point { x, ..way.at(1.0) }))
+        Path::Curve(Route::straight(Point { x, ..path.at(0.0) }, Point { x, ..path.at(1.0) }))
     };
-    [way].into_iter().chain(shown.skip(1).map(parallel)).collect()
+    [path].into_iter().chain(shown.skip(1).map(parallel)).collect()
 }
 
-fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, way: &Way, texts: &[Rect], is_thick: bool, scale: f64) {
+fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, path: &Path, texts: &[Rect], is_thick: bool, scale: f64) {
     let is_request = track.message.flight.filled;
     let ink = Ink::Tone(track.tone());
     let width = scale * if is_thick { 1.6 } else { 1.0 };
     let head = scale * if is_thick { 9.0 } else { 7.0 };
-    let arrow = track.course.arrow;
-    let neck = (way.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
+    let arrow = track.motion.arrow;
+    let neck = (path.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
     let drawn = Span { end: track.loss.unwrap_or(neck), ..arrow };
     let mut line = |from: f64, to: f64, is_faint: bool| {
-        let stroke = way.shape(from, to).stroked(ink, width);
+        let stroke = path.shape(from, to).stroked(ink, width);
         let stroke_opacity = if is_faint { FAINT } else { OPACITY };
         add(shapes, Shape { stroke_opacity, dashes: (!is_request).then_some("6 4"), ..stroke });
     };
     if track.is_background {
         line(drawn.start, drawn.end, true);
     } else {
-        for_each_piece(way, drawn, texts, &mut line);
+        for_each_piece(path, drawn, texts, &mut line);
     }
     if let Some(loss) = track.loss {
         let radius = if track.is_background { 0.8 * head } else { 1.1 * head };
-        let at = way.at(loss);
+        let at = path.at(loss);
         add(shapes, Shape::circle(at, radius).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), 1.2 * scale));
         return add(shapes, cross(Rect::square(at, 0.38 * radius), 1.6 * scale));
     }
     let opacity = if track.is_background { FAINT } else { OPACITY };
-    let tip = Shape::arrowhead(way.at(neck), way.at(arrow.end), head);
+    let tip = Shape::arrowhead(path.at(neck), path.at(arrow.end), head);
     add(shapes, Shape { fill: Some((ink, opacity)), ..tip });
 }
 
 /// Divides a part of a route into pieces that alternately pass a text and do not. What an arrow starts or ends in does not
 /// count.
-fn for_each_piece(way: &Way, span: Span, texts: &[Rect], piece: &mut dyn FnMut(f64, f64, bool)) {
-    let bounds = way.bounds();
-    let is_passed = |text: &Rect| text.gap(bounds) < 1.0 && [0.0, 1.0].iter().all(|end| !text.contains(way.at(*end)));
+fn for_each_piece(path: &Path, span: Span, texts: &[Rect], piece: &mut dyn FnMut(f64, f64, bool)) {
+    let bounds = path.bounds();
+    let is_passed = |text: &Rect| text.gap(bounds) < 1.0 && [0.0, 1.0].iter().all(|end| !text.contains(path.at(*end)));
     let near: Vec<Rect> = texts.iter().copied().filter(is_passed).collect();
-    let samples = if near.is_empty() { 0 } else { whole(way.length() / SAMPLE_DISTANCE) };
+    let samples = if near.is_empty() { 0 } else { whole(path.length() / SAMPLE_DISTANCE) };
     let mut start = span.start;
     let mut was_hidden = false;
     for part in (1..samples).map(|sample| span.start + (span.end - span.start) * as_length(sample) / as_length(samples))
     {
-        if Rect::square(way.at(part), 0.0).is_clear_of(&near, 2.0) == was_hidden {
+        if Rect::square(path.at(part), 0.0).is_clear_of(&near, 2.0) == was_hidden {
             piece(start, part, was_hidden);
             start = part;
             was_hidden = !was_hidden;

@@ -1,10 +1,9 @@
 //! The ways of messages between logs that are drawn as rows: straight up or down, in the column that they are about.
 
-use super::tracks::{Course, Span};
-use super::{Detours, Way};
-use crate::diagram::Slots;
-use crate::figure::canvas::as_length;
-use crate::figure::{Ink, Layout, Shape};
+use super::tracks::{Motion, Span};
+use crate::diagram::routing::Columns;
+use crate::figure::Layout;
+use crate::graphics::{Ink, Path, Shape, as_length};
 use crate::layout::Point;
 use crate::message::Extent;
 use crate::{LogContent, Message, Rect, Route, Tone};
@@ -13,28 +12,10 @@ use consistory_kernel::ProcessId;
 /// Half the distance between the two directions of a client's link, in unscaled CSS pixels.
 const LANE: f64 = 9.0;
 
-/// The geometry of the rows, in unscaled CSS pixels.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Columns {
-    /// The nodes that have a row.
-    pub(crate) rows: Vec<ProcessId>,
-    /// The nodes that talk to all others: the leaders, and then the candidates.
-    pub(crate) hubs: [Vec<ProcessId>; 2],
-    /// The space between a row's edge and its slots, and that between two rows.
-    pub(crate) inset: f64,
-    pub(crate) gap: f64,
-    pub(crate) slots: Slots,
-    /// The lines after the committed entries.
-    pub(crate) boundaries: Vec<Rect>,
-    pub(crate) detours: Detours,
-    /// Each waiting client whose request is in the first row, with the x coordinate of that entry.
-    pub(crate) requests: Vec<(ProcessId, f64)>,
-}
-
 impl Columns {
     /// Returns the way of a message to or from a row. It slows down in the gap beside the end that is not the hub, so the
     /// messages of a broadcast are read each at its own follower.
-    pub(super) fn course(&self, message: &Message, is_routine: bool, layout: &Layout) -> Option<Course> {
+    pub(super) fn motion(&self, message: &Message, is_routine: bool, layout: &Layout) -> Option<Motion> {
         let flight = &message.flight;
         let ends = [flight.from, flight.to];
         let from = layout.rect(flight.from)?;
@@ -62,7 +43,7 @@ impl Columns {
             let detour = if row == flight.from { detour } else { detour.reversed() };
             let travel = Span { start: 0.05, end: 0.95 };
             let rest = (!is_routine).then_some(detour.rest);
-            return Some(Course { way: detour.way(layout.scale), arrow: Span::WHOLE, travel, stop: 1.0, rest });
+            return Some(Motion { path: detour.path(layout.scale), arrow: Span::WHOLE, travel, stop: 1.0, rest });
         }
         let outer = if client.is_some() && passes_rows { row } else { self.outer(message, layout) };
         let x = match (pill, &message.content) {
@@ -91,8 +72,8 @@ impl Columns {
         let has_entries = message.content.as_ref().is_some_and(|content| !content.entries.is_empty());
         let is_to_slot = message.content.as_ref().is_some_and(|content| content.extent == Extent::Index) && !is_routine;
         let reach = if has_entries || is_to_slot { part(self.inset * layout.scale) } else { 0.0 };
-        Some(Course {
-            way: Way::Curve(Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre })),
+        Some(Motion {
+            path: Path::Curve(Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre })),
             arrow: Span { start: edges.start - reach, end: edges.end + reach },
             travel: if has_entries { Span::WHOLE } else { edges },
             stop: edges.end,

@@ -4,18 +4,12 @@
 
 mod arrows;
 mod columns;
-mod detours;
 mod still;
 mod tokens;
 mod tracks;
-mod way;
 
-pub(crate) use columns::Columns;
-pub(crate) use detours::Detours;
 pub use still::MessageLabel;
 pub use tracks::Track;
-pub(crate) use tracks::{Carried, Carrier, Paths};
-use way::Way;
 
 use super::{Drawing, Layout, PartitionLine};
 use crate::layout::Point;
@@ -162,7 +156,7 @@ impl MessageLayer {
 
     /// Returns an x coordinate that no route and no label passes.
     pub fn right(&self) -> f64 {
-        let routes = self.tracks.iter().map(|track| track.course.way.bounds());
+        let routes = self.tracks.iter().map(|track| track.motion.path.bounds());
         let reach = self
             .tracks
             .iter()

@@ -4,8 +4,7 @@
 
 use super::tokens::{self, Token};
 use super::{MessageContext, Track};
-use crate::figure::canvas::as_length;
-use crate::figure::{Align, Font, Ink, Item, Shape};
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::{Point, on_circle};
 use crate::{Delivery, Rect};
 use consistory_kernel::{MessageId, Time};
@@ -65,7 +64,7 @@ pub(super) fn settle(
     cx: &MessageContext<'_>,
 ) -> (Vec<MessageLabel>, Vec<Item>) {
     let crosses =
-        tracks.iter().filter(|track| !track.is_background).filter_map(|track| Some(track.course.way.at(track.loss?)));
+        tracks.iter().filter(|track| !track.is_background).filter_map(|track| Some(track.motion.path.at(track.loss?)));
     let crosses: Vec<Rect> = crosses.map(|at| Rect::square(at, CROSS_RADIUS * cx.layout.scale)).collect();
     let taken = [texts, &[cx.layout.buttons()], &crosses].concat();
     let fixed = taken.len();
@@ -90,7 +89,7 @@ pub(super) fn settle(
             still.label_one(tracks, &group, false);
         }
     }
-    for index in pending.iter().filter(|_| pending.len() <= cx.diagram.paths.labels_max.unwrap_or(LABELS_MAX)) {
+    for index in pending.iter().filter(|_| pending.len() <= cx.diagram.routing.labels_max.unwrap_or(LABELS_MAX)) {
         let track = &mut tracks[*index];
         // Many messages that end at a partition line are close together.
         let first = if track.token.is_none() && (track.loss.is_none() || cx.partition.is_empty() || pending.len() <= 2)
@@ -99,8 +98,8 @@ pub(super) fn settle(
         } else {
             None
         };
-        let bounds = track.course.way.bounds();
-        let is_upright = bounds.height > bounds.width && cx.diagram.paths.columns.is_none();
+        let bounds = track.motion.path.bounds();
+        let is_upright = bounds.height > bounds.width && cx.diagram.routing.columns.is_none();
         let shifts: &[f64] = if pending.len() <= 2 && is_upright { &SHIFTS[..ON_ARROW] } else { &[0.0] };
         let is_placed = first.is_none_or(|first| still.label_on_route(track, &first, SHIFT_MAX, shifts));
         if !is_placed && let Some(outcome) = tokens::outcome(&track.message, track.tone(), cx) {
@@ -140,14 +139,16 @@ fn groups(tracks: &[Track], indices: &[usize], are_alike: fn(&Track, &Track) -> 
 impl Still<'_> {
     /// Labels the first of a group for which that is possible, preferring the full wording in the middle of the arrow.
     fn label_one(&mut self, tracks: &mut [Track], group: &[usize], may_shorten: bool) -> bool {
-        let ways: Vec<Vec<Token>> = group
+        let wordings: Vec<Vec<Token>> = group
             .iter()
             .map(|index| tokens::of(&tracks[*index].message, tracks[*index].tone(), self.cx).collect())
             .collect();
-        for way in 0..if may_shorten { 3 } else { 1 } {
+        for wording in 0..if may_shorten { 3 } else { 1 } {
             for shifts in [&SHIFTS[..1], &SHIFTS[1..]] {
-                for (index, tokens) in group.iter().zip(&ways) {
-                    if tokens.get(way).is_some_and(|token| self.label_on_route(&mut tracks[*index], token, 1.0, shifts))
+                for (index, tokens) in group.iter().zip(&wordings) {
+                    if tokens
+                        .get(wording)
+                        .is_some_and(|token| self.label_on_route(&mut tracks[*index], token, 1.0, shifts))
                     {
                         return true;
                     }
@@ -175,7 +176,7 @@ impl Still<'_> {
         let aside = aside.iter().map(|shift| moved(place, *shift));
         let is_better = |other: &Point| is_free(other) && self.is_off_boundaries(bounds.translated(*other));
         let place = [place].into_iter().chain(aside).find(is_better).unwrap_or(place);
-        let ends = Rect::around_points(&[0.0, 1.0].map(|part| track.course.way.at(part)));
+        let ends = Rect::around_points(&[0.0, 1.0].map(|part| track.motion.path.at(part)));
         let hides_arrow =
             ends.height < bounds.height && ends.width < bounds.width + VISIBLE_MIN && ends.width > bounds.height;
         let above = Point { y: place.y - 0.5 * bounds.height - 5.0, ..place };
@@ -189,17 +190,17 @@ impl Still<'_> {
         let layout = self.cx.layout;
         let anchor =
             nearby(track, self.time, 1.0).find(|point| Rect::square(*point, 3.0).is_clear_of(&self.taken, 0.0));
-        let anchor = anchor.unwrap_or(track.course.way.at(0.5));
+        let anchor = anchor.unwrap_or(track.motion.path.at(0.5));
         let steps = |first: f64, step: f64, end: f64| {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
         };
         let mut best = None;
         let mut least = distance * layout.scale;
-        for (way, token) in tokens::of(&track.message, track.tone(), self.cx).enumerate() {
+        for (wording, token) in tokens::of(&track.message, track.tone(), self.cx).enumerate() {
             for y in steps(anchor.y - least, GRID.y, anchor.y + least) {
                 for x in steps(1.0 - token.bounds.left(), GRID.x, layout.width) {
                     let rect = token.bounds.translated(Point { x, y });
-                    let cost = rect.distance(anchor) + as_length(way) * CONTENT_COST;
+                    let cost = rect.distance(anchor) + as_length(wording) * CONTENT_COST;
                     if cost < least && self.is_free(rect) {
                         let cost = cost + if layout.overlaps_content(rect) { CONTENT_COST } else { 0.0 };
                         if cost < least {
@@ -270,15 +271,15 @@ impl Still<'_> {
     }
 
     fn is_off_boundaries(&self, rect: Rect) -> bool {
-        let mut lines = self.cx.diagram.paths.columns.iter().flat_map(|columns| &columns.boundaries);
+        let mut lines = self.cx.diagram.routing.columns.iter().flat_map(|columns| &columns.boundaries);
         lines.all(|line| line.scaled(self.cx.layout.scale).gap(rect) >= 1.0)
     }
 
     /// Returns whether a box is clear of the partition's lines and of the prominent arrows.
     fn is_off_lines(&self, rect: Rect, tracks: &[Track]) -> bool {
         let samples = |track: &Track| {
-            let way = track.course.way;
-            (0..=2 * PLACES).map(move |step| way.at(f64::from(step) / f64::from(2 * PLACES)))
+            let path = track.motion.path;
+            (0..=2 * PLACES).map(move |step| path.at(f64::from(step) / f64::from(2 * PLACES)))
         };
         let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(samples);
         arrows
@@ -297,15 +298,15 @@ impl Still<'_> {
 
 /// Returns points of a track's arrow within `reach` of its position, the nearest first.
 fn nearby(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = Point> + use<> {
-    let course = track.course;
+    let motion = track.motion;
     let is_over = track.message.delivery != Delivery::Pending;
-    let moving = if is_over { 0.5 } else { course.part(track.message.flight.progress(time)) };
+    let moving = if is_over { 0.5 } else { motion.part(track.message.flight.progress(time)) };
     // The label of a message that will be lost leaves its sender and its cross visible.
-    let exact = course.rest.or(track.loss.filter(|_| !is_over).map(|loss| 0.45 * loss)).unwrap_or(moving);
-    let end = track.loss.unwrap_or(course.arrow.end);
+    let exact = motion.rest.or(track.loss.filter(|_| !is_over).map(|loss| 0.45 * loss)).unwrap_or(moving);
+    let end = track.loss.unwrap_or(motion.arrow.end);
     let shifts = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES)).take_while(move |shift| *shift <= reach);
     let parts = shifts.flat_map(move |shift| [exact - shift, exact + shift]);
-    parts.filter(move |part| (course.arrow.start..=end).contains(part)).map(move |part| course.way.at(part))
+    parts.filter(move |part| (motion.arrow.start..=end).contains(part)).map(move |part| motion.path.at(part))
 }
 
 /// Returns the nearest place at which a dot covers no text: on its route, or beside one that is full.

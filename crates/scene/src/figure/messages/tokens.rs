@@ -2,8 +2,8 @@
 
 use super::MessageContext;
 use crate::diagram::{Entry, EntryLabel, Slots};
-use crate::figure::canvas::as_length;
-use crate::figure::{Align, Drawing, Font, Ink, Item, Shape};
+use crate::figure::Drawing;
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Arg, Delivery, Fate, Message, Rect, Sign, Text, Tone};
 
@@ -28,11 +28,11 @@ pub(super) struct Token {
 pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl Iterator<Item = Token> {
     let entries = message.content.as_ref().map_or(&[][..], |content| &content.entries);
     let slots =
-        cx.diagram.paths.entries.as_ref().filter(|_| !entries.is_empty() && message.delivery == Delivery::Pending);
+        cx.diagram.routing.entries.as_ref().filter(|_| !entries.is_empty() && message.delivery == Delivery::Pending);
     let cells = slots.map(|slots| cells(entries, slots, cx));
     let label = (cx.translate)(&message.label);
     let name = Some((cx.translate)(&message.flight.name)).filter(|name| name.len() < label.len());
-    let payloads = cx.diagram.paths.payloads.iter().filter(|(id, _)| *id == message.flight.id);
+    let payloads = cx.diagram.routing.payloads.iter().filter(|(id, _)| *id == message.flight.id);
     let payloads: Vec<Token> = payloads.map(|(_, items)| token(label.clone(), items.clone(), cx)).collect();
     let pills = [label].into_iter().chain(name).map(move |text| pill(message, &text, tone, cx));
     cells
@@ -48,7 +48,7 @@ pub(super) fn outcome(message: &Message, tone: Tone, cx: &MessageContext<'_>) ->
 }
 
 fn height(cx: &MessageContext<'_>) -> f64 {
-    cx.diagram.paths.token_height.unwrap_or(HEIGHT)
+    cx.diagram.routing.token_height.unwrap_or(HEIGHT)
 }
 
 fn token(text: String, items: Vec<Item>, cx: &MessageContext<'_>) -> Token {
@@ -71,7 +71,7 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
         Delivery::Arrived => (cx.translate)(&Text::key("diagram.arrived").with("message", Arg::Plain(signed))),
     };
     // Between rows, a pill must leave more of its arrow visible than an entry, which points at its slot.
-    let height = height(cx).min(if cx.diagram.paths.columns.is_some() { 30.0 } else { 36.0 });
+    let height = height(cx).min(if cx.diagram.routing.columns.is_some() { 30.0 } else { 36.0 });
     let is_pending = message.delivery == Delivery::Pending;
     let font = Font { size: (height / 2.0).floor().max(12.0), is_bold: is_pending };
     let rect = Rect { width: font.width(&text) + 0.75 * height - 2.0, height, ..Rect::default() };
@@ -86,7 +86,7 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
 
 /// Draws entries side by side: between rows each in its own column, and otherwise the first few around the position.
 fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
-    let is_aligned = cx.diagram.paths.columns.is_some();
+    let is_aligned = cx.diagram.routing.columns.is_some();
     let mut shown: Vec<&Entry> =
         entries.iter().filter(|entry| is_aligned && slots.indices.contains(&entry.index)).collect();
     if shown.is_empty() {
@@ -98,14 +98,15 @@ fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
         && slots.width() < NARROW_ENTRY
         && entries.iter().any(|entry| entry.is_requested);
     let is_roomy =
-        cx.diagram.paths.columns.as_ref().is_some_and(|columns| columns.gap >= Entry::TWO_LINES_HEIGHT + 28.0);
+        cx.diagram.routing.columns.as_ref().is_some_and(|columns| columns.gap >= Entry::TWO_LINES_HEIGHT + 28.0);
     let height = if has_two_lines && is_roomy { Entry::TWO_LINES_HEIGHT } else { height(cx) };
     let rect = |position: usize| {
         let centre = Point { x: (first + as_length(position)) * slots.pitch, y: 0.0 };
         Rect { centre, width: slots.width(), height }
     };
     let cell = |(position, entry): (usize, &&Entry)| {
-        let is_committed = entry.is_committed || cx.diagram.paths.committed.iter().any(|other| entry.is_copy_of(other));
+        let is_committed =
+            entry.is_committed || cx.diagram.routing.committed.iter().any(|other| entry.is_copy_of(other));
         (*entry).clone().committed(is_committed).item("token", rect(position), slots.label, cx.translate)
     };
     let mut items: Vec<Item> = shown.iter().enumerate().map(cell).collect();

@@ -1,13 +1,15 @@
 //! Gives each message its route and its prominence, and says where it is at a time.
 
+use super::MessageContext;
 use super::tokens::{self, Token};
-use super::{Columns, MessageContext, Way};
-use crate::diagram::{Entry, Role, Slots};
-use crate::figure::focus::mentions;
-use crate::figure::{Drawing, PartitionLine, ROUTE_LENGTH_MIN};
+use crate::diagram::Role;
+use crate::diagram::routing::ROUTE_LENGTH_MIN;
+use crate::diagram::routing::{Carried, Carrier};
+use crate::figure::{Drawing, PartitionLine};
+use crate::graphics::{Path, mentions};
 use crate::layout::Point;
-use crate::{Delivery, Fate, Flight, Message, Rect, Route, Scene, Status, Tone};
-use consistory_kernel::{MessageId, ProcessId, Time};
+use crate::{Delivery, Fate, Flight, Message, Rect, Route, Tone};
+use consistory_kernel::{ProcessId, Time};
 
 /// The radius of a dot, in unscaled CSS pixels.
 pub(super) const DOT: f64 = 4.0;
@@ -19,60 +21,6 @@ const START: f64 = 0.15;
 const SAMPLES: u32 = 80;
 /// The greatest part of the view's width that a moving label takes.
 const LABEL_WIDTH_MAX: f64 = 0.5;
-
-/// What a diagram decides about the routes of messages, in its own units.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Paths {
-    pub(crate) carriers: Vec<Carrier>,
-    /// The send and the receipt of each message in flight along a time axis.
-    pub(crate) along_time: Vec<(MessageId, [Point; 2])>,
-    /// See [`crate::diagram::Diagram::receding`].
-    pub(crate) receding: Vec<MessageId>,
-    /// The links that the diagram is about, by sender and receiver, each with the curve that its messages follow.
-    pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
-    /// The ways to draw the messages that have [payloads](crate::diagram::Diagram::payloads).
-    pub(crate) payloads: Vec<(MessageId, Vec<crate::figure::Item>)>,
-    /// Each role with the box of its element.
-    pub(crate) roles: Vec<(Role, Rect)>,
-    /// The processes of a space-time diagram, which itself draws the messages between them that matter.
-    pub(crate) lanes: Vec<ProcessId>,
-    /// The rows of logs between which messages travel.
-    pub(crate) columns: Option<Columns>,
-    /// The slots whose size an entry in a message has.
-    pub(crate) entries: Option<Slots>,
-    /// The height of a message's label, if it is not the usual one.
-    pub(crate) token_height: Option<f64>,
-    /// The number of prominent messages beyond which one label stands for its group, if it is not the usual one.
-    pub(crate) labels_max: Option<usize>,
-    /// The last committed entries. A copy of one is drawn as committed.
-    pub(crate) committed: Vec<Entry>,
-    /// The nodes that have crashed, at which messages are lost.
-    crashed: Vec<ProcessId>,
-}
-
-impl Paths {
-    pub(crate) fn of(scene: &Scene) -> Self {
-        let crashed = scene.cards.iter().filter(|card| card.status == Status::Crashed);
-        Self { crashed: crashed.map(|card| card.id).collect(), ..Self::default() }
-    }
-}
-
-/// An arrow of the diagram on which messages travel.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Carrier {
-    pub(crate) carries: Carried,
-    pub(crate) curve: [Point; 4],
-    /// Whether the arrow's own label says what the message is.
-    pub(crate) is_labelled: bool,
-}
-
-/// The messages that travel on a [`Carrier`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Carried {
-    One(MessageId),
-    /// All from one process to another.
-    Link(ProcessId, ProcessId),
-}
 
 /// An interval of a route, in parts from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -87,8 +35,8 @@ impl Span {
 
 /// How a message moves along its route.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Course {
-    pub(super) way: Way,
+pub(super) struct Motion {
+    pub(super) path: Path,
     /// The part that is drawn as an arrow.
     pub(super) arrow: Span,
     /// The part along which the message moves.
@@ -99,7 +47,7 @@ pub(super) struct Course {
     pub(super) rest: Option<f64>,
 }
 
-impl Course {
+impl Motion {
     /// Returns the part of the route that is reached after a fraction of the flight.
     pub(super) fn part(self, progress: f64) -> f64 {
         let Span { start, end } = self.travel;
@@ -110,10 +58,10 @@ impl Course {
 
     /// Keeps a label of this size off the cards at both ends, as far as the route's length allows.
     fn clear_ends(&mut self, label: Rect) {
-        let length = self.way.length().max(1.0);
+        let length = self.path.length().max(1.0);
         let reach = |near: f64, end: f64| {
-            let from = self.way.at(end);
-            let edge = Rect { centre: from, ..label }.edge_toward(from.toward(self.way.at(near), 1_000.0));
+            let from = self.path.at(end);
+            let edge = Rect { centre: from, ..label }.edge_toward(from.toward(self.path.at(near), 1_000.0));
             crate::length(edge.x - from.x, edge.y - from.y) / length
         };
         self.travel = Span {
@@ -140,7 +88,7 @@ pub struct Track {
     carrier: Option<Carrier>,
     pub(super) name: String,
     pub(super) label: String,
-    pub(super) course: Course,
+    pub(super) motion: Motion,
     pub(super) token: Option<Token>,
     dot_radius: f64,
     /// Where it stands in a still picture.
@@ -167,7 +115,7 @@ impl Track {
         }
         // A message that will be lost gets to the cross at that moment.
         let life = if self.loss.is_some() { self.message.flight.progress(Time::MAX).max(0.01) } else { 1.0 };
-        self.course.way.at(self.course.part((progress / life).min(1.0)))
+        self.motion.path.at(self.motion.part((progress / life).min(1.0)))
     }
 
     /// Returns the radius of its dot, or half the height of its label.
@@ -217,27 +165,27 @@ impl Track {
     fn new(message: &Message, shows_routine: bool, cx: &MessageContext<'_>) -> Option<Self> {
         let flight = &message.flight;
         let layout = cx.layout;
-        let paths = &cx.diagram.paths;
+        let routing = &cx.diagram.routing;
         let name = (cx.translate)(&flight.name);
         let label = (cx.translate)(&message.label);
         let keys = [Carried::One(flight.id), Carried::Link(flight.from, flight.to)];
-        let carrier = paths.carriers.iter().rfind(|carrier| keys.contains(&carrier.carries));
+        let carrier = routing.carriers.iter().rfind(|carrier| keys.contains(&carrier.carries));
         let route_of = |carrier: &Carrier| Route::along(carrier.curve).scaled(cx.diagram.scale);
         let carrier = carrier.filter(|carrier| route_of(carrier).extent() >= ROUTE_LENGTH_MIN * layout.scale);
-        let along_time = paths.along_time.iter().find(|(id, _)| *id == flight.id).map(|(_, [sent, received])| {
-            let way = Way::Curve(Route::straight(*sent, *received).scaled(cx.diagram.scale));
-            Course { way, arrow: Span::WHOLE, travel: Span::WHOLE, stop: 1.0, rest: None }
+        let along_time = routing.along_time.iter().find(|(id, _)| *id == flight.id).map(|(_, [sent, received])| {
+            let path = Path::Curve(Route::straight(*sent, *received).scaled(cx.diagram.scale));
+            Motion { path, arrow: Span::WHOLE, travel: Span::WHOLE, stop: 1.0, rest: None }
         });
         let is_left_out = carrier.is_none()
             && along_time.is_none()
-            && [flight.from, flight.to].iter().all(|id| paths.lanes.contains(id));
+            && [flight.from, flight.to].iter().all(|id| routing.lanes.contains(id));
         if is_left_out && message.delivery != Delivery::Pending {
             return None;
         }
         let is_held = matches!(flight.fate, Fate::Held { .. });
         let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held && !shows_routine;
-        let is_receding = paths.receding.contains(&flight.id) && !is_held && !shows_routine;
-        let featured = paths.featured.iter().find(|(ends, _)| *ends == [flight.from, flight.to]);
+        let is_receding = routing.receding.contains(&flight.id) && !is_held && !shows_routine;
+        let featured = routing.featured.iter().find(|(ends, _)| *ends == [flight.from, flight.to]);
         let featured = featured.map(|(_, curve)| Route::along(*curve).scaled(cx.diagram.scale));
         let is_background = is_receding || is_routine && featured.is_none() && !is_named(&label, cx);
         let along_route = || {
@@ -248,37 +196,37 @@ impl Track {
                 .or_else(|| own_route(flight, &name, cx))?;
             // A dot stops short of the arrowhead.
             let end = (1.0 - 1.4 * layout.glyph() / route.length().max(1.0)).max(0.5);
-            Some(Course {
-                way: Way::Curve(route),
+            Some(Motion {
+                path: Path::Curve(route),
                 arrow: Span::WHOLE,
                 travel: Span { start: START, end },
                 stop: 1.0,
                 rest: None,
             })
         };
-        let in_column = paths.columns.as_ref().and_then(|columns| columns.course(message, is_background, layout));
-        let mut course = in_column.or(along_time).or_else(along_route)?;
+        let in_column = routing.columns.as_ref().and_then(|columns| columns.motion(message, is_background, layout));
+        let mut motion = in_column.or(along_time).or_else(along_route)?;
         let loss = matches!(flight.fate, Fate::Doomed { .. }).then(|| {
             let on_the_way =
-                if course.rest.is_some() { course.stop } else { course.part(flight.progress(Time::MAX)).max(0.5) };
-            crossing(&course.way, cx.partition).unwrap_or(on_the_way)
+                if motion.rest.is_some() { motion.stop } else { motion.part(flight.progress(Time::MAX)).max(0.5) };
+            crossing(&motion.path, cx.partition).unwrap_or(on_the_way)
         });
-        let is_futile = message.delivery == Delivery::Pending && paths.crashed.contains(&flight.to) && !is_background;
-        let loss = loss.or(is_futile.then_some(course.stop));
+        let is_futile = message.delivery == Delivery::Pending && routing.crashed.contains(&flight.to) && !is_background;
+        let loss = loss.or(is_futile.then_some(motion.stop));
         if let Some(loss) = loss {
-            course.travel = Span { start: course.travel.start.min(loss / 2.0), end: loss };
-            course.rest = course.rest.filter(|rest| *rest < loss);
+            motion.travel = Span { start: motion.travel.start.min(loss / 2.0), end: loss };
+            motion.rest = motion.rest.filter(|rest| *rest < loss);
         }
         Some(Self {
             message: message.clone(),
-            route: course.way.route(),
+            route: motion.path.route(),
             is_background,
             is_dot: true,
             is_hidden: is_receding && cx.paused_at.is_some() && !cx.caption.is_empty(),
             carrier: carrier.cloned(),
             name,
             label,
-            course,
+            motion,
             token: None,
             dot_radius: layout.scale * if is_background { DOT } else { DOT + 1.0 },
             place: None,
@@ -300,26 +248,26 @@ fn follow_named(tracks: &mut [Track], cx: &MessageContext<'_>) {
         let own = &tracks[index];
         let named =
             tracks.iter().find(|other| link(other) == link(own) && other.loss == own.loss && is_discussed(other));
-        let Some(course) = named.filter(|_| !is_discussed(own)).map(|named| named.course) else { continue };
+        let Some(motion) = named.filter(|_| !is_discussed(own)).map(|named| named.motion) else { continue };
         let track = &mut tracks[index];
-        track.course = Course { rest: Some(course.arrow.start), ..course };
-        track.route = course.way.route();
+        track.motion = Motion { rest: Some(motion.arrow.start), ..motion };
+        track.route = motion.path.route();
         track.is_background = true;
         track.dot_radius = cx.layout.scale * (DOT - 1.0);
     }
 }
 
 /// Returns the first part of a route that touches a partition line.
-fn crossing(way: &Way, lines: &[PartitionLine]) -> Option<f64> {
-    let bounds = way.bounds().expanded(2.0 * DOT);
+fn crossing(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
+    let bounds = path.bounds().expanded(2.0 * DOT);
     let near: Vec<Rect> = lines
         .iter()
         .flat_map(|line| &line.points)
         .filter(|point| bounds.contains(**point))
         .map(|point| Rect::square(*point, 0.0))
         .collect();
-    let reach = (way.length() / f64::from(2 * SAMPLES)).max(DOT);
-    let distance = |part: f64| near.iter().map(|point| point.distance(way.at(part))).fold(f64::INFINITY, f64::min);
+    let reach = (path.length() / f64::from(2 * SAMPLES)).max(DOT);
+    let distance = |part: f64| near.iter().map(|point| point.distance(path.at(part))).fold(f64::INFINITY, f64::min);
     let parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
     let touching =
         parts.skip_while(|part| distance(*part) > 1.5 * reach).take_while(|part| distance(*part) <= 1.5 * reach);
@@ -343,7 +291,7 @@ fn toward_partition(flight: &Flight, cx: &MessageContext<'_>) -> Option<Route> {
     let turn = if cx.layout.boxes().any(is_hidden) { 0.16 } else { 0.0 };
     let to = Point { x: to.x - turn * (to.y - from.centre.y), y: to.y + turn * (to.x - from.centre.x) };
     let route = Route::straight(from.edge_toward(to), to);
-    let end = crossing(&Way::Curve(route), cx.partition)?;
+    let end = crossing(&Path::Curve(route), cx.partition)?;
     let mut points = (1..=SAMPLES).map(|step| route.at(end * f64::from(step) / f64::from(SAMPLES)));
     points.all(|point| cx.layout.boxes().all(|(_, card)| !card.contains(point))).then_some(route)
 }
@@ -353,7 +301,7 @@ fn own_route(flight: &Flight, name: &str, cx: &MessageContext<'_>) -> Option<Rou
     let is_client = |id| cx.layout.clients.iter().any(|(client, _)| *client == id);
     let element = |is_own: &dyn Fn(&Role) -> bool| {
         cx.diagram
-            .paths
+            .routing
             .roles
             .iter()
             .find(|(role, _)| is_own(role))
@@ -377,7 +325,7 @@ pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
     if cx.paused_at.is_some() && cx.caption.is_empty() && tracks.iter().all(|track| track.is_background) {
         tracks = all(true);
     }
-    if cx.paused_at.is_some() && cx.diagram.paths.columns.is_some() {
+    if cx.paused_at.is_some() && cx.diagram.routing.columns.is_some() {
         follow_named(&mut tracks, cx);
     }
     let has_news = tracks.iter().any(|track| track.is_pending() && !track.is_background);
@@ -393,22 +341,22 @@ pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
 /// Gives the messages the labels that they show during playback.
 pub(super) fn label_moving(tracks: &mut [Track], cx: &MessageContext<'_>) {
     let is_busy = tracks.iter().filter(|track| track.wants_label()).count()
-        > cx.diagram.paths.labels_max.unwrap_or(MOVING_LABELS_MAX);
+        > cx.diagram.routing.labels_max.unwrap_or(MOVING_LABELS_MAX);
     let mut labelled: Vec<String> = Vec::new();
     for track in tracks.iter_mut().filter(|track| track.wants_label()) {
         if is_busy && labelled.contains(&track.name) {
             continue;
         }
         labelled.push(track.name.clone());
-        let is_in_column = track.course.arrow != Span::WHOLE || matches!(track.course.way, Way::Detour(_));
+        let is_in_column = track.motion.arrow != Span::WHOLE || matches!(track.motion.path, Path::Detour(_));
         let fits = |token: &Token| is_in_column || token.bounds.width <= LABEL_WIDTH_MAX * cx.layout.width;
         let token = tokens::of(&track.message, track.tone(), cx).find(fits);
-        let is_between_cards = !is_in_column && track.course.travel != Span::WHOLE;
+        let is_between_cards = !is_in_column && track.motion.travel != Span::WHOLE;
         if let Some(token) = &token
             && is_between_cards
             && track.loss.is_none()
         {
-            track.course.clear_ends(token.bounds);
+            track.motion.clear_ends(token.bounds);
         }
         track.is_dot = token.is_none();
         track.token = token;

@@ -1,7 +1,7 @@
 //! Samples a function on a grid over the view, and traces where it changes sign by marching squares.
 
 use crate::figure::Layout;
-use crate::figure::canvas::{as_length, whole};
+use crate::graphics::{as_length, whole};
 use crate::layout::Point;
 use std::collections::BTreeMap;
 

@@ -4,7 +4,7 @@ use super::contour::Field;
 use super::curved::distance;
 use crate::Rect;
 use crate::figure::Layout;
-use crate::figure::canvas::whole;
+use crate::graphics::whole;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 

@@ -9,8 +9,10 @@ mod curved;
 pub use curved::partition_lines;
 
 use super::layout::Layout;
+use crate::Rect;
+use crate::diagram::routing::Division;
+use crate::graphics::{as_length, whole};
 use crate::layout::Point;
-use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
 use std::cell::Cell;
 
@@ -53,20 +55,7 @@ pub struct Partition {
     pub(super) is_straight: bool,
 }
 
-/// The areas into which a diagram has moved the sides of a partition.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Division {
-    groups: Vec<Vec<ProcessId>>,
-    /// From the left or from the top.
-    pub(super) areas: Vec<Rect>,
-    largest: usize,
-}
-
 impl Division {
-    pub(crate) fn new(scene: &Scene, areas: Vec<Rect>, largest: usize) -> Self {
-        Self { groups: scene.groups.clone(), areas, largest }
-    }
-
     fn partition(&self) -> Partition {
         let mut areas = self.areas.clone();
         areas.swap(0, self.largest);
@@ -90,8 +79,8 @@ fn line_between(one: Rect, other: Rect) -> PartitionLine {
     } else {
         [one.left(), one.right()].map(|x| Point { x, y: f64::midpoint(one.bottom(), other.top()) })
     };
-    let steps = super::canvas::whole(crate::length(end.x - start.x, end.y - start.y) / POINT_DISTANCE).max(1);
-    let part = |step| super::canvas::as_length(step) / super::canvas::as_length(steps);
+    let steps = whole(crate::length(end.x - start.x, end.y - start.y) / POINT_DISTANCE).max(1);
+    let part = |step| as_length(step) / as_length(steps);
     PartitionLine { points: (0..=steps).map(|step| start.toward(end, part(step))).collect() }
 }
 

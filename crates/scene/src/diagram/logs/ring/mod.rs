@@ -5,8 +5,9 @@ mod seats;
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
 use super::{EntryLabel, Log, Logs, Slots, WIDE, pills};
-use crate::figure::Division;
-use crate::figure::canvas::{Canvas, as_length, whole};
+use crate::diagram::canvas::Canvas;
+use crate::diagram::routing::Division;
+use crate::graphics::{as_length, whole};
 use crate::layout::{self, Point};
 use crate::{Rect, Scene};
 
@@ -110,7 +111,7 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     for (log, rect) in &ring.cards {
         ring.paint_seats(canvas, log, *rect, area);
     }
-    canvas.paths.token_height = Some((0.23 * ring.size.height).clamp(20.0, 36.0));
+    canvas.routing.token_height = Some((0.23 * ring.size.height).clamp(20.0, 36.0));
     true
 }
 
@@ -245,7 +246,7 @@ impl<'a> Ring<'a> {
         }
         slots.paint(canvas, logs, log, line);
         paint_tags(canvas, card, tagged, rect);
-        canvas.paths.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
+        canvas.routing.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
     }
 }
 

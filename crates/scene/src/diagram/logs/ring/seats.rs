@@ -2,7 +2,7 @@
 
 use super::{Log, Ring};
 use crate::Rect;
-use crate::figure::canvas::{Canvas, Layer};
+use crate::diagram::canvas::{Canvas, Layer};
 use crate::layout::Point;
 
 /// The number of points at which a link is tested for passing the seats.

@@ -1,6 +1,6 @@
-//! [`Way`]: the line along which a message travels, which is a curve or a detour with corners.
+//! [`Path`]: the line along which a message travels, which is a curve or a detour with corners.
 
-use crate::figure::Shape;
+use super::Shape;
 use crate::layout::Point;
 use crate::{Rect, Route, length};
 
@@ -8,15 +8,15 @@ use crate::{Rect, Route, length};
 const RADIUS: f64 = 12.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Way {
+pub(crate) enum Path {
     Curve(Route),
     /// Straight lines through these points, of which consecutive ones may be the same.
     Detour([Point; 5]),
 }
 
-impl Way {
+impl Path {
     /// Returns the point at a part from 0 to 1.
-    pub(super) fn at(&self, part: f64) -> Point {
+    pub(crate) fn at(&self, part: f64) -> Point {
         match self {
             Self::Curve(route) => route.at(part),
             Self::Detour(points) => {
@@ -33,7 +33,7 @@ impl Way {
         }
     }
 
-    pub(super) fn length(&self) -> f64 {
+    pub(crate) fn length(&self) -> f64 {
         match self {
             Self::Curve(route) => route.length(),
             Self::Detour(points) => points.windows(2).map(distance).sum(),
@@ -41,7 +41,7 @@ impl Way {
     }
 
     /// Returns the part at about a short distance before the end.
-    pub(super) fn part_before_end(&self, distance: f64) -> f64 {
+    pub(crate) fn part_before_end(&self, distance: f64) -> f64 {
         match self {
             Self::Curve(route) => route.part_before_end(distance),
             Self::Detour(_) => 1.0 - distance / self.length(),
@@ -57,7 +57,7 @@ impl Way {
     }
 
     /// Returns its curve, or for a detour one with the same ends.
-    pub(super) fn route(&self) -> Route {
+    pub(crate) fn route(&self) -> Route {
         match *self {
             Self::Curve(route) => route,
             Self::Detour([start, first, second, _, end]) => Route::along([start, first, second, end]),

@@ -1,13 +1,10 @@
 //! The state that a diagram's elements share while they are drawn.
 
-use super::drawing::{Align, Drawing, Font, Ink, Item, LaneControl, Shape};
-use super::face::{Boxed, Face, TimerMark, client};
-use super::focus::{Vocabulary, mentions};
-use super::messages::Paths;
-use super::partition::Division;
-use super::router::Port;
-pub(crate) use super::sizing::Sizing;
-use crate::diagram::{Anchor, Chip, Diagram};
+use super::gestures::LaneControl;
+use super::routing::{Port, Reserved, Routing};
+use super::sizing::Sizing;
+use super::{Anchor, Chip, Diagram};
+use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary, mentions};
 use crate::layout::Point;
 use crate::{Card, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -18,18 +15,6 @@ pub(crate) const CHARACTER: f64 = 7.7;
 /// The height of a chip, and the distance between rows of chips.
 pub(crate) const CHIP_HEIGHT: f64 = 22.0;
 pub(crate) const ROW: f64 = 26.0;
-
-/// Converts a count to a length.
-#[expect(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
-pub(crate) fn as_length(count: usize) -> f64 {
-    count as f64
-}
-
-/// Rounds a length down to a count.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "only a few items fit into a view")]
-pub(crate) fn whole(number: f64) -> usize {
-    number.max(0.0) as usize
-}
 
 /// The stacking order of items.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,54 +29,42 @@ pub(crate) enum Layer {
 }
 
 /// Where a process is.
-pub(super) struct Slot {
-    pub(super) id: ProcessId,
-    pub(super) card: Rect,
+pub(crate) struct Slot {
+    pub(crate) id: ProcessId,
+    pub(crate) card: Rect,
     /// Where its messages start and end.
-    pub(super) port: Port,
+    pub(crate) port: Port,
     /// The box of its border, and the colour of that if it is not the role's.
-    frame: Rect,
-    tone: Option<Tone>,
+    pub(crate) frame: Rect,
+    pub(crate) tone: Option<Tone>,
     /// What its usual face shows, if not the scene's card.
-    content: Option<Card>,
+    pub(crate) content: Option<Card>,
     /// What an element has drawn on it.
-    face: Vec<Item>,
-    timer: Option<TimerMark>,
+    pub(crate) face: Vec<Item>,
+    pub(crate) timer: Option<TimerMark>,
 }
 
-/// What has been drawn. See [`super::Figure`].
-pub(super) struct Picture {
-    pub(super) drawing: Drawing,
-    pub(super) faces: Vec<Face>,
-    pub(super) overlay: Drawing,
-    pub(super) vocabulary: Vocabulary,
+/// A finished drawing, in the diagram's units.
+pub(crate) struct Painted {
+    /// The items below the cards, and those above them.
+    pub(crate) below: Vec<Item>,
+    pub(crate) above: Vec<Item>,
+    pub(crate) description: Vec<String>,
+    pub(crate) covered: Vec<Rect>,
+    pub(crate) controls: Vec<LaneControl>,
+    pub(crate) inputs: Vec<(ProcessId, Rect)>,
+    pub(crate) omissions: Vec<String>,
+    pub(crate) routing: Routing,
+    pub(crate) vocabulary: Vocabulary,
+    pub(crate) placed: Placed,
 }
 
 /// The processes of a drawn diagram.
-pub(super) struct Placed {
-    pub(super) slots: Vec<Slot>,
+pub(crate) struct Placed {
+    pub(crate) slots: Vec<Slot>,
     /// The ring or rows on which the cards' centres are, if the diagram keeps the scene's own arrangement.
-    pub(super) cluster: Option<Rect>,
-    pub(super) reserved: Reserved,
-}
-
-/// The areas of a diagram that what is drawn over it keeps out of.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Reserved {
-    /// Frames, tables and other content, which partition lines do not enter.
-    pub(crate) content: Vec<Rect>,
-    /// The areas in which a position means a time, which the routes between cards avoid.
-    pub(crate) timelines: Vec<Rect>,
-    /// The areas that are left empty for messages.
-    pub(crate) rooms: Vec<Rect>,
-    /// The areas of labels outside any content, which routes cross by the shortest way or not at all.
-    pub(crate) captions: Vec<Rect>,
-    /// What belongs to a node besides its card, and so is on its side of a partition.
-    pub(crate) parts: Vec<(ProcessId, Rect)>,
-    /// The sides of the current partition, if the diagram has moved them apart.
-    pub(crate) division: Option<Division>,
-    /// The distance between the links of cards that are rows, which run straight along their right ends.
-    pub(crate) row_lanes: Option<f64>,
+    pub(crate) cluster: Option<Rect>,
+    pub(crate) reserved: Reserved,
 }
 
 /// A label that is placed after everything else, at the first of its positions that is free.
@@ -116,15 +89,14 @@ pub(crate) struct Canvas<'a> {
     pub(crate) reserved: Reserved,
     /// Whether a block has chosen its narrow arrangement.
     pub(crate) is_narrow: bool,
-    /// See [`Drawing::controls`]. Their areas are in the diagram's units.
+    /// The lanes that respond to gestures.
     pub(crate) controls: Vec<LaneControl>,
-    pub(crate) paths: Paths,
+    pub(crate) routing: Routing,
     pub(crate) vocabulary: Vocabulary,
     /// The process whose frame is being drawn.
     pub(crate) owner: Option<ProcessId>,
     /// The step of the walkthrough that the figure illustrates, if there is one.
-    pub(super) caption: &'a str,
-    pub(super) has_badges: bool,
+    pub(crate) caption: &'a str,
     view: Rect,
     diagram: Option<&'a Diagram>,
     translate: &'a dyn Fn(&Text) -> String,
@@ -141,7 +113,7 @@ pub(crate) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub(super) fn new(
+    pub(crate) fn new(
         sizing: Sizing<'a>,
         view: Rect,
         diagram: Option<&'a Diagram>,
@@ -157,11 +129,10 @@ impl<'a> Canvas<'a> {
             reserved: Reserved::default(),
             is_narrow: false,
             controls: Vec::new(),
-            paths: Paths::of(sizing.scene),
+            routing: Routing::of(sizing.scene),
             vocabulary,
             owner: None,
             caption: "",
-            has_badges: true,
             view,
             diagram,
             translate,
@@ -411,9 +382,8 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Places the floating labels, and the diagram's callouts within `area`, marks what the alert refers to, and draws the
-    /// faces that no element has. `scale` is the size of a unit in CSS pixels.
-    pub(super) fn finish(mut self, area: Rect, scale: f64) -> (Picture, Placed) {
+    /// Places the floating labels, and the diagram's callouts within `area`, and marks what the alert refers to.
+    pub(crate) fn finish(mut self, area: Rect) -> Painted {
         let mut floating = core::mem::take(&mut self.floating);
         floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
         for label in &floating {
@@ -429,25 +399,23 @@ impl<'a> Canvas<'a> {
             }
         }
         let mut slots = core::mem::take(&mut self.slots);
-        let faces = slots.iter_mut().map(|slot| self.face(slot, scale)).collect();
+        for slot in &mut slots {
+            slot.tone = self.mark(slot.id).or(slot.tone);
+        }
         self.items.sort_by_key(|(layer, _)| *layer);
         let above = self.items.split_off(self.items.partition_point(|(layer, _)| *layer < Layer::Above));
-        for control in &mut self.controls {
-            control.area = control.area.scaled(scale);
-        }
-        let drawing = Drawing {
-            items: self.items.into_iter().map(|(_, item)| item).collect(),
-            scale,
+        Painted {
+            below: self.items.into_iter().map(|(_, item)| item).collect(),
+            above: above.into_iter().map(|(_, item)| item).collect(),
             description: self.description,
-            covered: self.covered.into_iter().map(|rect| rect.scaled(scale)).collect(),
+            covered: self.covered,
             controls: self.controls,
-            inputs: self.inputs.into_iter().map(|(id, rect)| (id, rect.scaled(scale))).collect(),
+            inputs: self.inputs,
             omissions: self.omissions,
-            paths: self.paths,
-        };
-        let overlay = Drawing { items: above.into_iter().map(|(_, item)| item).collect(), scale, ..Drawing::default() };
-        let picture = Picture { drawing, faces, overlay, vocabulary: self.vocabulary };
-        (picture, Placed { slots, cluster: self.cluster, reserved: self.reserved })
+            routing: self.routing,
+            vocabulary: self.vocabulary,
+            placed: Placed { slots, cluster: self.cluster, reserved: self.reserved },
+        }
     }
 
     /// Outlines the items that the alert refers to. A process gets the colour on its own border instead.
@@ -461,27 +429,5 @@ impl<'a> Canvas<'a> {
             item.shapes.push(Shape::rounded(bounds, 7.0).stroked(Ink::Tone(*tone), thickness));
             self.items.push((Layer::Above, item));
         }
-    }
-
-    /// Returns the face of a process: what an element has drawn on it, or else the usual one.
-    fn face(&self, slot: &mut Slot, scale: f64) -> Face {
-        let Sizing { scene, variant, zoom, .. } = self.sizing;
-        let rect = slot.card.scaled(zoom);
-        let mark = self.mark(slot.id).or(slot.tone);
-        let client = scene.clients.iter().find(|client| client.id == slot.id);
-        let mut face = match (slot.content.as_ref().or(scene.card(slot.id)), client) {
-            (Some(card), _) if slot.face.is_empty() => {
-                let card = if self.has_badges { card } else { &Card { badge: Text::plain(""), ..card.clone() } };
-                Boxed { card, rect, outline: slot.frame.scaled(zoom), variant, mark }.face(scale / zoom, self.translate)
-            }
-            (_, Some(client)) => {
-                Face::new(slot.id, vec![client::draw(client, rect, mark, self.translate)], None, scale / zoom)
-            }
-            (_, None) => Face::new(slot.id, core::mem::take(&mut slot.face), slot.timer, scale),
-        };
-        for item in &mut face.drawing.items {
-            item.owner = Some(slot.id);
-        }
-        face
     }
 }

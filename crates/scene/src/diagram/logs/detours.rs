@@ -1,8 +1,8 @@
 //! The ways between the pills above the logs and the rows: straight down to the first row, and around it to the others.
 
-use super::Way;
 use crate::Rect;
-use crate::figure::ROUTE_LENGTH_MIN;
+use crate::diagram::routing::ROUTE_LENGTH_MIN;
+use crate::graphics::Path;
 use crate::layout::Point;
 
 /// The least room beside the rows for a detour, and the greatest distance of a detour from them.
@@ -29,7 +29,7 @@ pub(crate) struct Detours {
 pub(crate) struct Detour {
     points: [Point; 5],
     /// The part at which there is room for a label.
-    pub(super) rest: f64,
+    pub(crate) rest: f64,
 }
 
 impl Detours {
@@ -88,17 +88,17 @@ impl Detours {
 impl Detour {
     /// Creates a detour whose label is at a distance from its start.
     fn resting(points: [Point; 5], distance: f64) -> Self {
-        Self { points, rest: distance / Way::Detour(points).length() }
+        Self { points, rest: distance / Path::Detour(points).length() }
     }
 
     /// Returns the detour from the pill to the row.
-    pub(super) fn reversed(mut self) -> Self {
+    pub(crate) fn reversed(mut self) -> Self {
         self.points.reverse();
         Self { rest: 1.0 - self.rest, ..self }
     }
 
     /// Returns its line, with its coordinates multiplied by `scale`.
-    pub(crate) fn way(self, scale: f64) -> Way {
-        Way::Detour(self.points.map(|Point { x, y }| Point { x: x * scale, y: y * scale }))
+    pub(crate) fn path(self, scale: f64) -> Path {
+        Path::Detour(self.points.map(|Point { x, y }| Point { x: x * scale, y: y * scale }))
     }
 }

@@ -1,7 +1,6 @@
 //! The face of a client: a pill with its name and its latest operation.
 
-use crate::figure::canvas::{as_length, whole};
-use crate::figure::{Align, Font, Ink, Item, Shape};
+use super::{Align, Font, Ink, Item, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone};
 

@@ -69,7 +69,7 @@ impl Variant {
     }
 
     /// Returns the width and height of a client.
-    pub(super) fn client_size(self) -> (f64, f64) {
+    pub(crate) fn client_size(self) -> (f64, f64) {
         match self {
             Self::Full | Self::Medium => (190.0, 68.0),
             Self::Compact | Self::Mini => (168.0, 52.0),
@@ -115,7 +115,7 @@ impl Variant {
     }
 
     /// Returns the minimum gap between two cards that keeps messages visible.
-    pub(super) fn gap(self) -> f64 {
+    pub(crate) fn gap(self) -> f64 {
         match self {
             Self::Full | Self::Medium => 40.0,
             Self::Compact | Self::Heading => 22.0,
@@ -142,6 +142,6 @@ pub struct CellMetrics {
 }
 
 /// The minimum size of a client, used when there are many.
-pub(super) const CLIENT_SIZE_MIN: (f64, f64) = (96.0, 34.0);
+pub(crate) const CLIENT_SIZE_MIN: (f64, f64) = (96.0, 34.0);
 /// The height of a client whose name and last operation share one line.
-pub(super) const CLIENT_LINE_HEIGHT: f64 = 28.0;
+pub(crate) const CLIENT_LINE_HEIGHT: f64 = 28.0;

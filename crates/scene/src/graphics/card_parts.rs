@@ -1,6 +1,6 @@
 //! The parts that all forms of a card share: its border, its role and the tags on its edge.
 
-use crate::figure::{Align, Font, Ink, Item, Shape};
+use super::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Status, Tone};
 

@@ -1,8 +1,9 @@
 //! [`Sizing`]: the choices that decide how large a diagram's elements are.
 
-use super::variant::{CLIENT_LINE_HEIGHT, Variant};
 use crate::Scene;
 use crate::diagram::{Arrangement, CardDetail, Priority};
+use crate::graphics::Variant;
+use crate::graphics::variant::CLIENT_LINE_HEIGHT;
 use consistory_kernel::ProcessId;
 
 /// The height that a room for messages keeps beyond its least until everything else has collapsed.
@@ -23,7 +24,7 @@ pub(crate) struct Sizing<'a> {
     pub(crate) scene: &'a Scene,
     pub(crate) variant: Variant,
     /// The width of a card, in unscaled CSS pixels.
-    pub(super) card_width: f64,
+    pub(crate) card_width: f64,
     /// The enlargement of everything but the cards and clients, which have sizes of their own.
     pub(crate) zoom: f64,
     /// Whether margins and gaps are at their least, because the diagram would otherwise scroll.
@@ -41,7 +42,7 @@ pub(crate) struct Sizing<'a> {
 
 impl<'a> Sizing<'a> {
     /// Creates a sizing that shows everything, with regular margins.
-    pub(super) fn new(scene: &'a Scene, variant: Variant, zoom: f64) -> Self {
+    pub(crate) fn new(scene: &'a Scene, variant: Variant, zoom: f64) -> Self {
         Self {
             scene,
             variant,
@@ -57,7 +58,7 @@ impl<'a> Sizing<'a> {
     }
 
     /// Returns the sizing with the smallest cards and the slim forms.
-    pub(super) fn slim(self, wanted: CardDetail) -> Self {
+    pub(crate) fn slim(self, wanted: CardDetail) -> Self {
         let keeps_badge = wanted == CardDetail::Full && self.scene.cards.len() <= BADGES_MAX;
         let card_width = if keeps_badge { BADGE_CARD_WIDTH } else { Variant::Name.card_size().0 };
         Self { variant: Variant::Name, card_width, zoom: 1.0, is_tight: true, is_slim: true, ..self }

@@ -1,0 +1,136 @@
+//! What a diagram decides about the messages and the partition lines that are drawn over it.
+
+use super::logs::Detours;
+use super::{Entry, Role, Slots};
+use crate::graphics::Item;
+use crate::layout::Point;
+use crate::{Rect, Scene, Status};
+use consistory_kernel::{MessageId, ProcessId};
+
+/// The least length of a route on which a message's direction can be read, in unscaled CSS pixels.
+pub const ROUTE_LENGTH_MIN: f64 = 48.0;
+/// The greatest height of an arch above a row.
+pub(crate) const ARCH_HEIGHT_MAX: f64 = 130.0;
+/// The outward direction of a box's top side.
+pub(crate) const UP: Point = Point { x: 0.0, y: -1.0 };
+
+/// What a diagram decides about the routes of messages, in its own units.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Routing {
+    pub(crate) carriers: Vec<Carrier>,
+    /// The send and the receipt of each message in flight along a time axis.
+    pub(crate) along_time: Vec<(MessageId, [Point; 2])>,
+    /// See [`crate::diagram::Diagram::receding`].
+    pub(crate) receding: Vec<MessageId>,
+    /// The links that the diagram is about, by sender and receiver, each with the curve that its messages follow.
+    pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
+    /// The ways to draw the messages that have [payloads](crate::diagram::Diagram::payloads).
+    pub(crate) payloads: Vec<(MessageId, Vec<Item>)>,
+    /// Each role with the box of its element.
+    pub(crate) roles: Vec<(Role, Rect)>,
+    /// The processes of a space-time diagram, which itself draws the messages between them that matter.
+    pub(crate) lanes: Vec<ProcessId>,
+    /// The rows of logs between which messages travel.
+    pub(crate) columns: Option<Columns>,
+    /// The slots whose size an entry in a message has.
+    pub(crate) entries: Option<Slots>,
+    /// The height of a message's label, if it is not the usual one.
+    pub(crate) token_height: Option<f64>,
+    /// The number of prominent messages beyond which one label stands for its group, if it is not the usual one.
+    pub(crate) labels_max: Option<usize>,
+    /// The last committed entries. A copy of one is drawn as committed.
+    pub(crate) committed: Vec<Entry>,
+    /// The nodes that have crashed, at which messages are lost.
+    pub(crate) crashed: Vec<ProcessId>,
+}
+
+impl Routing {
+    pub(crate) fn of(scene: &Scene) -> Self {
+        let crashed = scene.cards.iter().filter(|card| card.status == Status::Crashed);
+        Self { crashed: crashed.map(|card| card.id).collect(), ..Self::default() }
+    }
+}
+
+/// An arrow of the diagram on which messages travel.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Carrier {
+    pub(crate) carries: Carried,
+    pub(crate) curve: [Point; 4],
+    /// Whether the arrow's own label says what the message is.
+    pub(crate) is_labelled: bool,
+}
+
+/// The messages that travel on a [`Carrier`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Carried {
+    One(MessageId),
+    /// All from one process to another.
+    Link(ProcessId, ProcessId),
+}
+
+/// The geometry of the rows, in unscaled CSS pixels.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Columns {
+    /// The nodes that have a row.
+    pub(crate) rows: Vec<ProcessId>,
+    /// The nodes that talk to all others: the leaders, and then the candidates.
+    pub(crate) hubs: [Vec<ProcessId>; 2],
+    /// The space between a row's edge and its slots, and that between two rows.
+    pub(crate) inset: f64,
+    pub(crate) gap: f64,
+    pub(crate) slots: Slots,
+    /// The lines after the committed entries.
+    pub(crate) boundaries: Vec<Rect>,
+    pub(crate) detours: Detours,
+    /// Each waiting client whose request is in the first row, with the x coordinate of that entry.
+    pub(crate) requests: Vec<(ProcessId, f64)>,
+}
+
+/// Where the messages of a process start and end.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Port {
+    /// A card, a frame, or a point.
+    pub(crate) rect: Rect,
+    /// The outward direction of the only side that messages use, if the others are closed.
+    pub(crate) side: Option<Point>,
+}
+
+impl From<Rect> for Port {
+    fn from(rect: Rect) -> Self {
+        Self { rect, side: None }
+    }
+}
+
+/// The areas of a diagram that what is drawn over it keeps out of.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Reserved {
+    /// Frames, tables and other content, which partition lines do not enter.
+    pub(crate) content: Vec<Rect>,
+    /// The areas in which a position means a time, which the routes between cards avoid.
+    pub(crate) timelines: Vec<Rect>,
+    /// The areas that are left empty for messages.
+    pub(crate) rooms: Vec<Rect>,
+    /// The areas of labels outside any content, which routes cross by the shortest way or not at all.
+    pub(crate) captions: Vec<Rect>,
+    /// What belongs to a node besides its card, and so is on its side of a partition.
+    pub(crate) parts: Vec<(ProcessId, Rect)>,
+    /// The sides of the current partition, if the diagram has moved them apart.
+    pub(crate) division: Option<Division>,
+    /// The distance between the links of cards that are rows, which run straight along their right ends.
+    pub(crate) row_lanes: Option<f64>,
+}
+
+/// The areas into which a diagram has moved the sides of a partition.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Division {
+    pub(crate) groups: Vec<Vec<ProcessId>>,
+    /// From the left or from the top.
+    pub(crate) areas: Vec<Rect>,
+    pub(crate) largest: usize,
+}
+
+impl Division {
+    pub(crate) fn new(scene: &Scene, areas: Vec<Rect>, largest: usize) -> Self {
+        Self { groups: scene.groups.clone(), areas, largest }
+    }
+}

@@ -1,0 +1,70 @@
+//! Turns what a diagram has painted into the drawings and faces of a figure.
+
+use super::face::{Boxed, Face};
+use super::{Drawing, Vocabulary};
+use crate::diagram::canvas::{Painted, Placed, Slot};
+use crate::diagram::sizing::Sizing;
+use crate::graphics::pill;
+use crate::{Card, Text};
+
+/// What has been drawn. See [`super::Figure`].
+pub(super) struct Picture {
+    pub(super) drawing: Drawing,
+    pub(super) faces: Vec<Face>,
+    pub(super) overlay: Drawing,
+    pub(super) vocabulary: Vocabulary,
+}
+
+/// Gives processes their faces, and scales a diagram to CSS pixels.
+pub(super) struct Finisher<'a> {
+    pub(super) sizing: Sizing<'a>,
+    /// The size of the diagram's unit in CSS pixels.
+    pub(super) scale: f64,
+    pub(super) has_badges: bool,
+    pub(super) translate: &'a dyn Fn(&Text) -> String,
+}
+
+impl Finisher<'_> {
+    pub(super) fn finish(&self, mut painted: Painted) -> (Picture, Placed) {
+        let scale = self.scale;
+        let faces = painted.placed.slots.iter_mut().map(|slot| self.face(slot)).collect();
+        for control in &mut painted.controls {
+            control.area = control.area.scaled(scale);
+        }
+        let drawing = Drawing {
+            items: painted.below,
+            scale,
+            description: painted.description,
+            covered: painted.covered.into_iter().map(|rect| rect.scaled(scale)).collect(),
+            controls: painted.controls,
+            inputs: painted.inputs.into_iter().map(|(id, rect)| (id, rect.scaled(scale))).collect(),
+            omissions: painted.omissions,
+            routing: painted.routing,
+        };
+        let overlay = Drawing { items: painted.above, scale, ..Drawing::default() };
+        (Picture { drawing, faces, overlay, vocabulary: painted.vocabulary }, painted.placed)
+    }
+
+    /// Returns the face of a process: what an element has drawn on it, or else the usual one.
+    fn face(&self, slot: &mut Slot) -> Face {
+        let Sizing { scene, variant, zoom, .. } = self.sizing;
+        let rect = slot.card.scaled(zoom);
+        let scale = self.scale;
+        let mark = slot.tone;
+        let client = scene.clients.iter().find(|client| client.id == slot.id);
+        let mut face = match (slot.content.as_ref().or(scene.card(slot.id)), client) {
+            (Some(card), _) if slot.face.is_empty() => {
+                let card = if self.has_badges { card } else { &Card { badge: Text::plain(""), ..card.clone() } };
+                Boxed { card, rect, outline: slot.frame.scaled(zoom), variant, mark }.face(scale / zoom, self.translate)
+            }
+            (_, Some(client)) => {
+                Face::new(slot.id, vec![pill::draw(client, rect, mark, self.translate)], None, scale / zoom)
+            }
+            (_, None) => Face::new(slot.id, core::mem::take(&mut slot.face), slot.timer, scale),
+        };
+        for item in &mut face.drawing.items {
+            item.owner = Some(slot.id);
+        }
+        face
+    }
+}

@@ -1,0 +1,35 @@
+//! What every picture consists of: shapes, texts and their sizes.
+//!
+//! The elements of a [diagram](crate::diagram) draw with these, and a [figure](crate::figure) is built from both.
+
+pub(crate) mod card_parts;
+mod font;
+mod item;
+mod path;
+pub(crate) mod pill;
+mod shape;
+mod timer;
+pub(crate) mod variant;
+mod vocabulary;
+
+pub use font::Font;
+pub use item::{Align, Ink, Item, TextLine};
+pub(crate) use item::{DIMMED_LINE_OPACITY, DIMMED_OPACITY, Fill};
+pub(crate) use path::Path;
+pub use shape::Shape;
+pub use timer::TimerMark;
+pub use variant::{CellMetrics, Variant};
+pub(crate) use vocabulary::mentions;
+pub use vocabulary::{Link, Target, Vocabulary};
+
+/// Converts a count to a length.
+#[expect(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
+pub(crate) fn as_length(count: usize) -> f64 {
+    count as f64
+}
+
+/// Rounds a length down to a count.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "only a few items fit into a view")]
+pub(crate) fn whole(number: f64) -> usize {
+    number.max(0.0) as usize
+}

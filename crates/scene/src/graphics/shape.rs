@@ -1,0 +1,169 @@
+//! [`Shape`]: a path in SVG syntax, with its paint.
+
+use super::Ink;
+use crate::layout::Point;
+use crate::route::quadratic;
+use crate::{Rect, Route, Tone, length};
+use core::fmt::Write;
+
+/// A filled or stroked path.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Shape {
+    /// The path in SVG syntax.
+    pub path: String,
+    /// The colour of its inside, and the opacity of that.
+    pub fill: Option<(Ink, f64)>,
+    /// The colour and width of its outline.
+    pub stroke: Option<(Ink, f64)>,
+    /// The opacity of its outline.
+    pub stroke_opacity: f64,
+    /// The lengths of the outline's dashes and gaps in SVG syntax, unless it is solid.
+    pub dashes: Option<&'static str>,
+    /// Whether it is the border of a process, which a page recolours to show a selection.
+    pub is_border: bool,
+}
+
+/// Appends a path command and its numbers, rounded to tenths.
+fn command(path: &mut String, verb: &str, numbers: &[f64]) {
+    path.push_str(verb);
+    for number in numbers {
+        #[expect(clippy::cast_possible_truncation, reason = "a drawing is far smaller than 2^31 tenths")]
+        let tenths = (number * 10.0).round() as i32;
+        let (sign, tenths) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
+        // Writing to a string cannot fail.
+        let _ = if tenths % 10 == 0 {
+            write!(path, " {sign}{}", tenths / 10)
+        } else {
+            write!(path, " {sign}{}.{}", tenths / 10, tenths % 10)
+        };
+    }
+}
+
+impl Shape {
+    fn of(commands: &[(&str, &[f64])]) -> Self {
+        let mut path = String::new();
+        for (verb, numbers) in commands {
+            command(&mut path, verb, numbers);
+        }
+        Self { path, fill: None, stroke: None, stroke_opacity: 1.0, dashes: None, is_border: false }
+    }
+
+    pub(crate) fn rounded(rect: Rect, radius: f64) -> Self {
+        let r = radius.min(rect.width / 2.0).min(rect.height / 2.0).max(0.0);
+        let (across, down) = (rect.width - 2.0 * r, rect.height - 2.0 * r);
+        let corner = |x: f64, y: f64| [r, r, 0.0, 0.0, 1.0, x, y];
+        Self::of(&[
+            ("M", &[rect.left() + r, rect.top()]),
+            ("h", &[across]),
+            ("a", &corner(r, r)),
+            ("v", &[down]),
+            ("a", &corner(-r, r)),
+            ("h", &[-across]),
+            ("a", &corner(-r, -r)),
+            ("v", &[-down]),
+            ("a", &corner(r, -r)),
+            ("Z", &[]),
+        ])
+    }
+
+    pub(crate) fn circle(centre: Point, radius: f64) -> Self {
+        let [top, bottom] = [-radius, radius].map(|y| Point { y: centre.y + y, ..centre });
+        Self::arc([top, bottom, top], radius)
+    }
+
+    pub(crate) fn ellipse(around: Rect) -> Self {
+        let to = |y: f64| [around.width / 2.0, around.height / 2.0, 0.0, 0.0, 1.0, around.centre.x, y];
+        Self::of(&[("M", &[around.centre.x, around.top()]), ("A", &to(around.bottom())), ("A", &to(around.top()))])
+    }
+
+    /// Creates the unpainted curve of a route, with its coordinates multiplied by `scale`.
+    pub fn route(route: &Route, scale: f64) -> Self {
+        Self::curve(route.scaled(scale).piece(0.0, 1.0))
+    }
+
+    /// Creates a clockwise arc through three points, of which each is at most half a turn from the one before.
+    pub(crate) fn arc([start, middle, end]: [Point; 3], radius: f64) -> Self {
+        let to = |point: Point| [radius, radius, 0.0, 0.0, 1.0, point.x, point.y];
+        Self::of(&[("M", &[start.x, start.y]), ("A", &to(middle)), ("A", &to(end))])
+    }
+
+    pub(crate) fn curve([a, b, c, d]: [Point; 4]) -> Self {
+        Self::of(&[("M", &[a.x, a.y]), ("C", &[b.x, b.y, c.x, c.y, d.x, d.y])])
+    }
+
+    pub(crate) fn polyline(points: &[Point]) -> Self {
+        let mut shape = Self::of(&[]);
+        for (index, point) in points.iter().enumerate() {
+            command(&mut shape.path, if index == 0 { "M" } else { "L" }, &[point.x, point.y]);
+        }
+        shape
+    }
+
+    /// Creates a line that keeps the height of each point until the next.
+    pub(crate) fn steps(points: &[Point]) -> Self {
+        let mut shape = Self::polyline(&points[..points.len().min(1)]);
+        for point in points.iter().skip(1) {
+            command(&mut shape.path, "H", &[point.x]);
+            command(&mut shape.path, "V", &[point.y]);
+        }
+        shape
+    }
+
+    /// Creates a line through points whose corners are rounded, as far as the distances between them allow.
+    pub(crate) fn rounded_polyline(points: &[Point], radius: f64) -> Self {
+        let mut shape = Self::polyline(&points[..points.len().min(1)]);
+        for corner in points.windows(3) {
+            let at = corner[1];
+            let near = |other: Point| at.toward(other, (radius / length(other.x - at.x, other.y - at.y)).min(0.5));
+            let [before, first, second, after] = quadratic(near(corner[0]), at, near(corner[2]));
+            command(&mut shape.path, "L", &[before.x, before.y]);
+            command(&mut shape.path, "C", &[first.x, first.y, second.x, second.y, after.x, after.y]);
+        }
+        if let Some(last) = points.last() {
+            command(&mut shape.path, "L", &[last.x, last.y]);
+        }
+        shape
+    }
+
+    pub(crate) fn polygon(points: &[Point]) -> Self {
+        let mut shape = Self::polyline(points);
+        shape.path.push('Z');
+        shape
+    }
+
+    pub(crate) fn line(points: &[Point], ink: Ink, width: f64) -> Self {
+        Self::polyline(points).stroked(ink, width)
+    }
+
+    pub(crate) fn segments(segments: impl Iterator<Item = [Point; 2]>) -> Self {
+        Self { path: segments.map(|ends| Self::polyline(&ends).path).collect(), ..Self::of(&[]) }
+    }
+
+    /// Creates the unpainted triangle at the `tip` of an arrow that comes from `before`.
+    pub fn arrowhead(before: Point, tip: Point, size: f64) -> Self {
+        let back = tip.toward(before, size / length(tip.x - before.x, tip.y - before.y).max(0.01));
+        let (x, y) = ((tip.y - back.y) * 0.45, (back.x - tip.x) * 0.45);
+        Self::polygon(&[Point { x: back.x + x, y: back.y + y }, tip, Point { x: back.x - x, y: back.y - y }])
+    }
+
+    pub(crate) fn filled(self, ink: Ink) -> Self {
+        Self { fill: Some((ink, 1.0)), ..self }
+    }
+
+    pub(crate) fn tinted(self, tone: Tone) -> Self {
+        Self { fill: Some((Ink::Tone(tone), 0.13)), ..self }
+    }
+
+    pub(crate) fn stroked(self, ink: Ink, width: f64) -> Self {
+        Self { stroke: Some((ink, width)), ..self }
+    }
+
+    pub(crate) fn thickened(self, factor: f64) -> Self {
+        Self { stroke: self.stroke.map(|(ink, width)| (ink, width * factor)), ..self }
+    }
+
+    pub(crate) fn dashed(self) -> Self {
+        Self { dashes: Some("4 2.5"), ..self }
+    }
+}

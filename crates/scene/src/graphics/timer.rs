@@ -1,0 +1,56 @@
+//! [`TimerMark`]: where the remaining time of a timer is drawn.
+
+use super::{Ink, Shape};
+use crate::layout::{Point, on_circle};
+use crate::{Rect, Tone};
+
+/// An arc or a bar that empties as a timer runs out. Its track is part of the [face](crate::figure::Face).
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct TimerMark {
+    /// The square around the arc, or the full bar, in CSS pixels.
+    pub rect: Rect,
+    /// The colour of the remaining time.
+    pub tone: Tone,
+}
+
+impl TimerMark {
+    /// Returns whether it is an arc, which runs clockwise from 12 o'clock. A bar runs from its left end.
+    pub fn is_arc(self) -> bool {
+        self.rect.width < 1.5 * self.rect.height
+    }
+
+    /// Returns the width of its line.
+    pub fn thickness(self) -> f64 {
+        if self.is_arc() { (0.09 * self.rect.width).max(2.4) } else { self.rect.height }
+    }
+
+    /// Returns the length of its line when the timer has just been set.
+    pub fn length(self) -> f64 {
+        if self.is_arc() { core::f64::consts::PI * self.rect.width } else { self.rect.width }
+    }
+
+    /// Returns the line for the fraction of the time that remains.
+    pub fn shape(self, remaining: f64) -> Shape {
+        let rect = self.rect;
+        let line = if self.is_arc() {
+            // An arc that ends where it starts would not be drawn.
+            let turns = [0.0, 0.5, 0.999].map(|part| rect.on_ring(on_circle(part * remaining), 1.0));
+            Shape::arc(turns, rect.width / 2.0)
+        } else {
+            Shape::polyline(&[0.0, remaining].map(|part| Point { x: rect.left() + part * rect.width, ..rect.centre }))
+        };
+        line.stroked(Ink::Tone(self.tone), self.thickness())
+    }
+
+    /// Returns the faint line of the whole duration, relative to `origin`.
+    pub(crate) fn track(self, origin: Point) -> Shape {
+        let rect = self.rect.translated(Point { x: -origin.x, y: -origin.y });
+        Self { rect, ..self }.shape(1.0).stroked(Ink::Line, self.thickness())
+    }
+
+    /// Creates an arc in a square, or a bar in any wider box.
+    pub fn new(rect: Rect, tone: Tone) -> Self {
+        Self { rect, tone }
+    }
+}

@@ -1,0 +1,201 @@
+//! Links the words of a text to what they name in a figure.
+//!
+//! Nothing is marked up by hand. The elements declare their names, so any text can be linked: a walkthrough's step, a user's
+//! own narration, or a lesson.
+
+use crate::{Emphasis, Message, Scene, Status, Text, Tone};
+use consistory_kernel::{MessageId, ProcessId};
+use core::ops::Range;
+
+/// Something in a figure that a caption can name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Target {
+    /// A node or a client.
+    Process(ProcessId),
+    /// The item with this key.
+    Item(String),
+    /// A message.
+    Message(MessageId),
+    /// The line of a partition.
+    Partition,
+}
+
+/// The names of the things in a figure, in one language.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Vocabulary {
+    phrases: Vec<Phrase>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Phrase {
+    /// In lower case.
+    text: String,
+    /// `None` for a common word, such as "follower", which keeps its targets in focus without being coloured.
+    tone: Option<Tone>,
+    /// The rank of the target from which the phrase has its tone.
+    rank: u32,
+    pub(crate) targets: Vec<Target>,
+}
+
+/// Words of a text that name something in a figure.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Link {
+    /// Their bytes in the text.
+    pub range: Range<usize>,
+    /// The colour of what they name.
+    pub tone: Tone,
+    /// What they name.
+    pub targets: Vec<Target>,
+}
+
+impl Vocabulary {
+    /// Returns the mentions of names in a text, in the order of the text.
+    pub fn links(&self, text: &str) -> Vec<Link> {
+        let link = |(range, phrase): (Range<usize>, &Phrase)| {
+            Some(Link { range, tone: phrase.tone?, targets: phrase.targets.clone() })
+        };
+        self.mentions(text).into_iter().filter_map(link).collect()
+    }
+
+    /// Adds the names and the labels of messages.
+    pub fn add_messages(&mut self, messages: &[Message], translate: &dyn Fn(&Text) -> String) {
+        // Of an entry in its slots and in flight, the slots have the colour.
+        for message in messages.iter().filter(|message| message.flight.tone != Tone::Client) {
+            for name in [&message.flight.name, &message.label] {
+                self.add(&translate(name), message.tone(), Target::Message(message.flight.id));
+            }
+        }
+    }
+
+    /// Adds the names, roles and epochs of the processes, and the word for a partition.
+    pub(crate) fn add_scene(&mut self, scene: &Scene, translate: &dyn Fn(&Text) -> String) {
+        for card in &scene.cards {
+            let target = Target::Process(card.id);
+            self.add(&card.name, Tone::Neutral, target.clone());
+            if matches!(card.status, Status::Up | Status::Paused) {
+                let tone = (card.emphasis != Emphasis::Plain).then_some(card.tone);
+                self.insert(&translate(&card.role), tone, 0, target.clone());
+                // A bare number would match any count.
+                if !card.badge.is_plain() {
+                    self.add(&translate(&card.badge), card.tone, target);
+                }
+            }
+        }
+        for client in &scene.clients {
+            self.add(&client.name, Tone::Client, Target::Process(client.id));
+        }
+        if !scene.groups.is_empty() {
+            self.add_all(&translate(&Text::key("figure.words.partition")), Tone::Bad, &Target::Partition);
+        }
+    }
+
+    /// Adds a name. If things of different colours share it, it is neutral.
+    pub(crate) fn add(&mut self, name: &str, tone: Tone, target: Target) {
+        self.add_ranked(name, tone, 0, target);
+    }
+
+    /// Adds a name that has the colour of its target with the highest rank.
+    pub(crate) fn add_ranked(&mut self, name: &str, tone: Tone, rank: u32, target: Target) {
+        self.insert(name, Some(tone), rank, target);
+    }
+
+    /// Adds names that are separated by `|`.
+    pub(crate) fn add_all(&mut self, names: &str, tone: Tone, target: &Target) {
+        for name in names.split('|') {
+            self.add(name, tone, target.clone());
+        }
+    }
+
+    fn insert(&mut self, name: &str, tone: Option<Tone>, rank: u32, target: Target) {
+        match self.phrases.iter_mut().find(|phrase| phrase.text.eq_ignore_ascii_case(name)) {
+            Some(phrase) => {
+                if rank > phrase.rank {
+                    phrase.tone = tone;
+                    phrase.rank = rank;
+                } else if rank == phrase.rank && phrase.tone != tone {
+                    phrase.tone = Some(Tone::Neutral);
+                }
+                if !phrase.targets.contains(&target) {
+                    phrase.targets.push(target);
+                }
+            }
+            None if name.is_empty() => {}
+            None => self.phrases.push(Phrase { text: name.to_ascii_lowercase(), tone, rank, targets: vec![target] }),
+        }
+    }
+
+    /// Returns every mention in the order of the text. Of two that overlap, the longer counts.
+    pub(crate) fn mentions(&self, text: &str) -> Vec<(Range<usize>, &Phrase)> {
+        let text = text.to_ascii_lowercase();
+        let mut found = Vec::new();
+        for phrase in &self.phrases {
+            found.extend(occurrences(&text, &phrase.text).map(|range| (range, phrase)));
+        }
+        found.sort_by_key(|(range, _)| core::cmp::Reverse(range.len()));
+        let mut kept: Vec<(Range<usize>, &Phrase)> = Vec::new();
+        for (range, phrase) in found {
+            let index = kept.partition_point(|(other, _)| other.end <= range.start);
+            if kept.get(index).is_none_or(|(next, _)| range.end <= next.start) {
+                kept.insert(index, (range, phrase));
+            }
+        }
+        kept
+    }
+}
+
+/// Returns where a text has a phrase or its plural, but not as part of a longer word or number.
+fn occurrences<'t>(text: &'t str, phrase: &'t str) -> impl Iterator<Item = Range<usize>> + 't {
+    let has_plural = phrase.len() > 3 && phrase.ends_with(|last: char| last.is_ascii_alphabetic());
+    text.match_indices(phrase).filter_map(move |(start, _)| {
+        let end = start + phrase.len();
+        let end = end + usize::from(has_plural && text[end..].starts_with('s'));
+        let mut before = text[..start].chars().rev();
+        let mut after = text[end..].chars();
+        let is_joined = |edge: Option<char>, beyond: &mut dyn Iterator<Item = char>| {
+            let next = beyond.next();
+            let next = if matches!(next, Some('.' | '-')) { beyond.next() } else { next };
+            [edge, next].iter().all(|character| character.is_some_and(|character| character.is_ascii_alphanumeric()))
+        };
+        let is_part =
+            is_joined(phrase.chars().next(), &mut before) || is_joined(phrase.chars().next_back(), &mut after);
+        (!is_part).then_some(start..end)
+    })
+}
+
+/// Returns whether a caption contains a name, in any case.
+pub(crate) fn mentions(caption: &str, name: &str) -> bool {
+    !name.is_empty() && occurrences(&caption.to_ascii_lowercase(), &name.to_ascii_lowercase()).next().is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Target, Vocabulary};
+    use crate::Tone;
+
+    fn linked<'t>(names: &[&str], text: &'t str) -> Vec<&'t str> {
+        let mut vocabulary = Vocabulary::default();
+        for name in names {
+            vocabulary.add(name, Tone::Good, Target::Item((*name).to_owned()));
+        }
+        vocabulary.links(text).into_iter().map(|link| &text[link.range]).collect()
+    }
+
+    #[test]
+    fn only_whole_words_and_numbers_are_linked() {
+        assert_eq!(linked(&["n1", "term 1"], "n12 is in term 10, with ballot 2.n1."), [""; 0]);
+        assert_eq!(linked(&["1.1", "vote"], "1.10 has a pre-vote"), [""; 0]);
+        assert_eq!(linked(&["n1", "term 1"], "Term 1 is n1's."), ["Term 1", "n1"]);
+        assert_eq!(linked(&["k1", "领导者"], "领导者把k1移走"), ["领导者", "k1"]);
+    }
+
+    #[test]
+    fn a_name_is_linked_in_its_longest_form() {
+        assert_eq!(
+            linked(&["vote", "n1"], "n1 has two votes, and n1 needs one vote more"),
+            ["n1", "votes", "n1", "vote"]
+        );
+        assert_eq!(linked(&["index", "commit index"], "the commit index"), ["commit index"]);
+    }
+}

@@ -21,6 +21,14 @@ impl Point {
         Self { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
     }
 
+    pub(crate) fn moved(self, x: f64, y: f64) -> Self {
+        Self { x: self.x + x, y: self.y + y }
+    }
+
+    pub(crate) fn distance(self, other: Self) -> f64 {
+        crate::length(other.x - self.x, other.y - self.y)
+    }
+
     /// Returns whether a closed path winds around the point, however many times.
     pub fn is_inside(self, path: &[Self]) -> bool {
         let edges = path.iter().zip(path.iter().cycle().skip(1));

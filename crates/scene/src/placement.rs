@@ -1,7 +1,7 @@
 //! The node layouts that a protocol can request.
 
+use crate::Rect;
 use crate::layout::{Point, on_circle};
-use crate::{Rect, length};
 use consistory_kernel::ProcessId;
 
 /// How nodes are laid out.
@@ -58,7 +58,7 @@ impl KeyRing {
         let mut names: Vec<(Point, &str)> = Vec::new();
         for (position, name) in &self.keys {
             let middle = at(*position, 1.0 - 2.0 * LABEL_SPACING / diameter);
-            if names.iter().all(|(other, _)| length(other.x - middle.x, other.y - middle.y) >= LABEL_SPACING) {
+            if names.iter().all(|(other, _)| middle.distance(*other) >= LABEL_SPACING) {
                 names.push((middle, name));
             }
         }
@@ -81,7 +81,7 @@ mod tests {
         let keys = vec![(1 << 31, "x".to_owned()), ((1 << 31) + 9, "y".to_owned())];
         let (ring, card) = (KeyRing { nodes: vec![1 << 30], keys }, Rect::from_top_left(0.0, 0.0, 100.0, 100.0));
         let geometry = ring.geometry(Rect::from_top_left(0.0, 0.0, 600.0, 600.0), card).expect("there is room");
-        let is_at = |point: Point, x: f64, y: f64| length(point.x - x, point.y - y) < 0.01;
+        let is_at = |point: Point, x: f64, y: f64| point.distance(Point { x, y }) < 0.01;
         assert!(is_at(geometry.nodes[0].1, 450.0, 300.0) && is_at(geometry.keys[1], 300.0, 450.0), "{geometry:?}");
         assert_eq!(geometry.names.len(), 1);
         assert_eq!(ring.geometry(Rect::from_top_left(0.0, 0.0, 600.0, 200.0), card), None);

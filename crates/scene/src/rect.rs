@@ -19,6 +19,58 @@ impl Rect {
         Self { centre: Point { x: left + width / 2.0, y: top + height / 2.0 }, width, height }
     }
 
+    pub(crate) fn from_edges(left: f64, top: f64, right: f64, bottom: f64) -> Self {
+        Self::from_top_left(left, top, right - left, bottom - top)
+    }
+
+    /// Returns the rectangle with its left edge moved to `left`.
+    pub(crate) fn with_left(self, left: f64) -> Self {
+        Self::from_edges(left, self.top(), self.right(), self.bottom())
+    }
+
+    pub(crate) fn with_right(self, right: f64) -> Self {
+        Self::from_edges(self.left(), self.top(), right, self.bottom())
+    }
+
+    pub(crate) fn with_top(self, top: f64) -> Self {
+        Self::from_edges(self.left(), top, self.right(), self.bottom())
+    }
+
+    pub(crate) fn with_bottom(self, bottom: f64) -> Self {
+        Self::from_edges(self.left(), self.top(), self.right(), bottom)
+    }
+
+    /// Returns the strip of a width that starts at the left edge.
+    pub(crate) fn left_part(self, width: f64) -> Self {
+        Self::from_top_left(self.left(), self.top(), width, self.height)
+    }
+
+    pub(crate) fn right_part(self, width: f64) -> Self {
+        Self::from_top_left(self.right() - width, self.top(), width, self.height)
+    }
+
+    pub(crate) fn top_part(self, height: f64) -> Self {
+        Self::from_top_left(self.left(), self.top(), self.width, height)
+    }
+
+    pub(crate) fn bottom_part(self, height: f64) -> Self {
+        Self::from_top_left(self.left(), self.bottom() - height, self.width, height)
+    }
+
+    /// Returns the rectangle without a margin at its sides, and another above and below.
+    pub(crate) fn inset(self, across: f64, down: f64) -> Self {
+        Self { width: self.width - 2.0 * across, height: self.height - 2.0 * down, ..self }
+    }
+
+    /// Returns the middle of the left edge.
+    pub(crate) fn left_middle(self) -> Point {
+        Point { x: self.left(), ..self.centre }
+    }
+
+    pub(crate) fn right_middle(self) -> Point {
+        Point { x: self.right(), ..self.centre }
+    }
+
     /// Creates the square around a circle.
     pub(crate) fn square(centre: Point, radius: f64) -> Self {
         Self { centre, width: 2.0 * radius, height: 2.0 * radius }
@@ -85,8 +137,9 @@ impl Rect {
     /// Returns the bounding box of both rectangles.
     #[must_use]
     pub fn union(self, other: Self) -> Self {
-        let (left, top) = (self.left().min(other.left()), self.top().min(other.top()));
-        Self::from_top_left(left, top, self.right().max(other.right()) - left, self.bottom().max(other.bottom()) - top)
+        let left = self.left().min(other.left());
+        let top = self.top().min(other.top());
+        Self::from_edges(left, top, self.right().max(other.right()), self.bottom().max(other.bottom()))
     }
 
     /// Returns whether all of `other` is inside or on the edge.

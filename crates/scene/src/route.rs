@@ -1,5 +1,6 @@
 //! Message routes: curves from the edge of one card to the edge of another that avoid all other cards.
 
+use crate::graphics::scale::TOLERANCE;
 use crate::layout::Point;
 use crate::{Rect, length};
 use consistory_kernel::ProcessId;
@@ -125,7 +126,7 @@ impl Route {
     pub fn length(&self) -> f64 {
         let (mut total, mut last) = (0.0, self.at(0.0));
         for next in (1..=12).map(|chord| self.at(f64::from(chord) / 12.0)) {
-            (total, last) = (total + length(next.x - last.x, next.y - last.y), next);
+            (total, last) = (total + last.distance(next), next);
         }
         total
     }
@@ -134,13 +135,13 @@ impl Route {
     /// on which the curve doubles back.
     pub fn extent(&self) -> f64 {
         let middle = self.at(0.5);
-        [0.0, 1.0].map(|end| self.at(end)).iter().map(|end| length(end.x - middle.x, end.y - middle.y)).sum()
+        [0.0, 1.0].map(|end| self.at(end)).iter().map(|end| middle.distance(*end)).sum()
     }
 
     /// Returns the progress at about a short distance before the end.
     pub(crate) fn part_before_end(&self, distance: f64) -> f64 {
         let (near, end) = (self.at(0.95), self.at(1.0));
-        (1.0 - 0.05 * distance / length(end.x - near.x, end.y - near.y).max(0.1)).max(0.5)
+        (1.0 - 0.05 * distance / near.distance(end).max(TOLERANCE)).max(0.5)
     }
 
     fn parameter(&self, progress: f64) -> f64 {

@@ -27,7 +27,7 @@ pub fn diagrams_are_readable_at_every_step(suite: &Suite) -> Vec<String> {
                 session.seek_to_step(line.time).expect("the step is part of the run");
                 defects.extend(step_defects(suite, &name, &session, &line.text, step));
             }
-            if index == 0 || suite.pictures.is_some() {
+            if index == 0 || has_cards && suite.pictures.is_some() {
                 seek(&mut session, line.time);
                 defects.extend(export_defects(suite, &name, &session, step));
             }

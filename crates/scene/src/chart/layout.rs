@@ -4,13 +4,14 @@ use super::plane::{FONT, Plane, widest};
 use super::scale::Scale;
 use super::{Axis, Series, Style};
 use crate::Rect;
+use crate::graphics::scale::{line, space};
 use crate::graphics::{Align, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 
 /// The height of a line of text, in pixels.
 const LINE: f64 = 17.0;
 /// The space between parts.
-pub(super) const GAP: f64 = 6.0;
+pub(super) const GAP: f64 = space::M;
 /// The width of a symbol in the legend.
 pub(super) const SYMBOL: f64 = 16.0;
 /// The maximum number of ticks on each axis.
@@ -68,7 +69,7 @@ impl Layout {
         } else {
             self.add_columns(&plane, &x_axis.categories);
         }
-        self.item.shapes.push(Shape::line(&plane.axes(), Ink::Faint, 1.0));
+        self.item.shapes.push(Shape::line(&plane.axes(), Ink::Faint, line::THIN));
         self.height += GAP / 2.0;
         self.add_lines(FONT.wrap(&x_axis.title, self.width - 2.0 * GAP), self.width / 2.0, Align::Middle);
         plane
@@ -85,7 +86,7 @@ impl Layout {
                 let needed = indent + FONT.width(&line);
                 if x + needed > self.width - GAP || series.style == Style::Note {
                     x = GAP;
-                    self.height += LINE + 2.0;
+                    self.height += LINE + space::XXS;
                 }
                 let y = self.height - LINE / 2.0;
                 if index == 0 {
@@ -147,7 +148,7 @@ impl Layout {
         let ticks = (1..=X_TICKS_MAX).rev().map(|count_max| plane.x.ticks(count_max)).find(are_apart);
         for (value, label) in ticks.unwrap_or_default() {
             let [bottom, top] = [plane.y.start, plane.y.end].map(|y| plane.at((value, y)));
-            self.item.shapes.push(Shape::line(&[bottom, top], Ink::Line, 1.0));
+            self.item.shapes.push(Shape::line(&[bottom, top], Ink::Line, line::THIN));
             if FONT.width(&label) / 2.0 <= bottom.x.min(self.width - bottom.x) {
                 plane.draw_x_tick(&mut self.item, value, label, Align::Middle);
             }
@@ -158,10 +159,6 @@ impl Layout {
 
 /// Breaks the name of a category into at most four lines. A range breaks between its ends.
 fn lines(name: &str, width: f64) -> Vec<String> {
-    let mut lines = FONT.wrap(&name.replace("..", ".. "), width);
-    if lines.len() > 4 {
-        let rest = lines.split_off(3).join(" ");
-        lines.push(FONT.truncate(&rest, width));
-    }
+    let lines = FONT.wrap_at_most(&name.replace("..", ".. "), width, 4);
     lines.iter().map(|line| line.replace(".. ", "..")).collect()
 }

@@ -2,6 +2,7 @@
 
 use super::scale::Scale;
 use crate::Rect;
+use crate::graphics::scale::{line, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 
@@ -44,15 +45,15 @@ impl Plane {
     /// Draws a grid line across the plane, with its label on the left. The line at zero is stronger.
     pub(crate) fn draw_y_tick(&self, item: &mut Item, value: f64, label: String) {
         let [start, end] = [self.x.start, self.x.end].map(|x| self.at((x, value)));
-        item.shapes.push(Shape::line(&[start, end], if value == 0.0 { Ink::Faint } else { Ink::Line }, 1.0));
-        item.write(label, Point { x: start.x - 5.0, ..start }, FONT, Align::End, Ink::Faint);
+        item.shapes.push(Shape::line(&[start, end], if value == 0.0 { Ink::Faint } else { Ink::Line }, line::THIN));
+        item.write(label, Point { x: start.x - space::S, ..start }, FONT, Align::End, Ink::Faint);
     }
 
     /// Draws a tick and its label below the plane.
     pub(crate) fn draw_x_tick(&self, item: &mut Item, value: f64, label: String, align: Align) {
         let at = self.at((value, self.y.start));
-        item.shapes.push(Shape::line(&[at, Point { y: at.y + 4.0, ..at }], Ink::Faint, 1.0));
-        item.write(label, Point { y: at.y + 13.0, ..at }, FONT, align, Ink::Faint);
+        item.shapes.push(Shape::line(&[at, Point { y: at.y + space::S, ..at }], Ink::Faint, line::THIN));
+        item.write(label, Point { y: at.y + space::XL, ..at }, FONT, align, Ink::Faint);
     }
 }
 

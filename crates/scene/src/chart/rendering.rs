@@ -3,14 +3,13 @@
 use super::layout::{GAP, Layout, SYMBOL};
 use super::plane::{FONT, Plane};
 use super::{Axis, SERIES_MAX, Series, Style};
+use crate::graphics::scale::{font_size, line};
 use crate::graphics::{Align, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Tone};
 
 /// The least width of a chart, in pixels.
 const WIDTH_MIN: f64 = 200.0;
-/// The width of a series' line.
-const STROKE: f64 = 2.0;
 
 /// The colours of the series.
 const TONES: [Tone; SERIES_MAX] =
@@ -102,11 +101,11 @@ impl Rendering {
                 shapes.extend(points.iter().map(|point| Shape::circle(*point, 2.0).filled(ink)));
             }
             Style::Line => {
-                shapes.push(Shape::line(&points, ink, STROKE));
+                shapes.push(Shape::line(&points, ink, line::THICK));
                 shapes.extend(markers);
             }
             Style::Steps => {
-                shapes.push(Shape::steps(&points).stroked(ink, STROKE));
+                shapes.push(Shape::steps(&points).stroked(ink, line::THICK));
                 shapes.extend(markers.step_by(points.len() / 5 + 1));
             }
         }
@@ -123,14 +122,16 @@ impl Rendering {
     }
 
     fn draw_symbol(&mut self, style: Style, look: usize, centre: Point) {
-        let area = Rect { centre, width: SYMBOL, height: 12.0 };
+        let area = Rect { centre, width: SYMBOL, height: font_size::SMALL };
         match style {
             Style::Heading | Style::Note => {}
             Style::Bars | Style::Cells(_) | Style::Markers => self.draw_marks(style, look, &[area]),
             Style::Band(opacity) => self.draw_marks(Style::Cells(opacity), look, &[area]),
             Style::Line | Style::Steps => {
                 let ends = [area.left(), area.right()].map(|x| Point { x, ..centre });
-                self.marks.shapes.extend([Shape::line(&ends, Ink::Tone(TONES[look]), STROKE), marker(look, centre)]);
+                self.marks
+                    .shapes
+                    .extend([Shape::line(&ends, Ink::Tone(TONES[look]), line::THICK), marker(look, centre)]);
             }
         }
     }

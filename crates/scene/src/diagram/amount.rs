@@ -4,6 +4,7 @@ use super::Chip;
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
 use super::sizing::Sizing;
+use crate::graphics::scale::{height, line, radius, space};
 use crate::graphics::{Align, Fill, Ink, Item, Shape};
 use crate::{Rect, Text, Tone};
 
@@ -14,11 +15,11 @@ const SEPARATE_PITCH_MIN: f64 = 4.0;
 const DASHED_PITCH_MIN: f64 = 12.0;
 /// The greatest width of an upright amount, and the greatest height of its units.
 const COLUMN_WIDTH_MAX: f64 = 88.0;
-const COLUMN_PITCH_MAX: f64 = 34.0;
+const COLUMN_PITCH_MAX: f64 = height::TALL;
 /// The room for a number after a full row, the gap before it, and the greatest height of such a row.
 const NUMBER_WIDTH: f64 = 38.0;
 const NUMBER_GAP: f64 = 5.0;
-const NUMBERED_HEIGHT_MAX: f64 = 40.0;
+const NUMBERED_HEIGHT_MAX: f64 = height::TWO_LINES;
 
 /// A row or a stack of units, which merge into a bar if they are too many. Amounts with the same capacity in blocks of the same
 /// size have one scale.
@@ -106,7 +107,7 @@ impl Element for Amount {
         let room = if self.is_upright { rect.height } else { rect.width - reserved };
         let pitch =
             (room / total.max(self.capacity.into())).min(if self.is_upright { COLUMN_PITCH_MAX } else { PITCH_MAX });
-        let gap = (pitch / 4.0).min(2.5);
+        let gap = (pitch / 4.0).min(space::XXS);
         let mut item = Item::new(&self.key, self.piece(rect, 0.0, total * pitch));
         let mut start = 0.0;
         for part in self.parts.iter().filter(|part| part.count > 0) {
@@ -115,13 +116,13 @@ impl Element for Amount {
             let length = pitch * f64::from(part.count / pieces);
             let mut shape = Shape::polyline(&[]);
             for _ in 0..pieces {
-                shape.path += &Shape::rounded(self.piece(rect, start, (length - gap).max(1.0)), 3.0).path;
+                shape.path += &Shape::rounded(self.piece(rect, start, (length - gap).max(1.0)), radius::CHIP).path;
                 start += length;
             }
             let ink = Ink::Tone(part.tone);
             item.shapes.push(match part.fill {
                 Fill::Settled => shape.filled(ink),
-                Fill::Pending | Fill::Empty => shape.tinted(part.tone).stroked(ink, 1.0).dashed(),
+                Fill::Pending | Fill::Empty => shape.tinted(part.tone).stroked(ink, line::THIN).dashed(),
             });
         }
         let title = canvas.translate(&self.title);

@@ -1,10 +1,11 @@
 //! [`Block`]: an element together with the space that it reserves.
 
 use super::canvas::{CHARACTER, Canvas, ROW};
+use super::containers::{Column, Either, MessageRoom, Row};
 use super::processes::{Cluster, Processes};
 use super::sizing::Sizing;
-use super::stack::{Column, Either, MessageRoom, Row};
 use crate::Rect;
+use crate::graphics::scale::{height, space};
 use consistory_kernel::ProcessId;
 use core::any::Any;
 use core::fmt;
@@ -12,8 +13,8 @@ use std::rc::Rc;
 
 /// The space that a padded block leaves for the outlines and labels of regions: at its sides, regular and tight, and
 /// above and below.
-const PADDING_ACROSS: (f64, f64) = (12.0, 9.0);
-const PADDING_DOWN: (f64, f64) = (34.0, 26.0);
+const PADDING_ACROSS: (f64, f64) = (space::XL, space::L);
+const PADDING_DOWN: (f64, f64) = (height::TALL, height::ROW);
 
 /// A kind of content. Elements are trait objects, so that the page downloads the code of each with the protocols that
 /// use it.
@@ -126,7 +127,7 @@ impl Block {
 
     /// Places blocks from top to bottom.
     pub fn column(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
-        Self::new(Column(blocks.into_iter().map(Into::into).collect()))
+        Self::new(Column { blocks: blocks.into_iter().map(Into::into).collect(), is_list: false })
     }
 
     /// Uses `wide` if it fits without wrapping, and otherwise `narrow`. Both must place the same processes.
@@ -151,7 +152,7 @@ impl Block {
 
     /// Leaves space, for example for arrows or messages.
     pub fn space(characters: u16, lines: u16) -> Self {
-        Self::new(Column(Vec::new())).width(characters).height(lines).weight(0)
+        Self::column(Vec::<Self>::new()).width(characters).height(lines).weight(0)
     }
 
     /// Leaves room for routes between the blocks above and below it: at least `lines` lines. It gets spare height before

@@ -1,6 +1,7 @@
 //! [`Bracket`]: a named set of nodes, such as a quorum, marked along one side of their cards.
 
 use super::canvas::{Canvas, Layer};
+use crate::graphics::scale::{dashes, font_size, line, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
@@ -48,7 +49,7 @@ impl Bracket {
         let cards: Vec<(ProcessId, Rect)> =
             neighbours.iter().filter_map(|id| Some((*id, canvas.find(&(*id).into())?))).collect();
         let is_upright = cards.windows(2).all(|pair| (pair[0].1.centre.x - pair[1].1.centre.x).abs() < 1.0);
-        let font = Font::sized(if depth < DEPTH { 12.0 } else { 15.0 });
+        let font = Font::sized(if depth < DEPTH { font_size::SMALL } else { font_size::BODY });
         self.draw(canvas, cards, level, Look { is_upright, depth, font, is_outward: false });
     }
 
@@ -70,7 +71,7 @@ impl Bracket {
         let runs = self.runs(&cards, extent);
         let (Some([start, _]), Some([_, end])) = (runs.first(), runs.last()) else { return };
 
-        let spine = depth - font.size - if depth < DEPTH { 3.0 } else { 7.0 };
+        let spine = depth - font.size - if depth < DEPTH { space::XS } else { space::L };
         let ink = Ink::Tone(self.tone);
         let key = format!("bracket/{level}");
         let mut item = Item::new(&key, Rect::around_points(&[point(*start, 0.0), point(*end, depth)]));
@@ -104,11 +105,11 @@ impl Bracket {
         let mut shapes = Vec::new();
         for [start, end] in runs {
             let corners =
-                [point(*start, 0.4 * spine), point(*start, spine), point(*end, spine), point(*end, 0.4 * spine)];
-            shapes.push(Shape::line(&corners, ink, 1.6));
+                [point(*start, spine / 2.0), point(*start, spine), point(*end, spine), point(*end, spine / 2.0)];
+            shapes.push(Shape::line(&corners, ink, line::REGULAR));
         }
         let between = runs.windows(2).map(|pair| [point(pair[0][1], spine), point(pair[1][0], spine)]);
-        shapes.push(Shape { dashes: Some("1.5 4"), ..Shape::segments(between).stroked(ink, 1.2) });
+        shapes.push(Shape::segments(between).stroked(ink, line::THIN).patterned(dashes::DOTTED));
         shapes
     }
 

@@ -4,6 +4,7 @@ use super::gestures::LaneControl;
 use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
 use super::{Anchor, Chip, Diagram};
+use crate::graphics::scale::{height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary, mentions};
 use crate::layout::Point;
 use crate::{Card, Rect, Text, Tone};
@@ -13,8 +14,8 @@ use std::collections::BTreeMap;
 /// The width of a digit.
 pub(crate) const CHARACTER: f64 = 7.7;
 /// The height of a chip, and the distance between rows of chips.
-pub(crate) const CHIP_HEIGHT: f64 = 22.0;
-pub(crate) const ROW: f64 = 26.0;
+pub(crate) const CHIP_HEIGHT: f64 = height::CHIP;
+pub(crate) const ROW: f64 = height::ROW;
 
 /// The stacking order of items.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -212,6 +213,17 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// Returns the background of the frame that extends a node's card. The card's face has its border.
+    pub(crate) fn frame_background(&self, id: ProcessId, rect: Rect) -> Item {
+        let ink = if self.is_down(id) { Ink::Panel } else { Ink::Card };
+        Item::new(&format!("frame/{}", id.0), rect).with(Shape::rounded(rect.expanded(-0.5), radius::CARD).filled(ink))
+    }
+
+    /// Returns whether a node is crashed or not a member.
+    pub(crate) fn is_down(&self, id: ProcessId) -> bool {
+        self.sizing.scene.card(id).is_some_and(Card::is_down)
+    }
+
     /// Sets where such a face has its timer.
     pub(crate) fn set_timer(&mut self, id: ProcessId, timer: TimerMark) {
         if let Some(slot) = self.slots.iter_mut().rfind(|slot| slot.id == id) {
@@ -342,9 +354,9 @@ impl<'a> Canvas<'a> {
     }
 
     fn place_floating(&mut self, label: &Floating) {
-        let size = label.chip.rect_at(self, Point::default(), self.view.width - 4.0);
-        let size = Rect { height: if label.chip.is_bare() { 14.0 } else { size.height - 2.0 }, ..size };
-        let reach = (self.view.width - size.width) / 2.0 - 2.0;
+        let size = label.chip.rect_at(self, Point::default(), self.view.width - space::S);
+        let size = Rect { height: if label.chip.is_bare() { height::TEXT } else { size.height - space::XXS }, ..size };
+        let reach = (self.view.width - size.width) / 2.0 - space::XXS;
         let inside = |centre: &Point| {
             let x = self.view.centre.x + (centre.x - self.view.centre.x).min(reach).max(-reach);
             Rect { centre: Point { x, ..*centre }, ..size }
@@ -371,7 +383,7 @@ impl<'a> Canvas<'a> {
     pub(crate) fn paint_label(&mut self, key: &str, chip: &Chip, rect: Rect, leader: Option<Point>) {
         if let Some(point) = leader {
             let mut item = Item::new(&format!("{key}/leader"), rect);
-            item.shapes.push(Shape::line(&[point, rect.edge_toward(point)], Ink::Tone(chip.tone), 1.0));
+            item.shapes.push(Shape::line(&[point, rect.edge_toward(point)], Ink::Tone(chip.tone), line::THIN));
             self.add(Layer::Lines, item);
         }
         let before = self.items.len();
@@ -423,10 +435,10 @@ impl<'a> Canvas<'a> {
         let marked = self.diagram.iter().filter_map(|diagram| diagram.alert.as_ref()).flat_map(|alert| &alert.marked);
         for (index, (anchor, tone)) in marked.enumerate() {
             let Some(rect) = self.find(anchor).filter(|_| matches!(anchor, Anchor::Key(_))) else { continue };
-            let thickness = if *tone == Tone::Bad { 3.0 } else { 2.0 };
-            let bounds = rect.expanded(1.5).clipped(self.view.expanded(-thickness / 2.0));
+            let thickness = if *tone == Tone::Bad { line::HEAVY } else { line::THICK };
+            let bounds = rect.expanded(line::REGULAR).clipped(self.view.expanded(-thickness / 2.0));
             let mut item = Item::new(&format!("violation/{index}"), bounds);
-            item.shapes.push(Shape::rounded(bounds, 7.0).stroked(Ink::Tone(*tone), thickness));
+            item.shapes.push(Shape::rounded(bounds, radius::CARD).stroked(Ink::Tone(*tone), thickness));
             self.items.push((Layer::Above, item));
         }
     }

@@ -5,17 +5,18 @@ use super::block::{Block, Element};
 use super::canvas::{CHARACTER, Canvas};
 use super::sizing::Sizing;
 use crate::Rect;
+use crate::graphics::scale::{height, space};
 use crate::graphics::{Align, as_length};
 
 /// The least height of a line with a text, the height that a cell reserves, and the least with a large text.
-const LINE_MIN: f64 = 14.0;
-const HEIGHT: f64 = 18.0;
+const LINE_MIN: f64 = height::TEXT;
+const HEIGHT: f64 = height::LINE;
 const LARGE_HEIGHT_MIN: f64 = 30.0;
 /// A part grows to at most this multiple of the height that it reserves.
 const GROWTH_MAX: f64 = 2.3;
 /// The gap between two lines, and the greatest between two columns.
-const GAP: f64 = 2.0;
-const GAP_MAX: f64 = 8.0;
+const GAP: f64 = space::XXS;
+const GAP_MAX: f64 = space::L;
 
 impl Block {
     /// Divides the width among blocks by their weights, so that lines with the same weights are aligned. It never wraps.

@@ -6,12 +6,13 @@ use super::chip::Chip;
 use super::overlay::Stroke;
 use super::sizing::Sizing;
 use crate::chart::{Plane, as_value, widest};
+use crate::graphics::scale::{height, line, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, whole};
 use crate::layout::Point;
-use crate::{LineStyle, Plot, Rect, Text, Tone, Widget, length};
+use crate::{LineStyle, Plot, Rect, Text, Tone, Widget};
 
 /// The height of the title, and of the labels below the horizontal axis.
-const TITLE: f64 = 26.0;
+const TITLE: f64 = height::ROW;
 const FOOTER: f64 = 20.0;
 /// The greatest ratio of height to width.
 const ASPECT_MAX: f64 = 0.85;
@@ -100,13 +101,13 @@ impl Chart {
         let translated = |axis: usize| self.ticks[axis].iter().map(|(value, text)| (*value, canvas.translate(text)));
         let columns: Vec<_> = translated(0).collect();
         let rows: Vec<_> = translated(1).collect();
-        let gutter = widest(rows.iter().map(|(_, text)| text)) + 6.0;
-        let width = rect.width - gutter - 4.0;
+        let gutter = widest(rows.iter().map(|(_, text)| text)) + space::M;
+        let width = rect.width - gutter - space::S;
         let plot = Rect::from_top_left(rect.left() + gutter, rect.top() + TITLE, width, rect.height - TITLE - FOOTER);
         let plane = Plane::from_origin(plot, as_values(self.ends));
         let mut item = Item::new(&self.key, rect);
         let title = canvas.translate(&self.title);
-        let at = Point { x: rect.left(), y: rect.top() + 8.0 };
+        let at = Point { x: rect.left(), y: rect.top() + space::L };
         item.write(canvas.fitted(&title, Font::BOLD, rect.width), at, Font::BOLD, Align::Start, Ink::Text);
         canvas.describe(title);
         for (value, text) in rows {
@@ -132,7 +133,7 @@ impl Chart {
         let segments = self.lines.iter().flat_map(|(_, values)| values.windows(2));
         let along = |pair: &[(u64, u64)]| {
             let [from, to] = [pair[0], pair[1]].map(|value| plane.at(as_values(value)));
-            let parts = whole(length(to.x - from.x, to.y - from.y) / SAMPLE_DISTANCE) + 1;
+            let parts = whole(from.distance(to) / SAMPLE_DISTANCE) + 1;
             (0..=parts).map(move |part| from.toward(to, as_length(part) / as_length(parts)))
         };
         let dots = self.dots.iter().map(|(_, value)| plane.at(as_values(*value)));
@@ -140,16 +141,18 @@ impl Chart {
         for (index, (value, label)) in self.labels.iter().enumerate() {
             let at = plane.at(as_values(*value));
             let width = label.natural_width(canvas);
-            let half = width / 2.0 + 4.0;
+            let half = width / 2.0 + space::S;
             let inside = |(x, y): (f64, f64)| Point {
                 x: (at.x + x).min(plot.right() - half).max(plot.left() + half),
-                y: (at.y + y).min(plot.bottom() - 9.0).max(plot.top() + 2.0),
+                y: (at.y + y).min(plot.bottom() - space::L).max(plot.top() + space::XXS),
             };
-            let offsets = [-11.0, 11.0, 29.0, -29.0, 47.0, -47.0].into_iter().flat_map(|y| [(half, y), (-half, y)]);
+            let away = |lines: u8| space::XL + f64::from(lines) * height::LINE;
+            let distances = [-away(0), away(0), away(1), -away(1), away(2), -away(2)];
+            let offsets = distances.into_iter().flat_map(|y| [(half, y), (-half, y)]);
             let mut centres: Vec<Point> = offsets.map(inside).collect();
             // A label that is further away would no longer name its point, so those positions stay last.
             centres[..6].sort_by_cached_key(|centre| {
-                inked.iter().any(|point| Rect { centre: *centre, width, height: 14.0 }.contains(*point))
+                inked.iter().any(|point| Rect { centre: *centre, width, height: height::TEXT }.contains(*point))
             });
             canvas.describe(label.describe(canvas));
             canvas.float(&format!("{}/label/{index}", self.key), label.clone(), centres, true);
@@ -183,13 +186,15 @@ impl Element for Chart {
         let mut item = Item::new(&format!("{}/data", self.key), plane.rect);
         for (tone, between, height) in &self.bars {
             let bar = plane.area(between.map(as_value), [0.0, as_value(*height)]);
-            item.shapes.push(Shape::rounded(bar, 0.0).tinted(*tone).stroked(Ink::Tone(*tone), 1.0));
+            item.shapes.push(Shape::rounded(bar, 0.0).tinted(*tone).stroked(Ink::Tone(*tone), line::THIN));
         }
         for (stroke, values) in &self.lines {
             let points: Vec<Point> = values.iter().map(|value| plane.at(as_values(*value))).collect();
             item.shapes.push(stroke.apply(Shape::polyline(&points)));
         }
-        let dot = |(tone, value): &(Tone, _)| Shape::circle(plane.at(as_values(*value)), 3.5).filled(Ink::Tone(*tone));
+        let dot = |(tone, value): &(Tone, _)| {
+            Shape::circle(plane.at(as_values(*value)), symbol::DOT).filled(Ink::Tone(*tone))
+        };
         item.shapes.extend(self.dots.iter().map(dot));
         canvas.add(Layer::Lines, item);
         self.paint_labels(canvas, &plane);

@@ -3,17 +3,15 @@
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW};
 use super::sizing::Sizing;
+use crate::graphics::scale::{font_size, height, line, opacity, radius, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length, whole};
 use crate::layout::Point;
 use crate::{Arg, Cell, Rect, Subject, Text, Tone};
 
 /// The space between a chip's text and its border.
-const INSET: f64 = 5.0;
+const INSET: f64 = space::S + 1.0;
 /// The gap between two chips in a list.
-const GAP: f64 = 4.0;
-/// The height and the font of a large chip.
-const LARGE_HEIGHT: f64 = 34.0;
-const LARGE_FONT: Font = Font::bold(15.0);
+const GAP: f64 = space::S;
 
 /// A short text in a box: a key, a log entry, a state or a table cell. Its style carries meaning besides its tone.
 #[derive(Clone, Debug, PartialEq)]
@@ -210,7 +208,7 @@ impl Chip {
 
     pub(super) fn font(&self) -> Font {
         if self.is_large {
-            LARGE_FONT
+            Font::bold(font_size::NAME)
         } else if self.is_strong || self.style == Style::Solid {
             Font::BOLD
         } else {
@@ -235,7 +233,7 @@ impl Chip {
 
     /// Returns the least width at which the text is not truncated.
     pub(super) fn least_width(&self, canvas: &Canvas<'_>) -> f64 {
-        self.font().width(&canvas.translate(self.shorter.as_ref().unwrap_or(&self.text))) + 2.0 * INSET - 3.0
+        self.font().width(&canvas.translate(self.shorter.as_ref().unwrap_or(&self.text))) + 2.0 * INSET - space::XS
     }
 
     /// Returns the box that fits the text around `centre`, but is at most `width_max` wide.
@@ -264,9 +262,9 @@ impl Chip {
         item.title = self.title.as_ref().map(|title| canvas.translate(title));
         item.subject = self.subject;
         let local = rect.translated(Point { x: -origin.x, y: -origin.y });
-        let inset = if self.is_bare() { 0.0 } else { INSET - 2.0 };
+        let inset = if self.is_bare() { 0.0 } else { INSET - space::XXS };
         let (full, room) = (canvas.translate(&self.text), rect.width - 2.0 * inset);
-        let shorter = self.shorter.as_ref().filter(|_| self.font().width(&full) > room + 0.01);
+        let shorter = self.shorter.as_ref().filter(|_| !self.font().fits(&full, room));
         let text = canvas.fitted(&shorter.map_or(full, |text| canvas.translate(text)), self.font(), room);
         let ink = self.paint_box(&mut item, local);
         let half = self.font().width(&text) / 2.0;
@@ -276,9 +274,10 @@ impl Chip {
         };
         if self.is_struck() {
             // A level line would hide a minus sign, and turn a 0 into an 8. A slanted one suits only such short texts.
-            let rise = if half > CHIP_HEIGHT { 0.0 } else { 5.0 };
-            let ends = [-1.0, 1.0].map(|side| Point { x: x + side * (half + 2.0), y: local.centre.y - side * rise });
-            item.shapes.push(Shape::line(&ends, ink, 1.0));
+            let rise = if half > CHIP_HEIGHT { 0.0 } else { symbol::CROSS };
+            let ends =
+                [-1.0, 1.0].map(|side| Point { x: x + side * (half + space::XXS), y: local.centre.y - side * rise });
+            item.shapes.push(Shape::line(&ends, ink, line::THIN));
         }
         let x = if align == Align::Start { x - half } else { x };
         item.write(text, Point { x, ..local.centre }, self.font(), align, ink);
@@ -300,8 +299,8 @@ impl Chip {
         let tone = Ink::Tone(self.tone);
         let (border, ink) = if is_neutral && !self.is_strong { (Ink::LineStrong, Ink::Text) } else { (tone, tone) };
         let ink = if is_neutral { Ink::Text } else { ink };
-        let thickness = if self.is_strong { 2.0 } else { 1.0 };
-        let shape = || Shape::rounded(rect, if self.is_large { 6.0 } else { 4.0 });
+        let thickness = if self.is_strong { line::THICK } else { line::THIN };
+        let shape = || Shape::rounded(rect, radius::CHIP);
         let outlined = || shape().filled(Ink::Card).stroked(border, thickness);
         let (shapes, ink) = match self.style {
             Style::Bare => (Vec::new(), ink),
@@ -309,18 +308,18 @@ impl Chip {
             Style::Struck => (vec![outlined()], if is_neutral { Ink::Faint } else { ink }),
             Style::Tinted => (vec![outlined(), shape().tinted(self.tone)], Ink::Text),
             Style::Solid => (vec![shape().filled(tone).stroked(tone, thickness)], Ink::Upon(self.tone)),
-            Style::Pale => (vec![shape().filled(Ink::Card), Shape { fill: Some((tone, 0.3)), ..shape() }], Ink::Text),
+            Style::Pale => (vec![shape().filled(Ink::Card), shape().shaded(tone, opacity::PALE)], Ink::Text),
             Style::Dashed if is_neutral => (vec![shape().filled(Ink::Card).stroked(tone, thickness).dashed()], ink),
             Style::Dashed | Style::Expiring => (
                 vec![shape().filled(Ink::Card), shape().tinted(self.tone).stroked(tone, thickness).dashed()],
                 Ink::Text,
             ),
-            Style::Faint => (vec![shape().filled(Ink::Card).stroked(Ink::Line, 1.0)], Ink::Faint),
+            Style::Faint => (vec![shape().filled(Ink::Card).stroked(Ink::Line, line::THIN)], Ink::Faint),
             Style::Bar(thousandths) => {
                 let width = rect.width * f64::from(thousandths) / 1_000.0;
-                let bar = Rect::from_top_left(rect.left(), rect.top(), width, rect.height);
-                let track = shape().filled(Ink::Card).stroked(Ink::Line, 1.0);
-                (vec![track, Shape::rounded(bar, 4.0).tinted(self.tone).stroked(tone, thickness)], Ink::Text)
+                let bar = rect.left_part(width);
+                let track = shape().filled(Ink::Card).stroked(Ink::Line, line::THIN);
+                (vec![track, Shape::rounded(bar, radius::CHIP).tinted(self.tone).stroked(tone, thickness)], Ink::Text)
             }
         };
         item.shapes.extend(shapes);
@@ -338,11 +337,11 @@ impl Element for Chip {
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        if self.is_large { LARGE_HEIGHT } else { CHIP_HEIGHT }
+        if self.is_large { height::TALL } else { CHIP_HEIGHT }
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let width = if self.is_bar() || self.is_large { rect.width } else { self.natural_width(canvas) + 8.0 };
+        let width = if self.is_bar() || self.is_large { rect.width } else { self.natural_width(canvas) + space::L };
         canvas.describe(self.describe(canvas));
         let height = self.height(&canvas.sizing, width);
         self.paint(canvas, "chip", Rect { width: width.min(rect.width), height, ..rect }, Align::Middle);

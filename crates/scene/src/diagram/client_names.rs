@@ -4,14 +4,15 @@ use super::block::{Block, Element};
 use super::canvas::Canvas;
 use super::sizing::Sizing;
 use crate::Rect;
-use crate::graphics::{as_length, whole};
+use crate::graphics::scale::space;
+use crate::graphics::{as_length, from_middle, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
 /// The size of a client, and the gap between two.
 const WIDTH: f64 = 35.0;
 const HEIGHT: f64 = 24.0;
-const GAP: f64 = 3.0;
+const GAP: f64 = space::XS;
 
 impl Block {
     /// Places all clients in rows, each only as large as its name.
@@ -44,7 +45,7 @@ impl Element for ClientNames {
         let clients = &canvas.sizing.scene.clients;
         let columns = clients.len().div_ceil(rows(&canvas.sizing, rect.width).max(1));
         for (index, client) in clients.iter().enumerate() {
-            let x = rect.centre.x + (as_length(index % columns) - as_length(columns - 1) / 2.0) * (WIDTH + GAP);
+            let x = rect.centre.x + from_middle(index % columns, columns, WIDTH + GAP);
             let y = rect.top() + (as_length(index / columns) + 0.5) * (HEIGHT + GAP);
             canvas.place(client.id, Rect { centre: Point { x, y }, width: WIDTH, height: HEIGHT });
         }

@@ -5,23 +5,29 @@ use super::block::{Block, Element, into_block};
 use super::canvas::{Canvas, Layer};
 use super::routing::{Carried, Carrier};
 use super::sizing::Sizing;
-use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length};
+use crate::graphics::scale::{breakpoint, line, radius, space};
+use crate::graphics::{Align, Font, Ink, Item, Length, Shape, Stack, Target, as_length};
 use crate::layout::Point;
-use crate::{Card, Rect, Text, Tone};
+use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// The preferred width, and the least at which the source is beside the rows.
+/// The preferred width.
 const WIDTH: f64 = 820.0;
-const WIDE_MIN: f64 = 640.0;
 /// The width of a row's name, and the space around its content.
 const NAME_WIDTH: f64 = 42.0;
-const INSET: f64 = 3.0;
+const INSET: f64 = space::XS;
 /// The least and the greatest gap between two rows.
-const GAP_MIN: f64 = 3.0;
-const GAP_MAX: f64 = 16.0;
+const GAP_MIN: f64 = space::XS;
+const GAP_MAX: f64 = space::XXL;
 /// A row grows to at most this multiple of its least height, or less if it has a bar.
 const GROWTH_MAX: f64 = 3.6;
 const BAR_GROWTH_MAX: f64 = 1.8;
+
+/// A horizontal strip of a fan.
+enum Part {
+    Source,
+    Rows,
+}
 
 /// The lengths that depend on where the source is.
 struct Spacing {
@@ -35,7 +41,7 @@ struct Spacing {
 const WIDE: Spacing = Spacing { lines: 140.0, card: 128.0, group: 52.0, heading: 28.0 };
 const NARROW: Spacing = Spacing { lines: 42.0, card: 96.0, group: 20.0, heading: 50.0 };
 /// From this width, a narrow fan with bars leaves room for a label on its lines.
-const INDENTED_MIN: f64 = 350.0;
+const INDENTED_MIN: f64 = breakpoint::PHONE + space::L;
 const INDENTED: Spacing = Spacing { lines: 70.0, ..NARROW };
 const TIGHT: Spacing = Spacing { lines: 24.0, ..NARROW };
 
@@ -85,22 +91,18 @@ impl FanRow {
     }
 
     fn paint_card(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        canvas.place(self.id, Rect::from_top_left(rect.left(), rect.top(), NAME_WIDTH, rect.height));
+        canvas.place(self.id, rect.left_part(NAME_WIDTH));
         canvas.set_outline(self.id, rect);
         canvas.set_frame(rect, None);
         canvas.describe_process(self.id);
         canvas.reserved.content.push(rect);
-        let is_down = canvas.sizing.scene.card(self.id).is_some_and(Card::is_down);
-        let mut item = Item::new(&format!("frame/{}", self.id.0), rect);
-        item.shapes.push(Shape::rounded(rect, 8.0).filled(if is_down { Ink::Panel } else { Ink::Card }));
-        canvas.add(Layer::Frames, item);
+        canvas.add(Layer::Frames, canvas.frame_background(self.id, rect));
         self.content.paint(canvas, content_area(rect));
     }
 }
 
 fn content_area(row: Rect) -> Rect {
-    let width = row.width - NAME_WIDTH - 2.0 * INSET;
-    Rect::from_top_left(row.left() + NAME_WIDTH, row.top() + INSET, width, row.height - 2.0 * INSET)
+    row.inset(2.0 * INSET, INSET).with_left(row.left() + NAME_WIDTH)
 }
 
 impl Fan {
@@ -124,29 +126,45 @@ impl Fan {
         heights.fold(0.0, f64::max) + 2.0 * INSET + GAP_MIN
     }
 
+    /// Stacks the source, if it is above the rows, and the rows with their lines.
+    fn parts(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Part> {
+        let growth = if self.has_bars() { BAR_GROWTH_MAX } else { GROWTH_MAX };
+        let rows = self.least_pitch(sizing) * as_length(self.rows.len());
+        let mut least = rows;
+        let mut stack = Stack::new();
+        if width >= breakpoint::WIDE {
+            least = rows.max(self.beside.least_height(sizing, self.beside.preferred_width(sizing)));
+            stack.gap(WIDE.heading);
+        } else {
+            stack.add(Part::Source, self.above.least_height(sizing, width));
+            stack.gap(NARROW.heading);
+        }
+        stack.add(Part::Rows, Length::growing(least, 1.0).by_at_most((growth * rows - least).max(0.0)));
+        stack
+    }
+
     /// Draws the source, and returns the area of the lines and the rows.
     fn paint_source(&self, canvas: &mut Canvas<'_>, rect: Rect) -> Rect {
         let sizing = canvas.sizing;
-        let growth = if self.has_bars() { BAR_GROWTH_MAX } else { GROWTH_MAX };
-        let tallest = growth * self.least_pitch(&sizing) * as_length(self.rows.len());
-        if rect.width >= WIDE_MIN {
-            let width = self.beside.preferred_width(&sizing);
-            let area = Rect::from_top_left(rect.left(), rect.top() + WIDE.heading, width, rect.height - WIDE.heading);
-            self.beside.paint(canvas, Rect { height: self.beside.least_height(&sizing, width), ..area });
-            let rows = Rect::from_top_left(area.right(), area.top(), rect.width - width, area.height);
-            return Rect { height: rows.height.min(tallest), ..rows };
+        let mut rows = rect;
+        for (part, area) in self.parts(&sizing, rect.width).down(rect) {
+            match part {
+                Part::Source => self.above.paint(canvas, area),
+                Part::Rows => rows = area,
+            }
         }
-        let height = self.above.least_height(&sizing, rect.width);
-        let taken = height + NARROW.heading;
-        let rect = Rect { height: rect.height.min(taken + tallest), ..rect };
-        self.above.paint(canvas, Rect::from_top_left(rect.left(), rect.top(), rect.width, height));
-        Rect::from_top_left(rect.left(), rect.top() + taken, rect.width, rect.height - taken)
+        if rect.width < breakpoint::WIDE {
+            return rows;
+        }
+        let source = rows.left_part(self.beside.preferred_width(&sizing));
+        self.beside.paint(canvas, Rect { height: self.beside.least_height(&sizing, source.width), ..source });
+        rows.with_left(source.right())
     }
 
     /// Draws the line from the source to a row, through the strip `room`.
     fn paint_line(&self, canvas: &mut Canvas<'_>, row: &FanRow, room: Rect) {
         let Some(source) = canvas.find(&self.source.into()) else { return };
-        let end = Point { x: room.right() - 2.0, ..room.centre };
+        let end = Point { x: room.right() - space::XXS, ..room.centre };
         let curve = if source.right() <= room.left() + 1.0 {
             let start = Point { x: source.right(), ..source.centre };
             [start, Point { x: room.centre.x, ..start }, room.centre, end]
@@ -158,7 +176,7 @@ impl Fan {
         let mut item = Item::new(&format!("line/{}", row.id.0), Rect::around_points(&curve));
         match row.stroke {
             Some(stroke) => stroke.draw(&mut item, curve, true),
-            None => item.shapes.push(Shape::curve(curve).stroked(Ink::Line, 1.5)),
+            None => item.shapes.push(Shape::curve(curve).stroked(Ink::Line, line::REGULAR)),
         }
         canvas.add(if row.stroke.is_some() { Layer::Lines } else { Layer::Frames }, item);
         canvas.routing.carriers.push(Carrier {
@@ -181,7 +199,7 @@ fn paint_group(canvas: &mut Canvas<'_>, key: &str, name: &Text, cards: Rect, wid
     let name = canvas.translate(name);
     let strip = Rect::from_top_left(cards.right(), cards.top(), width, cards.height);
     let mut item = Item::new(key, cards.union(strip));
-    item.shapes.push(Shape::rounded(item.bounds, 8.0).tinted(Tone::Muted));
+    item.shapes.push(Shape::rounded(item.bounds, radius::CARD).tinted(Tone::Muted));
     if Font::BOLD.width(&name) <= width {
         item.write(name.clone(), strip.centre, Font::BOLD, Align::Middle, Ink::Soft);
     } else if Font::BOLD.width(&name) <= strip.height {
@@ -199,12 +217,7 @@ impl Element for Fan {
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        let rows = self.least_pitch(sizing) * as_length(self.rows.len());
-        if width >= WIDE_MIN {
-            WIDE.heading + rows.max(self.beside.least_height(sizing, self.beside.preferred_width(sizing)))
-        } else {
-            self.above.least_height(sizing, width) + NARROW.heading + rows
-        }
+        self.parts(sizing, width).least()
     }
 
     fn is_flexible(&self) -> bool {
@@ -217,7 +230,7 @@ impl Element for Fan {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let spacing = if rect.width >= WIDE_MIN {
+        let spacing = if rect.width >= breakpoint::WIDE {
             WIDE
         } else if self.has_bars() {
             if rect.width >= INDENTED_MIN { INDENTED } else { TIGHT }

@@ -3,19 +3,18 @@
 use super::block::{Block, Element, into_block};
 use super::canvas::{CHARACTER, Canvas, Layer};
 use super::sizing::Sizing;
+use crate::graphics::scale::{font_size, height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Rect, Status, Text, Tone};
+use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
 /// The space between the border and the content, regular and slim.
 const INSET: (f64, f64) = (7.0, 2.0);
 /// The height of a title.
-const TITLE_HEIGHT: f64 = 19.0;
+const TITLE_HEIGHT: f64 = height::LINE;
 /// The least height of a card with a headline.
 const HEADLINE_HEIGHT: f64 = 38.0;
-/// The font sizes of a value, of which it takes the first that fits.
-const VALUE_SIZES: [f64; 3] = [22.0, 18.0, 14.0];
 /// A frame grows to at most this multiple of its least height, and to this multiple of its preferred width.
 const GROWTH_MAX: (f64, f64) = (1.7, 2.2);
 
@@ -95,7 +94,7 @@ impl Frame {
         let line = if height > 0.0 {
             Rect::from_top_left(head.left(), head.bottom(), head.width, height)
         } else {
-            Rect::from_top_left(head.left() + card, head.top(), head.width - card, head.height)
+            head.with_left(head.left() + card)
         };
         headline.paint(canvas, Rect { width: line.width - 2.0 * INSET.0, ..line });
         head.union(line)
@@ -146,39 +145,35 @@ impl Element for Frame {
         let height = rect.height.min(self.height(&sizing, rect.width) * growth);
         let width = rect.width.min(self.width(&sizing) * GROWTH_MAX.1);
         let rect = if self.is_filling { rect } else { Rect { width, height, ..rect } };
-        let head = Rect::from_top_left(rect.left(), rect.top(), rect.width, self.head_size(&sizing).1);
+        let head = rect.top_part(self.head_size(&sizing).1);
         let outer_owner = canvas.owner;
-        let (mut item, background) = match &self.head {
+        let item = match &self.head {
             Head::Card(id) => {
                 let is_shared = self.headline.is_some() && self.headline_height(&sizing, rect.width) <= 0.0;
                 let width = if is_shared { self.head_size(&sizing).0 } else { head.width };
-                canvas.place(*id, Rect::from_top_left(head.left(), head.top(), width, head.height));
+                canvas.place(*id, head.left_part(width));
                 canvas.set_outline(*id, if self.is_linked_at_card { head } else { rect });
                 canvas.set_frame(rect, self.tone);
                 canvas.owner = Some(*id);
                 canvas.describe_process(*id);
-                let is_down = matches!(sizing.scene.status(*id), Some(Status::Crashed | Status::Absent));
-                (Item::new(&format!("frame/{}", id.0), rect), if is_down { Ink::Panel } else { Ink::Card })
+                canvas.frame_background(*id, rect)
             }
             Head::Title { key, title } => {
                 let (mut item, title) = (Item::new(key, rect), canvas.translate(title));
                 let fitted = canvas.fitted(&title, Font::BOLD, rect.width - 2.0 * INSET.0);
-                let at = Point { x: rect.left() + INSET.0, y: head.centre.y + 4.0 };
+                let at = Point { x: rect.left() + INSET.0, y: head.centre.y + space::S };
                 item.write(fitted, at, Font::BOLD, Align::Start, Ink::of_text(self.tone.unwrap_or_default()));
                 canvas.describe(title);
-                (item, Ink::Card)
+                let (ink, width) =
+                    self.tone.map_or((Ink::LineStrong, line::THIN), |tone| (Ink::Tone(tone), line::REGULAR));
+                item.with(Shape::rounded(rect.expanded(-0.5), radius::CARD).filled(Ink::Card).stroked(ink, width))
             }
         };
-        let (border, thickness) = self.tone.map_or((Ink::LineStrong, 1.0), |tone| (Ink::Tone(tone), 1.5));
-        let shape = Shape::rounded(rect.expanded(-0.5), 8.0).filled(background);
-        // A card's face has its border.
-        item.shapes.push(if matches!(self.head, Head::Card(_)) { shape } else { shape.stroked(border, thickness) });
         canvas.add(Layer::Frames, item);
         canvas.boxes.push(rect);
         canvas.reserved.content.push(if self.content.has_processes(&sizing) { head } else { rect });
         let head = self.paint_headline(canvas, head);
-        let body = Rect::from_top_left(rect.left(), head.bottom(), rect.width, rect.height - head.height);
-        self.content.paint(canvas, body.expanded(-inset(&sizing)));
+        self.content.paint(canvas, rect.with_top(head.bottom()).expanded(-inset(&sizing)));
         canvas.owner = outer_owner;
     }
 }
@@ -198,18 +193,18 @@ impl Element for Value {
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        VALUE_SIZES[0]
+        height::CHIP
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let full = canvas.translate(&self.text);
         let room = rect.width - INSET.0;
-        let font = VALUE_SIZES.map(Font::bold).into_iter().find(|font| font.width(&full) <= room).unwrap_or(Font::BOLD);
+        let font = Font::bold(font_size::TITLE).shrunk_to_fit(&full, room);
         // A value can have any length, so its tooltip has the rest.
         let text = font.truncate(&full, room);
         let width = font.width(&text) + INSET.0;
         let centre = Point { x: rect.right() - width / 2.0, ..rect.centre };
-        let mut item = Item::new(&self.key, Rect { centre, width, height: VALUE_SIZES[0] });
+        let mut item = Item::new(&self.key, Rect { centre, width, height: height::CHIP });
         item.write(text, centre, font, Align::Middle, Ink::Text);
         item.title = Some(full.clone());
         canvas.add(Layer::Content, item);

@@ -4,9 +4,6 @@ use super::canvas::Canvas;
 use crate::{Rect, Text};
 use consistory_kernel::ProcessId;
 
-/// The width of the area around a lane in which a gesture starts.
-pub(super) const CONTROL_WIDTH: f64 = 36.0;
-
 /// The statements that gestures on the lanes of a space-time diagram issue. In them, `{from}` stands for the process at
 /// whose lane the gesture starts, and `{to}` for the one at whose lane a drag ends.
 #[derive(Clone, Debug, PartialEq)]

@@ -7,19 +7,20 @@ use super::overlay::Arrow;
 use super::sizing::Sizing;
 use crate::Rect;
 use crate::graphics::Align;
+use crate::graphics::scale::space;
 use crate::layout::Point;
 use std::collections::BTreeMap;
 
 /// The least and the greatest distance between rows.
 const LEVEL: (f64, f64) = (40.0, 76.0);
 /// The gap between two columns.
-const GAP: f64 = 6.0;
+const GAP: f64 = space::M;
 /// The least gap between chips that are wider than their columns.
-const GAP_MIN: f64 = 3.0;
+const GAP_MIN: f64 = space::XS;
 /// How far such chips may extend beyond each side of the graph.
-const OVERHANG_MAX: f64 = 4.0;
+const OVERHANG_MAX: f64 = space::S;
 /// See [`Graph::with_headroom`].
-const HEADROOM: f64 = 4.0;
+const HEADROOM: f64 = space::S;
 
 /// Chips at fixed places of a grid. Their size does not depend on which chips are present.
 ///

@@ -5,10 +5,8 @@ use super::canvas::Canvas;
 use super::label::Label;
 use super::sizing::Sizing;
 use crate::Rect;
+use crate::graphics::scale::client;
 use consistory_kernel::ProcessId;
-
-/// The height of a text field.
-const HEIGHT: f64 = 28.0;
 
 /// The place where the page shows a node's [`Editor`](crate::Editor). Pictures show a label there instead.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,11 +28,11 @@ impl Element for Input {
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        HEIGHT
+        client::HEIGHT
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let rect = Rect { height: HEIGHT, ..rect };
+        let rect = Rect { height: client::HEIGHT, ..rect };
         self.label.paint(canvas, rect);
         canvas.reserve_input(self.node, rect);
     }

@@ -7,7 +7,7 @@ use crate::graphics::{Align, Font, Ink, Item, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 
-/// Centred text that wraps. It reserves one line. Large and bold text that does not fit gets a smaller font.
+/// Centred text that wraps. It reserves one line. Text that does not fit gets a smaller font.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
     text: Text,
@@ -61,7 +61,7 @@ impl Label {
         let mut lines = self.font.wrap(&text, rect.width);
         let room = whole((rect.height + 0.5) / self.font.line_height()).max(1);
         if lines.len() > room || lines.iter().any(|line| self.font.width(line) > rect.width) {
-            if self.font.is_bold || self.font == Font::LARGE {
+            if self.font != Font::REGULAR {
                 let font = if self.font == Font::LARGE { Font::HEADING } else { Font::REGULAR };
                 return self.clone().with_font(font).write(canvas, key, rect, is_centred);
             } else if let Some(text) = self.shorter.clone() {

@@ -3,11 +3,15 @@
 use super::canvas::{Canvas, Layer};
 use super::chip::Chip;
 use super::routing::{Carried, Carrier};
+use crate::graphics::scale::{height, line, space, symbol};
 use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::route::{on_curve, quadratic};
 use crate::{Rect, Tone, length};
 use consistory_kernel::ProcessId;
+
+/// The parts of a line at which its label may be, the best first.
+pub(super) const LABEL_PARTS: [f64; 7] = [0.5, 0.38, 0.62, 0.26, 0.74, 0.15, 0.85];
 
 /// A reference to a process or to an element of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,7 +71,7 @@ impl Stroke {
 
     /// Strokes a shape.
     pub(super) fn apply(self, shape: Shape) -> Shape {
-        let shape = shape.stroked(Ink::Tone(self.tone), if self.is_strong { 2.2 } else { 1.0 });
+        let shape = shape.stroked(Ink::Tone(self.tone), if self.is_strong { line::THICK } else { line::THIN });
         if self.is_dashed { shape.dashed() } else { shape }
     }
 
@@ -75,7 +79,7 @@ impl Stroke {
     pub(super) fn draw(self, item: &mut Item, curve: [Point; 4], has_head: bool) {
         item.shapes.push(self.apply(Shape::curve(curve)));
         if has_head {
-            let size = if self.is_strong { 9.0 } else { 7.0 };
+            let size = if self.is_strong { symbol::LARGE_ARROWHEAD } else { symbol::ARROWHEAD };
             item.shapes.push(Shape::arrowhead(on_curve(curve, 0.95), curve[3], size).filled(Ink::Tone(self.tone)));
         }
     }
@@ -94,10 +98,10 @@ pub(super) fn label_curve(canvas: &mut Canvas<'_>, key: &str, curve: [Point; 4],
 /// Returns the positions for the label of a curve, the best first.
 pub(super) fn label_positions(canvas: &Canvas<'_>, curve: [Point; 4], label: &Chip) -> Vec<Point> {
     let size = label.rect_at(canvas, Point::default(), f64::MAX);
-    let (right, down) = (size.width / 2.0 + 5.0, size.height / 2.0 + 2.0);
+    let (right, down) = (size.width / 2.0 + space::S, size.height / 2.0 + space::XXS);
     let beside = [(0.0, -down), (right, 0.0), (0.0, down), (-right, 0.0)];
     let offsets = (!label.is_bare()).then_some((0.0, 0.0)).into_iter().chain(beside);
-    let along = [0.5, 0.38, 0.62, 0.26, 0.74].map(|t| on_curve(curve, t));
+    let along = LABEL_PARTS.map(|t| on_curve(curve, t));
     offsets.flat_map(|(x, y)| along.map(|point| Point { x: point.x + x, y: point.y + y })).collect()
 }
 
@@ -108,13 +112,13 @@ pub struct Arrow {
     to: Anchor,
     stroke: Stroke,
     label: Option<Chip>,
-    course: Course,
+    curve: Curve,
     has_head: bool,
     carries: Option<Carried>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Course {
+enum Curve {
     /// Curved to the left by this many steps; straight for 0.
     Bent(i8),
     Flow,
@@ -128,7 +132,7 @@ impl Arrow {
             to: to.into(),
             stroke,
             label: None,
-            course: Course::Bent(0),
+            curve: Curve::Bent(0),
             has_head: true,
             carries: None,
         }
@@ -143,14 +147,14 @@ impl Arrow {
     /// Curves the arrow to the left of its direction by a number of lines, or to the right if that is negative.
     #[must_use]
     pub fn bent(self, lines: i8) -> Self {
-        Self { course: Course::Bent(lines), ..self }
+        Self { curve: Curve::Bent(lines), ..self }
     }
 
     /// Makes the arrow an S-curve between facing sides, as in a data flow: to the right, or downward once
     /// [`super::Block::either`] has chosen a narrow arrangement.
     #[must_use]
     pub fn flowing(self) -> Self {
-        Self { course: Course::Flow, ..self }
+        Self { curve: Curve::Flow, ..self }
     }
 
     /// Makes the messages from one process to another travel on this arrow, instead of getting arrows of their own. If
@@ -168,13 +172,13 @@ impl Arrow {
 
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>) {
         let (Some(from), Some(to)) = (canvas.find(&self.from), canvas.find(&self.to)) else { return };
-        let curve = match self.course {
-            Course::Bent(lines) => bent(from, to, f64::from(lines) * 28.0),
-            Course::Flow => flowing(from, to, !canvas.is_narrow),
+        let curve = match self.curve {
+            Curve::Bent(lines) => bent(from, to, f64::from(lines) * height::ROW),
+            Curve::Flow => flowing(from, to, !canvas.is_narrow),
         };
         // Content moves from its place to its new one. The gap between neighbours would be too short for it.
         let moves_content =
-            matches!((&self.from, &self.to, self.course), (Anchor::Key(_), Anchor::Key(_), Course::Bent(0)));
+            matches!((&self.from, &self.to, self.curve), (Anchor::Key(_), Anchor::Key(_), Curve::Bent(0)));
         canvas.routing.carriers.extend(self.carries.map(|carries| Carrier {
             carries,
             curve: if moves_content { straight(from.centre, to.centre) } else { curve },
@@ -201,9 +205,9 @@ fn bent(from: Rect, to: Rect, bend: f64) -> [Point; 4] {
     let (middle, distance) = (from.centre.toward(to.centre, 0.5), length(x, y).max(1.0));
     let control = Point { x: middle.x + y / distance * bend, y: middle.y - x / distance * bend };
     if bend == 0.0 {
-        return straight(from.expanded(1.0).edge_toward(to.centre), to.expanded(2.0).edge_toward(from.centre));
+        return straight(from.expanded(1.0).edge_toward(to.centre), to.expanded(space::XXS).edge_toward(from.centre));
     }
-    quadratic(from.expanded(1.0).edge_toward(control), control, to.expanded(2.0).edge_toward(control))
+    quadratic(from.expanded(1.0).edge_toward(control), control, to.expanded(space::XXS).edge_toward(control))
 }
 
 fn flowing(from: Rect, to: Rect, is_sideways: bool) -> [Point; 4] {

@@ -6,14 +6,15 @@ use super::sizing::Sizing;
 use super::tiles::TAG_HEIGHT;
 use super::{Block, Chip, Diagram};
 use crate::Rect;
+use crate::graphics::scale::{line, radius, space};
 use crate::graphics::{Font, Ink, Item, Shape};
 use consistory_kernel::{MessageId, ProcessId};
 
-const FONT: Font = Font::bold(14.0);
+const FONT: Font = Font::HEADING;
 /// The gap between tiles, the space beside a tile's text, and the space around all tiles.
-const GAP: f64 = 3.0;
+const GAP: f64 = space::XS;
 const PADDING: f64 = 5.0;
-const MARGIN: f64 = 4.0;
+const MARGIN: f64 = space::S;
 /// The width beyond which tiles are only counted.
 const WIDTH_MAX: f64 = 150.0;
 
@@ -37,7 +38,9 @@ fn pill(canvas: &mut Canvas<'_>, chips: &[Chip]) -> Vec<Item> {
     }
     let height = CHIP_HEIGHT + GAP + if chips.iter().any(|chip| chip.tag.is_some()) { TAG_HEIGHT } else { 0.0 };
     let mut pill = Item::at("token", Rect { width: total + MARGIN, height, ..Rect::default() }.expanded(MARGIN));
-    pill.shapes.push(Shape::rounded(pill.bounds.expanded(-0.6), 9.0).filled(Ink::Card).stroked(Ink::Text, 1.2));
+    pill.shapes.push(
+        Shape::rounded(pill.bounds.expanded(-0.5), radius::CARD).filled(Ink::Card).stroked(Ink::Text, line::THIN),
+    );
     let mut items = vec![pill];
     let mut left = -total / 2.0;
     for (index, (width, chip)) in shown.into_iter().enumerate() {

@@ -4,7 +4,8 @@ use super::block::{Block, Element};
 use super::canvas::{Canvas, ROW};
 use super::sizing::Sizing;
 use crate::Rect;
-use crate::graphics::{as_length, whole};
+use crate::graphics::scale::{client, space};
+use crate::graphics::{Length, Stack, as_length, from_middle, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
@@ -16,14 +17,12 @@ const GROWTH_MAX: f64 = 100.0;
 const APART_MIN: f64 = 120.0;
 const APART: f64 = 220.0;
 /// The gap between things that no message passes.
-const GAP: f64 = 8.0;
+const GAP: f64 = space::L;
 /// The least height of a room for messages, and the most that it grows.
 const ROOM: f64 = 32.0;
 const ROOM_GROWTH_MAX: f64 = 58.0;
 /// The least height of the room between two cards of which one is above the other.
 const STACKED_ROOM: f64 = 76.0;
-const CLIENT_WIDTH_MIN: f64 = 80.0;
-const CLIENT_WIDTH_MAX: f64 = 160.0;
 
 impl Block {
     /// Places equal frames as far apart as the view allows, and all clients. In a narrow view, two are one above the other.
@@ -35,17 +34,10 @@ impl Block {
 #[derive(Debug, PartialEq)]
 struct Peers(Vec<Block>);
 
-/// A horizontal strip of the arrangement, with its least height and the most that it grows.
-struct Band<'a> {
-    content: Content<'a>,
-    height: f64,
-    growth: f64,
-}
-
-enum Content<'a> {
+/// A horizontal strip of the arrangement.
+enum Band<'a> {
     Frames(&'a [Block]),
     Clients(Vec<ProcessId>),
-    Room,
 }
 
 /// How a row is divided among cards.
@@ -72,45 +64,46 @@ impl Peers {
         Columns { count, width, gap: ((total - as_length(count) * width) / gaps.max(1.0)).min(APART) }
     }
 
-    fn bands(&self, sizing: &Sizing<'_>, total: f64) -> Vec<Band<'_>> {
+    fn bands(&self, sizing: &Sizing<'_>, total: f64) -> Stack<Band<'_>> {
         let columns = self.columns(sizing, total);
         let height = self.0.iter().map(|frame| frame.least_height(sizing, columns.width)).fold(0.0, f64::max);
-        let room = |height, growth| Band { content: Content::Room, height, growth };
+        // All bands reach their greatest height together.
+        let growing = |least, growth| Length::growing(least, growth).by_at_most(growth);
         let is_stacked = self.0.len() == 2 && columns.count == 1;
-        let clients = |first: usize| -> Vec<Band<'_>> {
+        let add_clients = |stack: &mut Stack<Band<'_>>, first: usize| {
             let own = sizing.scene.clients.iter().skip(first).step_by(1 + usize::from(is_stacked));
             let ids: Vec<ProcessId> = own.map(|client| client.id).collect();
-            let line = |ids: &[_]| Band { content: Content::Clients(ids.to_vec()), height: ROW + GAP, growth: 0.0 };
-            ids.chunks(whole(total / CLIENT_WIDTH_MIN).max(1)).map(line).collect()
+            for ids in ids.chunks(whole(total / client::WIDTH_MIN).max(1)) {
+                stack.add(Band::Clients(ids.to_vec()), ROW + GAP);
+            }
         };
-        let mut bands = clients(0);
-        let is_direct = is_stacked || columns.count <= 2 && columns.gap >= APART_MIN;
-        if !is_stacked && !bands.is_empty() {
-            bands.push(room(0.0, ROOM_GROWTH_MAX));
+        let mut stack = Stack::new();
+        add_clients(&mut stack, 0);
+        if !is_stacked && !sizing.scene.clients.is_empty() {
+            stack.gap(growing(0.0, ROOM_GROWTH_MAX));
         }
-        for frames in self.0.chunks(columns.count) {
-            bands.push(Band { content: Content::Frames(frames), height, growth: GROWTH_MAX });
-            bands.push(if is_stacked {
-                room(STACKED_ROOM, ROOM_GROWTH_MAX)
-            } else {
-                room(ROOM, 2.0 * ROOM_GROWTH_MAX)
-            });
+        let room =
+            if is_stacked { growing(STACKED_ROOM, ROOM_GROWTH_MAX) } else { growing(ROOM, 2.0 * ROOM_GROWTH_MAX) };
+        for (row, frames) in self.0.chunks(columns.count).enumerate() {
+            if row > 0 {
+                stack.gap(room);
+            }
+            stack.add(Band::Frames(frames), growing(height, GROWTH_MAX));
         }
         // Messages that cannot go straight along a single row pass below it.
-        if is_direct || columns.count < self.0.len() {
-            bands.pop();
+        if columns.count == self.0.len() && (columns.count > 2 || columns.gap < APART_MIN) {
+            stack.gap(room);
         }
         if is_stacked {
-            bands.extend(clients(1));
+            add_clients(&mut stack, 1);
         }
-        bands
+        stack
     }
 }
 
 /// Returns the centres of `count` boxes in a line through the middle of `rect`.
 fn centres(rect: Rect, count: usize, pitch: f64) -> impl Iterator<Item = Point> {
-    let first = rect.centre.x - (as_length(count) - 1.0) / 2.0 * pitch;
-    (0..count).map(move |index| Point { x: first + as_length(index) * pitch, ..rect.centre })
+    (0..count).map(move |index| rect.centre.moved(from_middle(index, count, pitch), 0.0))
 }
 
 impl Element for Peers {
@@ -119,7 +112,7 @@ impl Element for Peers {
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        self.bands(sizing, width).iter().map(|band| band.height).sum()
+        self.bands(sizing, width).least()
     }
 
     fn is_flexible(&self) -> bool {
@@ -133,16 +126,9 @@ impl Element for Peers {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let Columns { count, width, gap } = self.columns(&canvas.sizing, rect.width);
-        let bands = self.bands(&canvas.sizing, rect.width);
-        let spare = (rect.height - self.height(&canvas.sizing, rect.width)).max(0.0);
-        let growth: f64 = bands.iter().map(|band| band.growth).sum();
-        let fraction = (spare / growth).min(1.0);
-        let mut top = rect.top() + (spare - fraction * growth) / 2.0;
-        for band in bands {
-            let strip = Rect::from_top_left(rect.left(), top, rect.width, band.height + fraction * band.growth);
-            top = strip.bottom();
-            match band.content {
-                Content::Frames(frames) => {
+        for (band, strip) in self.bands(&canvas.sizing, rect.width).down(rect) {
+            match band {
+                Band::Frames(frames) => {
                     for (frame, centre) in frames.iter().zip(centres(strip, frames.len(), width + gap)) {
                         let own = Rect { centre, width, ..strip };
                         frame.paint(canvas, own);
@@ -152,18 +138,17 @@ impl Element for Peers {
                         }
                     }
                 }
-                Content::Clients(ids) => {
+                Band::Clients(ids) => {
                     // Directly above or below a single card, a client leaves one side free for its messages.
                     let places = ids.len().max(count).max(self.0.len().min(2));
                     let pitch = if places == count { width + gap } else { rect.width / as_length(places) };
                     for (id, centre) in ids.iter().zip(centres(strip, places, pitch)) {
                         canvas.place(
                             *id,
-                            Rect { centre, width: (pitch - GAP).min(CLIENT_WIDTH_MAX).min(width), height: ROW },
+                            Rect { centre, width: (pitch - GAP).min(client::WIDTH).min(width), height: ROW },
                         );
                     }
                 }
-                Content::Room => {}
             }
         }
     }

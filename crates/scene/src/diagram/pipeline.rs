@@ -4,7 +4,8 @@ use super::block::{Block, Element, into_block};
 use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
 use super::{Chip, Frame};
-use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, whole};
+use crate::graphics::scale::{client, font_size, height, radius, space};
+use crate::graphics::{Align, Font, Ink, Item, Length, Shape, Stack, as_length, from_middle, whole};
 use crate::layout::Point;
 use crate::{Rect, Text};
 use consistory_kernel::ProcessId;
@@ -19,21 +20,17 @@ const GAP_ACROSS: f64 = 70.0;
 const GAP_DOWN: f64 = 61.0;
 const GAP_GROWTH_MAX: f64 = 44.0;
 /// The least height of a line of items, the most that it grows, and the height from which its heading is above it.
-const LINE_HEIGHT: f64 = 23.0;
+const LINE_HEIGHT: f64 = height::CHIP + 1.0;
 const LINE_GROWTH_MAX: f64 = 34.0;
-const TALL_LINE_HEIGHT: f64 = 41.0;
+const TALL_LINE_HEIGHT: f64 = HEADING_HEIGHT + LINE_HEIGHT;
 const HEADING_WIDTH: f64 = 50.0;
-const HEADING_HEIGHT: f64 = 17.0;
+const HEADING_HEIGHT: f64 = height::LINE;
 /// The preferred width of a slot, the least number of slots for short texts, and the gap between two.
 const SLOT_WIDTH: f64 = 46.0;
 const SLOTS_MIN: usize = 3;
-const SLOT_GAP: f64 = 2.0;
-const FONT_SIZE_MAX: f64 = 18.0;
-/// The greatest number of clients that show their operations, and the size of one.
+const SLOT_GAP: f64 = space::XXS;
+/// The greatest number of clients that show their operations.
 const DETAILED_CLIENTS_MAX: usize = 2;
-const CLIENT_WIDTH_MAX: f64 = 166.0;
-const CLIENT_HEIGHT: f64 = 30.0;
-const CLIENT_GAP: f64 = 6.0;
 
 /// The clients and a sequence of nodes in the shape of a U: in two rows, or in a narrow view two columns. Each node is next
 /// to its successor, and to the node in the other leg of the U.
@@ -65,9 +62,9 @@ impl Pipeline {
     fn grid(&self, sizing: &Sizing<'_>, width: f64) -> Grid {
         let leg_length = self.leg_length();
         let is_wide = as_length(leg_length) * (CARD_WIDTH_MIN + GAP_ACROSS) - GAP_ACROSS <= width;
-        let columns = as_length(if is_wide { leg_length } else { 2 });
+        let columns = if is_wide { leg_length } else { 2 };
         let gap = GAP_ACROSS.max(width / 8.5);
-        let card_width = ((width + gap) / columns - gap).clamp(HEADING_WIDTH, CARD_WIDTH_MAX);
+        let card_width = ((width + gap) / as_length(columns) - gap).clamp(HEADING_WIDTH, CARD_WIDTH_MAX);
         let rows = vec![GridRow::default(); if is_wide { 2 } else { leg_length }];
         let mut grid = Grid { leg_length, is_wide, columns, card_width, gap, rows };
         grid.rows[0].height = Block::client_names().least_height(sizing, card_width);
@@ -85,7 +82,7 @@ impl Pipeline {
 struct Grid {
     leg_length: usize,
     is_wide: bool,
-    columns: f64,
+    columns: usize,
     card_width: f64,
     gap: f64,
     rows: Vec<GridRow>,
@@ -106,8 +103,10 @@ impl Grid {
         if self.is_wide { (leg, along) } else { (along, leg) }
     }
 
-    fn least_height(&self) -> f64 {
-        self.rows.iter().map(|row| row.height + GAP_DOWN).sum::<f64>() - GAP_DOWN
+    fn stack(&self) -> Stack<GridRow> {
+        let height = |row: &GridRow| Length::growing(row.height, row.lines).by_at_most(row.lines * LINE_GROWTH_MAX);
+        let gap = Length::growing(GAP_DOWN, 0.5).by_at_most(GAP_GROWTH_MAX);
+        Stack::with_gaps(self.rows.iter().map(|row| (*row, height(row))), gap)
     }
 
     /// Puts the clients in a line across the direction of their requests, so that none is behind another.
@@ -118,17 +117,14 @@ impl Grid {
             let height = names.least_height(&canvas.sizing, cell.width);
             return names.paint(canvas, Rect { height, ..cell });
         }
-        let count = as_length(clients.len());
-        let share = if self.is_wide { cell.width } else { (cell.width + CLIENT_GAP) / count - CLIENT_GAP };
-        let client = Rect { width: share.min(CLIENT_WIDTH_MAX), height: CLIENT_HEIGHT, ..cell };
-        for (index, id) in clients.iter().map(|client| client.id).enumerate() {
-            let steps = as_length(index) - (count - 1.0) / 2.0;
-            let offset = if self.is_wide {
-                Point { x: 0.0, y: steps * (client.height + CLIENT_GAP) }
-            } else {
-                Point { x: steps * (client.width + CLIENT_GAP), y: 0.0 }
-            };
-            canvas.place(id, client.translated(offset));
+        let height = as_length(clients.len()) * (client::HEIGHT + space::M) - space::M;
+        let places: Vec<Rect> = if self.is_wide {
+            Rect { height, ..cell }.rows(clients.len(), space::M).collect()
+        } else {
+            cell.columns(clients.len(), space::M).collect()
+        };
+        for (client, place) in clients.iter().zip(places) {
+            canvas.place(client.id, Rect { width: place.width.min(client::WIDTH), height: client::HEIGHT, ..place });
         }
     }
 }
@@ -139,7 +135,7 @@ impl Element for Pipeline {
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        self.grid(sizing, width).least_height()
+        self.grid(sizing, width).stack().least()
     }
 
     fn is_flexible(&self) -> bool {
@@ -153,24 +149,19 @@ impl Element for Pipeline {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let grid = self.grid(&canvas.sizing, rect.width);
-        let lines: f64 = grid.rows.iter().map(|row| row.lines).sum();
-        let gaps = as_length(grid.rows.len() - 1);
-        let spare = (rect.height - grid.least_height()).max(0.0);
-        let line_growth = (spare / (lines + gaps / 2.0).max(1.0)).min(LINE_GROWTH_MAX);
-        let gap_growth = ((spare - lines * line_growth) / gaps.max(1.0)).min(GAP_GROWTH_MAX);
-        let top = rect.top() + (spare - lines * line_growth - gaps * gap_growth) / 2.0;
-        let height_of = |row: &GridRow| row.height + row.lines * line_growth;
+        let rows = grid.stack().down(rect);
         let cell = |place| {
             let (row, column) = grid.cell(place);
-            let above: f64 = grid.rows[..row].iter().map(|row| height_of(row) + GAP_DOWN + gap_growth).sum();
-            let height = height_of(&grid.rows[row]);
-            let x = rect.centre.x + (as_length(column) - (grid.columns - 1.0) / 2.0) * (grid.card_width + grid.gap);
-            Rect { centre: Point { x, y: top + above + height / 2.0 }, width: grid.card_width, height }
+            let (_, strip) = rows[row];
+            let centre = strip.centre.moved(from_middle(column, grid.columns, grid.card_width + grid.gap), 0.0);
+            Rect { centre, width: grid.card_width, ..strip }
         };
         grid.place_clients(canvas, cell(0));
         for (place, stage) in (1..).zip(&self.stages) {
-            let least = stage.frame.least_height(&canvas.sizing, grid.card_width);
-            stage.frame.paint(canvas, Rect { height: least + as_length(stage.lines) * line_growth, ..cell(place) });
+            let (row, strip) = rows[grid.cell(place).0];
+            let growth = (strip.height - row.height) * as_length(stage.lines) / row.lines.max(1.0);
+            let height = stage.frame.least_height(&canvas.sizing, grid.card_width) + growth;
+            stage.frame.paint(canvas, Rect { height, ..cell(place) });
         }
     }
 }
@@ -199,10 +190,10 @@ impl PipelineLine {
         let width = self.heading.natural_width(canvas) + SLOT_GAP;
         let mut heading = Rect::from_top_left(rect.left() + SLOT_GAP, rect.top(), width, HEADING_HEIGHT);
         let slots = if rect.height >= TALL_LINE_HEIGHT {
-            Rect::from_top_left(rect.left(), heading.bottom(), rect.width, rect.height - HEADING_HEIGHT)
+            rect.with_top(heading.bottom())
         } else {
             heading.centre.y = rect.centre.y;
-            Rect::from_top_left(rect.left() + HEADING_WIDTH, rect.top(), rect.width - HEADING_WIDTH, rect.height)
+            rect.with_left(rect.left() + HEADING_WIDTH)
         };
         self.heading.paint(canvas, &self.key, heading, Align::Start);
         self.paint_slots(canvas, slots);
@@ -221,8 +212,8 @@ impl PipelineLine {
         let shown = self.items.len().min(count - usize::from(total > count));
         let more = (total > shown).then(|| Chip::more(total - shown));
         let mut chips = more.iter().chain(&self.items[self.items.len() - shown..]);
-        let pitch = (rect.width / as_length(count)).max(3.0 * SLOT_GAP);
-        let gap = if pitch >= needed + 3.0 * SLOT_GAP && pitch > 0.8 * SLOT_WIDTH { 2.0 * SLOT_GAP } else { SLOT_GAP };
+        let pitch = (rect.width / as_length(count)).max(space::M);
+        let gap = if pitch >= (needed + space::M).max(SLOT_WIDTH - space::L) { space::S } else { SLOT_GAP };
         for index in 0..count {
             let centre = Point { x: rect.left() + (as_length(index) + 0.5) * pitch, ..rect.centre };
             let slot = Rect { centre, width: pitch - gap, height: rect.height - gap };
@@ -231,7 +222,7 @@ impl PipelineLine {
                 paint_item(canvas, chip, chip.key.as_deref().unwrap_or(&key), slot);
             } else {
                 let mut empty = Item::new(&key, slot);
-                empty.shapes.push(Shape::rounded(slot, 4.0).filled(Ink::Panel));
+                empty.shapes.push(Shape::rounded(slot, radius::CHIP).filled(Ink::Panel));
                 canvas.add(Layer::Lines, empty);
             }
         }
@@ -242,7 +233,7 @@ impl PipelineLine {
 fn paint_item(canvas: &mut Canvas<'_>, chip: &Chip, key: &str, slot: Rect) {
     let mut fitted = chip.clone();
     fitted.text = Text::plain(Font::REGULAR.truncate(&canvas.translate(&chip.text), slot.width - SLOT_GAP));
-    let mut item = fitted.tile(canvas, key, slot, FONT_SIZE_MAX);
+    let mut item = fitted.tile(canvas, key, slot, font_size::VALUE);
     item.title = Some(chip.describe(canvas));
     canvas.add(Layer::Content, item);
     chip.declare(canvas, key);
@@ -262,10 +253,8 @@ impl Element for Lines {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let height = rect.height / as_length(self.0.len());
-        for (index, line) in self.0.iter().enumerate() {
-            let top = rect.top() + as_length(index) * height;
-            line.paint(canvas, Rect::from_top_left(rect.left(), top, rect.width, height));
+        for (line, row) in self.0.iter().zip(rect.rows(self.0.len(), 0.0)) {
+            line.paint(canvas, row);
         }
     }
 }

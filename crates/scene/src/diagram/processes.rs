@@ -3,7 +3,7 @@
 use super::block::Element;
 use super::canvas::Canvas;
 use super::sizing::{MESSAGE_ROOM, Sizing};
-use crate::graphics::{Variant, as_length, whole};
+use crate::graphics::{Variant, as_length, from_middle, whole};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -52,7 +52,7 @@ fn place_in_grid(ids: &[ProcessId], canvas: &mut Canvas<'_>, rect: Rect) {
     let (across, down) = (pitch(rect.width, width, as_length(columns)), pitch(rect.height, height, rows));
     for (row, ids) in ids.chunks(columns).enumerate() {
         for (column, id) in ids.iter().enumerate() {
-            let x = rect.centre.x + (as_length(column) - (as_length(ids.len()) - 1.0) / 2.0) * across;
+            let x = rect.centre.x + from_middle(column, ids.len(), across);
             let centre = Point { x, y: rect.centre.y + (as_length(row) - (rows - 1.0) / 2.0) * down };
             let (width, height) = sizing.size_of(*id);
             canvas.place(*id, Rect { centre, width: width.min(rect.width.max(sizing.card().0)), height });
@@ -99,7 +99,7 @@ impl Arrangement {
 
     /// Returns, for each pair of cards, the horizontal and the vertical radius of which either separates them.
     fn separations(&self, gap_across: f64) -> impl Iterator<Item = (f64, f64)> {
-        let radius = |size: f64, distance: f64| size / distance.abs().max(1e-9);
+        let radius = |size: f64, distance: f64| size / distance.abs().max(f64::EPSILON);
         let pairs = self.points.iter().enumerate().flat_map(|(at, one)| self.points[..at].iter().zip([one].repeat(at)));
         pairs.map(move |(one, other)| {
             (radius(self.card.0 + gap_across, one.x - other.x), radius(self.card.1 + self.gap, one.y - other.y))
@@ -107,7 +107,7 @@ impl Arrangement {
     }
 
     fn radius_x(&self, width: f64) -> f64 {
-        (width - self.card.0).max(0.0) / self.bounds.width.max(1e-9)
+        (width - self.card.0).max(0.0) / self.bounds.width.max(f64::EPSILON)
     }
 
     /// Returns the least vertical radius at a width, or `None` if the arrangement would be unrecognisably tall.
@@ -156,7 +156,7 @@ impl Element for Cluster {
         // With no card at its lowest point, a ring reaches further down than the cards do.
         let has_ring = canvas.sizing.scene.is_ring() && ids.len() > 2;
         let tallest_ring = if has_ring { (rect.height - card.1 / 2.0) / 2.0 } else { f64::INFINITY };
-        let tallest = tallest_ring.min((rect.height - card.1).max(0.0) / bounds.height.max(1e-9));
+        let tallest = tallest_ring.min((rect.height - card.1).max(0.0) / bounds.height.max(f64::EPSILON));
         let radius_y = tallest.min(widest * STRETCH.0).max(least_y);
         let needed_x = arrangement.separations(arrangement.gap).filter(|(_, y)| *y > radius_y + 0.5).map(|(x, _)| x);
         let radius_x = widest.min(needed_x.fold(radius_y * STRETCH.1, f64::max));

@@ -4,10 +4,10 @@ use super::canvas::{Canvas, Layer};
 use super::chip::Chip;
 use super::outline::outline;
 use super::overlay::{Anchor, Stroke};
+use crate::graphics::scale::{TOLERANCE, height, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
-use crate::route::{on_curve, quadratic};
-use crate::{Rect, Text, Tone, length};
+use crate::{Rect, Text, Tone};
 
 /// A labelled outline around processes or elements, such as a quorum. Unless it is banded, members that are not
 /// adjacent get an outline each.
@@ -32,13 +32,13 @@ enum Side {
 /// The distance of a band from the members, above and below, and the height of its label. Arrowheads fit under
 /// the one above.
 const BAND_GAP: (f64, f64) = (16.0, 8.0);
-const BAND_HEIGHT: f64 = 18.0;
+const BAND_HEIGHT: f64 = height::LINE;
 /// The height of a band without the label.
 const LINK_HEIGHT: f64 = 12.0;
 /// The space between the end of a band and its label.
 const BAND_INSET: f64 = 9.0;
 /// How far a banded outline reaches past its members on the side opposite the band.
-const OVERHANG: f64 = 4.0;
+const OVERHANG: f64 = space::S;
 
 impl Region {
     /// Creates a region with a solid outline.
@@ -73,19 +73,19 @@ impl Region {
         if let Some(side) = self.band {
             return self.paint_banded(canvas, side, &members, &outsiders);
         }
-        let margin = 3.0 + 3.0 * as_length(index.min(2));
+        let margin = space::XS * as_length(1 + index.min(2));
         let mut parts: Vec<Rect> = merged(members, &outsiders).into_iter().map(|part| part.expanded(margin)).collect();
         let (label, is_above) = (canvas.translate(&self.label), index.is_multiple_of(2));
         let Some(first) = parts.first().copied() else { return };
         let key = format!("region/{index}");
         let chip = Chip::from(self.label.clone()).tone(self.stroke.tone).strong();
-        let half = Font::BOLD.width(&label) / 2.0 + 4.0;
+        let half = Font::BOLD.width(&label) / 2.0 + space::S;
         if !is_above {
             parts.reverse();
         }
         let centres = |is_above: bool| {
             parts.iter().flat_map(move |part| {
-                let y = if is_above { part.top() - 10.0 } else { part.bottom() + 10.0 };
+                let y = if is_above { part.top() - space::L } else { part.bottom() + space::L };
                 let (start, end) = (part.left() + half, part.right() - half);
                 if is_above { [start, part.centre.x, end] } else { [end, part.centre.x, start] }.map(|x| Point { x, y })
             })
@@ -98,7 +98,8 @@ impl Region {
             canvas.float(&format!("{key}/label"), chip, centres, true);
         }
         let mut item = Item::new(&key, first);
-        let outline = |part: &Rect| self.stroke.apply(Shape::rounded(*part, 8.0 + margin).tinted(self.stroke.tone));
+        let outline =
+            |part: &Rect| self.stroke.apply(Shape::rounded(*part, radius::CARD + margin).tinted(self.stroke.tone));
         item.shapes.extend(parts.iter().map(outline));
         canvas.add(Layer::Regions, item);
         self.describe(canvas, &label);
@@ -108,7 +109,7 @@ impl Region {
         let Some(first) = members.first().copied() else { return };
         let is_level = |one: &Rect, other: &Rect| (one.top() - other.top()).abs() < 1.0;
         let gaps = canvas.boxes.iter().filter(|other| is_level(&first, other)).map(|other| first.gap(*other));
-        let gap = gaps.filter(|gap| *gap > 0.0).fold(22.0, f64::min);
+        let gap = gaps.filter(|gap| *gap > 0.0).fold(height::CHIP, f64::min);
         // The two sides differ in width, so that their outlines neither coincide nor touch in a gap.
         let (margin, band_gap) = if side == Side::Above { (0.22 * gap, BAND_GAP.0) } else { (0.48 * gap, BAND_GAP.1) };
         let room = canvas
@@ -133,8 +134,7 @@ impl Region {
         let band = areas[0];
         let mut item = Item::new(&format!("region/{side:?}"), areas.iter().fold(band, |all, area| all.union(*area)));
         let path = outline(&areas).into_iter().map(|corners| rounded_polygon(corners).path).collect();
-        item.shapes
-            .push(self.stroke.apply(Shape { path, ..Shape::polyline(&[]) }.tinted(self.stroke.tone)).thickened(0.8));
+        item.shapes.push(self.stroke.apply(Shape { path, ..Shape::polyline(&[]) }.tinted(self.stroke.tone)));
         let x = BAND_INSET + if side == Side::Above { band.left() } else { band.right() - width };
         item.write(fitted, Point { x, ..band.centre }, Font::BOLD, Align::Start, Ink::of_text(self.stroke.tone));
         canvas.add(Layer::Regions, item);
@@ -156,8 +156,7 @@ fn banded(
     (margin, gap): (f64, f64),
     label_width: f64,
 ) -> Vec<Rect> {
-    let edges =
-        |left: f64, top: f64, right: f64, bottom: f64| Rect::from_top_left(left, top, right - left, bottom - top);
+    let edges = Rect::from_edges;
     let (mut areas, mut above) = (Vec::new(), None::<(Rect, Vec<Rect>)>);
     for row in rows {
         let around = |part: &Rect| {
@@ -174,7 +173,7 @@ fn banded(
                 .min_by(|a, b| distance(a).total_cmp(&distance(b)));
             let link = link.unwrap_or_else(|| {
                 areas.push(edges(room.left(), band_above.top(), band_above.right(), band_above.bottom()));
-                edges(room.left() - 2.0, band_above.top(), room.left() + 2.0, all.top())
+                edges(room.left() - space::XXS, band_above.top(), room.left() + space::XXS, all.top())
             });
             areas.push(link);
             edges(all.left().min(link.left()), all.top() - LINK_HEIGHT, all.right().max(link.right()), all.top())
@@ -194,17 +193,12 @@ fn banded(
 
 /// Returns a polygon with rounded corners.
 fn rounded_polygon(mut corners: Vec<Point>) -> Shape {
-    const RADIUS: f64 = 11.0;
-    let distance = |one: Point, other: Point| length(one.x - other.x, one.y - other.y);
-    corners.dedup_by(|one, other| distance(*one, *other) < 0.1);
-    let count = corners.len();
-    let rounded = |(index, corner): (usize, &Point)| {
-        let toward = |other: Point| corner.toward(other, (RADIUS / distance(*corner, other).max(0.1)).min(0.5));
-        let (before, after) = (corners[(index + count - 1) % count], corners[(index + 1) % count]);
-        let curve = quadratic(toward(before), *corner, toward(after));
-        [0.0, 0.2, 0.4, 0.6, 0.8, 1.0].map(|t| on_curve(curve, t))
+    corners.dedup_by(|one, other| one.distance(*other) < TOLERANCE);
+    // The line starts and ends in the middle of an edge.
+    let Some(start) = corners.first().zip(corners.last()).map(|(first, last)| first.toward(*last, 0.5)) else {
+        return Shape::polyline(&[]);
     };
-    Shape::polygon(&corners.iter().enumerate().flat_map(rounded).collect::<Vec<_>>())
+    Shape::rounded_polyline(&[&[start], &corners[..], &[start]].concat(), radius::AREA)
 }
 
 /// Merges boxes into their bounding boxes, as far as those cover no outsider.

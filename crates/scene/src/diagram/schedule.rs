@@ -5,6 +5,7 @@ use super::canvas::{CHIP_HEIGHT, Canvas, Layer};
 use super::overlay::straight;
 use super::sizing::Sizing;
 use super::{Chip, Stroke};
+use crate::graphics::scale::{client, font_size, height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
@@ -15,8 +16,8 @@ const WIDTH: f64 = 400.0;
 const HEAD: f64 = 36.0;
 const CLIENT_WIDTH: f64 = 34.0;
 const NUMBER_WIDTH: f64 = 24.0;
-const PITCH_MIN: f64 = 18.0;
-const PITCH_MAX: f64 = 34.0;
+const PITCH_MIN: f64 = height::LINE;
+const PITCH_MAX: f64 = height::TALL;
 /// The number of lines of an abridged schedule, of which the prompts are one.
 const LINES_MIN: usize = 4;
 /// The part of a column's width that is left for the arrows.
@@ -24,10 +25,8 @@ const GUTTER_SHARE: f64 = 0.1;
 /// The least width of a sheet with numbers, and of a column with the longer texts.
 const NUMBERED_WIDTH: f64 = 300.0;
 const ROOMY_WIDTH: f64 = 240.0;
-const INSET: f64 = 4.0;
-/// The height of a prompt, and the size of the font of SQL.
-const PROMPT_HEIGHT: f64 = 28.0;
-const SMALL: f64 = 12.0;
+const INSET: f64 = space::S;
+const PROMPT_HEIGHT: f64 = client::HEIGHT;
 
 /// A sheet on which time runs downward. If not all lines fit, it shows the last ones.
 #[derive(Clone, Debug, PartialEq)]
@@ -119,7 +118,7 @@ impl ScheduleLine {
 
     /// Chooses its text and font, given the room across all columns.
     fn wording(&self, canvas: &Canvas<'_>, band: Rect, column: Rect, room: f64) -> (String, Font) {
-        let small = Font { size: SMALL, is_bold: self.is_error };
+        let small = Font { size: font_size::SMALL, is_bold: self.is_error };
         let longer = if column.width >= ROOMY_WIDTH { self.longer.as_ref() } else { None };
         match self.preferred.iter().find(|text| small.width(text) <= room).or(longer) {
             Some(text) => (text.clone(), small),
@@ -138,7 +137,8 @@ impl ScheduleLine {
         let cell = Rect::from_top_left(column.left().min(all.right() - width), all.top(), width, all.height);
         let mut left = cell.right() - results;
         for (index, chip) in self.results.iter().enumerate() {
-            let place = Rect::from_top_left(left, cell.top() + 1.0, chip.natural_width(canvas), cell.height - 2.0);
+            let place =
+                Rect::from_top_left(left, cell.top() + 1.0, chip.natural_width(canvas), cell.height - space::XXS);
             let height = place.height.min(CHIP_HEIGHT);
             chip.paint(canvas, &format!("{key}/{index}"), Rect { height, ..place }, Align::Middle);
             left += place.width + INSET;
@@ -147,7 +147,7 @@ impl ScheduleLine {
         item.shapes.extend((width > column.width).then(|| Shape::rounded(cell, 0.0).filled(Ink::Card)));
         item.shapes.extend(
             (width > column.width * (1.0 + GUTTER_SHARE) && !self.is_error)
-                .then(|| Shape::rounded(cell, 5.0).tinted(tone)),
+                .then(|| Shape::rounded(cell, radius::CHIP).tinted(tone)),
         );
         item.shapes.extend(self.is_error.then(|| Shape::rounded(band.expanded(-0.5), 0.0).tinted(Tone::Bad)));
         let ink = if self.is_error { Ink::Tone(Tone::Bad) } else { Ink::Text };
@@ -173,16 +173,16 @@ impl ScheduleLine {
 /// Returns the part of a line that the columns share.
 fn beside_numbers(band: Rect) -> Rect {
     let margin = if band.width >= NUMBERED_WIDTH { NUMBER_WIDTH } else { INSET };
-    Rect::from_top_left(band.left() + margin, band.top() + 1.0, band.width - margin - INSET, band.height - 2.0)
+    Rect::from_top_left(band.left() + margin, band.top() + 1.0, band.width - margin - INSET, band.height - space::XXS)
 }
 
 impl Column {
     fn paint(&self, canvas: &mut Canvas<'_>, cell: Rect) {
-        let client = Rect::from_top_left(cell.left(), cell.centre.y - 12.0, CLIENT_WIDTH, 24.0);
+        let client = Rect { height: height::CHIP + space::XXS, ..cell.left_part(CLIENT_WIDTH) };
         canvas.place(self.client, client);
         canvas.set_outline(self.client, cell);
         canvas.set_side(Point { x: 0.0, y: -1.0 });
-        let font = Font::bold(16.0);
+        let font = Font::bold(font_size::NAME);
         let mut item = Item::new(&format!("column/{}", self.client.0), cell);
         let mut at = Point { x: client.right() + INSET, ..cell.centre };
         item.write(
@@ -218,7 +218,7 @@ impl Link {
         }
         let key = format!("link/{}/{}", self.from, self.to);
         let mut item = Item::new(&key, from.union(to));
-        let outline = |cell| Shape::rounded(cell, 5.0).stroked(Ink::Tone(self.stroke.tone), 1.0);
+        let outline = |cell| Shape::rounded(cell, radius::CHIP).stroked(Ink::Tone(self.stroke.tone), line::THIN);
         item.shapes.extend([from, to].map(outline));
         self.stroke.draw(&mut item, straight(start, end), true);
         canvas.add(Layer::Lines, item);
@@ -231,7 +231,7 @@ impl Link {
         let rect = Rect {
             centre: Point { x: start.x + direction * (from.width * GUTTER_SHARE + INSET + width / 2.0), ..from.centre },
             width,
-            height: 12.0,
+            height: font_size::SMALL,
         };
         let both = from.union(to).expanded(2.0 * INSET);
         if canvas.is_free(rect) && both.encloses(rect) {
@@ -300,13 +300,13 @@ impl Element for Schedule {
         let pitch = (room / as_length(self.capacity)).clamp(PITCH_MIN, PITCH_MAX);
         let shown = whole((room + 0.5) / pitch);
         let first = self.lines.len().saturating_sub(shown);
-        let head = Rect::from_top_left(rect.left(), rect.top(), rect.width, HEAD);
+        let head = rect.top_part(HEAD);
         let mut sheet = Item::new("schedule", rect);
-        sheet.shapes.push(Shape::rounded(rect, 8.0).filled(Ink::Card).stroked(Ink::Line, 1.0));
+        sheet.shapes.push(Shape::rounded(rect, radius::CARD).filled(Ink::Card).stroked(Ink::Line, line::THIN));
         for column in &self.columns {
             let cell = self.cell(head, Some(column.client));
             let edge = [head.bottom(), rect.bottom()].map(|y| Point { x: cell.left() - INSET, y });
-            sheet.shapes.extend((edge[0].x > rect.left() + 1.0).then(|| Shape::line(&edge, Ink::Line, 1.0)));
+            sheet.shapes.extend((edge[0].x > rect.left() + 1.0).then(|| Shape::line(&edge, Ink::Line, line::THIN)));
             column.paint(canvas, cell);
             if self.has_prompts {
                 let top = rect.bottom() - PROMPT_HEIGHT - INSET;

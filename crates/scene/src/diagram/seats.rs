@@ -3,7 +3,8 @@
 use super::block::{Element, into_block};
 use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
-use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, as_length};
+use crate::graphics::scale::{font_size, line, space, symbol};
+use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, as_length, from_middle};
 use crate::layout::Point;
 use crate::{Arg, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -12,7 +13,7 @@ use consistory_kernel::ProcessId;
 const RADIUS_MAX: f64 = 17.0;
 pub(super) const NAMED_RADIUS: f64 = 10.5;
 /// The gap between two seats, and between the seats and their label.
-const GAP: f64 = 4.0;
+const GAP: f64 = space::S;
 /// The least height at which the label is below the seats, instead of beside them.
 const STACKED_HEIGHT: f64 = 42.0;
 
@@ -51,7 +52,7 @@ impl Seats {
         let font = font(radius);
         let label = self.wording(canvas, font, width_max);
         let seats = as_length(self.needed) * (2.0 * radius + GAP);
-        let height = 2.0 * radius + GAP + font.size + 2.0;
+        let height = 2.0 * radius + GAP + font.size + space::XXS;
         // Seats that are too low for that have the label beside them.
         let width = if height >= STACKED_HEIGHT { seats.max(font.width(&label)) } else { width_max };
         Rect { width: width.min(width_max), height, ..Rect::default() }
@@ -60,16 +61,16 @@ impl Seats {
     fn wording(&self, canvas: &Canvas<'_>, font: Font, width: f64) -> String {
         let mut wordings = self.labels.iter().map(|label| canvas.translate(label));
         let count = || format!("{}/{}", self.members.len(), self.needed);
-        wordings.find(|wording| font.width(wording) <= width + 0.01).unwrap_or_else(count)
+        wordings.find(|wording| font.fits(wording, width)).unwrap_or_else(count)
     }
 
     /// Returns the seats and their label, centred in a box.
     pub(super) fn items(&self, canvas: &mut Canvas<'_>, rect: Rect) -> Vec<Item> {
         let is_stacked = rect.height >= STACKED_HEIGHT;
         let count = as_length(self.needed.max(1));
-        let tallest = if is_stacked { (rect.height - GAP - 16.0) / 2.0 } else { rect.height / 2.0 };
+        let tallest = if is_stacked { (rect.height - GAP - space::XXL) / 2.0 } else { rect.height / 2.0 };
         let widest = (if is_stacked { rect.width } else { 0.55 * rect.width } / count - GAP) / 2.0;
-        let radius = tallest.min(widest).clamp(3.0, RADIUS_MAX);
+        let radius = tallest.min(widest).clamp(symbol::SMALL_DOT, RADIUS_MAX);
         let font = font(radius);
         let width = count * (2.0 * radius + GAP) - GAP;
         let text = self.wording(canvas, font, if is_stacked { rect.width } else { rect.width - width - 2.0 * GAP });
@@ -98,7 +99,7 @@ impl Seats {
     pub(super) fn circles(&self, canvas: &Canvas<'_>, centre: Point, radius: f64, gap: f64) -> Vec<Item> {
         let names = self.names(canvas);
         let seat = |index: usize| {
-            let x = centre.x + (as_length(index) + 0.5 - as_length(self.needed) / 2.0) * (2.0 * radius + gap);
+            let x = centre.x + from_middle(index, self.needed, 2.0 * radius + gap);
             self.seat(index, Rect::square(Point { x, ..centre }, radius), names.get(index))
         };
         (0..self.needed).map(seat).collect()
@@ -109,7 +110,7 @@ impl Seats {
         let mut item = Item::at(&format!("{}/{index}", self.key), rect);
         let circle = Shape::circle(Point::default(), radius);
         let Some(name) = name else {
-            item.shapes.push(circle.filled(Ink::Card).stroked(Ink::Tone(self.tone), 1.0));
+            item.shapes.push(circle.filled(Ink::Card).stroked(Ink::Tone(self.tone), line::THIN));
             item.fill = Some(Fill::Empty);
             return item;
         };
@@ -124,7 +125,7 @@ impl Seats {
 }
 
 fn font(radius: f64) -> Font {
-    Font::sized(if radius >= 14.0 { 14.0 } else { 12.0 })
+    Font::sized(font_size::at_most(radius.min(font_size::BODY)))
 }
 
 impl Element for Seats {

@@ -3,15 +3,13 @@
 use crate::Scene;
 use crate::diagram::{Arrangement, CardDetail, Priority};
 use crate::graphics::Variant;
-use crate::graphics::variant::CLIENT_LINE_HEIGHT;
+use crate::graphics::scale::{client, space};
 use consistory_kernel::ProcessId;
 
 /// The height that a room for messages keeps beyond its least until everything else has collapsed.
 pub(crate) const MESSAGE_ROOM: f64 = 30.0;
 /// The gap between the cards of a ring as a last resort.
-const SLIM_GAP: f64 = 2.0;
-/// The width of a client as a last resort, at which four fit side by side on a phone.
-const CLIENT_WIDTH_MIN: f64 = 80.0;
+const SLIM_GAP: f64 = space::XXS;
 /// The width of a slim card with room for its term, and the number of them that fit a ring on a phone.
 const BADGE_CARD_WIDTH: f64 = 92.0;
 const BADGES_MAX: usize = 7;
@@ -90,8 +88,8 @@ impl<'a> Sizing<'a> {
         let variant = if self.scene.clients.len() > REGULAR_CLIENTS_MAX { Variant::Tiny } else { self.variant };
         let (width, height) = variant.client_size();
         let is_crowded = self.is_slim && self.is_abridged && self.scene.clients.len() > 2;
-        let width = if is_crowded { CLIENT_WIDTH_MIN } else { width };
-        let height = if self.shown > Priority::Legend { CLIENT_LINE_HEIGHT } else { height };
+        let width = if is_crowded { client::WIDTH_MIN } else { width };
+        let height = if self.shown > Priority::Legend { client::HEIGHT } else { height };
         (width / self.zoom, height / self.zoom)
     }
 }

@@ -4,6 +4,7 @@ use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
 use super::chip::Chip;
 use super::sizing::Sizing;
+use crate::graphics::scale::{line, radius, space};
 use crate::graphics::{Align, Ink, Item, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, Widget};
@@ -14,7 +15,7 @@ const ROW: (f64, f64) = (24.0, 20.0);
 const HEAD: f64 = 20.0;
 /// The least and the greatest gap between columns. Columns of boxes always have the least.
 const GAP: (f64, f64) = (6.0, 22.0);
-const BOX_GAP: f64 = 2.0;
+const BOX_GAP: f64 = space::XXS;
 /// The most rows of an abridged table that does not count the others.
 const BRIEF_ROWS_MAX: usize = 4;
 /// The greatest width of a column of bars.
@@ -259,7 +260,7 @@ impl Element for Table {
         for (index, row) in self.rows.iter().enumerate().skip(visible.start).take(visible.len()) {
             let key = format!("{}/{index}", self.key);
             let mut band = Item::new(&key, Rect::from_top_left(left, top, width, pitch));
-            band.shapes.extend(row.highlight.map(|tone| Shape::rounded(band.bounds, 4.0).tinted(tone)));
+            band.shapes.extend(row.highlight.map(|tone| Shape::rounded(band.bounds, radius::CHIP).tinted(tone)));
             canvas.add(Layer::Lines, band);
             for column in &columns {
                 if let Some(Some(chip)) = row.cells.get(column.index) {
@@ -270,9 +271,10 @@ impl Element for Table {
             top += pitch;
         }
         if let Some(column) = columns.iter().find(|column| Some(column.index) == self.boundary) {
-            let ends = [rect.top() + 3.0, top].map(|y| Point { x: column.left + column.width + BOX_GAP / 2.0, y });
+            let ends =
+                [rect.top() + space::XS, top].map(|y| Point { x: column.left + column.width + BOX_GAP / 2.0, y });
             let mut line = Item::new(&format!("{}/boundary", self.key), Rect::around_points(&ends));
-            line.shapes.push(Shape::line(&ends, Ink::Tone(self.headings[column.index].tone), 2.5));
+            line.shapes.push(Shape::line(&ends, Ink::Tone(self.headings[column.index].tone), line::HEAVY));
             canvas.add(Layer::Labels, line);
         }
         let hidden = self.rows.len() - visible.len();

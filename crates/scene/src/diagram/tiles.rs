@@ -4,7 +4,8 @@ use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, Canvas, Layer, ROW};
 use super::sizing::Sizing;
 use super::{Chip, Stroke};
-use crate::graphics::{Align, Font, Item, Shape, Target, as_length};
+use crate::graphics::scale::{font_size, height, line, space};
+use crate::graphics::{Align, Font, Item, Shape, Target, as_length, from_middle};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 
@@ -14,10 +15,8 @@ const HEIGHT_MAX: f64 = 96.0;
 /// The height from which a tile leaves room for its title.
 const PREFERRED_HEIGHT: f64 = 66.0;
 /// The least gap between tiles, and the height of a title.
-const GAP: f64 = 3.0;
-const TITLE_HEIGHT: f64 = 18.0;
-/// The font sizes of a tile's text, of which it takes the first that fits.
-const SIZES: [f64; 5] = [30.0, 24.0, 18.0, 14.0, 12.0];
+const GAP: f64 = space::XS;
+const TITLE_HEIGHT: f64 = height::LINE;
 /// The height of the line with the tag, and the least height of a tile that shows it.
 pub(super) const TAG_HEIGHT: f64 = 13.0;
 const TAGGED_HEIGHT_MIN: f64 = 29.0;
@@ -45,7 +44,7 @@ impl Chip {
         let tag = self.tag_text(canvas);
         item.title = Some(format!("{} {tag}", self.describe(canvas)).trim_end().to_owned());
         let ink = self.paint_box(&mut item, rect.centred());
-        let room = rect.width - 2.0;
+        let room = rect.width - space::XXS;
         let has_tag = !tag.is_empty() && rect.height >= TAGGED_HEIGHT_MIN && Font::REGULAR.width(&tag) <= room;
         let text = canvas.translate(match &self.shorter {
             Some(shorter) if self.natural_width(canvas) > room => shorter,
@@ -54,17 +53,21 @@ impl Chip {
         let line = rect.height - if has_tag { TAG_HEIGHT } else { 0.0 };
         let size_max = if self.is_bare() { 0.0 } else { size_max.min(0.6 * line) };
         let fits = |font: &Font| font.size <= size_max && font.width(&text) + font.size / 4.0 <= room;
-        let font = SIZES.map(Font::bold).into_iter().find(fits).unwrap_or(Font::REGULAR);
-        let y = if has_tag { -font.size / 4.0 - 4.0 } else { 0.0 };
+        let font = font_size::up_to(size_max).map(Font::bold).find(fits).unwrap_or(Font::REGULAR);
+        let y = if has_tag { -font.size / 4.0 - space::S } else { 0.0 };
         if self.is_struck() {
-            let reach = (font.width(&text) / 2.0 + 6.0).min(room / 2.0);
+            let reach = (font.width(&text) / 2.0 + space::M).min(room / 2.0);
             let ends = [-1.0, 1.0].map(|side| Point { x: side * reach, y: y + 1.0 - side * font.size / 4.0 });
-            item.shapes.push(Shape::line(&ends, ink, (font.size / 16.0).max(1.0)));
+            item.shapes.push(Shape::line(
+                &ends,
+                ink,
+                if font.size > font_size::VALUE { line::THICK } else { line::THIN },
+            ));
         }
         item.write(canvas.fitted(&text, font, room), Point { x: 0.0, y }, font, Align::Middle, ink);
         if has_tag {
             let fitting = (room - 2.0 * GAP) / Font::sized(1.0).width(&tag);
-            let tag_font = Font::sized((0.55 * font.size).min(fitting).floor().max(Font::REGULAR.size));
+            let tag_font = Font::sized(font_size::at_most((font.size / 2.0 + 1.0).min(fitting)));
             item.write(tag, Point { x: 0.0, y: y + font.size + 1.0 }, tag_font, Align::Middle, ink);
         }
         item
@@ -125,14 +128,15 @@ impl Element for Tiles {
         // The longest text, in ems, gives all tiles one font.
         let ems = |chip: &Chip| Font::bold(1.0).width(&canvas.translate(&chip.text));
         let widest = self.chips.iter().filter(|chip| !chip.is_bare()).map(ems).fold(1.4, f64::max) + 0.3;
-        let across = (rect.width / as_length(self.columns)).min(WIDTH_MAX).min((widest - 1.0) * 3.5 * SIZES[0]);
+        let across =
+            (rect.width / as_length(self.columns)).min(WIDTH_MAX).min((widest - 1.0) * 3.5 * font_size::DISPLAY);
         let down = (rect.height / self.rows()).min(2.2 * across);
-        let width = across - (across / if self.links.is_empty() { 12.0 } else { 7.0 }).clamp(GAP, 4.0 * GAP);
+        let width = across - (across / if self.links.is_empty() { 12.0 } else { 7.0 }).clamp(GAP, space::XL);
         let height = (down - 2.0 * TITLE_HEIGHT).clamp(PREFERRED_HEIGHT, HEIGHT_MAX).min(0.8 * down).min(1.4 * width);
         let margin = ((down - height) / 2.0).min(TITLE_HEIGHT);
         let mut described = Vec::new();
         for (index, chip) in self.chips.iter().enumerate() {
-            let x = rect.centre.x + (as_length(index % self.columns) - as_length(self.columns - 1) / 2.0) * across;
+            let x = rect.centre.x + from_middle(index % self.columns, self.columns, across);
             let y = rect.centre.y + (as_length(index / self.columns) - (self.rows() - 1.0) / 2.0) * down;
             let key = chip.key.as_deref().unwrap_or("tile");
             let item = chip.tile(canvas, key, Rect { centre: Point { x, y }, width, height }, width / widest);

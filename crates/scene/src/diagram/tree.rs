@@ -5,6 +5,7 @@ use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW};
 use super::chip::Chip;
 use super::overlay::{Stroke, straight};
 use super::sizing::Sizing;
+use crate::graphics::scale::{radius, space, symbol};
 use crate::graphics::{Align, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
@@ -13,7 +14,7 @@ use consistory_kernel::ProcessId;
 /// The least and the greatest distance between the levels of a tree that grows downward.
 const LEVEL: (f64, f64) = (34.0, 84.0);
 /// The least gap between two leaves, which leaves room for outlines.
-const LEAF_GAP: f64 = 8.0;
+const LEAF_GAP: f64 = space::L;
 /// The height of a caption.
 const CAPTION: f64 = 20.0;
 /// The width of a leaf that is not a card, unless the root sets another.
@@ -132,7 +133,7 @@ impl Tree {
     /// stay in place.
     fn footer(&self) -> f64 {
         let has_outlines = self.has_cards() || self.any(|tree| tree.outline_label().is_some());
-        CAPTION + if has_outlines { CAPTION + 6.0 } else { 0.0 }
+        CAPTION + if has_outlines { CAPTION + space::M } else { 0.0 }
     }
 
     fn geometry(&self, sizing: &Sizing<'_>, rect: Rect) -> Geometry {
@@ -145,13 +146,13 @@ impl Tree {
             let top = rect.centre.y - f64::midpoint(fixed, level * depth) + CHIP_HEIGHT / 2.0;
             (Point { x: rect.centre.x - slot * leaves / 2.0, y: top }, slot, level)
         } else {
-            let root = if self.content == Content::Dot { 6.0 } else { leaf.0 / 2.0 };
+            let root = if self.content == Content::Dot { space::M } else { leaf.0 / 2.0 };
             let caption = f64::from(self.leaf_characters) * CHARACTER + LEAF_GAP;
             let level = (rect.width - root - leaf.0 / 2.0 - caption - LEAF_GAP) / depth.max(1.0);
             let slot = (rect.height / leaves).min(2.0 * leaf.1);
             (Point { x: rect.left() + root, y: rect.centre.y - slot * leaves / 2.0 }, slot, level)
         };
-        let caption_width = if is_downward { slot - 2.0 } else { f64::from(self.leaf_characters) * CHARACTER };
+        let caption_width = if is_downward { slot - space::XXS } else { f64::from(self.leaf_characters) * CHARACTER };
         Geometry { is_downward, origin, slot, level, depth, leaf, caption_width }
     }
 
@@ -179,12 +180,12 @@ impl Tree {
             let size = caption.rect_at(canvas, centre, geometry.caption_width);
             let rect = if geometry.is_downward {
                 Rect {
-                    centre: Point { y: own.bottom() + CAPTION / 2.0 + 2.0, ..centre },
-                    height: CAPTION - 2.0,
+                    centre: Point { y: own.bottom() + CAPTION / 2.0 + space::XXS, ..centre },
+                    height: CAPTION - space::XXS,
                     ..size
                 }
             } else {
-                Rect { centre: Point { x: own.right() + 5.0 + size.width / 2.0, ..centre }, ..size }
+                Rect { centre: Point { x: own.right() + space::S + size.width / 2.0, ..centre }, ..size }
             };
             canvas.reserved.captions.extend(self.has_cards().then_some(Rect { width: geometry.caption_width, ..rect }));
             caption.paint(canvas, &format!("{}/caption", self.key), rect, Align::Middle);
@@ -199,13 +200,13 @@ impl Tree {
             Content::Card(id) => canvas.place_at(*id, centre),
             Content::Chip(chip) => {
                 let room = if geometry.is_downward { geometry.slot * as_length(self.leaves()) } else { f64::MAX };
-                let rect = chip.rect_at(canvas, centre, room - 2.0);
+                let rect = chip.rect_at(canvas, centre, room - space::XXS);
                 chip.paint(canvas, &self.key, rect, Align::Middle);
                 rect
             }
             Content::Dot => {
-                let mut item = Item::new(&self.key, Rect { centre, width: 6.0, height: 6.0 });
-                item.shapes.push(Shape::circle(centre, 3.0).filled(Ink::Tone(self.edge.tone)));
+                let mut item = Item::new(&self.key, Rect::square(centre, symbol::SMALL_DOT));
+                item.shapes.push(Shape::circle(centre, symbol::SMALL_DOT).filled(Ink::Tone(self.edge.tone)));
                 let rect = item.bounds;
                 canvas.add(Layer::Content, item);
                 rect
@@ -232,11 +233,11 @@ impl Tree {
         canvas.add(Layer::Lines, item);
         if let Some(label) = &self.edge_label {
             let middle = start.toward(bend, 0.5);
-            let side = |offset: f64| if offset < 0.0 { -8.0 } else { 8.0 };
+            let side = |offset: f64| if offset < 0.0 { -space::L } else { space::L };
             let centre = if geometry.is_downward {
-                Point { x: middle.x + side(bend.x - start.x), y: middle.y - 7.0 }
+                Point { x: middle.x + side(bend.x - start.x), y: middle.y - space::M }
             } else {
-                Point { x: middle.x - 6.0, y: middle.y + side(bend.y - start.y) }
+                Point { x: middle.x - space::M, y: middle.y + side(bend.y - start.y) }
             };
             canvas.float(&format!("{key}/label"), Chip::from(label.clone()).tone(Tone::Muted), vec![centre], false);
         }
@@ -244,20 +245,21 @@ impl Tree {
 
     fn paint_outline(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, bounds: Rect) {
         let Some((stroke, _)) = &self.outline else { return };
-        let (rect, key) = (bounds.expanded(3.0), format!("{}/outline", self.key));
+        let (rect, key) = (bounds.expanded(space::XS), format!("{}/outline", self.key));
         let mut item = Item::new(&key, rect);
-        let shape = Shape::rounded(rect, 8.0).tinted(stroke.tone);
+        let shape = Shape::rounded(rect, radius::CARD).tinted(stroke.tone);
         item.shapes.push(if self.outline_label().is_some() { stroke.apply(shape) } else { shape });
         canvas.add(Layer::Frames, item);
         let Some(label) = self.outline_label() else { return };
         let chip = Chip::from(label.clone()).tone(stroke.tone);
-        let half = chip.natural_width(canvas) / 2.0 + 4.0;
+        let half = chip.natural_width(canvas) / 2.0 + space::S;
         let centres = if geometry.is_downward {
-            [rect.bottom() + 10.0, rect.top() - 10.0].map(|y| Point { y, ..rect.centre }).into()
+            [rect.bottom() + space::L, rect.top() - space::L].map(|y| Point { y, ..rect.centre }).into()
         } else {
-            let inside = [rect.top() + 10.0, rect.bottom() - 10.0].map(|y| Point { x: rect.left() + half, y });
-            let before = |away: f64| [-9.0, 9.0].map(|y| Point { x: rect.left() - half - away, y: rect.centre.y + y });
-            [inside, before(0.0), before(20.0), before(40.0), before(60.0)].concat()
+            let inside = [rect.top() + space::L, rect.bottom() - space::L].map(|y| Point { x: rect.left() + half, y });
+            let before =
+                |away: f64| [-space::L, space::L].map(|y| Point { x: rect.left() - half - away, y: rect.centre.y + y });
+            inside.into_iter().chain((0..4).flat_map(|steps| before(f64::from(steps) * CAPTION))).collect()
         };
         canvas.float(&format!("{key}/label"), chip, centres, true);
     }
@@ -292,9 +294,9 @@ struct Geometry {
 impl Geometry {
     fn at(&self, slot: f64, level: f64) -> Point {
         // Cards are wider than the levels of a sideways tree are apart, so the other levels leave room for them.
-        let is_crowded = !self.is_downward && level < self.depth && self.level < self.leaf.0 / 2.0 + 14.0;
+        let is_crowded = !self.is_downward && level < self.depth && self.level < self.leaf.0 / 2.0 + space::XL;
         let step = if is_crowded {
-            (self.level * self.depth - self.leaf.0 / 2.0 - 14.0) / (self.depth - 1.0).max(1.0)
+            (self.level * self.depth - self.leaf.0 / 2.0 - space::XL) / (self.depth - 1.0).max(1.0)
         } else {
             self.level
         };
@@ -313,9 +315,9 @@ impl Element for Tree {
         let leaf = self.leaf(sizing);
         if self.width(sizing) > width + 0.5 {
             return as_length(self.leaves())
-                * if self.has_cards() { leaf.1 + sizing.abridge((LEAF_GAP, LEAF_GAP - 2.0)) } else { ROW };
+                * if self.has_cards() { leaf.1 + sizing.abridge((LEAF_GAP, LEAF_GAP - space::XXS)) } else { ROW };
         }
-        let level = if self.content == Content::Dot { LEVEL.0 - 10.0 } else { LEVEL.0 };
+        let level = if self.content == Content::Dot { LEVEL.0 - space::L } else { LEVEL.0 };
         f64::midpoint(CHIP_HEIGHT, leaf.1) + self.footer() + as_length(self.depth()) * level
     }
 

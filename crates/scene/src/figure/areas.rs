@@ -1,5 +1,6 @@
 //! Divides the view's space between the clients and the cards, and arranges cards in rows or a grid.
 
+use crate::graphics::scale::space;
 use crate::graphics::variant::CLIENT_SIZE_MIN;
 use crate::graphics::{Variant, as_length, whole};
 use crate::layout::Point;
@@ -9,7 +10,7 @@ use consistory_kernel::ProcessId;
 /// The margin at the edges of the view.
 pub(super) const MARGIN: f64 = 18.0;
 /// The gap between two clients.
-const CLIENT_GAP: f64 = 12.0;
+const CLIENT_GAP: f64 = space::XL;
 /// The maximum fraction of the view that the clients may take.
 const CLIENTS_FRACTION_MAX: f64 = 0.4;
 /// The minimum width of a card that fits a name.

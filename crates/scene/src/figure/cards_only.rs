@@ -4,6 +4,7 @@ use super::Viewport;
 use super::areas::{Area, MARGIN, clients, grid, mini_width, rows, tiny_width};
 use super::layout::{Boxes, HINT_HEIGHT_MIN, Layout, MARGIN_TOP};
 use crate::graphics::Variant;
+use crate::graphics::scale::space;
 use crate::layout::{self, Point};
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -19,7 +20,7 @@ const ROWS_STRETCH_MAX: f64 = 2.6;
 /// The smallest scale of a [`Variant::Mini`] card at which its role is legible.
 const MINI_SCALE_MIN: f64 = 0.96;
 /// The margin of a view that is too small for a ring.
-const MARGIN_SMALL: f64 = 6.0;
+const MARGIN_SMALL: f64 = space::M;
 
 /// The width reserved for the corner button in a view that is too small for a ring.
 const CORNER_BUTTON_WIDTH: f64 = 32.0;

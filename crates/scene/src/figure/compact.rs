@@ -5,13 +5,15 @@ use super::plan::note_height;
 use super::{Figure, Layout, Plan, Viewport};
 use crate::diagram::canvas::CHARACTER;
 use crate::diagram::{Arrangement, Diagram};
+use crate::graphics::scale::{client, space};
+use crate::graphics::variant::CLIENT;
 use crate::graphics::{Variant, as_length, whole};
 use crate::layout::{self, Point};
 use crate::{Rect, Scene, Text};
 use consistory_kernel::ProcessId;
 
 /// The margin at the edges of the view, and the least gap between two boxes.
-pub(super) const GAP: f64 = 6.0;
+pub(super) const GAP: f64 = space::M;
 /// The narrowest view for which diagrams are designed, and the narrowest for logs.
 const DIAGRAM_WIDTH_MIN: f64 = 320.0;
 const LOGS_WIDTH_MIN: f64 = 260.0;
@@ -22,11 +24,6 @@ const CARDS: [(Variant, &[(f64, f64)]); 2] = [
     (Variant::Heading, &[(148.0, 24.0), (124.0, 16.0), (108.0, GAP)]),
     (Variant::Name, &[(96.0, 12.0), (80.0, GAP), (68.0, GAP)]),
 ];
-/// The size of a client that shows its last operation, and the least size of one that shows only that operation's state.
-const CLIENT: (f64, f64) = (166.0, 52.0);
-const SMALL_CLIENT: (f64, f64) = (80.0, 28.0);
-/// The width of a small client if there is room.
-const SMALL_CLIENT_WIDTH_MAX: f64 = CLIENT.0;
 /// The least height of a view whose clients show their last operation.
 const CLIENT_VIEW_HEIGHT_MIN: f64 = 280.0;
 /// The greatest ratio between the horizontal and the vertical extent of the cards' centres.
@@ -98,13 +95,13 @@ fn small_cards(scene: &Scene, width: f64, height: f64) -> Option<Layout> {
 /// Places the clients in rows at the bottom of the view.
 fn clients(scene: &Scene, width: f64, height: f64) -> Boxes {
     let count = scene.clients.len();
-    let rows = count.div_ceil(whole((width - GAP) / (SMALL_CLIENT.0 + GAP)).max(1));
+    let rows = count.div_ceil(whole((width - GAP) / (client::WIDTH_MIN + GAP)).max(1));
     let columns = count.div_ceil(rows.max(1)).max(1);
     let pitch = (width - GAP) / as_length(columns);
     let (client_width, client_height) = if rows == 1 && pitch - GAP >= CLIENT.0 && height >= CLIENT_VIEW_HEIGHT_MIN {
         CLIENT
     } else {
-        ((pitch - GAP).min(SMALL_CLIENT_WIDTH_MAX), SMALL_CLIENT.1)
+        ((pitch - GAP).min(client::WIDTH), client::HEIGHT)
     };
     let place = |(index, id): (usize, ProcessId)| {
         let x = GAP / 2.0 + pitch * (as_length(index % columns) + 0.5);

@@ -1,14 +1,15 @@
 //! Decides where the badge and the role go on a small card, so that neither is truncated.
 
 use crate::Card;
+use crate::graphics::scale::{font_size, space};
 use crate::graphics::{Font, Variant};
 
 /// The width that a card's timer takes from the name's line.
 pub(super) const TIMER_ROOM: f64 = 14.0;
 /// The gap between two texts on a line.
-const GAP: f64 = 2.0;
-/// The font of a node's name, which is serif and no wider than this one.
-const NAME_FONT: Font = Font::sized(14.0);
+const GAP: f64 = space::XXS;
+/// The font of a node's name.
+const NAME_FONT: Font = Font::sized(font_size::BODY);
 const FONT: Font = Font::REGULAR;
 
 /// The position of a badge, at the right side of its card.

@@ -4,6 +4,7 @@ use super::router::Router;
 use crate::diagram::canvas::Placed;
 use crate::diagram::routing::{Port, Reserved};
 use crate::diagram::sizing::Sizing;
+use crate::graphics::scale::space;
 use crate::graphics::{Variant, as_length};
 use crate::layout::Point;
 use crate::{Rect, Route};
@@ -142,7 +143,7 @@ impl Layout {
         }
         self.routes.0.resize(self.ports.len().pow(2), OnceCell::new());
         self.router = Router {
-            area: Rect::from_top_left(0.0, 0.0, self.width, self.note_top).expanded(-2.0),
+            area: Rect::from_top_left(0.0, 0.0, self.width, self.note_top).expanded(-space::XXS),
             cards: self.boxes().filter_map(|(id, _)| self.outline(*id)).collect(),
             content: [&self.reserved.content[..], &self.reserved.timelines, &self.reserved.captions, &[self.buttons()]]
                 .concat(),

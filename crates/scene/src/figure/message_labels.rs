@@ -2,6 +2,7 @@
 
 use super::layout::Layout;
 use crate::Rect;
+use crate::graphics::scale::space;
 use crate::layout::Point;
 
 /// With more messages in flight than this, a label for each is unreadable.
@@ -21,7 +22,7 @@ pub fn place_message_label(
     covered: &[Rect],
 ) -> Option<Rect> {
     let (height, radius) = (MESSAGE_LABEL_HEIGHT * layout.scale, layout.glyph());
-    let (right, down) = (radius + 4.0 + width / 2.0, radius + 3.0 + height / 2.0);
+    let (right, down) = (radius + space::S + width / 2.0, radius + space::XS + height / 2.0);
     let shift = width / 2.0 - radius;
     let sideways = [(right, 0.0), (-right, 0.0)];
     let vertical = [0.0, shift, -shift, radius, -radius].map(|x| [(x, -down), (x, down)]);

@@ -27,6 +27,8 @@ mod transition;
 
 pub use crate::diagram::gestures::LaneControl;
 pub use crate::diagram::routing::ROUTE_LENGTH_MIN;
+#[doc(hidden)]
+pub use crate::graphics::LaneGrid;
 pub use crate::graphics::{
     Align, CellMetrics, Font, Ink, Item, Link, Shape, Target, TextLine, TimerMark, Variant, Vocabulary,
 };

@@ -5,6 +5,7 @@ use super::drawing::Drawing;
 use super::layout::{Layout, MARGIN_TOP};
 use super::partition::{Partition, PartitionLine, is_drawn_as_links};
 use crate::graphics::card_parts::{cross, tag};
+use crate::graphics::scale::{dashes, line, opacity, radius, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{KeyRingGeometry, Rect, Route, Scene, Tone};
@@ -12,8 +13,6 @@ use consistory_kernel::ProcessId;
 
 /// The width of the band that a partition line needs.
 pub(super) const PARTITION_WIDTH: f64 = 12.0;
-/// The opacity of the tint of a partition's side.
-const SIDE_OPACITY: f64 = 0.09;
 /// The width of the blocks of queued work above a card.
 const QUEUE_WIDTH: f64 = 40.0;
 
@@ -40,17 +39,16 @@ impl LinkKind {
     }
 
     fn shapes(self, line: Shape, middle: Point) -> Vec<Shape> {
-        let dashed = |line: Shape, ink, width, dashes| Shape { dashes: Some(dashes), ..line.stroked(ink, width) };
-        let (bad, warning) = (Ink::Tone(Tone::Bad), Ink::Tone(Tone::Warning));
+        let bad = Ink::Tone(Tone::Bad);
+        let warning = Ink::Tone(Tone::Warning);
         match self {
-            Self::Neighbours => vec![line.stroked(Ink::LineStrong, 1.0)],
-            Self::Flapping => vec![dashed(line, warning, 2.0, "2 6")],
-            Self::Late => vec![dashed(line, warning, 1.0, "2 4")],
+            Self::Neighbours => vec![line.stroked(Ink::LineStrong, line::THIN)],
+            Self::Flapping => vec![line.stroked(warning, line::THICK).patterned(dashes::DOTTED)],
+            Self::Late => vec![line.stroked(warning, line::THIN).patterned(dashes::DOTTED)],
             Self::Cut => {
-                let line = Shape { stroke_opacity: 0.7, ..dashed(line, bad, 1.3, "2 4") };
-                vec![line, cross(Rect::square(middle, 5.0), 2.2)]
+                vec![line.stroked(bad, line::REGULAR).patterned(dashes::DOTTED).faded(opacity::STRONG), cross(middle)]
             }
-            Self::Partition => vec![dashed(line, bad, 2.5, "5 6")],
+            Self::Partition => vec![line.stroked(bad, line::HEAVY).patterned(dashes::LONG)],
         }
     }
 }
@@ -70,16 +68,16 @@ impl Drawing {
         if let Some(geometry) = key_ring.and_then(|(keys, (_, card))| keys.geometry(ring, card.scaled(unit))) {
             drawing.items.push(hash_ring(&geometry, &centre));
         } else if layout.is_ring && layout.cards.len() > 2 && scene.links.is_empty() && layout.ring_fits() {
-            drawing.add("ring", vec![Shape::ellipse(ring).stroked(Ink::Line, 1.0)]);
+            drawing.add("ring", vec![Shape::ellipse(ring).stroked(Ink::Line, line::THIN)]);
         }
         let links = scene.links.iter().filter_map(|(one, other)| Some([centre(*one)?, centre(*other)?]));
         drawing.add("links", LinkKind::Neighbours.shapes(Shape::segments(links), Point::default()));
         if let Some(card) = selected.and_then(|id| scene.card(id)) {
             let ties = card.ties.iter().filter_map(|other| Some([centre(card.id)?, centre(*other)?]));
-            drawing.add("ties", vec![Shape::segments(ties).stroked(Ink::Focus, 2.0)]);
+            drawing.add("ties", vec![Shape::segments(ties).stroked(Ink::Focus, line::THICK)]);
         }
         let queues = Shape::segments(queues(scene, layout).into_iter()).stroked(Ink::Tone(Tone::Warning), QUEUE_WIDTH);
-        drawing.add("queues", vec![Shape { stroke_opacity: 0.5, ..queues }]);
+        drawing.add("queues", vec![queues.faded(opacity::HALF)]);
         drawing
     }
 
@@ -107,13 +105,7 @@ impl Drawing {
                 let centre = at(route, visible_part(route, layout, 0.62));
                 let half = Font::REGULAR.width(latency) / 2.0;
                 let x = centre.x.min(layout.width / layout.scale - half).max(half);
-                item.write(
-                    latency.clone(),
-                    Point { x, ..centre },
-                    Font::REGULAR,
-                    Align::Middle,
-                    Ink::Tone(Tone::Warning),
-                );
+                item.write_centred(latency.clone(), Point { x, ..centre }, Font::REGULAR, Ink::Tone(Tone::Warning));
                 item.texts.iter_mut().for_each(|line| line.has_halo = true);
             }
             drawing.items.push(item);
@@ -123,7 +115,10 @@ impl Drawing {
             let is_both_ways = cuts.contains(&(to, from));
             let Some((mut item, route)) = link(LinkKind::Cut, "cut", from, to) else { continue };
             if !is_both_ways {
-                item.shapes.push(Shape::arrowhead(at(route, 0.9), at(route, 1.0), 8.0).filled(Ink::Tone(Tone::Bad)));
+                item.shapes.push(
+                    Shape::arrowhead(at(route, 0.9), at(route, 1.0), symbol::LARGE_ARROWHEAD)
+                        .filled(Ink::Tone(Tone::Bad)),
+                );
             }
             if !is_both_ways || from < to {
                 drawing.items.push(item);
@@ -161,11 +156,11 @@ impl Drawing {
     pub fn of_sides(partition: &Partition, layout: &Layout) -> Self {
         let mut drawing = Self::over(layout);
         for (index, outlines) in partition.sides.iter().enumerate().skip(1) {
-            let mut side = Shape { fill: Some((Ink::Tone(Tone::Muted), SIDE_OPACITY)), ..Shape::polyline(&[]) };
+            let mut side = Shape::polyline(&[]).shaded(Ink::Tone(Tone::Muted), opacity::SHADE);
             for outline in outlines {
                 let points: Vec<Point> = outline.iter().map(|point| shrunk(*point, layout)).collect();
                 let shape = if partition.is_straight {
-                    Shape::rounded(Rect::around_points(&points), 14.0)
+                    Shape::rounded(Rect::around_points(&points), radius::AREA)
                 } else {
                     Shape::polygon(&points)
                 };
@@ -215,7 +210,7 @@ fn visible_part(route: &Route, layout: &Layout, best: f64) -> f64 {
     let mut parts =
         (0..20).map(|step| f64::from(step) / 40.0).flat_map(|shift| [(best + shift).min(1.0), best - shift]);
     parts
-        .find(|part| layout.boxes().all(|(_, card)| card.distance(route.at(*part)) > 9.0 * layout.scale))
+        .find(|part| layout.boxes().all(|(_, card)| card.distance(route.at(*part)) > space::L * layout.scale))
         .unwrap_or(best)
 }
 
@@ -225,19 +220,19 @@ fn shrunk(point: Point, layout: &Layout) -> Point {
 }
 
 fn key_marker(at: Point) -> Shape {
-    Shape::circle(at, 3.0).filled(Ink::Text)
+    Shape::circle(at, symbol::SMALL_DOT).filled(Ink::Text)
 }
 
 fn node_marker(at: Point) -> Shape {
-    Shape::circle(at, 4.0).filled(Ink::Card).stroked(Ink::LineStrong, 1.0)
+    Shape::circle(at, symbol::DOT).filled(Ink::Card).stroked(Ink::LineStrong, line::THIN)
 }
 
 /// Draws the hash ring: its keys, and a marker for each node with a line to the `centre` of its card.
 fn hash_ring(geometry: &KeyRingGeometry<'_>, centre: &dyn Fn(ProcessId) -> Option<Point>) -> Item {
     let mut item = Item::new("keys", geometry.circle);
     let spokes = geometry.nodes.iter().filter_map(|(id, marker)| Some([*marker, centre(*id)?]));
-    item.shapes.push(Shape::segments(spokes).stroked(Ink::Line, 1.0));
-    item.shapes.push(Shape::ellipse(geometry.circle).stroked(Ink::LineStrong, 1.0));
+    item.shapes.push(Shape::segments(spokes).stroked(Ink::Line, line::THIN));
+    item.shapes.push(Shape::ellipse(geometry.circle).stroked(Ink::LineStrong, line::THIN));
     item.shapes.extend(geometry.nodes.iter().map(|(_, at)| node_marker(*at)));
     item.shapes.extend(geometry.keys.iter().copied().map(key_marker));
     item.shapes.retain(|shape| !shape.path.is_empty());

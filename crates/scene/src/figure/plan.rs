@@ -5,20 +5,19 @@ use super::{Figure, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Viewport};
 use crate::diagram::canvas::{CHARACTER, Canvas};
 use crate::diagram::sizing::Sizing;
 use crate::diagram::{Block, CardDetail, Diagram, Label, Priority, bracket};
+use crate::graphics::scale::{breakpoint, font_size};
 use crate::graphics::{Font, Variant};
 use crate::{Rect, Scene, Text, Tone};
 
 /// The regular and the tight margin at the sides and the bottom of a diagram. With the tight one, three cards fit side
 /// by side on a phone of 360 px.
 const MARGIN: (f64, f64) = (8.0, 3.0);
-/// The least width of a view in which a diagram that fills it has the regular margin.
-const ROOMY_WIDTH: f64 = 500.0;
 /// The greatest width of a diagram of blocks, in unscaled CSS pixels. A wider one would only stretch its frames.
 const WIDTH_MAX: f64 = 1_320.0;
 /// The total length of the lines that are reserved for a diagram's note.
 const NOTE_LENGTH: f64 = 1_000.0;
 /// The font of a diagram's note.
-const NOTE_FONT: Font = Font { size: 13.0, is_bold: false };
+const NOTE_FONT: Font = Font::sized(font_size::BODY);
 /// The greatest number of nodes for which cards keep their role.
 const HEADINGS_MAX: usize = 12;
 /// The most that a room for messages exceeds its least height.
@@ -53,7 +52,7 @@ impl<'a> Plan<'a> {
     pub(super) fn best(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
         if let Some(own) = diagram.arrangement() {
             let arrangement = viewport.arrangement.unwrap_or(own);
-            let is_tight = viewport.width < ROOMY_WIDTH * viewport.scale;
+            let is_tight = viewport.width < breakpoint::ROOMY * viewport.scale;
             return Self::new(
                 Sizing { is_tight, arrangement, ..Sizing::new(scene, Variant::Heading, 1.0) },
                 diagram,

@@ -175,7 +175,7 @@ impl Router {
                 break;
             }
             let next = route.at(f64::from(sample) / f64::from(SAMPLES));
-            let (step, point) = (length(next.x - last.x, next.y - last.y), Rect::square(last.toward(next, 0.5), 0.0));
+            let (step, point) = (last.distance(next), Rect::square(last.toward(next, 0.5), 0.0));
             let nearest = |boxes: &[Rect]| boxes.iter().map(|rect| rect.gap(point)).fold(f64::INFINITY, f64::min);
             let (card, content) = (nearest(&self.cards), nearest(&self.content));
             // A corner of a card can lie between two samples.

@@ -2,15 +2,15 @@
 
 use super::drawing::Drawing;
 use super::{collisions, texts};
+use crate::graphics::scale::{height, line, radius};
 use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Rect, Tone, length};
+use crate::{Rect, Tone};
 
-const CORNER_RADIUS: f64 = 9.0;
 /// The space on each side of a label's text.
 const PADDING: Point = Point { x: 7.0, y: 3.5 };
 /// The height that a second line adds to a label.
-const NOTE_HEIGHT: f64 = 14.0;
+const NOTE_HEIGHT: f64 = height::TEXT;
 /// The length of an arrowhead, to which twice the width of its line is added.
 const ARROWHEAD: f64 = 4.0;
 
@@ -75,7 +75,7 @@ impl Schematic {
     /// Draws a faint border around things that belong together.
     pub fn frame(&mut self, rect: Rect) {
         let mut item = self.item(rect);
-        item.shapes.push(Shape::rounded(rect, CORNER_RADIUS).stroked(Ink::Line, 1.0));
+        item.shapes.push(Shape::rounded(rect, radius::CARD).stroked(Ink::Line, line::THIN));
         self.drawing.items.push(item);
     }
 
@@ -88,11 +88,13 @@ impl Schematic {
 
     /// Draws a label in the given box.
     pub fn node(&mut self, rect: Rect, label: Label) {
-        let outline = Shape::rounded(rect, CORNER_RADIUS);
+        let outline = Shape::rounded(rect, radius::CARD);
         let (shape, ink) = match label.style {
             Style::Solid(tone) => (outline.filled(Ink::Tone(tone)), Ink::Upon(tone)),
-            Style::Outlined(tone) => (outline.filled(Ink::Card).stroked(Ink::of_text(tone), 1.5), Ink::of_text(tone)),
-            Style::Dashed => (outline.stroked(Ink::Soft, 1.0).dashed(), Ink::Soft),
+            Style::Outlined(tone) => {
+                (outline.filled(Ink::Card).stroked(Ink::of_text(tone), line::REGULAR), Ink::of_text(tone))
+            }
+            Style::Dashed => (outline.stroked(Ink::Soft, line::THIN).dashed(), Ink::Soft),
             Style::Bare(tone) => (outline.filled(Ink::Paper), Ink::of_text(tone)),
         };
         let first = Point { y: rect.centre.y - label.note_height() / 2.0, ..rect.centre };
@@ -109,8 +111,8 @@ impl Schematic {
         let [ref earlier @ .., before, tip] = *points else { return };
         let head = ARROWHEAD + 2.0 * width;
         // The line stops inside the head, whose tip it would otherwise blunt.
-        let end = tip.toward(before, (head - 1.0) / length(tip.x - before.x, tip.y - before.y).max(head));
-        let line = Shape::rounded_polyline(&[earlier, &[before, end]].concat(), CORNER_RADIUS);
+        let end = tip.toward(before, (head - 1.0) / before.distance(tip).max(head));
+        let line = Shape::rounded_polyline(&[earlier, &[before, end]].concat(), radius::CARD);
         let ink = Ink::of_text(tone);
         let mut item = self.item(Rect::around_points(points));
         item.shapes = vec![line.stroked(ink, width), Shape::arrowhead(before, tip, head).filled(ink)];
@@ -120,7 +122,7 @@ impl Schematic {
     /// Draws a dashed line through points.
     pub fn link(&mut self, points: &[Point]) {
         let mut item = self.item(Rect::around_points(points));
-        item.shapes.push(Shape::rounded_polyline(points, CORNER_RADIUS).stroked(Ink::Text, 2.0).dashed());
+        item.shapes.push(Shape::rounded_polyline(points, radius::CARD).stroked(Ink::Text, line::THICK).dashed());
         self.drawing.items.push(item);
     }
 

@@ -5,6 +5,7 @@
 
 use super::Figure;
 use crate::Rect;
+use crate::graphics::scale::space;
 use crate::graphics::{Fill, Item};
 use crate::layout::Point;
 
@@ -98,7 +99,7 @@ impl Transition {
         let shown = if phase < 1.0 { &self.changes[..] } else { &[] };
         shown.iter().map(move |(motion, Place { item, scale })| {
             let origin = Point { x: item.origin.x * scale, y: item.origin.y * scale };
-            let whole = item.bounds.centred().expanded(2.0);
+            let whole = item.bounds.centred().expanded(space::XXS);
             let resting = Sprite { item, origin, scale: *scale, opacity: 1.0, visible: whole };
             let left = 1.0 - phase;
             match motion {

@@ -1,14 +1,15 @@
 //! The parts that all forms of a card share: its border, its role and the tags on its edge.
 
+use super::scale::{dashes, font_size, line, space, symbol};
 use super::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Card, Emphasis, Rect, Status, Tone};
+use crate::{Card, Emphasis, Rect, Status, Text, Tone};
 
 /// The distance between the lines that hatch a paused card.
 const HATCH: f64 = 9.0;
 /// The height of a tag, and the space between its text and its ends.
-const TAG_HEIGHT: f64 = 16.0;
-const TAG_PADDING: f64 = 5.0;
+const TAG_HEIGHT: f64 = font_size::SMALL + space::S;
+const TAG_PADDING: f64 = space::M;
 
 impl Card {
     /// Returns whether the node is crashed or not a member.
@@ -53,7 +54,7 @@ pub(crate) fn background(card: &Card, rect: Rect, radius: f64) -> Vec<Shape> {
             let ends = [start.max(area.left()), (start + area.height).min(area.right())];
             ends.map(|x| Point { x, y: area.bottom() - (x - start) })
         };
-        shapes.push(Shape::segments(starts.take_while(|x| *x < area.right()).map(line)).stroked(Ink::Line, 1.0));
+        shapes.push(Shape::segments(starts.take_while(|x| *x < area.right()).map(line)).stroked(Ink::Line, line::THIN));
     }
     shapes
 }
@@ -62,18 +63,29 @@ pub(crate) fn background(card: &Card, rect: Rect, radius: f64) -> Vec<Shape> {
 pub(crate) fn border(card: &Card, rect: Rect, radius: f64, mark: Option<Tone>) -> Shape {
     let emphasis = if card.is_down() { Emphasis::Plain } else { card.emphasis };
     let width = match emphasis {
-        Emphasis::Strong => 2.5,
-        Emphasis::Plain if mark.is_none() => 1.0,
-        Emphasis::Plain | Emphasis::Tentative => 2.0,
+        Emphasis::Strong => line::HEAVY,
+        Emphasis::Plain if mark.is_none() => line::THIN,
+        Emphasis::Plain | Emphasis::Tentative => line::THICK,
     };
     let own = if emphasis == Emphasis::Plain { Ink::LineStrong } else { Ink::Tone(card.tone) };
     let is_dashed = emphasis == Emphasis::Tentative || card.status == Status::Absent;
     let line = Shape::rounded(rect.expanded(-0.5), radius).stroked(mark.map_or(own, Ink::Tone), width);
-    Shape { dashes: is_dashed.then_some("6 4"), is_border: true, ..line }
+    Shape { dashes: is_dashed.then_some(dashes::LONG), is_border: true, ..line }
 }
 
-/// Returns the cross of a crashed node or a lost message, from corner to corner of a box.
-pub(crate) fn cross(rect: Rect, width: f64) -> Shape {
+/// Returns the cross of a crashed node or a lost message in its usual size.
+pub(crate) fn cross(centre: Point) -> Shape {
+    cross_in(Rect::square(centre, symbol::CROSS), line::THICK)
+}
+
+/// Returns a cross in a circle, which hides the lines behind it.
+pub(crate) fn circled_cross(centre: Point, radius: f64, scale: f64) -> [Shape; 2] {
+    let circle = Shape::circle(centre, radius).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), line::THIN * scale);
+    [circle, cross_in(Rect::square(centre, 0.4 * radius), line::REGULAR * scale)]
+}
+
+/// Returns a cross from corner to corner of a box.
+pub(crate) fn cross_in(rect: Rect, width: f64) -> Shape {
     let diagonal = |from: f64, to: f64| [Point { x: rect.left(), y: from }, Point { x: rect.right(), y: to }];
     let diagonals = [diagonal(rect.top(), rect.bottom()), diagonal(rect.bottom(), rect.top())];
     Shape::segments(diagonals.into_iter()).stroked(Ink::Tone(Tone::Bad), width)
@@ -84,7 +96,20 @@ pub(crate) fn tag(text: String, tone: Tone, left: f64, y: f64) -> Item {
     let width = Font::REGULAR.width(&text) + 2.0 * TAG_PADDING;
     let mut item = Item::at("tag", Rect::from_top_left(left, y - TAG_HEIGHT / 2.0, width, TAG_HEIGHT));
     let pill = Shape::rounded(item.bounds.centred(), TAG_HEIGHT / 2.0);
-    item.shapes.push(pill.filled(Ink::Card).stroked(Ink::Tone(tone), 1.0));
+    item.shapes.push(pill.filled(Ink::Card).stroked(Ink::Tone(tone), line::THIN));
     item.write(text, Point::default(), Font::REGULAR, Align::Middle, Ink::of_text(tone));
     item
+}
+
+/// Returns a tag for each fault of a node, in a row that starts at `start`.
+pub(crate) fn fault_tags(card: &Card, start: Point, translate: &dyn Fn(&Text) -> String) -> Vec<Item> {
+    let mut left = start.x;
+    let mut tags = Vec::new();
+    for fault in card.health.labels() {
+        let tag = tag(translate(&fault.text), Tone::Bad, left, start.y);
+        left = tag.bounds.right() + space::XXS;
+        let title = Some(translate(&Text::key(fault.explanation)));
+        tags.push(Item { key: fault.explanation.to_owned(), title, ..tag });
+    }
+    tags
 }

@@ -5,6 +5,8 @@
 
 mod advances;
 
+use super::scale::{TOLERANCE, font_size, space};
+
 /// The size and weight of text in the bundled face.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
@@ -19,10 +21,10 @@ impl Font {
     /// The file of the bundled face, a subset of Inter under the SIL Open Font License 1.1.
     pub const WOFF2: &[u8] = include_bytes!("../../font/inter.woff2");
     /// The smallest text of a diagram.
-    pub const REGULAR: Self = Self::sized(12.0);
-    pub(crate) const BOLD: Self = Self { size: 12.0, is_bold: true };
-    pub(crate) const HEADING: Self = Self { size: 13.0, is_bold: true };
-    pub(crate) const LARGE: Self = Self::sized(18.0);
+    pub const REGULAR: Self = Self::sized(font_size::SMALL);
+    pub(crate) const BOLD: Self = Self::bold(font_size::SMALL);
+    pub(crate) const HEADING: Self = Self::bold(font_size::BODY);
+    pub(crate) const LARGE: Self = Self::sized(font_size::VALUE);
 
     /// Creates a font of regular weight.
     pub const fn sized(size: f64) -> Self {
@@ -31,7 +33,7 @@ impl Font {
 
     /// Returns the distance between two lines.
     pub fn line_height(self) -> f64 {
-        self.size + 5.0
+        self.size + space::S
     }
 
     /// Returns the width of a character: exact if the face has it, and otherwise a generous estimate for system fonts.
@@ -61,9 +63,20 @@ impl Font {
         text.chars().map(|character| self.advance(character)).sum()
     }
 
+    pub(crate) fn fits(self, text: &str, width: f64) -> bool {
+        self.width(text) <= width + TOLERANCE
+    }
+
+    /// Returns the largest font of its weight, up to its own size, in which a text fits a width. If there is none, returns
+    /// the smallest regular font.
+    pub(crate) fn shrunk_to_fit(self, text: &str, width: f64) -> Self {
+        let mut fonts = font_size::up_to(self.size).map(|size| Self { size, ..self });
+        fonts.find(|font| font.fits(text, width)).unwrap_or(Self::REGULAR)
+    }
+
     /// Returns a text, truncated with an ellipsis if it is wider than `width`.
     pub fn truncate(self, text: &str, width: f64) -> String {
-        if text.is_empty() || self.width(text) <= width + 0.01 {
+        if text.is_empty() || self.fits(text, width) {
             return text.to_owned();
         }
         let mut used = self.advance('…');
@@ -85,7 +98,7 @@ impl Font {
             if (previous == ' ' || is_wide(previous) || is_wide(character)) && !is_closing && previous != '（' {
                 last_break = line.len();
             }
-            if character != ' ' && used + self.advance(character) > width + 0.01 && !line.is_empty() {
+            if character != ' ' && used + self.advance(character) > width + TOLERANCE && !line.is_empty() {
                 let rest = line.split_off(if last_break == 0 { line.len() } else { last_break });
                 lines.push(line.trim_end().to_owned());
                 (used, line, last_break) = (self.width(&rest), rest, 0);
@@ -94,6 +107,16 @@ impl Font {
             (used, previous) = (used + self.advance(character), character);
         }
         lines.push(line);
+        lines
+    }
+
+    /// [Breaks](Self::wrap) a text into at most `count` lines, and at least one. The last line may be truncated.
+    pub(crate) fn wrap_at_most(self, text: &str, width: f64, count: usize) -> Vec<String> {
+        let mut lines = self.wrap(text, width);
+        if lines.len() > count.max(1) {
+            let rest = lines.split_off(count.max(1) - 1).join(" ");
+            lines.push(self.truncate(&rest, width));
+        }
         lines
     }
 }

@@ -1,12 +1,13 @@
 //! [`Item`]: shapes and texts that belong together.
 
+use super::scale::opacity;
 use super::{Font, Shape};
 use crate::layout::Point;
 use crate::{Rect, Subject, Tone};
 use consistory_kernel::ProcessId;
 
 /// The opacity of a dimmed shape that has a colour inside, and that of a dimmed line.
-pub(crate) const DIMMED_OPACITY: f64 = 0.25;
+pub(crate) const DIMMED_OPACITY: f64 = opacity::PALE;
 pub(crate) const DIMMED_LINE_OPACITY: f64 = 0.45;
 
 /// Shapes and text that belong together.
@@ -66,6 +67,12 @@ impl Item {
         Self { origin: bounds.centre, ..Self::new(key, bounds) }
     }
 
+    /// Returns it with a further shape.
+    pub(crate) fn with(mut self, shape: Shape) -> Self {
+        self.shapes.push(shape);
+        self
+    }
+
     /// Adds a text that is vertically centred on `at`.
     pub(crate) fn write(&mut self, text: String, at: Point, font: Font, align: Align, ink: Ink) {
         if !text.is_empty() {
@@ -79,6 +86,18 @@ impl Item {
                 is_upward: false,
             });
         }
+    }
+
+    /// Adds a text at the left of a line, and returns the rest of the line.
+    pub(crate) fn write_from_left(&mut self, text: String, line: Rect, font: Font, ink: Ink) -> Rect {
+        let rest = line.with_left(line.left() + font.width(&text));
+        self.write(text, line.left_middle(), font, Align::Start, ink);
+        rest
+    }
+
+    /// Adds a text that is centred on `at`.
+    pub(crate) fn write_centred(&mut self, text: String, at: Point, font: Font, ink: Ink) {
+        self.write(text, at, font, Align::Middle, ink);
     }
 
     /// Makes it as pale as a dimmed item.

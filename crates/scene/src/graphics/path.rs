@@ -1,11 +1,9 @@
 //! [`Path`]: the line along which a message travels, which is a curve or a detour with corners.
 
 use super::Shape;
+use super::scale::{TOLERANCE, radius};
 use crate::layout::Point;
-use crate::{Rect, Route, length};
-
-/// The radius of a detour's corners.
-const RADIUS: f64 = 12.0;
+use crate::{Rect, Route};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Path {
@@ -79,11 +77,11 @@ impl Path {
             }
         }
         shown.push(self.at(to));
-        shown.dedup_by(|one, other| distance(&[*one, *other]) < 0.1);
-        Shape::rounded_polyline(&shown, RADIUS)
+        shown.dedup_by(|one, other| one.distance(*other) < TOLERANCE);
+        Shape::rounded_polyline(&shown, radius::AREA)
     }
 }
 
 fn distance(pair: &[Point]) -> f64 {
-    length(pair[1].x - pair[0].x, pair[1].y - pair[0].y)
+    pair[0].distance(pair[1])
 }

@@ -1,10 +1,14 @@
 //! [`Shape`]: a path in SVG syntax, with its paint.
 
 use super::Ink;
+use super::scale::{TOLERANCE, dashes, opacity};
 use crate::layout::Point;
 use crate::route::quadratic;
-use crate::{Rect, Route, Tone, length};
+use crate::{Rect, Route, Tone};
 use core::fmt::Write;
+
+/// Half the width of an arrowhead, relative to its length.
+const ARROWHEAD_SPREAD: f64 = 0.45;
 
 /// A filled or stroked path.
 #[derive(Clone, Debug, PartialEq)]
@@ -115,7 +119,7 @@ impl Shape {
         let mut shape = Self::polyline(&points[..points.len().min(1)]);
         for corner in points.windows(3) {
             let at = corner[1];
-            let near = |other: Point| at.toward(other, (radius / length(other.x - at.x, other.y - at.y)).min(0.5));
+            let near = |other: Point| at.toward(other, (radius / at.distance(other)).min(0.5));
             let [before, first, second, after] = quadratic(near(corner[0]), at, near(corner[2]));
             command(&mut shape.path, "L", &[before.x, before.y]);
             command(&mut shape.path, "C", &[first.x, first.y, second.x, second.y, after.x, after.y]);
@@ -142,9 +146,16 @@ impl Shape {
 
     /// Creates the unpainted triangle at the `tip` of an arrow that comes from `before`.
     pub fn arrowhead(before: Point, tip: Point, size: f64) -> Self {
-        let back = tip.toward(before, size / length(tip.x - before.x, tip.y - before.y).max(0.01));
-        let (x, y) = ((tip.y - back.y) * 0.45, (back.x - tip.x) * 0.45);
-        Self::polygon(&[Point { x: back.x + x, y: back.y + y }, tip, Point { x: back.x - x, y: back.y - y }])
+        Self::polygon(&Self::arrowhead_corners(before, tip, size))
+    }
+
+    /// Returns the corners of an [arrowhead](Self::arrowhead), with the tip in the middle.
+    #[doc(hidden)]
+    pub fn arrowhead_corners(before: Point, tip: Point, size: f64) -> [Point; 3] {
+        let back = tip.toward(before, size / tip.distance(before).max(TOLERANCE));
+        let x = (tip.y - back.y) * ARROWHEAD_SPREAD;
+        let y = (back.x - tip.x) * ARROWHEAD_SPREAD;
+        [back.moved(x, y), tip, back.moved(-x, -y)]
     }
 
     pub(crate) fn filled(self, ink: Ink) -> Self {
@@ -152,7 +163,11 @@ impl Shape {
     }
 
     pub(crate) fn tinted(self, tone: Tone) -> Self {
-        Self { fill: Some((Ink::Tone(tone), 0.13)), ..self }
+        self.shaded(Ink::Tone(tone), opacity::TINT)
+    }
+
+    pub(crate) fn shaded(self, ink: Ink, opacity: f64) -> Self {
+        Self { fill: Some((ink, opacity)), ..self }
     }
 
     pub(crate) fn stroked(self, ink: Ink, width: f64) -> Self {
@@ -164,6 +179,15 @@ impl Shape {
     }
 
     pub(crate) fn dashed(self) -> Self {
-        Self { dashes: Some("4 2.5"), ..self }
+        self.patterned(dashes::SHORT)
+    }
+
+    pub(crate) fn patterned(self, dashes: &'static str) -> Self {
+        Self { dashes: Some(dashes), ..self }
+    }
+
+    /// Sets the opacity of its outline.
+    pub(crate) fn faded(self, stroke_opacity: f64) -> Self {
+        Self { stroke_opacity, ..self }
     }
 }

@@ -1,5 +1,6 @@
 //! The size variants of cards and clients, which show more or less detail depending on the available space.
 
+use super::scale::{client, font_size, height, space, symbol};
 use crate::layout::Point;
 
 /// The level of detail of a card.
@@ -46,35 +47,19 @@ impl Variant {
 
     /// Returns the width and height of a card. The style sheet fills exactly this box.
     pub fn card_size(self) -> (f64, f64) {
-        match self {
-            Self::Full => (208.0, 100.0),
-            Self::Medium => (172.0, 92.0),
-            Self::Compact => (116.0, 76.0),
-            Self::Mini => (90.0, 50.0),
-            Self::Tiny => (78.0, 26.0),
-            Self::Heading => (108.0, 44.0),
-            Self::Name => (68.0, 28.0),
-        }
+        (self.metrics().width, self.metrics().height)
     }
 
     /// Returns the width of the padding and the border at each side of a card.
     pub fn inset(self) -> f64 {
-        match self {
-            Self::Full | Self::Medium => 10.0,
-            Self::Compact => 7.0,
-            Self::Heading => 6.0,
-            Self::Tiny | Self::Name => 5.0,
-            Self::Mini => 4.0,
-        }
+        self.metrics().inset
     }
 
     /// Returns the width and height of a client.
     pub(crate) fn client_size(self) -> (f64, f64) {
         match self {
-            Self::Full | Self::Medium => (190.0, 68.0),
-            Self::Compact | Self::Mini => (168.0, 52.0),
-            // Two fit side by side on a phone of 360 px.
-            Self::Heading | Self::Name => (166.0, 52.0),
+            Self::Full | Self::Medium => LARGE_CLIENT,
+            Self::Compact | Self::Mini | Self::Heading | Self::Name => CLIENT,
             Self::Tiny => CLIENT_SIZE_MIN,
         }
     }
@@ -82,23 +67,16 @@ impl Variant {
     /// Returns the centre of the timer arc relative to the card's top left corner, and its radius, which is 0 if there
     /// is no arc.
     pub fn arc(self) -> (Point, f64) {
-        match self {
-            Self::Full => (Point { x: 18.0, y: 21.0 }, 7.0),
-            Self::Medium => (Point { x: 16.0, y: 18.0 }, 6.0),
-            Self::Compact => (Point { x: 12.5, y: 13.5 }, 5.0),
-            Self::Mini => (Point { x: 9.5, y: 10.5 }, 4.2),
-            Self::Heading => (Point { x: 11.5, y: 13.5 }, 4.8),
-            Self::Tiny | Self::Name => (Point::default(), 0.0),
+        let Metrics { inset, name_line, line_pitch, .. } = self.metrics();
+        match line_pitch {
+            Some(_) => (Point { x: inset + symbol::CROSS, y: name_line }, symbol::CROSS),
+            None => (Point::default(), 0.0),
         }
     }
 
     /// Returns the radius of a message glyph.
     pub fn glyph(self) -> f64 {
-        match self {
-            Self::Full | Self::Medium => 11.0,
-            Self::Compact | Self::Heading | Self::Name => 10.0,
-            Self::Mini | Self::Tiny => 8.5,
-        }
+        self.metrics().glyph
     }
 
     /// Returns the dimensions of the log's cells.
@@ -116,14 +94,83 @@ impl Variant {
 
     /// Returns the minimum gap between two cards that keeps messages visible.
     pub(crate) fn gap(self) -> f64 {
+        self.metrics().gap
+    }
+
+    pub(crate) fn metrics(self) -> Metrics {
         match self {
-            Self::Full | Self::Medium => 40.0,
-            Self::Compact | Self::Heading => 22.0,
-            Self::Name => 12.0,
-            Self::Mini | Self::Tiny => 6.0,
+            Self::Full => FULL,
+            Self::Medium => MEDIUM,
+            Self::Compact => COMPACT,
+            Self::Mini => MINI,
+            Self::Tiny => TINY,
+            Self::Heading => HEADING,
+            Self::Name => NAME,
         }
     }
 }
+
+/// The dimensions of a card in one variant.
+#[derive(Clone, Copy)]
+pub(crate) struct Metrics {
+    width: f64,
+    height: f64,
+    inset: f64,
+    gap: f64,
+    glyph: f64,
+    pub(crate) name_size: f64,
+    /// The distance from the top to the middle of the name.
+    pub(crate) name_line: f64,
+    /// The distance between the lines of the name and the role, if the card shows its role.
+    pub(crate) line_pitch: Option<f64>,
+    /// The height of the log's cells, or 0 if they are only stripes.
+    pub(crate) cell_height: f64,
+}
+
+const FULL: Metrics = Metrics {
+    width: 208.0,
+    height: 100.0,
+    inset: 10.0,
+    gap: 40.0,
+    glyph: 11.0,
+    name_size: font_size::NAME,
+    name_line: space::XXL,
+    line_pitch: Some(height::LINE),
+    cell_height: height::LINE + space::XXS,
+};
+const MEDIUM: Metrics = Metrics { width: 172.0, height: 92.0, ..FULL };
+const COMPACT: Metrics = Metrics {
+    width: 116.0,
+    height: 76.0,
+    inset: 7.0,
+    gap: 22.0,
+    glyph: 10.0,
+    name_size: font_size::BODY,
+    name_line: 13.0,
+    line_pitch: Some(15.0),
+    cell_height: 17.0,
+};
+const HEADING: Metrics = Metrics {
+    width: 108.0,
+    height: 44.0,
+    inset: space::M,
+    line_pitch: Some(height::LINE),
+    cell_height: 0.0,
+    ..COMPACT
+};
+const MINI: Metrics = Metrics {
+    width: 90.0,
+    height: 50.0,
+    inset: space::S,
+    gap: space::M,
+    glyph: 8.5,
+    name_line: 10.5,
+    line_pitch: Some(height::TEXT),
+    cell_height: height::TEXT,
+    ..COMPACT
+};
+const NAME: Metrics = Metrics { width: 68.0, height: 28.0, inset: 5.0, gap: space::XL, line_pitch: None, ..HEADING };
+const TINY: Metrics = Metrics { width: 78.0, height: height::ROW, gap: MINI.gap, glyph: MINI.glyph, ..NAME };
 
 /// The widths in a row of log cells, in unscaled CSS pixels.
 #[derive(Clone, Copy, Debug)]
@@ -141,7 +188,7 @@ pub struct CellMetrics {
     pub gap: u32,
 }
 
-/// The minimum size of a client, used when there are many.
-pub(crate) const CLIENT_SIZE_MIN: (f64, f64) = (96.0, 34.0);
-/// The height of a client whose name and last operation share one line.
-pub(crate) const CLIENT_LINE_HEIGHT: f64 = 28.0;
+/// The size of a client with the room around it: beside large cards, beside small ones, and if there are many clients.
+const LARGE_CLIENT: (f64, f64) = (190.0, 68.0);
+pub(crate) const CLIENT: (f64, f64) = (client::WIDTH, 2.0 * height::ROW);
+pub(crate) const CLIENT_SIZE_MIN: (f64, f64) = (96.0, height::TALL);

@@ -4,13 +4,14 @@ use super::geometry::Geometry;
 use super::{AXIS, Lanes};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Bracket, Chip};
+use crate::graphics::scale::{line, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Text};
 use core::ops::Range;
 
 /// The space on each side of a tick's label, which keeps it from being read together with its neighbour.
-const TICK_MARGIN: f64 = 18.0;
+const TICK_MARGIN: f64 = space::XXL + space::XXS;
 
 impl Lanes {
     /// Labels a position on a timeline's axis, if there is room.
@@ -47,7 +48,7 @@ impl Lanes {
             let room = Rect { centre: point(x, AXIS / 2.0), width: width + 2.0 * TICK_MARGIN, height: 0.0 };
             if canvas.is_free(room) {
                 let mut item = Item::new(&format!("{}/tick/{position}", self.key), room);
-                item.shapes.push(Shape::line(&[point(x, -4.0), point(x, 0.0)], Ink::LineStrong, 1.0));
+                item.shapes.push(Shape::line(&[point(x, -space::S), point(x, 0.0)], Ink::LineStrong, line::THIN));
                 item.write(text, room.centre, Font::REGULAR, Align::Middle, Ink::Faint);
                 canvas.add(Layer::Frames, item);
             }
@@ -55,13 +56,16 @@ impl Lanes {
         for (index, (during, name)) in self.periods.iter().enumerate() {
             let start = geometry.x(during.start);
             // The last period may go on, so it has the room that its name needs.
-            let least = if index + 1 == self.periods.len() { name.short_width(canvas) + 3.0 } else { 0.0 };
+            let least = if index + 1 == self.periods.len() { name.short_width(canvas) + space::XS } else { 0.0 };
             let end = geometry.x(during.end).max(start + least).min(geometry.plot.right());
             let room = Rect::around_points(&[point(start, 1.0), point(end, AXIS)]);
-            if name.short_width(canvas) + 2.0 <= room.width {
+            if name.short_width(canvas) + space::XXS <= room.width {
                 let mut item = Item::new(&format!("period/{index}/bracket"), room);
                 let bracket = Bracket::new([], name.text.clone(), name.tone);
-                item.shapes = bracket.lines(&[[room.left() + 2.0, room.right() - 2.0]], 8.0, &|x, y| point(x, y - 8.0));
+                item.shapes =
+                    bracket.lines(&[[room.left() + space::XXS, room.right() - space::XXS]], space::L, &|x, y| {
+                        point(x, y - space::L)
+                    });
                 canvas.add(Layer::Lines, item);
                 name.paint_from(canvas, &format!("period/{index}"), room, Align::Middle, Point::default());
             }
@@ -71,10 +75,10 @@ impl Lanes {
     fn paint_present(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
         let now = self.present.filter(|now| geometry.shows(*now));
         let Some((now, name)) = now.zip(self.present_name.as_ref()) else { return };
-        let top = Point { x: geometry.x(now), y: geometry.plot.top() - geometry.thickness / 2.0 - 3.0 };
+        let top = Point { x: geometry.x(now), y: geometry.plot.top() - geometry.thickness / 2.0 - space::XS };
         let line = [top, Point { y: geometry.plot.bottom(), ..top }];
         let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&line));
-        item.shapes.push(Shape::line(&line, Ink::Soft, 1.2));
+        item.shapes.push(Shape::line(&line, Ink::Soft, line::THIN));
         // The names of periods take the axis of rounds.
         let y = if self.has_rounds { top.y - AXIS / 2.0 } else { geometry.plot.bottom() + AXIS / 2.0 };
         if y - AXIS / 2.0 >= rect.top() {

@@ -4,6 +4,7 @@ use super::Lanes;
 use super::geometry::Geometry;
 use crate::Rect;
 use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::scale::space;
 use crate::graphics::{Item, Shape};
 use crate::layout::Point;
 
@@ -16,8 +17,8 @@ impl Lanes {
             let mut line: Vec<Point> = points.iter().map(|point| geometry.at(*point)).collect();
             let overhang = |point: Point, by: f64| Point { y: point.y + by, ..point };
             let key = format!("{}/cut/{index}", self.key);
-            let first = overhang(line[0], -geometry.thickness / 2.0 - 5.0);
-            let last = overhang(line[line.len() - 1], geometry.thickness / 2.0 + 5.0);
+            let first = overhang(line[0], -geometry.thickness / 2.0 - space::S);
+            let last = overhang(line[line.len() - 1], geometry.thickness / 2.0 + space::S);
             line.insert(0, first);
             line.push(last);
             let mut item = Item::new(&key, Rect::around_points(&line));
@@ -26,9 +27,9 @@ impl Lanes {
             let is_instant = points.iter().all(|(_, time)| *time == points[0].1);
             canvas.add(if is_instant { Layer::Lines } else { Layer::Labels }, item);
             if let Some(label) = label {
-                let half = label.natural_width(canvas) / 2.0 + 4.0;
+                let half = label.natural_width(canvas) / 2.0 + space::S;
                 let between = line.windows(2).map(|pair| pair[0].toward(pair[1], 0.5));
-                let offsets = [(half, 0.0), (-half, 0.0), (0.0, -12.0), (0.0, 12.0)];
+                let offsets = [(half, 0.0), (-half, 0.0), (0.0, -space::XL), (0.0, space::XL)];
                 let around = |at: Point| offsets.map(|(x, y)| Point { x: at.x + x, y: at.y + y });
                 let mut centres: Vec<Point> = [first, last].into_iter().chain(between).flat_map(around).collect();
                 // The view's buttons may be just above the lanes.

@@ -8,7 +8,8 @@ use crate::diagram::bracket::DEPTH_MIN;
 use crate::diagram::canvas::{CHIP_HEIGHT, Canvas};
 use crate::diagram::routing::{Division, ROUTE_LENGTH_MIN};
 use crate::diagram::sizing::Sizing;
-use crate::graphics::whole;
+use crate::graphics::scale::{font_size, space};
+use crate::graphics::{LaneGrid, Length, Stack, as_length, whole};
 use crate::layout::Point;
 use core::ops::Range;
 
@@ -23,8 +24,7 @@ const ROUNDS_ACROSS: f64 = 11.0;
 
 /// Maps lanes and times to points.
 pub(super) struct Geometry {
-    /// The y coordinate of each lane.
-    rows: Vec<f64>,
+    pub(super) grid: LaneGrid,
     /// The size and the x coordinate of the heads.
     pub(super) head: Rect,
     /// The area from the first lane to the axis, and from the start to the end of `range`.
@@ -45,24 +45,17 @@ impl Geometry {
     }
 
     pub(super) fn y(&self, lane: usize) -> f64 {
-        self.rows.get(lane).copied().unwrap_or(self.plot.bottom())
+        self.grid.across(lane)
     }
 
     pub(super) fn at(&self, (lane, time): LanePoint) -> Point {
-        Point { x: self.x(time), y: self.y(lane) }
+        self.grid.at(lane, self.x(time))
     }
 
     /// Returns the distance from a lane to the middle of a label above or below its intervals.
     pub(super) fn label_offset(&self) -> f64 {
-        self.thickness / 2.0 + 12.0
+        self.thickness / 2.0 + space::XL
     }
-}
-
-/// A vertical distance, and its share of the spare height.
-#[derive(Clone, Copy)]
-struct Gap {
-    least: f64,
-    weight: f64,
 }
 
 impl Lanes {
@@ -73,38 +66,51 @@ impl Lanes {
         route.max(sizing.card().1 + 1.0)
     }
 
-    /// Returns the gap above each lane, and then that below the last.
-    fn gaps(&self, sizing: &Sizing<'_>) -> Vec<Gap> {
-        let regular = Gap { least: self.least_pitch(sizing), weight: 1.0 };
-        // Cards that hold chips grow with the gaps.
-        let close = Gap { least: sizing.card().1 + 1.0, weight: if self.holds_chips() { 0.5 } else { 0.2 } };
-        let is_last_bare = self.has_rounds || self.rows.last().is_some_and(|row| row.is_close);
-        let top = Gap { least: sizing.abridge((TOP, close.least / 2.0)), ..close };
-        let bottom = Gap { least: if is_last_bare { close.least / 2.0 + 3.0 } else { BOTTOM }, ..close };
-        let between = self.rows.iter().skip(1).map(|row| if row.is_close { close } else { regular });
-        [top].into_iter().chain(between).chain([bottom]).collect()
+    /// Returns the weight with which the gap between close lanes grows. Cards that hold chips grow with the gaps.
+    fn close_weight(&self) -> f64 {
+        if self.holds_chips() { 0.5 } else { 0.2 }
     }
 
-    pub(super) fn least_height(&self, sizing: &Sizing<'_>) -> f64 {
+    /// Stacks the lanes, which have no height, with the gaps around them and the axis.
+    pub(super) fn stack(&self, sizing: &Sizing<'_>) -> Stack<()> {
+        let gap = |least: f64, weight: f64| Length::growing(least, weight).by_at_most(weight * STRETCH_MAX);
+        let close = sizing.card().1 + 1.0;
+        let mut stack = Stack::new();
+        for (lane, row) in self.rows.iter().enumerate() {
+            stack.gap(match lane {
+                0 => gap(sizing.abridge((TOP, close / 2.0)), self.close_weight()),
+                _ if row.is_close => gap(close, self.close_weight()),
+                _ => gap(self.least_pitch(sizing), 1.0),
+            });
+            stack.add((), 0.0);
+        }
+        let is_last_bare = self.has_rounds || self.rows.last().is_some_and(|row| row.is_close);
+        stack.gap(gap(if is_last_bare { close / 2.0 + space::XS } else { BOTTOM }, self.close_weight()));
+        stack.add((), AXIS);
+        stack
+    }
+
+    /// Returns the sum of the weights of all gaps.
+    fn weights(&self) -> f64 {
+        let regular = self.rows.iter().skip(1).filter(|row| !row.is_close).count();
+        as_length(regular) + as_length(self.rows.len() + 1 - regular) * self.close_weight()
+    }
+
+    /// Returns the further height with which cards have their chips below their names.
+    pub(super) fn chips_growth(&self, sizing: &Sizing<'_>) -> f64 {
         let pitch = if self.holds_chips() { sizing.spacing((STACKED_PITCH, 0.0)) } else { 0.0 };
-        height(&self.gaps(sizing), (pitch - self.least_pitch(sizing)).max(0.0))
+        (pitch - self.least_pitch(sizing)).max(0.0) * self.weights()
     }
 
     pub(super) fn geometry(&self, sizing: &Sizing<'_>, rect: Rect) -> Geometry {
-        let gaps = self.gaps(sizing);
-        let weights: f64 = gaps.iter().map(|gap| gap.weight).sum();
-        let stretch = ((rect.height - height(&gaps, 0.0)) / weights).min(STRETCH_MAX);
-        let mut y = rect.centre.y - height(&gaps, stretch) / 2.0;
-        let mut rows = Vec::new();
-        for gap in gaps {
-            y += gap.least + gap.weight * stretch;
-            rows.push(y);
-        }
-        let pitch = self.least_pitch(sizing) + stretch;
+        let stack = self.stack(sizing);
+        let pitch = self.least_pitch(sizing) + ((rect.height - stack.least()) / self.weights()).min(STRETCH_MAX);
+        let mut rows: Vec<f64> = stack.down(rect).into_iter().map(|((), part)| part.top()).collect();
+        let axis = rows.pop().unwrap_or_default();
         let margin = if self.quorum.is_some() { DEPTH_MIN } else { 0.0 };
         let head = self.head_size(sizing, rect.width, pitch).translated(Point { x: rect.left() + margin, y: 0.0 });
-        let plot =
-            Rect::around_points(&[Point { x: head.right() + 8.0, y: rows[0] }, Point { x: rect.right() - 6.0, y }]);
+        let top = rows.first().copied().unwrap_or(axis);
+        let plot = Rect::from_edges(head.right() + space::L, top, rect.right() - space::M, axis);
         let mut range = self.range.clone();
         if self.has_rounds {
             let rounds = plot.width / (rect.width / ROUNDS_ACROSS).max(ROUTE_LENGTH_MIN);
@@ -113,8 +119,8 @@ impl Lanes {
             range.end = range.start + length;
         }
         let has_regular = self.rows.iter().skip(1).any(|row| !row.is_close);
-        let thickness = if has_regular { 13.0 + pitch / 7.0 } else { CHIP_HEIGHT };
-        Geometry { rows, head, plot, range, thickness }
+        let thickness = if has_regular { font_size::SMALL + 1.0 + pitch / 7.0 } else { CHIP_HEIGHT };
+        Geometry { grid: LaneGrid::listed(plot.left()..plot.right(), rows), head, plot, range, thickness }
     }
 
     /// Makes the sides of a partition bands across the timeline, if the lanes of each side are adjacent. Returns the y
@@ -123,7 +129,7 @@ impl Lanes {
         let scene = canvas.sizing.scene;
         let groups = scene.sides();
         let side = |(lane, id)| Some((lane, groups.iter().position(|group| group.contains(&id))?));
-        let members: Vec<_> = self.cards().filter_map(side).collect();
+        let members: Vec<_> = self.lines.cards().filter_map(side).collect();
         let bands: Vec<_> = members.chunk_by(|(_, one), (_, other)| one == other).collect();
         if bands.len() < 2 || bands.len() != groups.len() || members.len() != groups.iter().flatten().count() {
             return Vec::new();
@@ -131,14 +137,9 @@ impl Lanes {
         let firsts = bands[1..].iter().filter_map(|band| band.first());
         let lines: Vec<f64> = firsts.map(|(lane, _)| geometry.y(lane - 1).midpoint(geometry.y(*lane))).collect();
         let edges = [&[geometry.plot.top() - TOP], &lines[..], &[geometry.plot.bottom()]].concat();
-        let areas =
-            edges.windows(2).map(|ends| Rect::from_top_left(rect.left(), ends[0], rect.width, ends[1] - ends[0]));
+        let areas = edges.windows(2).map(|ends| rect.with_top(ends[0]).with_bottom(ends[1]));
         let largest = (0..bands.len()).rev().max_by_key(|band| bands[*band].len()).unwrap_or(0);
         canvas.reserved.division = Some(Division::new(scene, areas.collect(), largest));
         lines
     }
-}
-
-fn height(gaps: &[Gap], stretch: f64) -> f64 {
-    gaps.iter().map(|gap| gap.least + gap.weight * stretch).sum::<f64>() + AXIS
 }

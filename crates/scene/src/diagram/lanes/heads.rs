@@ -1,14 +1,16 @@
 //! Draws each lane's line, and the card or the label at its head.
 
 use super::geometry::Geometry;
-use super::{Head, Lanes, Row};
+use super::{Lanes, Row};
+use crate::Rect;
 use crate::diagram::Chip;
 use crate::diagram::bracket::DEPTH_MIN;
 use crate::diagram::canvas::{CHARACTER, Canvas, Layer};
+use crate::diagram::process_lines::Head;
 use crate::diagram::sizing::Sizing;
-use crate::graphics::{Align, Ink, Item, Shape, as_length};
+use crate::graphics::scale::{client, line, space};
+use crate::graphics::{Align, Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Card, Rect};
 use consistory_kernel::ProcessId;
 
 /// The size of a process's name. A client shows nothing else.
@@ -17,7 +19,7 @@ const NAME_HEIGHT: f64 = 27.0;
 /// The distance between lanes from which a card has its chips below its name.
 pub(super) const STACKED_PITCH: f64 = 52.0;
 /// The space around a card's chips, and the part of the whole width that they take.
-const INSET: f64 = 4.0;
+const INSET: f64 = space::S;
 const CHIPS_SHARE: f64 = 0.125;
 
 impl Lanes {
@@ -27,38 +29,41 @@ impl Lanes {
 
     /// Returns the size of the largest head, in a timeline of this width.
     pub(super) fn head_size(&self, sizing: &Sizing<'_>, width: f64, pitch: f64) -> Rect {
-        let own_width = |row: &Row| match row.head {
+        let own_width = |head: &Head| match head {
             Head::Card(_) => sizing.card().0,
-            Head::Chip(_) => f64::from(self.characters) * CHARACTER,
+            Head::Label(_) => f64::from(self.characters) * CHARACTER,
         };
         if !self.holds_chips() {
-            Rect::from_top_left(0.0, 0.0, self.rows.iter().map(own_width).fold(0.0, f64::max), sizing.card().1)
+            Rect::from_top_left(0.0, 0.0, self.lines.heads.iter().map(own_width).fold(0.0, f64::max), sizing.card().1)
         } else if pitch >= STACKED_PITCH {
-            Rect::from_top_left(0.0, 0.0, (CHIPS_SHARE * width).max(78.0), STACKED_PITCH - 2.0)
+            Rect::from_top_left(0.0, 0.0, (CHIPS_SHARE * width).max(client::WIDTH_MIN), STACKED_PITCH - space::XXS)
         } else {
-            Rect::from_top_left(0.0, 0.0, NAME_WIDTH + (CHIPS_SHARE * width).max(62.0), NAME_HEIGHT)
+            Rect::from_top_left(
+                0.0,
+                0.0,
+                NAME_WIDTH + (CHIPS_SHARE * width).max(client::WIDTH_MIN - space::XXL),
+                NAME_HEIGHT,
+            )
         }
     }
 
     pub(super) fn paint_heads(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
-        let mut item = Item::new(&self.key, rect);
-        for (lane, row) in self.rows.iter().enumerate() {
-            let end = geometry.at((lane, geometry.range.end));
-            let room = Rect { centre: Point { y: end.y, ..geometry.head.centre }, ..geometry.head };
-            let head = row.paint(canvas, &format!("{}/head/{lane}", self.key), room);
-            item.shapes.push(Shape::line(&[head.edge_toward(end), end], Ink::Line, 1.5));
+        let mut heads = Vec::new();
+        for (lane, (row, head)) in self.rows.iter().zip(&self.lines.heads).enumerate() {
+            let room = Rect { centre: geometry.grid.at(lane, geometry.head.centre.x), ..geometry.head };
+            heads.push(row.paint(canvas, head, &format!("{}/head/{lane}", self.key), room));
         }
-        canvas.add(Layer::Frames, item);
+        self.lines.paint(canvas, &geometry.grid, Item::new(&self.key, rect), &|lane| heads[lane].right_middle());
         if let Some(bracket) = &self.quorum {
-            bracket.paint(canvas, &self.cards().map(|(_, id)| id).collect::<Vec<_>>(), 0, DEPTH_MIN);
+            bracket.paint(canvas, &self.lines.processes().collect::<Vec<_>>(), 0, DEPTH_MIN);
         }
     }
 }
 
 impl Row {
     /// Draws the head within `room`, and returns its box.
-    fn paint(&self, canvas: &mut Canvas<'_>, key: &str, room: Rect) -> Rect {
-        match (&self.head, &self.held) {
+    fn paint(&self, canvas: &mut Canvas<'_>, kind: &Head, key: &str, room: Rect) -> Rect {
+        match (kind, &self.held) {
             (Head::Card(id), Some(held)) => {
                 canvas.owner = Some(*id);
                 let rest = self.paint_frame(canvas, *id, room);
@@ -72,10 +77,10 @@ impl Row {
                 canvas.place(*id, client);
                 client
             }
-            (Head::Chip(chip), _) => {
+            (Head::Label(chip), _) => {
                 let own = chip.rect_at(canvas, room.centre, room.width);
                 chip.paint(canvas, key, own, Align::Middle);
-                own.expanded(3.0)
+                own.expanded(space::XS)
             }
         }
     }
@@ -90,11 +95,9 @@ impl Row {
         canvas.set_frame(rect, None);
         canvas.cover(rect);
         canvas.reserved.content.push(rect);
-        let is_down = canvas.sizing.scene.card(id).is_some_and(Card::is_down);
-        let mut item = Item::new(&format!("frame/{}", id.0), rect);
-        item.shapes.push(Shape::rounded(rect.expanded(-0.5), 8.0).filled(if is_down { Ink::Panel } else { Ink::Card }));
+        let mut item = canvas.frame_background(id, rect);
         if let Some(tone) = self.lock {
-            let x = name.right() - if is_stacked { 12.0 } else { 2.0 };
+            let x = name.right() - if is_stacked { space::XL } else { space::XXS };
             item.shapes.extend(padlock(Point { x, ..name.centre }, Ink::Tone(tone)));
         }
         canvas.add(Layer::Frames, item);
@@ -107,10 +110,7 @@ impl Row {
 /// Draws chips in equal parts of `rect`, without their texts if those do not fit.
 fn paint_held(canvas: &mut Canvas<'_>, key: &str, chips: &[Chip], rect: Rect) {
     canvas.anchor(key, rect);
-    let gap = INSET / 2.0;
-    let pitch = (rect.width + gap) / as_length(chips.len().max(1));
-    for (index, chip) in chips.iter().enumerate() {
-        let own = Rect::from_top_left(rect.left() + as_length(index) * pitch, rect.top(), pitch - gap, rect.height);
+    for (index, (chip, own)) in chips.iter().zip(rect.columns(chips.len(), space::XXS)).enumerate() {
         let width = if chip.is_bare() { chip.short_width(canvas) } else { chip.least_width(canvas) };
         let chip = if width <= own.width { chip } else { &chip.without_text() };
         chip.paint(canvas, &format!("{key}/{index}"), own, Align::Middle);
@@ -118,7 +118,7 @@ fn paint_held(canvas: &mut Canvas<'_>, key: &str, chips: &[Chip], rect: Rect) {
 }
 
 fn padlock(centre: Point, ink: Ink) -> [Shape; 2] {
-    let shackle = Rect::from_top_left(centre.x - 3.0, centre.y - 6.5, 6.0, 10.0);
-    let body = Rect::from_top_left(centre.x - 5.5, centre.y - 1.5, 11.0, 8.0);
-    [Shape::rounded(shackle, 3.0).stroked(ink, 1.6), Shape::rounded(body, 1.5).filled(ink)]
+    let lock = Rect::square(centre, space::M);
+    let shackle = Shape::rounded(Rect { width: space::M, ..lock }, space::XS).stroked(ink, line::REGULAR);
+    [shackle, Shape::rounded(lock.bottom_part(space::L), space::XXS).filled(ink)]
 }

@@ -4,15 +4,14 @@ use super::geometry::Geometry;
 use super::{LanePoint, Lanes};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Chip, Stroke};
+use crate::graphics::scale::{line, space, symbol};
 use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use core::ops::RangeInclusive;
 
 /// The distance between a label and what it names.
-const GAP: f64 = 6.0;
-/// Half the width of the symbol of a disk.
-const DISK_RADIUS: f64 = 5.5;
+const GAP: f64 = space::M;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Mark {
@@ -110,7 +109,7 @@ impl Lanes {
 
     /// Moves a label of `width` so that it is over the axis, and before the present if there is room.
     pub(super) fn in_the_past(&self, geometry: &Geometry, centre: Point, width: f64) -> Point {
-        let end = self.present.map_or(f64::INFINITY, |now| geometry.x(now) - 2.0);
+        let end = self.present.map_or(f64::INFINITY, |now| geometry.x(now) - space::XXS);
         Point { x: centre.x.min(end - width / 2.0).max(geometry.plot.left() + width / 2.0), ..centre }
     }
 }
@@ -134,10 +133,11 @@ impl Mark {
 
     fn paint(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, key: &str) {
         let at = geometry.at(self.at);
-        let mut item = Item::new(key, Rect::square(at, 4.5));
+        let mut item = Item::new(key, Rect::square(at, symbol::DOT));
         match &self.kind {
             Kind::Event(tone) => {
-                item.shapes.push(Shape::circle(at, 4.0).filled(Ink::Tone(*tone)).stroked(Ink::Paper, 1.0));
+                item.shapes
+                    .push(Shape::circle(at, symbol::DOT).filled(Ink::Tone(*tone)).stroked(Ink::Paper, line::THIN));
                 item.title = self.label.as_ref().map(|label| label.describe(canvas));
             }
             Kind::Record(title) => {
@@ -145,11 +145,13 @@ impl Mark {
                 item.title = Some(canvas.translate(title));
             }
             Kind::Deadline { last_lane, tone } => {
-                let ends =
-                    [at.y - geometry.thickness / 2.0 - 3.0, geometry.y(*last_lane) + 1.5 * geometry.thickness + GAP];
+                let ends = [
+                    at.y - geometry.thickness / 2.0 - space::XS,
+                    geometry.y(*last_lane) + 1.5 * geometry.thickness + GAP,
+                ];
                 let line = ends.map(|y| Point { y: y.min(geometry.plot.bottom()), ..at });
                 item.bounds = Rect::around_points(&line);
-                item.shapes.push(Stroke::thin(*tone).dashed().apply(Shape::polyline(&line)).thickened(1.8));
+                item.shapes.push(Stroke::thick(*tone).dashed().apply(Shape::polyline(&line)));
                 return canvas.add(Layer::Lines, item);
             }
             Kind::Remark | Kind::BarEnd | Kind::State => return,
@@ -160,12 +162,12 @@ impl Mark {
 
 /// Draws a cylinder.
 fn disk(centre: Point) -> [Shape; 3] {
-    let side = Rect::square(centre, DISK_RADIUS);
-    let end = |y| Shape::ellipse(Rect { centre: Point { y, ..centre }, height: DISK_RADIUS, ..side });
+    let side = Rect::square(centre, symbol::CROSS);
+    let end = |y| Shape::ellipse(Rect { centre: Point { y, ..centre }, height: symbol::CROSS, ..side });
     [
         end(side.bottom()).filled(Ink::Soft),
         Shape::rounded(side, 0.0).filled(Ink::Soft),
         end(side.top()).filled(Ink::Card),
     ]
-    .map(|part| part.stroked(Ink::Soft, 1.0))
+    .map(|part| part.stroked(Ink::Soft, line::THIN))
 }

@@ -3,20 +3,17 @@
 use super::geometry::Geometry;
 use super::spans::{Span, SpanKind};
 use super::{LanePoint, Lanes};
+use crate::Rect;
 use crate::chart::fraction;
 use crate::diagram::Chip;
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::{Stroke, label_positions, straight};
+use crate::diagram::overlay::{LABEL_PARTS, Stroke, label_positions, straight};
+use crate::diagram::process_lines::lost_trail;
 use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
-use crate::graphics::card_parts::cross;
+use crate::graphics::scale::symbol;
 use crate::graphics::{Ink, Item, Shape, as_length};
 use crate::layout::Point;
-use crate::{Rect, Tone, length};
 use consistory_kernel::MessageId;
-
-/// The part of its way that a lost message covers, and the greatest distance from its cross to the receiver.
-const LOST_AFTER: f64 = 0.85;
-const LOST_GAP_MAX: f64 = 9.0;
 
 /// The arrow of a message.
 #[derive(Clone, Debug, PartialEq)]
@@ -70,7 +67,7 @@ impl Lanes {
     pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, partition: &[f64]) {
         for (id, ends) in &self.flights {
             let [start, end] = self.ends(geometry, *ends);
-            let is_short = length(end.x - start.x, end.y - start.y) < ROUTE_LENGTH_MIN;
+            let is_short = start.distance(end) < ROUTE_LENGTH_MIN;
             canvas
                 .routing
                 .along_time
@@ -83,19 +80,19 @@ impl Lanes {
         for ends @ [from, toward] in self.lost.iter().filter(|[from, _]| geometry.shows(from.1)) {
             let [start, end] = self.ends(geometry, *ends);
             let crossings = partition.iter().map(|y| (y - start.y) / (end.y - start.y)).filter(|part| *part > 0.0);
-            let before_receiver = LOST_AFTER.max(1.0 - LOST_GAP_MAX / (end.y - start.y).abs());
-            let end = start.toward(end, crossings.fold(before_receiver, f64::min) / LOST_AFTER);
-            canvas.cover(Rect::square(start.toward(end, LOST_AFTER), 3.0));
+            let at_line = crossings.reduce(f64::min).filter(|part| *part < 1.0);
+            let end = at_line.map_or(geometry.grid.lost_end(start, end), |part| start.toward(end, part));
+            canvas.cover(Rect::square(end, symbol::SMALL_DOT));
             canvas.add(Layer::Lines, lost_trail(&format!("{}/lost/{from:?}/{}", self.key, toward.0), start, end));
         }
         for (ends @ [from, to], label) in self.trail_labels.iter().filter(|([from, _], _)| geometry.shows(from.1)) {
             let [start, end] = self.ends(geometry, *ends);
             // Near its sender, the label of a request is at another height than that of the response.
-            let near = 0.32 / as_length(from.0.abs_diff(to.0).max(1));
+            let near = 1.0 / as_length(3 * from.0.abs_diff(to.0).max(1));
             let width = label.natural_width(canvas);
-            let centres = [near, 1.0 - near, 0.5, 0.25, 0.75, 0.15, 0.85, 0.4, 0.6]
-                .map(|part| self.in_the_past(geometry, start.toward(end, part), width));
-            canvas.float(&format!("{}/trail/{from:?}/{}", self.key, to.0), label.clone(), centres.to_vec(), false);
+            let parts = [near, 1.0 - near].into_iter().chain(LABEL_PARTS);
+            let centres = parts.map(|part| self.in_the_past(geometry, start.toward(end, part), width));
+            canvas.float(&format!("{}/trail/{from:?}/{}", self.key, to.0), label.clone(), centres.collect(), false);
         }
     }
 
@@ -106,7 +103,7 @@ impl Lanes {
         let hidden = fraction(geometry.range.start.saturating_sub(from.1), to.1.saturating_sub(from.1));
         let start = Point { y: start.toward(end, hidden).y, ..start };
         let is_stub = hidden > 0.0 && end.x - start.x < ROUTE_LENGTH_MIN;
-        if is_stub || length(end.x - start.x, end.y - start.y) < 8.0 {
+        if is_stub || start.distance(end) < symbol::ARROWHEAD {
             return;
         }
         let curve = straight(start, end);
@@ -115,7 +112,7 @@ impl Lanes {
         stroke.draw(&mut item, curve, true);
         if geometry.shows(from.1) {
             // The dot tells the sender from the lanes that the arrow only passes.
-            item.shapes.push(Shape::circle(start, 2.5).filled(Ink::Tone(stroke.tone)));
+            item.shapes.push(Shape::circle(start, symbol::SMALL_DOT).filled(Ink::Tone(stroke.tone)));
         }
         let is_labelled = label.is_some();
         canvas.routing.carriers.extend(carried.map(|id| Carrier { carries: Carried::One(id), curve, is_labelled }));
@@ -127,13 +124,4 @@ impl Lanes {
             canvas.float(&format!("{key}/label"), label.clone(), centres.collect(), true);
         }
     }
-}
-
-/// Draws the trail of a lost message, which ends in a cross before it arrives.
-pub(in crate::diagram) fn lost_trail(key: &str, start: Point, toward: Point) -> Item {
-    let end = start.toward(toward, LOST_AFTER);
-    let mut item = Item::new(key, Rect::around_points(&[start, end]));
-    item.shapes =
-        vec![Stroke::thin(Tone::Bad).apply(Shape::polyline(&[start, end])), cross(Rect::square(end, 4.0), 2.2)];
-    item
 }

@@ -9,18 +9,18 @@ mod messages;
 mod spans;
 
 use super::block::{Element, into_block};
-use super::gestures::{CONTROL_WIDTH, Gestures};
-use super::{Bracket, Chip, Stroke};
+use super::process_lines::{Head, ProcessLines};
+use super::{Bracket, Chip, Gestures, Stroke};
 use crate::diagram::canvas::{CHARACTER, Canvas};
 use crate::diagram::sizing::Sizing;
+use crate::graphics::scale::height;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::{MessageId, ProcessId};
 use core::ops::Range;
 use geometry::Geometry;
-pub(super) use messages::lost_trail;
 
 /// The height of a timeline's axis labels.
-const AXIS: f64 = 18.0;
+const AXIS: f64 = height::LINE;
 
 /// A lane's index, and a position on the time axis.
 pub type LanePoint = (usize, u64);
@@ -35,6 +35,8 @@ pub struct Lanes {
     characters: u16,
     /// See [`Self::rounds`].
     has_rounds: bool,
+    lines: ProcessLines,
+    /// A row for each of the lines.
     rows: Vec<Row>,
     quorum: Option<Bracket>,
     ticks: Vec<(u64, Text)>,
@@ -48,21 +50,13 @@ pub struct Lanes {
     flights: Vec<(MessageId, [LanePoint; 2])>,
     lost: Vec<[LanePoint; 2]>,
     cuts: Vec<(Vec<LanePoint>, Stroke, Option<Chip>)>,
-    gestures: Option<Gestures>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 struct Row {
-    head: Head,
     is_close: bool,
     held: Option<Vec<Chip>>,
     lock: Option<Tone>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-enum Head {
-    Card(ProcessId),
-    Chip(Chip),
 }
 
 impl Lanes {
@@ -88,7 +82,7 @@ impl Lanes {
 
     /// Adds a lane headed by a label, and returns its index.
     pub fn lane(&mut self, head: impl Into<Chip>) -> usize {
-        self.add_row(Head::Chip(head.into()))
+        self.add_row(Head::Label(Box::new(head.into())))
     }
 
     /// Moves a lane close to the one above. Neither has room for bars, nor have the messages between them for labels.
@@ -116,36 +110,23 @@ impl Lanes {
 
     /// Lets the user issue statements with gestures on the lanes that are headed by cards.
     pub fn accept(&mut self, gestures: Gestures) {
-        self.gestures = Some(gestures);
+        self.lines.gestures = Some(gestures);
     }
 
     /// Returns the lane that a process's card heads.
     pub fn lane_of(&self, id: ProcessId) -> Option<usize> {
-        self.cards().find(|(_, own)| *own == id).map(|(lane, _)| lane)
+        self.lines.cards().find(|(_, own)| *own == id).map(|(lane, _)| lane)
     }
 
     fn add_row(&mut self, head: Head) -> usize {
-        self.rows.push(Row { head, is_close: false, held: None, lock: None });
+        self.lines.heads.push(head);
+        self.rows.push(Row::default());
         self.rows.len() - 1
-    }
-
-    /// Returns the lanes that are headed by cards.
-    fn cards(&self) -> impl Iterator<Item = (usize, ProcessId)> {
-        (0..)
-            .zip(&self.rows)
-            .filter_map(|(lane, row)| if let Head::Card(id) = row.head { Some((lane, id)) } else { None })
-    }
-
-    fn add_controls(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
-        let Some(gestures) = &self.gestures else { return };
-        let line = |lane| Rect::from_top_left(geometry.plot.left(), geometry.y(lane), geometry.plot.width, 0.0);
-        let areas: Vec<_> = self.cards().map(|(lane, id)| (id, line(lane).expanded(CONTROL_WIDTH / 2.0))).collect();
-        gestures.add_controls(canvas, &areas);
     }
 
     fn describe(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
         let Range { start, end } = geometry.range;
-        for (lane, Row { head, held, .. }) in self.rows.iter().enumerate() {
+        for (lane, Row { held, .. }) in self.rows.iter().enumerate() {
             let marks = self.marks.iter().filter(|mark| mark.is_shown(geometry));
             let marks = marks.filter_map(|mark| Some((mark.at, mark.label.as_ref()?)));
             let spans = self.spans.iter().filter(|span| start < span.during.end && span.during.start <= end);
@@ -155,11 +136,7 @@ impl Lanes {
             entries.sort_by_key(|(at, _)| *at);
             let chips = entries.into_iter().map(|(_, chip)| chip).chain(held.iter().flatten());
             let entries: Vec<String> = chips.map(|chip| chip.describe(canvas)).collect();
-            let name = match head {
-                Head::Card(id) => canvas.name_of(&(*id).into()),
-                Head::Chip(chip) => chip.describe(canvas),
-            };
-            canvas.describe(format!("{name}: {}", entries.join(", ")));
+            self.lines.describe(canvas, lane, entries);
         }
     }
 }
@@ -170,7 +147,7 @@ impl Element for Lanes {
     }
 
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
-        self.least_height(sizing)
+        self.stack(sizing).least() + self.chips_growth(sizing)
     }
 
     fn is_flexible(&self) -> bool {
@@ -178,7 +155,7 @@ impl Element for Lanes {
     }
 
     fn processes(&self, _: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        placed.extend(self.cards().map(|(_, id)| id));
+        placed.extend(self.lines.processes());
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
@@ -191,7 +168,6 @@ impl Element for Lanes {
         self.paint_marks(canvas, &geometry);
         self.paint_messages(canvas, &geometry, &partition);
         self.paint_cuts(canvas, &geometry, rect);
-        self.add_controls(canvas, &geometry);
         self.describe(canvas, &geometry);
     }
 }

@@ -6,6 +6,7 @@ use crate::Rect;
 use crate::diagram::Chip;
 use crate::diagram::canvas::Canvas;
 use crate::graphics::Align;
+use crate::graphics::scale::space;
 use crate::layout::Point;
 use core::ops::Range;
 
@@ -55,7 +56,7 @@ impl Lanes {
             if !span.paint(canvas, &key, rect) && span.kind != SpanKind::Plain && has_start {
                 span.label(canvas, geometry, &key, rect);
             }
-            drawn.push(Rect { height: rect.height - 2.0, ..rect });
+            drawn.push(Rect { height: rect.height - space::XXS, ..rect });
         }
         // Intervals may lie on each other, but labels keep off them.
         for rect in drawn {
@@ -69,16 +70,16 @@ impl Span {
     fn rect(&self, geometry: &Geometry) -> Rect {
         let extent =
             Rect::around_points(&[self.during.start, self.during.end].map(|time| geometry.at((self.lane, time))));
-        let y = if self.kind == SpanKind::Bar { geometry.thickness + 2.0 } else { 0.0 };
+        let y = if self.kind == SpanKind::Bar { geometry.thickness + space::XXS } else { 0.0 };
         Rect { width: extent.width.max(2.0), height: geometry.thickness, ..extent.translated(Point { x: 0.0, y }) }
     }
 
     /// Draws the chip, and returns whether its text had room. It does not glide, since its edges are times.
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) -> bool {
-        let full = self.chip.natural_width(canvas) - 4.0;
+        let full = self.chip.natural_width(canvas) - space::S;
         let least = self.chip.least_width(canvas);
         let middle =
-            Rect { width: if full <= rect.width { full } else { least } - 4.0, height: rect.height / 2.0, ..rect };
+            Rect { width: if full <= rect.width { full } else { least } - space::S, height: rect.height / 2.0, ..rect };
         let has_room = canvas.translate(&self.chip.text).is_empty() || least <= rect.width && canvas.is_free(middle);
         let chip = if has_room { &self.chip } else { &self.chip.without_text() };
         chip.paint_from(canvas, key, rect, Align::Middle, Point::default());
@@ -91,8 +92,8 @@ impl Span {
         let is_long = chip.natural_width(canvas) > geometry.plot.width / 3.0;
         let text = if is_long { chip.shorter.as_ref().unwrap_or(&chip.text) } else { &chip.text };
         let label = Chip::from(text.clone()).tone(chip.tone).strong();
-        let aside = rect.width.midpoint(label.natural_width(canvas)) + 8.0;
-        let up = geometry.label_offset() - 3.0;
+        let aside = rect.width.midpoint(label.natural_width(canvas)) + space::L;
+        let up = geometry.label_offset() - space::XS;
         let offsets = [(aside, 0.0), (-aside, 0.0), (0.0, -up), (0.0, up), (aside, -up), (-aside, -up)];
         let centres = offsets.map(|(x, y)| rect.translated(Point { x, y }).centre);
         canvas.float(&format!("{key}/label"), label, centres.to_vec(), false);

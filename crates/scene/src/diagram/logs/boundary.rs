@@ -2,6 +2,7 @@
 
 use super::Slots;
 use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::scale::{font_size, line, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
@@ -55,12 +56,12 @@ impl Boundary {
         let x = slots.edge(self.end);
         let ink = Ink::Tone(Tone::Good);
         let key = format!("boundary/{}", self.owner.0);
-        let mut item = Item::at(&key, Rect { centre: Point { x, ..extent.centre }, width: 3.0, ..extent });
+        let mut item = Item::at(&key, Rect { centre: Point { x, ..extent.centre }, width: line::HEAVY, ..extent });
         let name = self.name.as_ref().map(|name| canvas.translate(name)).unwrap_or_default();
         let before = canvas.translate(&self.before);
         let bold = Font::bold(size);
         let is_below = labels.centre.y > extent.centre.y;
-        let y = if is_below { labels.centre.y } else { labels.top() + 0.6 * size + 1.0 } - extent.centre.y;
+        let y = if is_below { labels.centre.y } else { labels.top() + size / 2.0 + space::XXS } - extent.centre.y;
         let has_room_before = |width: f64| x - width - GAP >= labels.left();
         // A side's title may reach beyond the line.
         let start = (labels.left() - x).max(GAP);
@@ -74,9 +75,9 @@ impl Boundary {
         } else if has_room_before(bold.width(&name)) {
             item.write(name.clone(), Point { x: -GAP, y }, bold, Align::End, ink);
         }
-        let top = if x < labels.left() { 1.4 * size } else { 0.0 } - extent.height / 2.0;
+        let top = if x < labels.left() { size + space::S } else { 0.0 } - extent.height / 2.0;
         let ends = [top, extent.height / 2.0].map(|y| Point { x: 0.0, y });
-        item.shapes.push(Shape::line(&ends, ink, if size > 12.0 { 3.0 } else { 2.0 }));
+        item.shapes.push(Shape::line(&ends, ink, if size > font_size::SMALL { line::HEAVY } else { line::THICK }));
         let bounds = item.bounds;
         canvas.add(Layer::Above, item);
         canvas.describe(name.clone());

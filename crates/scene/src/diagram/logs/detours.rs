@@ -52,7 +52,7 @@ impl Detours {
             return None;
         }
         let start = Point { x: row.right() + 1.0, ..row.centre };
-        let out = Point { x: row.right() + (0.55 * room).min(DISTANCE_MAX), ..start };
+        let out = Point { x: row.right() + (room / 2.0).min(DISTANCE_MAX), ..start };
         // It ends below a client that has others to its right, or no room there for a label.
         let is_level = is_last && (out.x - pill.right() >= LABELLED_MIN || passage < PASSAGE_MIN);
         let end = if is_level {

@@ -1,5 +1,6 @@
 //! [`Entry`]: one entry of a log, which looks the same in its slot and in a message.
 
+use crate::graphics::scale::{client, dashes, font_size, height, line, opacity, radius, space};
 use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, TextLine};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
@@ -7,8 +8,6 @@ use consistory_kernel::ProcessId;
 
 /// The least width of an entry with spaces around its equals sign.
 const SPACED_WIDTH: f64 = 54.0;
-/// The total space between an entry's text and its sides.
-const PADDING: f64 = 4.0;
 
 /// What the entries of a figure say.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -43,7 +42,7 @@ pub struct Entry {
 
 impl Entry {
     /// The least height of an entry with two lines.
-    pub(crate) const TWO_LINES_HEIGHT: f64 = 36.0;
+    pub(crate) const TWO_LINES_HEIGHT: f64 = 2.0 * height::LINE;
 
     /// Creates an uncommitted entry with a client's command.
     pub fn new(index: u32, command: Text, tone: Tone) -> Self {
@@ -103,15 +102,15 @@ impl Entry {
         let mut item = Item::at(key, rect);
         item.title = Some(self.words(translate).join(", "));
         let tone = Ink::Tone(self.tone);
-        let shape = Shape::rounded(rect.centred().expanded(-0.6), radius(rect));
+        let shape = outline(rect);
         let ink = if self.is_committed {
             item.fill = Some(Fill::Settled);
-            item.shapes.push(shape.filled(tone).stroked(tone, 1.2));
+            item.shapes.push(shape.filled(tone).stroked(tone, line::THIN));
             Ink::Upon(self.tone)
         } else {
             item.fill = Some(Fill::Pending);
             item.shapes.push(shape.clone().filled(Ink::Card));
-            item.shapes.push(Shape { fill: Some((tone, 0.1)), dashes: Some("4 3"), ..shape.stroked(tone, 1.4) });
+            item.shapes.push(shape.shaded(tone, opacity::SHADE).stroked(tone, line::REGULAR).dashed());
             tone
         };
         if rect.height >= Font::BOLD.size {
@@ -120,9 +119,12 @@ impl Entry {
         if self.is_lost {
             remark_on(&mut item, label, &[translate(&Text::key("figure.discarded"))]);
             outline_in_red(&mut item);
-            let line = item.texts.first().map_or(rect.centred(), TextLine::bounds).expanded(2.0);
-            let ends = [line.left(), line.right()].map(|x| Point { x, ..line.centre });
-            item.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Bad), 1.6));
+            let line = item.texts.first().map_or(rect.centred(), TextLine::bounds).expanded(space::XXS);
+            item.shapes.push(Shape::line(
+                &[line.left_middle(), line.right_middle()],
+                Ink::Tone(Tone::Bad),
+                line::REGULAR,
+            ));
         }
         item
     }
@@ -136,17 +138,16 @@ impl Entry {
         translate: &dyn Fn(&Text) -> String,
     ) -> Item {
         let mut item = empty_slot(key, rect);
-        let outline = Shape::rounded(rect.centred().expanded(-0.6), radius(rect)).stroked(Ink::Soft, 1.2);
-        item.shapes = vec![Shape { dashes: Some("1.5 3"), ..outline }];
+        item.shapes = vec![outline(rect).stroked(Ink::Soft, line::THIN).patterned(dashes::DOTTED)];
         let word = translate(&Text::key("figure.lacks"));
-        let font = Font::sized(if rect.width >= 1.5 * SPACED_WIDTH { 15.0 } else { 12.0 });
-        if font.width(&word) > rect.width - PADDING || rect.height <= font.size {
+        let font = Font::sized(if rect.width >= client::WIDTH_MIN { font_size::BODY } else { font_size::SMALL });
+        if font.width(&word) > rect.width - space::S || rect.height <= font.size {
             return item;
         }
         let mut present = Item::at(key, rect);
         self.write(&mut present, label, Ink::Soft, translate);
         let name = present.texts.into_iter().next().filter(|_| rect.height >= Self::TWO_LINES_HEIGHT);
-        let rise = if name.is_some() { 0.62 * font.size } else { 0.0 };
+        let rise = if name.is_some() { font.size / 2.0 + space::XXS } else { 0.0 };
         item.write(word, Point { x: 0.0, y: -rise }, font, Align::Middle, Ink::Soft);
         if let Some(name) = name {
             item.write(name.text, Point { x: 0.0, y: rise }, font, Align::Middle, Ink::Soft);
@@ -171,14 +172,14 @@ impl Entry {
             EntryLabel::Command | EntryLabel::Epoch => (&self.commands[..], &[][..]),
         };
         let rect = item.bounds;
-        let room = rect.width - 1.5 * PADDING - 0.08 * rect.width;
+        let room = 0.92 * rect.width - space::M;
         let first = wordings(first);
-        let size =
-            (rect.width / 4.8).max((rect.width / 2.9).min(14.0)).min(0.55 * rect.height).floor().clamp(12.0, 19.0);
-        let fonts = [size, f64::midpoint(size, 12.0).floor(), 12.0].map(Font::bold);
+        // The size follows from the box, so that entries with short and long commands look alike.
+        let for_width = (rect.width / 4.8).max((rect.width / 3.0).min(font_size::BODY));
+        let size = for_width.min(rect.height / 2.0 + space::XXS).min(font_size::VALUE);
         let fitting = |text: &String| {
-            let tight = (Font::BOLD.width(&with_zeros(text)) <= rect.width - 2.5).then_some(&Font::BOLD);
-            Some((text.clone(), *fonts.iter().find(|font| font.width(text) <= room).or(tight)?))
+            let tight = (Font::BOLD.width(&with_zeros(text)) <= rect.width - space::XXS).then_some(Font::BOLD);
+            Some((text.clone(), font_size::up_to(size).map(Font::bold).find(|font| font.fits(text, room)).or(tight)?))
         };
         // The value tells writes apart better than the start of the command does.
         let value = first.last().and_then(|text| text.rsplit('=').next()).unwrap_or_default().replace(',', "");
@@ -186,7 +187,7 @@ impl Entry {
         let whole = [value.as_str(), first_word].into_iter().find(|text| Font::BOLD.width(text) <= rect.width - 1.0);
         let shortest = || (Font::BOLD.truncate(whole.unwrap_or(&value), rect.width - 1.0), Font::BOLD);
         let (text, font) = first.iter().find_map(fitting).unwrap_or_else(shortest);
-        let fits_below = |text: &String| Font::REGULAR.width(&with_zeros(text)) <= rect.width - 2.5 * PADDING;
+        let fits_below = |text: &String| Font::REGULAR.width(&with_zeros(text)) <= rect.width - space::L - space::XXS;
         let below = wordings(second).into_iter().find(fits_below);
         match below {
             Some(below) if rect.height >= Self::TWO_LINES_HEIGHT => write_two_lines(item, text, font, below, ink),
@@ -213,10 +214,10 @@ pub(super) fn remark_on(item: &mut Item, label: EntryLabel, wordings: &[String])
         .into_iter()
         .flat_map(|line| wordings.iter().map(|remark| format!("{} · {remark}", line.text)));
     let alone = if label == EntryLabel::Epoch && item.texts.len() > 1 { &[] } else { wordings };
-    let is_roomy = |text: &String| Font::REGULAR.width(text) <= item.bounds.width - 5.0 * PADDING;
+    let is_roomy = |text: &String| Font::REGULAR.width(text) <= item.bounds.width - space::XXL - space::S;
     let wordings: Vec<String> = joined.filter(is_roomy).chain(alone.iter().cloned()).collect();
     let fits = |text: &&String| {
-        item.bounds.height >= Entry::TWO_LINES_HEIGHT && Font::REGULAR.width(text) <= item.bounds.width - PADDING
+        item.bounds.height >= Entry::TWO_LINES_HEIGHT && Font::REGULAR.width(text) <= item.bounds.width - space::S
     };
     let Some((remark, first)) = wordings.iter().find(fits).zip(item.texts.first().cloned()) else { return };
     item.texts.clear();
@@ -227,7 +228,7 @@ pub(super) fn remark_on(item: &mut Item, label: EntryLabel, wordings: &[String])
 pub(super) fn outline_in_red(item: &mut Item) {
     let red = Ink::Tone(Tone::Bad);
     for shape in item.shapes.iter_mut().filter(|shape| shape.stroke.is_some()) {
-        shape.stroke = Some((red, 1.6));
+        shape.stroke = Some((red, line::REGULAR));
     }
     for line in item.texts.iter_mut().skip(1) {
         line.ink = red;
@@ -235,18 +236,21 @@ pub(super) fn outline_in_red(item: &mut Item) {
 }
 
 fn write_two_lines(item: &mut Item, first: String, font: Font, second: String, ink: Ink) {
-    item.write(first, Point { x: 0.0, y: -7.5 }, font, Align::Middle, ink);
-    item.write(second, Point { x: 0.0, y: font.size / 2.0 + 1.5 }, Font::REGULAR, Align::Middle, ink);
+    let [upper, lower] = item.bounds.centred().lines([font.size + space::XS, font_size::SMALL + space::XS]);
+    item.write_centred(first, upper.centre, font, ink);
+    item.write_centred(second, lower.centre, Font::REGULAR, ink);
 }
 
 /// Draws a slot without an entry.
 pub(super) fn empty_slot(key: &str, rect: Rect) -> Item {
     let mut item = Item::at(key, rect);
     item.fill = Some(Fill::Empty);
-    item.shapes.push(Shape { fill: Some((Ink::Line, 0.3)), ..Shape::rounded(rect.centred(), radius(rect)) });
+    item.shapes.push(outline(rect).shaded(Ink::Line, opacity::PALE));
     item
 }
 
-fn radius(rect: Rect) -> f64 {
-    (rect.width.min(rect.height) / 6.0).clamp(2.0, 7.0)
+/// Returns the unpainted outline of a slot, around the origin.
+fn outline(rect: Rect) -> Shape {
+    let radius = (rect.width.min(rect.height) / 6.0).clamp(space::XXS, radius::CARD);
+    Shape::rounded(rect.centred().expanded(-0.5), radius)
 }

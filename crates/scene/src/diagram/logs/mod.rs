@@ -20,15 +20,10 @@ use super::block::{Element, into_block};
 use super::{Bracket, Seats};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::sizing::Sizing;
-use crate::graphics::{Align, Font, Ink, Item, Target};
-use crate::layout::Point;
+use crate::graphics::scale::{breakpoint, font_size};
+use crate::graphics::{Font, Ink, Item, Target};
 use crate::{Emphasis, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
-
-/// A view of less than this width has small headings, and nothing beside the logs.
-const WIDE: f64 = 620.0;
-/// A view of less than this width is a column of a comparison.
-const NARROW: f64 = 340.0;
 
 /// How the cards of a figure are arranged, if it offers a choice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -163,28 +158,26 @@ impl Logs {
         let remarks = self.status.as_deref().unwrap_or_default();
         let texts: Vec<String> = remarks.iter().map(|remark| canvas.translate(&remark.text)).collect();
         let total = |size: f64| texts.iter().map(|text| Font::bold(size).width(text) + size).sum::<f64>() - size;
-        let sizes: &[f64] = match (canvas.view().width >= WIDE, self.has_headline()) {
-            (true, true) => &[19.0, 15.0],
-            (true, false) => &[15.0],
-            (false, true) => &[14.0],
-            (false, false) => &[],
+        let largest = match (canvas.view().width >= breakpoint::WIDE, self.has_headline()) {
+            (true, true) => font_size::VALUE,
+            (true, false) | (false, true) => font_size::BODY,
+            (false, false) => font_size::SMALL,
         };
-        let size = sizes.iter().copied().find(|size| total(*size) <= line.width && *size < line.height).unwrap_or(12.0);
+        let fits = |size: &f64| total(*size) <= line.width && *size < line.height;
+        let size = font_size::up_to(largest).find(fits).unwrap_or(font_size::SMALL);
         let mut left = line.left();
         // Of several phases that do not fit, only the current one is shown.
-        let is_abridged =
-            canvas.view().width < NARROW && total(size) > line.width && remarks.iter().any(|remark| remark.is_strong);
+        let is_abridged = canvas.view().width < breakpoint::PHONE
+            && total(size) > line.width
+            && remarks.iter().any(|remark| remark.is_strong);
         for (index, (remark, text)) in remarks.iter().zip(texts).enumerate() {
             if is_abridged && !remark.is_strong {
                 continue;
             }
             let font = if remark.is_strong { Font::bold(size) } else { Font::sized(size) };
             let shown = canvas.fitted(&text, font, line.right() - left);
-            let mut item = Item::new(
-                &format!("status/{index}"),
-                Rect::from_top_left(left, line.top(), font.width(&shown), line.height),
-            );
-            item.write(shown, Point { x: left, ..line.centre }, font, Align::Start, remark.ink());
+            let mut item = Item::new(&format!("status/{index}"), line.with_left(left).left_part(font.width(&shown)));
+            item.write_from_left(shown, item.bounds, font, remark.ink());
             left = item.bounds.right() + size;
             if remark.is_strong {
                 canvas.vocabulary.add(&text, remark.tone, Target::Item(item.key.clone()));
@@ -242,7 +235,7 @@ impl Remark {
         if let Some(shorter) = self.shorter.as_ref().filter(|_| Font::REGULAR.width(&text) > width) {
             text = canvas.translate(shorter);
         }
-        let font = if font.width(&text) <= width { font } else { Font::REGULAR };
+        let font = font.shrunk_to_fit(&text, width);
         (canvas.fitted(&text, font, width), font)
     }
 

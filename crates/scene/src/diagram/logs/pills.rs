@@ -1,16 +1,16 @@
 //! Places the processes that have no log, such as a controller and the clients, as pills in a band.
 
-use super::{Logs, WIDE};
+use super::Logs;
 use crate::diagram::canvas::Canvas;
 use crate::graphics::card_parts::{background, border};
 use crate::graphics::pill::Pill;
-use crate::graphics::{Align, Font, as_length, whole};
-use crate::layout::Point;
+use crate::graphics::scale::{breakpoint, client, space};
+use crate::graphics::{as_length, whole};
 use crate::{Card, Rect};
 use consistory_kernel::ProcessId;
 
 /// The gap between two pills, and between two lines of them.
-const GAP: f64 = 8.0;
+const GAP: f64 = space::L;
 /// The width of a pill with only a name, and the greatest of a node and of a client, relative to their height.
 const NAME_WIDTH: f64 = 1.4;
 const NODE_WIDTH: f64 = 4.6;
@@ -18,7 +18,7 @@ const CLIENT_WIDTH: f64 = 5.6;
 /// The width that a node has for its name and its role, if there is room.
 const NODE_WIDTH_MIN: f64 = 102.0;
 /// The width that clients leave for a status beside them.
-const STATUS_WIDTH: f64 = 440.0;
+pub(super) const STATUS_WIDTH: f64 = 440.0;
 /// The width below which pills wrap into another line.
 const WIDTH_MIN: f64 = 68.0;
 
@@ -50,19 +50,20 @@ pub(super) fn paint(
             (band.width + GAP - small * (NAME_WIDTH * height + GAP)) / (as_length(ids.len()) - small).max(1.0) - GAP;
         // A node has less to say than a client.
         let nodes = as_length(ids.iter().filter(|id| scene.card(**id).is_some()).count());
-        let node = if band.width >= WIDE { (NODE_WIDTH * height).max(NODE_WIDTH_MIN) } else { NODE_WIDTH_MIN };
+        let node =
+            if band.width >= breakpoint::WIDE { (NODE_WIDTH * height).max(NODE_WIDTH_MIN) } else { NODE_WIDTH_MIN };
         let node = node.min(share);
         let share = share + (share - node) * nodes / (as_length(ids.len()) - small - nodes).max(1.0);
         let width = |id: &ProcessId| match scene.card(*id) {
             None if is_small(id) => NAME_WIDTH * height,
-            None => share.min((CLIENT_WIDTH * height).max(176.0)),
+            None => share.min((CLIENT_WIDTH * height).max(client::WIDTH + space::XL)),
             Some(_) => node,
         };
         free = band.width - ids.iter().map(|id| width(id) + GAP).sum::<f64>() + GAP;
         if let Some(middle) = middle {
             let clients = ids.iter().filter(|id| scene.card(**id).is_none());
             let total = clients.map(|id| width(id) + GAP).sum::<f64>() - GAP;
-            let kept = if logs.status.is_some() && band.width >= WIDE { STATUS_WIDTH } else { 0.0 };
+            let kept = if logs.status.is_some() && band.width >= breakpoint::WIDE { STATUS_WIDTH } else { 0.0 };
             free -= (band.right() - middle - total / 2.0).min(free - kept).max(0.0);
         }
         let top = band.top() + as_length(line) * (height + GAP);
@@ -90,8 +91,9 @@ fn paint_node(canvas: &mut Canvas<'_>, card: &Card, rect: Rect) {
     shapes.push(border(card, rect.centred(), radius, canvas.mark(card.id)));
     let mut pill = Pill::new(rect, shapes, &card.name, card.name_ink(), true);
     let role = canvas.translate(&card.shown_role());
-    if let Some(font) = [pill.font, Font::REGULAR].into_iter().find(|font| font.width(&role) <= pill.room.width) {
-        pill.item.write(role, Point { x: pill.room.left(), y: 0.0 }, font, Align::Start, card.role_ink());
+    let font = pill.font.shrunk_to_fit(&role, pill.room.width);
+    if font.fits(&role, pill.room.width) {
+        pill.item.write_from_left(role, pill.room, font, card.role_ink());
     }
     canvas.add_to_face(card.id, pill.item);
     super::heading::paint_tags(canvas, card, None, rect);

@@ -3,7 +3,8 @@
 use super::Detours;
 use super::{Entry, Log, Logs, Slots};
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::graphics::{Ink, Item, Shape};
+use crate::graphics::scale::{dashes, line, opacity};
+use crate::graphics::{Ink, Item};
 use crate::{Client, OperationState, Tone};
 use consistory_kernel::ProcessId;
 
@@ -27,8 +28,8 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
         if let Some(detour) = detour.filter(|_| logs.committed(entry.index).is_none()) {
             let path = detour.path(1.0);
             let mut item = Item::new(&format!("request/{}", client.id.0), path.bounds());
-            let dotted = path.shape(0.0, 1.0).stroked(Ink::Tone(Tone::Client), 2.0);
-            item.shapes.push(Shape { dashes: Some("2 4"), stroke_opacity: 0.8, ..dotted });
+            let line = path.shape(0.0, 1.0).stroked(Ink::Tone(Tone::Client), line::THICK);
+            item.shapes.push(line.patterned(dashes::DOTTED).faded(opacity::STRONG));
             item.owner = Some(client.id);
             canvas.add(Layer::Lines, item);
         }

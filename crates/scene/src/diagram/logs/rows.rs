@@ -3,11 +3,12 @@
 use super::Detours;
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
-use super::{Boundary, EntryLabel, Log, Logs, Slots, WIDE, pills, requests};
+use super::{EntryLabel, Log, Logs, Slots, pills, requests};
 use crate::diagram::bracket;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::routing::{Columns, Division};
-use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
+use crate::graphics::scale::{breakpoint, client, font_size, height, line, space, symbol};
+use crate::graphics::{Align, Font, Ink, Item, Shape, Stack, as_length, from_middle};
 use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Scene, Text};
 use consistory_kernel::ProcessId;
@@ -16,45 +17,54 @@ use consistory_kernel::ProcessId;
 const ROW_MIN: u8 = 20;
 const ROW_MAX: u8 = 90;
 const NARROW_ROW_MAX: u8 = 70;
-/// The gap between two rows, in which messages are read: relative to a row's height, at least and at most.
-const GAP_RATIO: f64 = 0.68;
-const GAP_MIN: f64 = 20.0;
-const GAP_MAX: f64 = 68.0;
-/// The least height of a row with a large heading.
+/// The heights of a row from which a wide view has larger texts and pills, a row has a large heading, and the figure has
+/// room to spare for seats and labels.
+const MEDIUM_ROW: f64 = 44.0;
 const LARGE_ROW: f64 = 52.0;
-/// The least height of a row at which the figure has room to spare for seats and labels.
 const ROOMY_ROW: f64 = 58.0;
+/// The gap between two rows, in which messages are read: relative to a row's height, and at most.
+const GAP_RATIO: f64 = 0.68;
+const GAP_MAX: f64 = 68.0;
 /// The least height of a gap that holds the seats, if they are not beside the logs.
 const SEATS_GAP: f64 = 52.0;
-/// How far those seats may reach beyond the heading.
-const SEATS_REACH: f64 = 54.0;
-/// The least width of a view with a detour for the messages of clients on either side, and the width of that.
-const SIDE_DETOUR_FROM: f64 = 900.0;
+/// The width of the headings, and that of the facts beside the logs.
+const HEADING: Share = Share { part: 0.21, least: 186.0, most: 250.0 };
+const NARROW_HEADING: f64 = 89.0;
+const FACTS: Share = Share { part: 0.15, least: 140.0, most: 190.0 };
+/// The width of a detour for the messages of clients on either side of the rows.
 const SIDE_DETOUR: f64 = 56.0;
-/// The width of that detour on a phone, where it is only on the right.
-const NARROW_DETOUR: f64 = 18.0;
-/// The least width of a view that has room for the facts beside the logs.
-const FACTS_FROM: f64 = 740.0;
-/// The least width of a card above which the status and two clients fit in one line.
-const STATUS_BESIDE_FROM: f64 = 820.0;
-/// The greatest width of the figure.
-const WIDTH_MAX: f64 = 1_200.0;
+/// The least distance between two slots in a wide and in a narrow view: with commands, and with only epochs.
+const PITCH_MIN: [f64; 2] = [48.0, 33.0];
+const BRIEF_PITCH_MIN: [f64; 2] = [30.0, 20.0];
 
-/// The heights of the parts of the figure.
+/// A width that is a part of the view's, within limits.
+struct Share {
+    part: f64,
+    least: f64,
+    most: f64,
+}
+
+impl Share {
+    fn of(&self, width: f64) -> f64 {
+        (self.part * width).clamp(self.least, self.most)
+    }
+}
+
+/// A horizontal strip of the figure.
 #[derive(Clone, Copy)]
-struct Heights {
-    row: f64,
-    gap: f64,
-    pill: f64,
-    /// A line of text: the status, or the indices.
-    line: f64,
-    /// The line above a side's rows, and that below the indices. One of them has the labels of a boundary.
-    above: f64,
-    below: f64,
-    /// The band around a partition line.
-    divider: f64,
-    /// The band of the seats, if they are not beside the logs.
-    seats: f64,
+enum Band<'a> {
+    Status,
+    /// The processes that have no log and are on no side.
+    OpenPills,
+    /// The parts of a side, by its index: its pills, the line for its title, and one of its rows.
+    Pills(usize),
+    Title(usize),
+    Row(usize, &'a Log),
+    Indices,
+    /// The line for the labels of the boundary, if they are not above the rows.
+    Labels,
+    /// The seats, if they are neither beside the logs nor in the gaps.
+    Seats,
 }
 
 /// The figure in a view of one width.
@@ -70,160 +80,223 @@ struct Rows<'a> {
     width: f64,
     /// Whether the status is in the band of the clients.
     shares_band: bool,
+    /// The height of a row, from which all other heights follow, and the gap between two rows.
+    row: f64,
+    gap: f64,
 }
 
 pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
-    let rows = Rows::new(logs, scene, width);
-    rows.total(rows.heights(ROW_MIN))
+    Rows::new(logs, scene, width).bands().least()
 }
 
 pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) {
-    let rows = Rows::new(logs, canvas.sizing.scene, area.width);
-    let tallest = if rows.is_wide { ROW_MAX } else { NARROW_ROW_MAX };
-    let mut candidates = (ROW_MIN..=tallest).rev().map(|row| rows.heights(row));
-    let mut heights = candidates.find(|heights| rows.total(*heights) <= area.height).unwrap_or(rows.heights(ROW_MIN));
-    let spare = (area.height - rows.total(heights)).max(0.0);
-    heights.gap = (heights.gap + spare / as_length(logs.logs.len() + 3)).floor().min(GAP_MAX).max(heights.gap);
+    let mut rows = Rows::new(logs, canvas.sizing.scene, area.width);
+    for row in (ROW_MIN..=if rows.is_wide { ROW_MAX } else { NARROW_ROW_MAX }).rev() {
+        rows.set_row(row);
+        if rows.bands().least() <= area.height {
+            break;
+        }
+    }
+    // Besides the rows, the bands of pills have a gap, and some height stays free around the figure.
+    let growth = (area.height - rows.bands().least()) / as_length(logs.logs.len() + 3);
+    rows.gap = (rows.gap + growth).floor().min(GAP_MAX).max(rows.gap);
     let centred = area.centre.x + (rows.margin - rows.width) / 2.0;
-    let left = if rows.is_wide { centred } else { centred.min(area.left() + rows.margin + 3.0) };
-    let total = rows.total(heights);
-    rows.paint(canvas, Rect::from_top_left(left, area.centre.y - total / 2.0, rows.width, total), heights);
+    let left = if rows.is_wide { centred } else { centred.min(area.left() + rows.margin + space::XS) };
+    rows.paint(canvas, area.with_left(left).left_part(rows.width));
 }
 
 impl<'a> Rows<'a> {
+    /// Creates the figure with its lowest rows.
     fn new(logs: &'a Logs, scene: &Scene, width: f64) -> Self {
-        let is_wide = width >= WIDE;
+        let is_wide = width >= breakpoint::WIDE;
         let levels = as_length(logs.brackets.len() + usize::from(logs.chain.is_some()));
         let margin = levels * if is_wide { bracket::DEPTH } else { bracket::DEPTH_MIN };
-        let heading = if is_wide { (0.21 * width).clamp(186.0, 250.0) } else { 89.0 };
-        let facts = if logs.has_facts && width >= FACTS_FROM { (0.15 * width).clamp(140.0, 190.0) } else { 0.0 };
-        let outside = if width >= SIDE_DETOUR_FROM {
+        let heading = if is_wide { HEADING.of(width) } else { NARROW_HEADING };
+        let has_room_for_facts = width >= breakpoint::WIDE + FACTS.least - space::XXL;
+        let facts = if logs.has_facts && has_room_for_facts { FACTS.of(width) } else { 0.0 };
+        let outside = if width >= breakpoint::DESKTOP {
             2.0 * SIDE_DETOUR
         } else if is_wide {
-            32.0
+            2.0 * space::XXL
         } else {
-            ((width - 350.0) / 1.9).clamp(0.0, NARROW_DETOUR)
+            // A phone has a detour only on the right, as far as its width allows.
+            ((width - breakpoint::PHONE - space::L) / 2.0).clamp(0.0, space::XXL + space::XXS)
         };
-        let width = (width - margin - outside).min(WIDTH_MAX).min(heading + facts + Slots::width_max(logs));
+        let width = (width - margin - outside).min(breakpoint::FULL).min(heading + facts + Slots::width_max(logs));
         let sides = Sides::of(logs, scene);
+        let has_room_for_status = width >= pills::STATUS_WIDTH + 2.0 * (client::WIDTH + space::XXL + space::L);
         let shares_band =
-            width >= STATUS_BESIDE_FROM && (1..=2).contains(&sides.open.len()) && scene.cards.len() == logs.logs.len();
-        Self { logs, sides, is_wide, margin, heading, facts, width, shares_band }
+            has_room_for_status && (1..=2).contains(&sides.open.len()) && scene.cards.len() == logs.logs.len();
+        let mut rows = Self { logs, sides, is_wide, margin, heading, facts, width, shares_band, row: 0.0, gap: 0.0 };
+        rows.set_row(ROW_MIN);
+        rows
     }
 
-    fn heights(&self, row: u8) -> Heights {
-        let row = f64::from(row);
-        let is_roomy = self.is_wide && row >= LARGE_ROW - 8.0;
-        let gap = (GAP_RATIO * row).round().clamp(GAP_MIN, GAP_MAX);
-        let has_seats = self.logs.has_facts && self.facts == 0.0;
-        let has_seats_in_gap = has_seats && row >= ROOMY_ROW && self.logs.logs.len() > 1 && !self.sides.is_divided();
-        let line = if is_roomy { 26.0 } else { 18.0 };
-        // Above the rows, the messages of the clients would cross the labels.
-        let has_labels_below = row >= ROOMY_ROW && !self.sides.is_divided();
-        Heights {
-            row,
-            gap: if has_seats_in_gap { gap.max(SEATS_GAP) } else { gap },
-            pill: if is_roomy { 40.0 } else { (0.62 * row).round().clamp(24.0, 34.0) },
-            line,
-            above: if has_labels_below { 16.0 } else { line },
-            below: if has_labels_below { line - 2.0 } else { 0.0 },
-            divider: if is_roomy { 40.0 } else { 26.0 },
-            seats: if has_seats && !has_seats_in_gap && row > f64::from(ROW_MIN) {
-                (0.6 * row).round().clamp(18.0, 36.0)
-            } else {
-                0.0
-            },
-        }
+    fn set_row(&mut self, row: u8) {
+        self.row = row.into();
+        let least = if self.has_seats_in_gaps() { SEATS_GAP } else { ROW_MIN.into() };
+        self.gap = (GAP_RATIO * self.row).round().clamp(least, GAP_MAX);
     }
 
-    /// Returns the height of a band of pills, with the room that their messages need besides the line of labels below it.
-    fn band(&self, ids: &[ProcessId], heights: Heights) -> f64 {
-        if ids.is_empty() {
-            return 0.0;
-        }
-        pills::height(ids.len(), self.width, heights.pill) + (heights.gap - 16.0).max(6.0)
+    fn has_large_texts(&self) -> bool {
+        self.is_wide && self.row >= MEDIUM_ROW
     }
 
-    fn side_height(&self, side: &Side<'_>, heights: Heights) -> f64 {
-        let rows = as_length(side.logs.len()) * (heights.row + heights.gap) - heights.gap;
-        self.band(&side.others, heights) + heights.above + rows.max(0.0)
+    fn font_size(&self) -> f64 {
+        if self.has_large_texts() { font_size::BODY } else { font_size::SMALL }
     }
 
-    fn status_height(&self, heights: Heights) -> f64 {
+    fn line_height(&self) -> f64 {
+        if self.has_large_texts() { height::ROW } else { height::LINE }
+    }
+
+    /// Returns the height of the band around a partition line.
+    fn divider(&self) -> f64 {
+        if self.has_large_texts() { height::TWO_LINES } else { height::ROW }
+    }
+
+    fn pill_height(&self) -> f64 {
+        if self.has_large_texts() { height::TWO_LINES } else { self.control_height().max(height::CHIP + space::XXS) }
+    }
+
+    /// Returns the height of pills and seats in a view with small texts.
+    fn control_height(&self) -> f64 {
+        (0.6 * self.row).round().clamp(height::LINE, height::TALL)
+    }
+
+    fn has_seats_apart(&self) -> bool {
+        self.logs.has_facts && self.facts == 0.0
+    }
+
+    fn has_seats_in_gaps(&self) -> bool {
+        self.has_seats_apart() && self.has_labels_below() && self.logs.logs.len() > 1
+    }
+
+    /// Returns whether the labels of the boundary are below the rows, where the messages of the clients do not cross them.
+    fn has_labels_below(&self) -> bool {
+        self.row >= ROOMY_ROW && !self.sides.is_divided()
+    }
+
+    fn bands(&self) -> Stack<Band<'a>> {
+        let line = self.line_height();
+        let mut stack = Stack::new();
         if self.logs.status.is_some() && !self.shares_band {
-            heights.line + if heights.row >= ROOMY_ROW { 12.0 } else { 2.0 }
-        } else {
-            0.0
+            stack.add(Band::Status, line);
+            stack.gap(if self.row >= ROOMY_ROW { space::XL } else { space::XXS });
         }
-    }
-
-    fn total(&self, heights: Heights) -> f64 {
-        let sides: f64 = self.sides.all.iter().map(|side| self.side_height(side, heights) + heights.divider).sum();
-        let below = heights.line + 4.0 + heights.below + heights.seats;
-        self.status_height(heights) + self.band(&self.sides.open, heights) + sides - heights.divider + below
+        let add_pills = |stack: &mut Stack<Band<'a>>, band, count| {
+            stack.add(band, pills::height(count, self.width, self.pill_height()));
+            // Their messages also use the line below this gap.
+            stack.gap(if count > 0 { (self.gap - space::XXL).max(space::M) } else { 0.0 });
+        };
+        add_pills(&mut stack, Band::OpenPills, self.sides.open.len());
+        for (index, side) in self.sides.all.iter().enumerate() {
+            stack.gap(if index > 0 { self.divider() } else { 0.0 });
+            add_pills(&mut stack, Band::Pills(index), side.others.len());
+            stack.add(Band::Title(index), if self.has_labels_below() { space::XXL } else { line });
+            for (position, log) in side.logs.iter().enumerate() {
+                stack.gap(if position > 0 { self.gap } else { 0.0 });
+                stack.add(Band::Row(index, log), self.row);
+            }
+        }
+        stack.gap(space::S);
+        stack.add(Band::Indices, line);
+        if self.has_labels_below() {
+            stack.add(Band::Labels, line - space::XXS);
+        }
+        if self.has_seats_apart() && !self.has_seats_in_gaps() && self.row > f64::from(ROW_MIN) {
+            stack.add(Band::Seats, self.control_height());
+        }
+        stack
     }
 
     /// Draws the figure in an area that is as wide as a card.
-    fn paint(&self, canvas: &mut Canvas<'_>, area: Rect, heights: Heights) {
-        let line = |top: f64, height: f64| Rect::from_top_left(area.left(), top, area.width, height);
-        let slots = self.slots(area, heights, self.logs.end());
-        let mut top = area.top() + self.status_height(heights);
-        let middle = self.clients_middle(canvas.sizing.scene, area, heights);
-        let free = pills::paint(canvas, self.logs, &self.sides.open, line(top, 0.0), heights.pill, middle);
-        let status = Rect::from_top_left(area.left(), top, free - 12.0, heights.pill);
-        self.logs.paint_status(canvas, if self.shares_band { status } else { line(area.top(), heights.line) });
-        top += self.band(&self.sides.open, heights);
-
-        let mut areas = Vec::new();
-        let mut boundaries = Vec::new();
-        for side in &self.sides.all {
-            let own = line(top, self.side_height(side, heights));
-            pills::paint(canvas, self.logs, &side.others, own, heights.pill, None);
-            top += self.band(&side.others, heights);
-            let mut labels = line(top, heights.above);
-            top += heights.above;
-            for (position, log) in side.logs.iter().enumerate() {
-                let free = self.paint_row(canvas, log, line(top, heights.row), &slots);
-                // The tags of the first row reach into the line of labels.
-                if position == 0 {
-                    labels = Rect::from_top_left(free, labels.top(), labels.right() - free, labels.height);
+    fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
+        let slots = self.slots(area, self.logs.end());
+        let bands = self.bands().down(area);
+        let mut areas: Vec<Rect> = Vec::new();
+        let mut titles: Vec<Rect> = Vec::new();
+        let mut labels = None;
+        let mut has_seats_below = false;
+        for (band, rect) in bands {
+            match band {
+                Band::Status => self.logs.paint_status(canvas, rect),
+                Band::OpenPills => self.paint_open_pills(canvas, rect),
+                Band::Pills(side) => {
+                    pills::paint(canvas, self.logs, &self.sides.all[side].others, rect, self.pill_height(), None);
+                    areas.push(rect);
                 }
-                top += heights.row + heights.gap;
+                Band::Title(side) => {
+                    areas[side] = areas[side].union(rect);
+                    titles.push(rect);
+                }
+                Band::Row(side, log) => {
+                    let free = self.paint_row(canvas, log, rect, &slots);
+                    // The tags of the first row reach into the line above it.
+                    if self.sides.all[side].logs[0].id == log.id {
+                        titles[side] = titles[side].with_left(free);
+                    }
+                    areas[side] = areas[side].union(rect);
+                }
+                Band::Indices if self.logs.is_store => {}
+                Band::Indices => self.paint_indices(canvas, &slots, rect),
+                Band::Labels => labels = Some(rect),
+                Band::Seats => {
+                    self.paint_seats_below(canvas, rect.with_top(rect.top() + space::XXS));
+                    has_seats_below = true;
+                }
             }
-            let size = if heights.line > 20.0 { 15.0 } else { 12.0 };
-            let is_divided = self.sides.is_divided();
-            let left =
-                if is_divided { side.paint_title(canvas, self.logs, labels, size) + 10.0 } else { labels.left() };
-            let is_own = |boundary: &&Boundary| side.logs.iter().any(|log| log.id == boundary.owner);
-            if let Some(boundary) = self.logs.boundaries.iter().find(is_own) {
-                let below = line(own.bottom() + 4.0 + heights.line, heights.below);
-                let (extent, labels) = if heights.below > 0.0 {
-                    (line(labels.bottom() - 6.0, 0.0).union(below), below)
-                } else {
-                    let labels = Rect::from_top_left(left, labels.top(), labels.right() - left, labels.height);
-                    (labels.union(line(own.bottom() + 5.0, 0.0)), labels)
-                };
-                boundaries.extend(boundary.paint(canvas, &slots, self.logs.first_index, extent, labels, size));
-            }
-            areas.push(own);
-            top = own.bottom() + heights.divider;
         }
-        top += 4.0 - heights.divider;
-        if !self.logs.is_store {
-            self.paint_axis(canvas, &slots, line(top, heights.line));
+        let mut boundaries = Vec::new();
+        for (side, (own, title)) in self.sides.all.iter().zip(areas.iter().zip(titles)) {
+            boundaries.extend(self.paint_boundary(canvas, side, &slots, *own, title, labels));
         }
-        if heights.seats > 0.0 {
-            self.paint_seats_below(canvas, line(top + heights.line + heights.below + 2.0, heights.seats - 2.0));
-        } else if self.facts == 0.0 && heights.gap >= SEATS_GAP {
+        if !has_seats_below && self.facts == 0.0 && self.gap >= SEATS_GAP {
             self.paint_seats_in_gaps(canvas);
         }
         self.paint_margin(canvas);
         if self.sides.is_divided() {
-            let margin = (heights.divider / 2.0 - 8.0).min(canvas.view().right() - area.right());
+            let margin = (self.divider() / 2.0 - space::L).min(canvas.view().right() - area.right());
             let areas = areas.into_iter().map(|own| own.expanded(margin)).collect();
             canvas.reserved.division = Some(Division::new(canvas.sizing.scene, areas, self.sides.largest()));
         }
-        canvas.reserved.row_lanes = Some(if self.is_wide { 14.0 } else { 8.0 });
+        self.set_routing(canvas, area, slots, boundaries);
+    }
+
+    fn paint_open_pills(&self, canvas: &mut Canvas<'_>, band: Rect) {
+        let middle = self.clients_middle(canvas.sizing.scene, band);
+        let free = pills::paint(canvas, self.logs, &self.sides.open, band, self.pill_height(), middle);
+        if self.shares_band {
+            self.logs.paint_status(canvas, band.left_part(free - space::XL));
+        }
+    }
+
+    /// Draws the title and the boundary of a side, which has the area `own`. The labels of the boundary follow the title
+    /// unless they have a line `below`. Returns the box of the boundary.
+    fn paint_boundary(
+        &self,
+        canvas: &mut Canvas<'_>,
+        side: &Side<'_>,
+        slots: &Slots,
+        own: Rect,
+        mut title: Rect,
+        below: Option<Rect>,
+    ) -> Option<Rect> {
+        if self.sides.is_divided() {
+            title = title.with_left(side.paint_title(canvas, self.logs, title, self.font_size()) + space::XL);
+        }
+        let boundary =
+            self.logs.boundaries.iter().find(|boundary| side.logs.iter().any(|log| log.id == boundary.owner))?;
+        let extent = match below {
+            Some(below) => below.with_top(title.bottom() - space::M),
+            None => own.with_top(title.top()).with_bottom(own.bottom() + space::S),
+        };
+        boundary.paint(canvas, slots, self.logs.first_index, extent, below.unwrap_or(title), self.font_size())
+    }
+
+    /// Makes messages travel in the columns of the slots.
+    fn set_routing(&self, canvas: &mut Canvas<'_>, area: Rect, slots: Slots, boundaries: Vec<Rect>) {
+        canvas.reserved.row_lanes = Some(if self.is_wide { space::XL + space::XXS } else { space::L });
         let detours = self.detours(canvas, area);
         let requests =
             if self.sides.is_divided() { Vec::new() } else { requests::paint(canvas, self.logs, &slots, detours) };
@@ -231,20 +304,26 @@ impl<'a> Rows<'a> {
         canvas.routing.columns = Some(Columns {
             rows: self.logs.logs.iter().map(|log| log.id).collect(),
             hubs: [Emphasis::Strong, Emphasis::Tentative].map(|emphasis| hubs(emphasis).map(|card| card.id).collect()),
-            inset: inset(heights.row),
-            gap: heights.gap,
+            inset: self.inset(),
+            gap: self.gap,
             slots: slots.clone(),
             boundaries,
             detours,
             requests,
         });
-        canvas.routing.token_height = Some((heights.gap - 12.0).clamp(18.0, if self.is_wide { 35.0 } else { 27.0 }));
+        let tallest = if self.is_wide { height::TALL } else { height::ROW };
+        canvas.routing.token_height = Some((self.gap - space::XL).clamp(height::LINE, tallest));
         canvas.routing.entries = Some(slots);
     }
 
+    /// Returns the space between a row's edge and its slots.
+    fn inset(&self) -> f64 {
+        (0.15 * self.row).round().max(space::XS)
+    }
+
     /// Returns the middle of the columns that the run's last requests will have, one for each client.
-    fn clients_middle(&self, scene: &Scene, area: Rect, heights: Heights) -> Option<f64> {
-        let slots = self.slots(area, heights, self.logs.last_index + 1);
+    fn clients_middle(&self, scene: &Scene, area: Rect) -> Option<f64> {
+        let slots = self.slots(area, self.logs.last_index + 1);
         let others = scene.clients.len().saturating_sub(self.logs.idle.len() + 1);
         Some(slots.middle(self.logs.last_request?) - as_length(others) * slots.pitch / 2.0)
     }
@@ -262,16 +341,12 @@ impl<'a> Rows<'a> {
     }
 
     /// Returns the slots while the longest log ends before `end`.
-    fn slots(&self, area: Rect, heights: Heights, end: u32) -> Slots {
-        let right = if self.facts > 0.0 { self.facts } else { inset(heights.row) - 1.0 };
-        let room = Rect::from_top_left(area.left() + self.heading, 0.0, area.width - self.heading - right, 0.0);
+    fn slots(&self, area: Rect, end: u32) -> Slots {
+        let right = if self.facts > 0.0 { self.facts } else { self.inset() - 1.0 };
+        let room = area.with_left(area.left() + self.heading).with_right(area.right() - right);
         let is_brief = self.logs.label == EntryLabel::Epoch && self.logs.entries().all(|entry| !entry.is_requested);
-        let pitch_min = match (self.is_wide, is_brief) {
-            (true, true) => 30.0,
-            (true, false) => 48.0,
-            (false, true) => 20.0,
-            (false, false) => 33.0,
-        };
+        let [wide, narrow] = if is_brief { BRIEF_PITCH_MIN } else { PITCH_MIN };
+        let pitch_min = if self.is_wide { wide } else { narrow };
         let needed = end.max(self.logs.last_index + 1) - self.logs.first_index;
         let count = Slots::count(needed + u32::from(self.is_wide), room.width, pitch_min);
         let count = if self.logs.is_store { count.min(needed.max(1)) } else { count };
@@ -282,13 +357,8 @@ impl<'a> Rows<'a> {
     /// Draws a row, and returns where its tags end.
     fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots) -> f64 {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return rect.left() };
-        let padding = if self.is_wide { 20.0 } else { 7.0 };
-        let area = Rect::from_top_left(
-            padding - rect.width / 2.0,
-            -rect.height / 2.0,
-            self.heading - padding - 6.0,
-            rect.height,
-        );
+        let padding = if self.is_wide { space::XXL + space::S } else { space::M + 1.0 };
+        let area = rect.centred().left_part(self.heading - space::M).with_left(padding - rect.width / 2.0);
         // The badge of a store is its value, which the slots show.
         let card = if self.logs.is_store { &Card { badge: Text::plain(""), ..card.clone() } } else { card };
         let heading = Heading::new(canvas, card, rect);
@@ -299,40 +369,21 @@ impl<'a> Rows<'a> {
         } else {
             heading.small(area);
         }
-        let line = rect.expanded(-inset(rect.height));
+        let line = rect.expanded(-self.inset());
         slots.paint(canvas, self.logs, log, line);
         if self.facts == 0.0 {
             return paint_tags(canvas, card, tagged, rect);
         }
-        let beside = Rect::from_top_left(
-            rect.right() - self.facts + 6.0,
-            rect.top() + 4.0,
-            self.facts - 14.0,
-            rect.height - 8.0,
-        );
+        let beside = rect.right_part(self.facts).inset(space::M, space::S);
         if log.seats.is_empty() {
             paint_facts(canvas, log, beside);
             return paint_tags(canvas, card, None, rect);
         }
-        let count = as_length(log.seats.len());
-        let is_stacked = beside.height / count >= 15.0;
-        for (index, seats) in log.seats.iter().enumerate() {
-            let part = as_length(index) / count;
-            let own = if is_stacked {
-                Rect::from_top_left(
-                    beside.left(),
-                    beside.top() + part * beside.height,
-                    beside.width,
-                    beside.height / count - 1.0,
-                )
-            } else {
-                Rect::from_top_left(
-                    beside.left() + part * beside.width,
-                    beside.top(),
-                    beside.width / count - 1.0,
-                    beside.height,
-                )
-            };
+        let count = log.seats.len();
+        let is_stacked = beside.height / as_length(count) > height::TEXT;
+        let places: Vec<Rect> =
+            if is_stacked { beside.rows(count, 1.0).collect() } else { beside.columns(count, 1.0).collect() };
+        for (seats, own) in log.seats.iter().zip(places) {
             for item in seats.items(canvas, own) {
                 canvas.add_to_face(log.id, item);
             }
@@ -343,11 +394,8 @@ impl<'a> Rows<'a> {
     /// Draws the seats of the first two quorums below the logs.
     fn paint_seats_below(&self, canvas: &mut Canvas<'_>, band: Rect) {
         let all: Vec<_> = self.logs.logs.iter().flat_map(|log| &log.seats).take(2).collect();
-        let width = band.width / as_length(all.len().max(1));
-        for (index, seats) in all.into_iter().enumerate() {
-            let own =
-                Rect::from_top_left(band.left() + as_length(index) * width, band.top(), width, band.height.min(26.0));
-            for item in seats.items(canvas, own.translated(Point { x: 0.0, y: band.height - own.height })) {
+        for (seats, own) in all.iter().zip(band.bottom_part(band.height.min(height::ROW)).columns(all.len(), 0.0)) {
+            for item in seats.items(canvas, own) {
                 canvas.add(Layer::Content, item);
             }
         }
@@ -357,34 +405,29 @@ impl<'a> Rows<'a> {
     fn paint_seats_in_gaps(&self, canvas: &mut Canvas<'_>) {
         for (position, log) in self.logs.logs.iter().enumerate() {
             let (Some(seats), Some(card)) = (log.seats.first(), canvas.card(log.id)) else { continue };
-            let height = SEATS_GAP - 8.0;
-            let top = if position + 1 < self.logs.logs.len() { card.bottom() + 2.5 } else { card.top() - height - 6.0 };
-            let own = Rect::from_top_left(card.left() + 2.0, top, self.heading + SEATS_REACH, height);
+            let height = SEATS_GAP - space::L;
+            let is_last = position + 1 == self.logs.logs.len();
+            let top = if is_last { card.top() - height - space::M } else { card.bottom() + space::XXS };
+            // The seats may reach beyond the heading.
+            let own = Rect::from_top_left(card.left() + space::XXS, top, self.heading + SEATS_GAP, height);
             if canvas.is_free(own) {
-                let size = seats.size(canvas, 12.0, own.width);
-                let own = Rect::from_top_left(own.left(), own.top(), size.width.max(self.heading), height);
+                let own = own.left_part(seats.size(canvas, space::XL, own.width).width.max(self.heading));
                 for item in seats.items(canvas, own) {
                     canvas.add(Layer::Content, Item { owner: Some(log.id), ..item });
                 }
-                canvas.cover(own.expanded(-2.0));
+                canvas.cover(own.expanded(-space::XXS));
             }
         }
     }
 
-    fn paint_axis(&self, canvas: &mut Canvas<'_>, slots: &Slots, line: Rect) {
-        let font = Font::sized(if line.height > 20.0 { 14.0 } else { 12.0 });
+    fn paint_indices(&self, canvas: &mut Canvas<'_>, slots: &Slots, line: Rect) {
+        let font = Font::sized(self.font_size());
         let mut item = Item::new("axis", line);
         let word = canvas.translate(&Text::key(self.logs.index_word));
-        item.write(word, Point { x: slots.left - 8.0, ..line.centre }, font, Align::End, Ink::Faint);
+        item.write(word, Point { x: slots.left - space::L, ..line.centre }, font, Align::End, Ink::Faint);
         let widest = font.width(&slots.indices.end.to_string());
-        for index in slots.indices.clone().step_by(if widest + 3.0 > slots.pitch { 2 } else { 1 }) {
-            item.write(
-                index.to_string(),
-                Point { x: slots.middle(index), ..line.centre },
-                font,
-                Align::Middle,
-                Ink::Faint,
-            );
+        for index in slots.indices.clone().step_by(if widest + space::XS > slots.pitch { 2 } else { 1 }) {
+            item.write_centred(index.to_string(), Point { x: slots.middle(index), ..line.centre }, font, Ink::Faint);
         }
         canvas.add(Layer::Content, item);
     }
@@ -400,34 +443,32 @@ impl<'a> Rows<'a> {
             let (Some(from), Some(to)) = (canvas.card(link[0]), canvas.card(link[1])) else { continue };
             let direction = (to.centre.y - from.centre.y).signum();
             let start = Point { x: from.left() - 1.0, y: from.centre.y + direction * from.height / 5.0 };
-            let end = Point { x: to.left() - 2.0, y: to.centre.y - direction * to.height / 5.0 };
-            let out = from.left() - depth * if direction > 0.0 { 0.62 } else { 0.9 };
+            let end = Point { x: to.left() - space::XXS, y: to.centre.y - direction * to.height / 5.0 };
+            let out = from.left() - depth + if direction > 0.0 { depth / 3.0 } else { space::XXS };
             let corner = Point { x: out, ..end };
             let mut item =
                 Item::new(&format!("chain/{}/{}", link[0].0, link[1].0), Rect::around_points(&[start, corner]));
-            let neck = Point { x: end.x - 5.0, ..end };
-            item.shapes.push(Shape::line(&[start, Point { x: out, ..start }, corner, neck], Ink::Soft, 2.0));
-            item.shapes.push(Shape::arrowhead(corner, end, (0.3 * depth).min(11.0) + 1.0).filled(Ink::Soft));
+            let neck = Point { x: end.x - space::S, ..end };
+            item.shapes.push(Shape::line(&[start, Point { x: out, ..start }, corner, neck], Ink::Soft, line::THICK));
+            item.shapes.push(
+                Shape::arrowhead(corner, end, if self.is_wide { space::XL } else { symbol::ARROWHEAD })
+                    .filled(Ink::Soft),
+            );
             canvas.add(Layer::Lines, item);
             canvas.describe(format!("{} → {}", canvas.name_of(&link[0].into()), canvas.name_of(&link[1].into())));
         }
     }
 }
 
-/// Returns the space between a row's edge and its slots.
-fn inset(row: f64) -> f64 {
-    (0.15 * row).round().max(3.0)
-}
-
 fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
-    let font = Font::sized(if area.height >= LARGE_ROW - 8.0 { 14.0 } else { 12.0 });
+    let font = Font::sized(if area.height >= MEDIUM_ROW { font_size::BODY } else { font_size::SMALL });
     let shown = log.facts.iter().filter(|fact| fact.topic.is_none_or(|words| canvas.is_discussed(words)));
-    let facts: Vec<_> = shown.take(if area.height >= 30.0 { 2 } else { 1 }).collect();
+    let facts: Vec<_> = shown.take(if area.height >= 2.0 * height::TEXT + space::XXS { 2 } else { 1 }).collect();
     let mut item = Item::at("facts", area);
     for (index, fact) in facts.iter().enumerate() {
         let (text, font) = fact.fitted(canvas, font, area.width);
-        let y = (as_length(index) - (as_length(facts.len()) - 1.0) / 2.0) * font.line_height();
-        item.write(text, Point { x: 8.0 - area.width / 2.0, y }, font, Align::Start, fact.ink());
+        let y = from_middle(index, facts.len(), font.line_height());
+        item.write(text, Point { x: space::L - area.width / 2.0, y }, font, Align::Start, fact.ink());
     }
     canvas.add_to_face(log.id, item);
 }

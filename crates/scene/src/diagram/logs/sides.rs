@@ -2,8 +2,7 @@
 
 use super::{Log, Logs};
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::graphics::{Align, Font, Ink, Item};
-use crate::layout::Point;
+use crate::graphics::{Font, Ink, Item};
 use crate::{Arg, Rect, Scene, Text};
 use consistory_kernel::ProcessId;
 
@@ -73,11 +72,10 @@ impl Side<'_> {
         let title = canvas.translate(&title.with("count", number(count)).with("total", number(total)));
         let font = Font::sized(size);
         let shown = canvas.fitted(&title, font, line.width);
-        let end = line.left() + font.width(&shown);
         let mut item = Item::new(&format!("side/{}", first.id.0), line);
-        item.write(shown, Point { x: line.left(), ..line.centre }, font, Align::Start, Ink::Soft);
+        let rest = item.write_from_left(shown, line, font, Ink::Soft);
         canvas.add(Layer::Content, item);
         canvas.describe(title);
-        end
+        rest.left()
     }
 }

@@ -3,9 +3,10 @@
 use super::entry::{empty_slot, outline_in_red, remark_on};
 use super::{Entry, EntryLabel, Log, Logs};
 use crate::diagram::canvas::Canvas;
+use crate::graphics::scale::{opacity, radius, space};
 use crate::graphics::{Ink, Item, Shape, Target, whole};
 use crate::layout::Point;
-use crate::{Arg, Card, Rect, Subject, Text};
+use crate::{Arg, Rect, Subject, Text};
 use core::ops::Range;
 
 /// The least number of slots that are shown, if they fit.
@@ -58,13 +59,13 @@ impl Slots {
 
     /// Returns the width of an entry.
     pub(crate) fn width(&self) -> f64 {
-        self.pitch - (0.07 * self.pitch).clamp(2.0, 8.0)
+        self.pitch - (self.pitch / 14.0).clamp(space::XXS, space::L)
     }
 
     /// Draws a log's slots on its card, in the height of `line`.
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, line: Rect) {
         let mut described = Vec::new();
-        let is_down = canvas.sizing.scene.card(log.id).is_some_and(Card::is_down);
+        let is_down = canvas.is_down(log.id);
         for index in self.indices.clone() {
             let key = Entry::key(log.id, index);
             let rect = Rect { centre: Point { x: self.middle(index), ..line.centre }, width: self.width(), ..line };
@@ -97,7 +98,7 @@ impl Slots {
     /// Draws an entry in the light of what is committed at its index. A step that is not about who knows what shows every copy
     /// of a committed entry as committed.
     fn entry(&self, canvas: &Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, rect: Rect) -> Item {
-        let is_down = canvas.sizing.scene.card(log.id).is_some_and(Card::is_down);
+        let is_down = canvas.is_down(log.id);
         let committed = if entry.is_committed { None } else { logs.committed(entry.index) };
         let is_untold = committed.is_some_and(|committed| entry.is_copy_of(committed));
         let draw = |entry: &Entry| entry.item(&Entry::key(log.id, entry.index), rect, self.label, canvas.translator());
@@ -129,10 +130,9 @@ impl Slots {
 
     /// Draws the end of the entry before the window, which shows that the log continues to the left.
     fn stub(&self, entry: &Entry, line: Rect) -> Item {
-        let mut item = Item::at("earlier", Rect::from_top_left(self.left - 3.5, line.top(), 3.0, line.height));
-        let opacity = if entry.is_committed { 1.0 } else { 0.4 };
-        item.shapes
-            .push(Shape { fill: Some((Ink::Tone(entry.tone), opacity)), ..Shape::rounded(item.bounds.centred(), 1.5) });
+        let mut item = Item::at("earlier", line.with_right(self.left - 0.5).right_part(space::XS));
+        let opacity = if entry.is_committed { 1.0 } else { opacity::HALF };
+        item.shapes.push(Shape::rounded(item.bounds.centred(), radius::CHIP).shaded(Ink::Tone(entry.tone), opacity));
         item
     }
 }

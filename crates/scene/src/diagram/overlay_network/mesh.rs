@@ -5,6 +5,7 @@ use crate::diagram::block::{Element, into_block};
 use crate::diagram::canvas::Canvas;
 use crate::diagram::sizing::Sizing;
 use crate::graphics::as_length;
+use crate::graphics::scale::{TOLERANCE, breakpoint, height, space};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -19,8 +20,10 @@ const GAP: f64 = 7.0;
 const LINK_LENGTH: f64 = 56.0;
 /// The greatest ratio of the longer side to the shorter.
 const STRETCH_MAX: f64 = 1.8;
-/// The width below which a small ring is pushed toward the sides.
-const NARROW_WIDTH: f64 = 450.0;
+/// The least height of a ring, and of a grid or a tree, and that of either as a last resort.
+const RING_HEIGHT: f64 = 290.0;
+const LINKED_HEIGHT: f64 = 356.0;
+const ABRIDGED_HEIGHT: f64 = 220.0;
 /// How far the two directions of a link bend apart.
 const LANE: f64 = 36.0;
 /// With more nodes than this on a ring, a straight line would touch those that it passes.
@@ -71,7 +74,7 @@ impl Mesh {
         let card = self.peers.first().zip(self.card_width).map(|(peer, width)| peer.card_box(width));
         for size in card.into_iter().chain(discs) {
             let boxes = spread(points, size, area);
-            let gap = if size == smallest { 0.1 } else { gap };
+            let gap = if size == smallest { TOLERANCE } else { gap };
             if boxes.iter().enumerate().all(|(index, own)| own.is_clear_of(&boxes[..index], gap)) {
                 return boxes;
             }
@@ -89,8 +92,8 @@ fn has_straight_links(scene: &Scene) -> bool {
 /// Scales points so that boxes of a size around them fill an area.
 fn spread(points: &[Point], size: Rect, area: Rect) -> Vec<Rect> {
     let bounds = Rect::around_points(points);
-    let across = (area.width - size.width) / bounds.width.max(0.01);
-    let down = (area.height - size.height) / bounds.height.max(0.01);
+    let across = (area.width - size.width) / bounds.width.max(TOLERANCE);
+    let down = (area.height - size.height) / bounds.height.max(TOLERANCE);
     let at = |point: &Point| Point {
         x: area.centre.x + (point.x - bounds.centre.x) * across.min(STRETCH_MAX * down),
         y: area.centre.y + (point.y - bounds.centre.y) * down.min(STRETCH_MAX * across),
@@ -100,11 +103,11 @@ fn spread(points: &[Point], size: Rect, area: Rect) -> Vec<Rect> {
 
 impl Element for Mesh {
     fn width(&self, _: &Sizing<'_>) -> f64 {
-        346.0
+        breakpoint::PHONE + space::M
     }
 
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
-        sizing.abridge((if has_straight_links(sizing.scene) { 356.0 } else { 290.0 }, 220.0))
+        sizing.abridge((if has_straight_links(sizing.scene) { LINKED_HEIGHT } else { RING_HEIGHT }, ABRIDGED_HEIGHT))
     }
 
     fn is_flexible(&self) -> bool {
@@ -118,13 +121,14 @@ impl Element for Mesh {
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let scene = canvas.sizing.scene;
         let mut points = scene.positions();
-        if scene.is_ring() && points.len() <= STRAIGHT_NODES_MAX && rect.width < NARROW_WIDTH {
+        if scene.is_ring() && points.len() <= STRAIGHT_NODES_MAX && rect.width < breakpoint::ROOMY {
             // Two cards side by side need all the width for a message between them.
-            for point in points.iter_mut().filter(|point| point.x.abs() > 0.1) {
+            for point in points.iter_mut().filter(|point| point.x.abs() > TOLERANCE) {
                 point.x = point.x.signum() * point.x.abs().sqrt().sqrt();
             }
         }
-        let boxes = self.boxes(&points, rect.expanded(-2.0), if has_straight_links(scene) { LINK_LENGTH } else { GAP });
+        let boxes =
+            self.boxes(&points, rect.expanded(-space::XXS), if has_straight_links(scene) { LINK_LENGTH } else { GAP });
         let mut centre = Point::default();
         for (index, (card, own)) in scene.cards.iter().zip(&boxes).enumerate() {
             centre = centre.toward(own.centre, 1.0 / as_length(index + 1));
@@ -150,7 +154,7 @@ impl Element for Mesh {
                 between(from, to, from.centre.toward(to.centre, 0.5).toward(centre, inward), aside)
             });
         }
-        canvas.routing.token_height = Some(if self.is_circular { 28.0 } else { 26.0 });
+        canvas.routing.token_height = Some(height::ROW);
     }
 }
 

@@ -2,22 +2,21 @@
 
 use crate::diagram::Chip;
 use crate::diagram::canvas::Canvas;
-use crate::graphics::card_parts::{background, border, cross, tag};
+use crate::graphics::card_parts::{background, border, circled_cross, fault_tags};
+use crate::graphics::scale::{TOLERANCE, font_size, height, radius, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape, Target, TimerMark};
 use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Status, Text, Tone};
 use consistory_kernel::ProcessId;
 
 /// The heights of a card's lines.
-const NAME_HEIGHT: f64 = 18.0;
-const NUMBER_HEIGHT: f64 = 28.0;
-const STATE_HEIGHT: f64 = 21.0;
+const NAME_HEIGHT: f64 = height::LINE;
+const NUMBER_HEIGHT: f64 = font_size::HEADLINE + space::S;
+const STATE_HEIGHT: f64 = height::CHIP;
 /// The space between a card's border and its lines.
 const INSET: f64 = 5.0;
-/// The radius of a card's corners.
-pub(super) const CARD_RADIUS: f64 = 9.0;
 /// The least diameter of a disc that has a number below its name.
-const TWO_LINES_DIAMETER: f64 = 36.0;
+const TWO_LINES_DIAMETER: f64 = 2.0 * height::LINE;
 
 /// The face of a node in a [`Mesh`](super::Mesh) or on a [`Ring`](crate::diagram::Ring): a card, or a disc with only its
 /// name and number. A node that is down keeps its number, and loses its colour.
@@ -77,7 +76,7 @@ impl Peer {
     /// Returns the box of its card, around the origin.
     pub(super) fn card_box(&self, width: f64) -> Rect {
         let number = if self.number.is_some() { NUMBER_HEIGHT } else { 0.0 };
-        Rect { width, height: NAME_HEIGHT + number + STATE_HEIGHT + 2.5 * INSET, ..Rect::default() }
+        Rect { width, height: NAME_HEIGHT + number + STATE_HEIGHT + space::XL, ..Rect::default() }
     }
 
     /// Places the node, as a disc if `rect` is a square.
@@ -93,7 +92,7 @@ impl Peer {
         let radius = match (is_disc(rect), self.is_angular) {
             (true, true) => INSET,
             (true, false) => rect.width / 2.0,
-            (false, _) => CARD_RADIUS,
+            (false, _) => radius::CARD,
         };
         let mut item = place_blank(canvas, card, rect, radius, tone);
         if is_disc(rect) {
@@ -121,9 +120,9 @@ impl Peer {
 
     fn write_disc(&self, item: &mut Item, card: &Card, ink: Ink) {
         let diameter = item.bounds.width;
-        let large = Font::bold((0.38 * diameter).floor().max(Font::BOLD.size));
+        let large = Font::bold(font_size::at_most(0.39 * diameter));
         let number = self.number.map(|number| number.to_string()).unwrap_or_default();
-        match [large, Font::BOLD].into_iter().find(|font| font.width(&number) < 0.85 * diameter) {
+        match [large, Font::BOLD].into_iter().find(|font| font.width(&number) < diameter - space::M) {
             Some(font) if !number.is_empty() && diameter >= TWO_LINES_DIAMETER => {
                 write_centred(item, card.name.clone(), -font.size / 2.0 - 1.0, Font::REGULAR, ink);
                 write_centred(item, number, Font::REGULAR.size / 2.0, font, ink);
@@ -134,7 +133,7 @@ impl Peer {
 
     fn write_card(&self, canvas: &mut Canvas<'_>, item: &mut Item, card: &Card, mut ink: Ink) {
         let inner = item.bounds.centred().expanded(-INSET);
-        let font = if self.number.is_some() { Font::REGULAR } else { Font::bold(15.0) };
+        let font = if self.number.is_some() { Font::REGULAR } else { Font::HEADING };
         let y = inner.top() + NAME_HEIGHT / 2.0;
         let spare = |value: &str| inner.width - font.width(&card.name) - Font::BOLD.width(value);
         if let Some(value) = self.value.as_ref().filter(|value| spare(value) > INSET) {
@@ -145,22 +144,22 @@ impl Peer {
             write_centred(item, card.name.clone(), y, font, ink);
         }
         if let Some(number) = self.number {
-            write_centred(item, number.to_string(), -3.0, Font::bold(NUMBER_HEIGHT), ink);
+            write_centred(item, number.to_string(), -space::XXS, Font::bold(font_size::HEADLINE), ink);
         }
         if card.timer.is_some() && canvas.is_discussed("figure.words.timers") {
-            let centre = item.bounds.expanded(-2.5 * INSET).corner();
+            let centre = item.bounds.expanded(-space::XL).corner();
             let timer = TimerMark::new(Rect::square(centre, INSET), Tone::Neutral);
             item.shapes.push(timer.track(item.origin));
             canvas.set_timer(self.id, timer);
         }
         let Some(state) = self.shown_state(card) else { return };
-        let mut line = Rect::from_top_left(inner.left(), inner.bottom() - STATE_HEIGHT, inner.width, STATE_HEIGHT);
+        let mut line = inner.bottom_part(STATE_HEIGHT);
         if card.status != Status::Up {
             ink = card.role_ink();
         } else if state.is_bar() {
             // The end of a bar would cut through the text, so the bar is below it.
-            state.paint_box(item, Rect::from_top_left(line.left(), line.bottom() - 3.0, line.width, 3.0));
-            line.centre.y -= 4.0;
+            state.paint_box(item, line.bottom_part(space::XS));
+            line.centre.y -= space::S;
             ink = Ink::Tone(state.tone);
         } else if !state.is_bare() {
             ink = state.paint_box(item, line);
@@ -172,7 +171,7 @@ impl Peer {
 }
 
 pub(super) fn is_disc(rect: Rect) -> bool {
-    (rect.width - rect.height).abs() < 0.1
+    (rect.width - rect.height).abs() < TOLERANCE
 }
 
 fn write_centred(item: &mut Item, text: String, y: f64, font: Font, ink: Ink) {
@@ -190,23 +189,15 @@ pub(super) fn place_blank(canvas: &mut Canvas<'_>, card: &Card, rect: Rect, radi
     let emphasis = if mark.is_some() { Emphasis::Strong } else { Emphasis::Plain };
     item.shapes.push(border(&Card { emphasis, ..card.clone() }, local, radius, mark.or(fill)));
     if card.status == Status::Crashed {
-        let corner = local.expanded(-3.0).corner();
-        item.shapes.push(Shape::circle(corner, 7.0).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), 1.0));
-        item.shapes.push(cross(Rect::square(corner, 3.0), 1.6));
+        item.shapes.extend(circled_cross(local.expanded(-space::XS).corner(), symbol::ARROWHEAD, 1.0));
     }
     item
 }
 
 /// Adds a face, with a tag below it for each fault of the node.
 pub(super) fn add_with_faults(canvas: &mut Canvas<'_>, card: &Card, face: Item) {
-    let mut left = face.bounds.left();
-    let y = face.bounds.bottom() + 4.0;
-    canvas.add_to_face(card.id, face);
-    for fault in card.health.labels() {
-        let title = Some(canvas.translate(&Text::key(fault.explanation)));
-        let item =
-            Item { key: fault.explanation.to_owned(), title, ..tag(canvas.translate(&fault.text), Tone::Bad, left, y) };
-        left = item.bounds.right() + 2.0;
+    let start = Point { x: face.bounds.left(), y: face.bounds.bottom() + space::S };
+    for item in [face].into_iter().chain(fault_tags(card, start, canvas.translator())) {
         canvas.add_to_face(card.id, item);
     }
 }

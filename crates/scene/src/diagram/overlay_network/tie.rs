@@ -2,23 +2,20 @@
 
 use super::peer::is_disc;
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::label_positions;
+use crate::diagram::overlay::{LABEL_PARTS, label_positions};
 use crate::diagram::{Chip, Stroke};
 use crate::graphics::card_parts::cross;
+use crate::graphics::scale::{TOLERANCE, line, opacity, space, symbol};
 use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::route::quadratic;
 use crate::{Rect, Route, Tone, length};
 use consistory_kernel::ProcessId;
 
-/// The look of a trail, which is paler than the arrow of a message.
-const TRAIL_WIDTH: f64 = 2.0;
-const TRAIL_OPACITY: f64 = 0.4;
-const TRAIL_HEAD: f64 = 9.0;
 /// The part of its way at which the trail of a lost message ends.
 const LOST_AT: f64 = 0.8;
 /// The gap between a line and the nodes at its ends.
-const GAP: f64 = 3.0;
+const GAP: f64 = space::XS;
 /// The number of points at which a curve is tested against a node.
 const SAMPLES: u32 = 100;
 
@@ -88,22 +85,20 @@ impl Tie {
             && ties.iter().any(|other| other.kind == Kind::Live && other.from == self.from && other.to == self.to)
     }
 
-    /// Draws it along the curve that `course` returns for the boxes of its nodes.
-    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, course: impl Fn(Rect, Rect) -> [Point; 4]) {
+    /// Draws it along the curve that `curve` returns for the boxes of its nodes.
+    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, curve: impl Fn(Rect, Rect) -> [Point; 4]) {
         if self.from != self.to
             && let Some(from) = canvas.card(self.from)
             && let Some(to) = canvas.card(self.to)
         {
-            self.paint_along(canvas, course(from, to));
+            self.paint_along(canvas, curve(from, to));
         }
     }
 
     pub(crate) fn paint_along(&self, canvas: &mut Canvas<'_>, curve: [Point; 4]) {
         let route = Route::along(curve);
-        let pale = |tone, end| Shape {
-            stroke_opacity: TRAIL_OPACITY,
-            ..Shape::curve(route.piece(0.0, end)).stroked(Ink::Tone(tone), TRAIL_WIDTH)
-        };
+        let pale =
+            |tone, end| Shape::curve(route.piece(0.0, end)).stroked(Ink::Tone(tone), line::THICK).faded(opacity::HALF);
         if self.is_message() {
             canvas.routing.featured.push(([self.from, self.to], curve));
         }
@@ -112,15 +107,15 @@ impl Tie {
         let mut item = Item::new(&key, Rect::around_points(&curve));
         match self.kind {
             Kind::Live => return,
-            Kind::Link => item.shapes.push(Shape::curve(curve).stroked(Ink::LineStrong, 1.0)),
+            Kind::Link => item.shapes.push(Shape::curve(curve).stroked(Ink::LineStrong, line::THIN)),
             Kind::Pointer(tone) => Stroke::thin(tone).draw(&mut item, curve, true),
             Kind::Trail(tone) => {
-                let neck = route.part_before_end(TRAIL_HEAD);
-                let head = Shape::arrowhead(route.at(neck), curve[3], TRAIL_HEAD);
+                let neck = route.part_before_end(symbol::LARGE_ARROWHEAD);
+                let head = Shape::arrowhead(route.at(neck), curve[3], symbol::LARGE_ARROWHEAD);
                 item.shapes = vec![pale(tone, neck), head.filled(Ink::Tone(tone))];
             }
             Kind::Lost => {
-                item.shapes = vec![pale(Tone::Bad, LOST_AT), cross(Rect::square(route.at(LOST_AT), 5.0), 2.2)];
+                item.shapes = vec![pale(Tone::Bad, LOST_AT), cross(route.at(LOST_AT))];
             }
         }
         canvas.add(Layer::Lines, item);
@@ -139,13 +134,13 @@ impl Tie {
 fn beside(route: &Route, label: Rect) -> Vec<Point> {
     let place = |part: f64, side: f64| {
         let at = route.at(part);
-        let ahead = route.at(part + 0.01);
-        let step = side * length(ahead.x - at.x, ahead.y - at.y).max(0.001);
+        let ahead = route.at(part + TOLERANCE);
+        let step = side * at.distance(ahead).max(f64::EPSILON);
         let normal = Point { x: (ahead.y - at.y) / step, y: (at.x - ahead.x) / step };
         let reach = f64::midpoint((normal.x * label.width).abs(), (normal.y * label.height).abs()) + GAP;
         Point { x: at.x + normal.x * reach, y: at.y + normal.y * reach }
     };
-    [1.0, -1.0].into_iter().flat_map(|side| [0.5, 0.65, 0.35, 0.8].map(|part| place(part, side))).collect()
+    [1.0, -1.0].into_iter().flat_map(|side| LABEL_PARTS.map(|part| place(part, side))).collect()
 }
 
 /// Returns the curve between the edges of two nodes, which bends toward a point that is `aside` to the left of `control`.

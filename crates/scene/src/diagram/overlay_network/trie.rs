@@ -1,11 +1,12 @@
 //! [`Trie`]: the binary tree of identifiers, whose leaves are nodes with a distance each.
 
 use super::Tie;
-use super::peer::{CARD_RADIUS, add_with_faults, place_blank};
+use super::peer::{add_with_faults, place_blank};
 use crate::diagram::block::{Element, into_block};
 use crate::diagram::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer, ROW};
 use crate::diagram::sizing::Sizing;
 use crate::diagram::{Chip, Stroke};
+use crate::graphics::scale::{height, opacity, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
@@ -119,7 +120,7 @@ fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: 
     let halves = [(zeros, first), (ones, first + zeros.len())];
     let ends = halves.map(|(half, first)| {
         if is_one_subtree(half) && !is_one_subtree(leaves) {
-            shade(canvas, rows, half, first, x + 3.0);
+            shade(canvas, rows, half, first, x + space::XS);
         }
         paint_branches(canvas, rows, half, first, x + rows.level)
     });
@@ -129,9 +130,9 @@ fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: 
     for (bit, ((half, _), end)) in halves.into_iter().zip(ends).enumerate() {
         let taken = rows.key.filter(|(key, _)| half[0].shared_bits(*key) > zeros[0].shared_bits(ones[0].position));
         let stroke = taken.map_or(Stroke::FAINT, |(_, tone)| Stroke::thick(tone));
-        item.shapes.push(stroke.apply(Shape::rounded_polyline(&[root, Point { x, ..end }, end], 6.0)));
+        item.shapes.push(stroke.apply(Shape::rounded_polyline(&[root, Point { x, ..end }, end], radius::CHIP)));
         if rows.level >= 2.0 * CHARACTER {
-            let above = Point { x: x + rows.level.min(ROW) / 2.0, y: end.y - 8.0 };
+            let above = Point { x: x + rows.level.min(ROW) / 2.0, y: end.y - space::L };
             item.write(bit.to_string(), above, Font::REGULAR, Align::Middle, Ink::of_text(stroke.tone));
         }
     }
@@ -146,43 +147,49 @@ fn is_one_subtree(leaves: &[Leaf]) -> bool {
 /// Draws the band behind a subtree, with its label in the far corner.
 fn shade(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, left: f64) {
     let Some(label) = leaves.first().and_then(|leaf| leaf.subtree.as_ref()) else { return };
-    let top = rows.card(first).centre.y - rows.pitch / 2.0 + 1.5;
-    let band = Rect::from_top_left(left, top, rows.area.right() - left, as_length(leaves.len()) * rows.pitch - 3.0);
+    let top = rows.card(first).centre.y - rows.pitch / 2.0;
+    let band = rows
+        .area
+        .with_left(left)
+        .with_top(top)
+        .top_part(as_length(leaves.len()) * rows.pitch)
+        .inset(0.0, space::XS / 2.0);
     let mut item = Item::new(&format!("subtree/{first}"), band);
-    item.shapes.push(Shape { fill: Some((Ink::Tone(label.tone), 0.08)), ..Shape::rounded(band, 9.0) });
+    item.shapes.push(Shape::rounded(band, radius::CARD).shaded(Ink::Tone(label.tone), opacity::SHADE));
     canvas.add(Layer::Regions, item);
     // The last corner is clear of the ties even in a narrow view.
     let is_roomy = rows.first.width > CARD_WIDTH_MIN || first + leaves.len() == rows.count;
     let width = if is_roomy { label.natural_width(canvas) } else { label.short_width(canvas) };
     let width = width.min(band.right() - rows.first.right() - CHARACTER);
-    let corner = Rect::from_top_left(band.right() - width - 6.0, band.bottom() - CHIP_HEIGHT, width, CHIP_HEIGHT);
+    let corner = band.inset(space::M, 0.0).right_part(width).bottom_part(CHIP_HEIGHT);
     label.paint(canvas, &format!("subtree/{first}/label"), corner, Align::Middle);
 }
 
 /// Draws a card. The boxes of its identifier and of a full bar are relative to its centre.
 fn paint_leaf(canvas: &mut Canvas<'_>, rows: &Rows, leaf: &Leaf, rect: Rect, [identifier, bar]: [Rect; 2]) {
     let Some(card) = canvas.sizing.scene.card(leaf.id) else { return };
-    let mut face = place_blank(canvas, card, rect, CARD_RADIUS, None);
-    let start = Point { x: 7.0 - rect.width / 2.0, y: 0.0 };
+    let mut face = place_blank(canvas, card, rect, radius::CARD, None);
+    let start = Point { x: space::M - rect.width / 2.0, y: 0.0 };
     face.write(card.name.clone(), start, Font::HEADING, Align::Start, card.name_ink());
     let ink = leaf.identifier.paint_box(&mut face, identifier);
     let digits = canvas.translate(&leaf.identifier.text);
     if let Some((key, tone)) = rows.key {
         let left = identifier.centre.x - Font::BOLD.width(&digits) / 2.0;
         let shared = Font::BOLD.width(digits.get(..leaf.shared_bits(key)).unwrap_or(&digits));
-        face.shapes.push(Shape::rounded(Rect::from_top_left(left, 6.0, shared, 3.0), 0.0).filled(Ink::Tone(tone)));
+        face.shapes
+            .push(Shape::rounded(Rect::from_top_left(left, space::M, shared, space::XS), 0.0).filled(Ink::Tone(tone)));
     }
     face.write(digits, identifier.centre, Font::BOLD, Align::Middle, ink);
     let mut parts = vec![card.name.clone(), leaf.identifier.describe(canvas)];
     parts.extend(leaf.subtree.as_ref().map(|label| label.describe(canvas)));
     if let Some(Distance { length, label }) = &leaf.distance {
         let width = bar.width * f64::from(*length) / f64::from(u32::MAX);
-        let bar = Rect::from_top_left(bar.left(), bar.top(), width, bar.height);
-        let opacity = if label.tone == Tone::Muted { 0.3 } else { 1.0 };
-        face.shapes.push(Shape { fill: Some((Ink::Tone(label.tone), opacity)), ..Shape::rounded(bar, 3.0) });
-        let start = Point { x: bar.right() + 4.0, y: 0.0 };
+        let bar = bar.left_part(width);
+        let opacity = if label.tone == Tone::Muted { opacity::PALE } else { 1.0 };
+        face.shapes.push(Shape::rounded(bar, radius::CHIP).shaded(Ink::Tone(label.tone), opacity));
+        let start = Point { x: bar.right() + space::S, y: 0.0 };
         let mut texts = [&label.text].into_iter().chain(&label.shorter).map(|text| canvas.translate(text));
-        let text = texts.find(|text| start.x + Font::BOLD.width(text) < rect.width / 2.0 - 2.0);
+        let text = texts.find(|text| start.x + Font::BOLD.width(text) < rect.width / 2.0 - space::XXS);
         face.write(text.unwrap_or_default(), start, Font::BOLD, Align::Start, Ink::of_text(label.tone));
         parts.push(label.describe(canvas));
     }
@@ -197,7 +204,7 @@ impl Element for Trie {
     }
 
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
-        ROW + as_length(self.leaves.len()) * sizing.abridge((40.0, ROW))
+        ROW + as_length(self.leaves.len()) * sizing.abridge((height::TWO_LINES, ROW))
     }
 
     fn is_flexible(&self) -> bool {
@@ -225,13 +232,14 @@ impl Element for Trie {
             pitch,
             level: branches / as_length(depth(&self.leaves).max(1)),
         };
-        paint_branches(canvas, &rows, &self.leaves, 0, area.left() + 3.0);
+        paint_branches(canvas, &rows, &self.leaves, 0, area.left() + space::XS);
 
         let digits = self.leaves.first().map_or(0, |leaf| canvas.translate(&leaf.identifier.text).len());
-        let height = CHIP_HEIGHT.min(first.height - 4.0);
+        let height = CHIP_HEIGHT.min(first.height - space::S);
         let identifier =
             Rect::from_top_left(NAME_WIDTH - width / 2.0, -height / 2.0, as_length(digits + 2) * CHARACTER, height);
-        let bar = Rect::from_top_left(identifier.right() + 6.0, -8.0, width / 2.0 - identifier.right() - 34.0, 16.0);
+        let bar =
+            Rect::from_edges(identifier.right() + space::M, -space::L, width / 2.0 - 2.0 * height::TEXT, space::L);
         let above = |left: f64, width: f64| Rect::from_top_left(centre.x + left, top - ROW, width, CHIP_HEIGHT);
         if let Some((_, chip)) = &self.key {
             let width = chip.natural_width(canvas).min(branches + NAME_WIDTH + identifier.width);
@@ -248,7 +256,7 @@ impl Element for Trie {
         let room = 0.75 * (area.right() - first.right());
         for tie in &self.ties {
             tie.paint(canvas, |from, to| {
-                let start = Point { x: from.right() + 3.0, ..from.centre };
+                let start = Point { x: from.right() + space::XS, ..from.centre };
                 let end = Point { y: to.centre.y, ..start };
                 let x = start.x + REACH_MIN + room * (end.y - start.y).abs() / (count * pitch);
                 [start, Point { x, ..start }, Point { x, ..end }, end]

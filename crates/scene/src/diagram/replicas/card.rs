@@ -4,15 +4,15 @@ use crate::diagram::block::Element;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::sizing::Sizing;
 use crate::diagram::{Block, Chip, Frame};
-use crate::graphics::{Font, as_length};
+use crate::graphics::scale::{font_size, height, space};
+use crate::graphics::{Font, Length, Stack};
 use crate::{Card, Emphasis, Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// The regular and the abridged height of a value, and its greatest font size.
-const VALUE_HEIGHT: (f64, f64) = (44.0, 34.0);
-const VALUE_SIZE: f64 = 18.0;
+/// The regular and the abridged height of a value.
+const VALUE_HEIGHT: (f64, f64) = (2.0 * height::CHIP, height::TALL);
 /// The gap between two lines or values.
-const GAP: f64 = 4.0;
+const GAP: f64 = space::S;
 /// The share of a card's width that its lines take.
 const CONTENT_SHARE: f64 = 0.9;
 
@@ -56,15 +56,21 @@ impl Replica {
         format!("value/{}", id.0)
     }
 
-    pub(super) fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        let lines = self.lines.iter().map(|line| line.least_height(sizing, CONTENT_SHARE * width) + GAP);
-        sizing.card().1 + lines.sum::<f64>() + GAP / 2.0
+    /// Stacks its lines below its name, in a card of a width.
+    pub(super) fn stack(&self, sizing: &Sizing<'_>, width: f64) -> Stack<&Block> {
+        let mut stack = Stack::new();
+        stack.gap(sizing.card().1);
+        for line in &self.lines {
+            stack.add(line, line.least_height(sizing, CONTENT_SHARE * width));
+            stack.gap(GAP);
+        }
+        stack.gap(Length::growing(GAP / 2.0, 1.0));
+        stack
     }
 
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let Some(card) = canvas.sizing.scene.card(self.id) else { return };
-        // The name is up to a fifth wider than in the font of the badge.
-        let room = rect.width - 1.2 * Font::BOLD.width(&card.name) - 4.5 * GAP;
+        let room = rect.width - Font::HEADING.width(&card.name) - 2.0 * space::L - space::XXS;
         let badge = self.badges.iter().find(|badge| Font::REGULAR.width(&canvas.translate(badge)) <= room);
         let badge = badge.cloned().unwrap_or_else(|| Text::plain(""));
         // The frame's own inset would leave too little of a narrow card for the lines.
@@ -73,12 +79,8 @@ impl Replica {
         canvas.describe(self.badges.first().map(|badge| canvas.translate(badge)).unwrap_or_default());
 
         canvas.owner = Some(self.id);
-        let width = CONTENT_SHARE * rect.width;
-        let mut top = rect.top() + canvas.sizing.card().1;
-        for line in &self.lines {
-            let height = line.least_height(&canvas.sizing, width);
-            line.paint(canvas, Rect::from_top_left(rect.centre.x - width / 2.0, top, width, height));
-            top += height + GAP;
+        for (line, own) in self.stack(&canvas.sizing, rect.width).down(rect) {
+            line.paint(canvas, Rect { width: CONTENT_SHARE * rect.width, ..own });
         }
         canvas.owner = None;
     }
@@ -101,12 +103,10 @@ impl Element for Values {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let pitch = (rect.width + GAP) / as_length(self.chips.len());
-        for (index, chip) in self.chips.iter().enumerate() {
-            let own = Rect::from_top_left(rect.left() + as_length(index) * pitch, rect.top(), pitch - GAP, rect.height);
+        for (chip, own) in self.chips.iter().zip(rect.columns(self.chips.len(), GAP)) {
             let is_crowded = self.chips.len() > 1 && chip.least_width(canvas) > own.width;
             let shown = if is_crowded { &chip.without_text() } else { chip };
-            let item = shown.tile(canvas, &self.key, own, VALUE_SIZE);
+            let item = shown.tile(canvas, &self.key, own, font_size::VALUE);
             canvas.describe(item.title.clone().unwrap_or_default());
             canvas.add(Layer::Content, item);
             chip.declare(canvas, &self.key);

@@ -5,14 +5,14 @@ use super::{GAP, Grid, PITCH_MAX, Replica, separated};
 use crate::diagram::block::Element;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Chip, Role};
+use crate::graphics::scale::{client, dashes, line};
 use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
-use crate::{Card, Rect, Tone};
+use crate::{Rect, Tone};
 use consistory_kernel::ProcessId;
 
-/// The size of an operation.
+/// The height of an operation.
 pub(super) const HEIGHT: f64 = 46.0;
-const WIDTH: f64 = 168.0;
 /// Its greatest share of the line, which leaves a way from the outermost card to the clients.
 const SHARE_MAX: f64 = 0.38;
 
@@ -49,11 +49,11 @@ impl Coordinator {
         if let Some(client) = self.client.and_then(|client| canvas.card(client)) {
             let ends = [Point { y: client.bottom(), ..client.centre }, Point { y: rect.top(), ..rect.centre }];
             let mut line = Item::new(&format!("{}/client", self.key()), Rect::around_points(&ends));
-            line.shapes.push(Shape { dashes: Some("1.5 4"), ..Shape::line(&ends, Ink::Tone(Tone::Client), 1.2) });
+            line.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Client), line::THIN).patterned(dashes::DOTTED));
             canvas.add(Layer::Lines, line);
         }
         let Some(card) = canvas.find(&self.node.into()) else { return self.card().paint(canvas, rect) };
-        let is_down = canvas.sizing.scene.card(self.node).is_some_and(Card::is_down);
+        let is_down = canvas.is_down(self.node);
         let chip = if is_down { self.chip.clone().tone(Tone::Muted).faint() } else { self.chip.clone().tinted() };
         canvas.owner = Some(self.node);
         Values { key: self.key(), chips: vec![chip] }.paint(canvas, rect);
@@ -73,7 +73,7 @@ pub(super) fn paint_all(canvas: &mut Canvas<'_>, coordinators: &[Coordinator], l
         let x = card.map_or(line.centre.x + grid.offset(index), |card| card.centre.x);
         Rect {
             centre: Point { x, ..line.centre },
-            width: WIDTH.min(SHARE_MAX * line.width).min(grid.pitch - GAP),
+            width: client::WIDTH.min(SHARE_MAX * line.width).min(grid.pitch - GAP),
             ..line
         }
     };

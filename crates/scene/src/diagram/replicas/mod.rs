@@ -13,7 +13,8 @@ use crate::Rect;
 use crate::diagram::canvas::{CHIP_HEIGHT, Canvas, Layer};
 use crate::diagram::routing::{ARCH_HEIGHT_MAX, UP};
 use crate::diagram::sizing::Sizing;
-use crate::graphics::{Align, Item, Shape, as_length, whole};
+use crate::graphics::scale::{client, radius, space};
+use crate::graphics::{Align, Item, Length, Shape, Stack, as_length, from_middle, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
@@ -22,11 +23,7 @@ const PITCH_MIN: f64 = 48.0;
 const PITCH: f64 = 110.0;
 const PITCH_MAX: f64 = 200.0;
 /// The least width of the figure, which holds two clients or two coordinators.
-const WIDTH_MIN: f64 = 350.0;
-/// The size of a client.
-const CLIENT_WIDTH_MIN: f64 = 80.0;
-const CLIENT_WIDTH_MAX: f64 = 166.0;
-const CLIENT_HEIGHT: f64 = 28.0;
+const WIDTH_MIN: f64 = 2.0 * (client::WIDTH + space::L);
 /// The least gap between two boxes.
 const GAP: f64 = 5.0;
 /// The height that a straight route needs.
@@ -49,6 +46,14 @@ pub struct Replicas {
     overlap: Option<Chip>,
 }
 
+/// A horizontal strip of the figure.
+enum Band<'a> {
+    Clients,
+    Coordinators(&'a [Coordinator]),
+    /// A row of cards with its brackets.
+    Cards(&'a [Replica]),
+}
+
 /// How boxes of one size wrap into rows of equal length.
 #[derive(Clone, Copy)]
 struct Grid {
@@ -66,12 +71,12 @@ impl Grid {
 
     /// Returns how far the middle of a column is to the right of the grid's.
     fn offset(self, column: usize) -> f64 {
-        (as_length(column) + 0.5 - as_length(self.columns) / 2.0) * self.pitch
+        from_middle(column, self.columns, self.pitch)
     }
 
     /// Returns the width of a card. Wider cards are further apart.
     fn card_width(self) -> f64 {
-        self.pitch - (0.25 * (self.pitch - PITCH_MIN)).max(GAP - 2.0)
+        self.pitch - (0.25 * (self.pitch - PITCH_MIN)).max(space::XS)
     }
 }
 
@@ -114,17 +119,7 @@ impl Replicas {
         let cards = self.grid(width);
         let count = sizing.scene.clients.len();
         let share = as_length(cards.columns / count.max(1)) * cards.pitch;
-        Grid::new(count, width, CLIENT_WIDTH_MIN + GAP, share.max(2.0 * cards.pitch).max(CLIENT_WIDTH_MAX + 2.0 * GAP))
-    }
-
-    fn card_height(&self, sizing: &Sizing<'_>, grid: Grid) -> f64 {
-        self.cards.iter().map(|card| card.height(sizing, grid.card_width())).fold(0.0, f64::max)
-    }
-
-    fn coordinators_height(&self, sizing: &Sizing<'_>) -> f64 {
-        let Some(coordinators) = &self.coordinators else { return 0.0 };
-        let apart = coordinators.iter().find(|own| self.cards.iter().all(|card| card.id != own.node));
-        apart.map_or(coordinator::HEIGHT, |own| own.card().height(sizing, PITCH_MAX))
+        Grid::new(count, width, client::WIDTH_MIN + GAP, share.max(2.0 * cards.pitch).max(client::WIDTH + 2.0 * GAP))
     }
 
     /// Returns the height of the brackets below a row, with the label of their overlap.
@@ -132,29 +127,47 @@ impl Replicas {
         as_length(2 + usize::from(self.group.is_some())) * ROW_DEPTH + CHIP_HEIGHT
     }
 
-    /// Returns the height of everything but the rooms for messages.
-    fn content_height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+    fn bands(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Band<'_>> {
         let grid = self.grid(width);
-        let clients = as_length(self.client_grid(sizing, width).rows) * (CLIENT_HEIGHT + GAP) - GAP;
-        clients.max(0.0)
-            + self.coordinators_height(sizing)
-            + as_length(grid.rows) * (self.card_height(sizing, grid) + self.brackets_height())
+        let mut stack = Stack::new();
+        stack.add(
+            Band::Clients,
+            (as_length(self.client_grid(sizing, width).rows) * (client::HEIGHT + GAP) - GAP).max(0.0),
+        );
+        let fan = sizing.abridge((FAN_HEIGHT, ROUTE_HEIGHT));
+        let mut fan_max = ARCH_HEIGHT_MAX;
+        if let Some(coordinators) = &self.coordinators {
+            // Spare height first gives the clients' messages their straight routes.
+            let requests = sizing.abridge((ROUTE_HEIGHT, GAP));
+            stack.gap(Length::growing(requests, ROUTE_HEIGHT).by_at_most(ROUTE_HEIGHT - requests));
+            let apart = coordinators.iter().find(|own| self.cards.iter().all(|card| card.id != own.node));
+            let height = apart.map_or(coordinator::HEIGHT, |own| own.card().stack(sizing, PITCH_MAX).least());
+            stack.add(Band::Coordinators(coordinators), height);
+            fan_max = FAN_HEIGHT_MAX;
+        }
+        stack.gap(Length::growing(fan, 1.0).by_at_most(fan_max - fan));
+        let heights = self.cards.iter().map(|card| card.stack(sizing, grid.card_width()).least());
+        let height = heights.fold(0.0, f64::max) + self.brackets_height();
+        for cards in self.cards.chunks(grid.columns) {
+            stack.add(Band::Cards(cards), height);
+        }
+        stack
     }
 
     /// Places the clients at the top of an area. During a partition each moves above the first adjacent cards of its side.
     fn place_clients(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let scene = canvas.sizing.scene;
         let grid = self.client_grid(&canvas.sizing, area.width);
-        let width = (grid.pitch - GAP).min(CLIENT_WIDTH_MAX);
+        let width = (grid.pitch - GAP).min(client::WIDTH);
         for (row, clients) in scene.clients.chunks(grid.columns).enumerate() {
-            let y = area.top() + as_length(row) * (CLIENT_HEIGHT + GAP) + CLIENT_HEIGHT / 2.0;
+            let y = area.top() + as_length(row) * (client::HEIGHT + GAP) + client::HEIGHT / 2.0;
             let wanted = clients.iter().enumerate().map(|(column, client)| {
                 let side = scene.groups.iter().find(|side| side.contains(&client.id)).into_iter().flatten();
                 let join = |run: Rect, card: Rect| if run.gap(card) < card.width { run.union(card) } else { run };
                 let cards = side.filter_map(|id| canvas.card(*id)).reduce(join);
                 let x = cards.map_or(area.centre.x + grid.offset(column), |cards| cards.centre.x);
-                let width = cards.map_or(width, |cards| cards.width.max(CLIENT_WIDTH_MIN).min(width));
-                (Rect { centre: Point { x, y }, width, height: CLIENT_HEIGHT }, client.id)
+                let width = cards.map_or(width, |cards| cards.width.max(client::WIDTH_MIN).min(width));
+                (Rect { centre: Point { x, y }, width, height: client::HEIGHT }, client.id)
             });
             for (rect, id) in separated(wanted.collect(), area) {
                 canvas.place(id, rect);
@@ -162,37 +175,32 @@ impl Replicas {
         }
     }
 
-    /// Draws the cards and their quorums at the bottom of an area. Returns the top of the cards.
-    fn paint_rows(&self, canvas: &mut Canvas<'_>, area: Rect) -> f64 {
+    /// Draws a row of cards and their quorums.
+    fn paint_row(&self, canvas: &mut Canvas<'_>, cards: &[Replica], area: Rect) {
         let grid = self.grid(area.width);
-        let height = self.card_height(&canvas.sizing, grid);
-        let top = |row: usize| area.bottom() - as_length(grid.rows - row) * (height + self.brackets_height());
-        for (row, cards) in self.cards.chunks(grid.columns).enumerate() {
-            for (column, card) in cards.iter().enumerate() {
-                let centre = Point { x: area.centre.x + grid.offset(column), y: top(row) + height / 2.0 };
-                card.paint(canvas, Rect { centre, width: grid.card_width(), height });
-                canvas.set_side(UP);
-            }
-            let placed: Vec<_> =
-                cards.iter().filter_map(|card| Some((card.id, canvas.find(&card.id.into())?))).collect();
-            for (level, bracket) in self.group.iter().chain(&self.quorums).enumerate() {
-                bracket.paint_below(canvas, &placed, level);
-            }
+        let line = area.top_part(area.height - self.brackets_height());
+        for (column, card) in cards.iter().enumerate() {
+            card.paint(
+                canvas,
+                Rect { centre: line.centre.moved(grid.offset(column), 0.0), width: grid.card_width(), ..line },
+            );
+            canvas.set_side(UP);
         }
-        self.paint_overlap(canvas, area);
-        top(0)
+        let placed: Vec<_> = cards.iter().filter_map(|card| Some((card.id, canvas.find(&card.id.into())?))).collect();
+        for (level, bracket) in self.group.iter().chain(&self.quorums).enumerate() {
+            bracket.paint_below(canvas, &placed, level);
+        }
     }
 
     /// Tints the brackets below the cards that are in both quorums, and labels them at the bottom of an area.
     fn paint_overlap(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let (Some(label), [upper, lower]) = (&self.overlap, &self.quorums[..]) else { return };
         let shared = upper.members.iter().filter(|id| lower.members.contains(id));
-        let band =
-            |card: Rect| Rect::from_top_left(card.left(), card.top(), card.width, card.height + self.brackets_height());
+        let band = |card: Rect| card.with_bottom(card.bottom() + self.brackets_height());
         let bands: Vec<Rect> = shared.filter_map(|id| canvas.find(&(*id).into())).map(band).collect();
         let span = bands.iter().copied().reduce(Rect::union).unwrap_or(area);
         let mut item = Item::new("overlap", span);
-        item.shapes.extend(bands.iter().map(|band| Shape::rounded(*band, 8.0).tinted(label.tone)));
+        item.shapes.extend(bands.iter().map(|band| Shape::rounded(*band, radius::CARD).tinted(label.tone)));
         canvas.add(Layer::Regions, item);
         let wanted = label.rect_at(canvas, Point { y: span.bottom() - CHIP_HEIGHT / 2.0, ..span.centre }, area.width);
         let centre = Rect { width: area.width - wanted.width, ..area }.nearest(wanted.centre);
@@ -213,7 +221,7 @@ impl Replicas {
             let column = |top: f64| Rect::from_top_left(card.left(), top, card.width, (card.top() - top).max(0.0));
             let foreign =
                 boxes.iter().filter(|(other, rect)| !side.contains(other) && rect.gap(column(area.top())) < 1.0);
-            let top = foreign.map(|(_, rect)| rect.bottom() + CLIENT_HEIGHT).fold(area.top(), f64::max);
+            let top = foreign.map(|(_, rect)| rect.bottom() + client::HEIGHT).fold(area.top(), f64::max);
             canvas.reserved.parts.push((*id, column(top.min(card.top()))));
         }
     }
@@ -238,8 +246,7 @@ impl Element for Replicas {
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        let requests = if self.coordinators.is_some() { sizing.abridge((ROUTE_HEIGHT, GAP)) } else { 0.0 };
-        self.content_height(sizing, width) + requests + sizing.abridge((FAN_HEIGHT, ROUTE_HEIGHT))
+        self.bands(sizing, width).least()
     }
 
     fn is_flexible(&self) -> bool {
@@ -253,22 +260,21 @@ impl Element for Replicas {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let content = self.content_height(&canvas.sizing, rect.width);
-        let free = rect.height - content;
-        // Where height is short, the clients' messages give up their straight routes first.
-        let requests = match self.coordinators {
-            None => 0.0,
-            Some(_) if free >= 2.0 * ROUTE_HEIGHT => ROUTE_HEIGHT,
-            Some(_) => (free - FAN_HEIGHT).max(GAP),
-        };
-        let fan = (free - requests).min(if self.coordinators.is_some() { FAN_HEIGHT_MAX } else { ARCH_HEIGHT_MAX });
-        let area = Rect { height: content + requests + fan, ..rect };
-        let height = self.coordinators_height(&canvas.sizing);
-        let top = self.paint_rows(canvas, area) - fan - height;
-        self.place_clients(canvas, area);
-        if let Some(coordinators) = &self.coordinators {
-            let line = Rect::from_top_left(area.left(), top, area.width, height);
-            coordinator::paint_all(canvas, coordinators, line);
+        let bands = self.bands(&canvas.sizing, rect.width).down(rect);
+        let area = bands.iter().map(|(_, strip)| *strip).reduce(Rect::union).unwrap_or(rect);
+        // Clients are placed relative to the cards, and coordinators relative to both.
+        for (band, strip) in &bands {
+            if let Band::Cards(cards) = band {
+                self.paint_row(canvas, cards, *strip);
+            }
+        }
+        self.paint_overlap(canvas, area);
+        for (band, strip) in bands {
+            match band {
+                Band::Clients => self.place_clients(canvas, strip),
+                Band::Coordinators(coordinators) => coordinator::paint_all(canvas, coordinators, strip),
+                Band::Cards(_) => {}
+            }
         }
         self.claim_columns(canvas, area);
     }

@@ -2,6 +2,7 @@
 
 use crate::Rect;
 use crate::diagram::overlay_network::between;
+use crate::graphics::scale::{height, space};
 use crate::graphics::{Shape, as_length, whole};
 use crate::layout::{Point, on_circle};
 use core::f64::consts::TAU;
@@ -34,7 +35,7 @@ pub(super) struct Stop {
 }
 
 fn exact_turn(position: u32) -> f64 {
-    f64::from(position) / 4_294_967_296.0
+    f64::from(position) / (f64::from(u32::MAX) + 1.0)
 }
 
 impl Circle {
@@ -114,9 +115,9 @@ impl Circle {
         let is_outside = self.is_wide || !self.stops.is_empty() && direction.y.abs() > 0.5;
         let mut places = Vec::new();
         for side in if is_outside { [1.0, -1.0] } else { [-1.0, 1.0] } {
-            for further in [0.0, 9.0, 25.0, 50.0] {
+            for further in [0.0, space::L, height::ROW, 2.0 * height::ROW] {
                 let at = |along: f64| self.at_turn(turn + along / (TAU * self.radius), side * (depth + further));
-                places.extend([0.0, 14.0, -14.0, 28.0, -28.0].map(at));
+                places.extend([0.0, 1.0, -1.0, 2.0, -2.0].map(|lines| at(lines * height::TEXT)));
             }
         }
         places

@@ -10,8 +10,9 @@ use super::overlay_network::{Peer, Tie};
 use crate::diagram::canvas::{Canvas, Layer, ROW};
 use crate::diagram::routing::{Carried, Carrier};
 use crate::diagram::sizing::Sizing;
-use crate::graphics::{Ink, Item, Shape, as_length};
-use crate::layout::on_circle;
+use crate::graphics::scale::{height, line, space, symbol};
+use crate::graphics::{Font, Ink, Item, Shape, as_length};
+use crate::layout::{self, Point};
 use crate::{Rect, Text, Tone};
 use circle::{Circle, SEPARATION};
 use consistory_kernel::ProcessId;
@@ -26,6 +27,10 @@ const DIAMETER_MIN: f64 = 26.0;
 const DIAMETER_MAX: f64 = 42.0;
 /// With more nodes than this, they are dots, and their cards are placed below the diagram.
 const CARDS_MAX: usize = 24;
+/// The size of a ring with cards, regular and abridged.
+const SIZE: (f64, f64) = (400.0, 220.0);
+/// The room for the labels of dots beside a ring, and above and below it.
+const DOT_LABELS: Point = Point { x: 30.0, y: height::ROW };
 /// The width that labels need on each side to be outside the circle.
 const LABELS_WIDTH: f64 = 70.0;
 
@@ -115,7 +120,7 @@ impl Ring {
     /// Returns the least radius at which the nodes fit.
     fn crowded_radius(&self) -> f64 {
         if self.has_cards() {
-            (as_length(self.nodes.len()).max(12.0) * SEPARATION * DIAMETER_MIN / TAU).ceil()
+            (as_length(self.nodes.len().max(12)) * SEPARATION * DIAMETER_MIN / TAU).ceil()
         } else {
             RADIUS_LEAST
         }
@@ -125,10 +130,14 @@ impl Ring {
         let is_wide = self.has_cards() && rect.width >= rect.height + LABELS_WIDTH;
         let outer = (rect.width / 2.0).min(rect.height / 2.0 - if is_wide { ROW / 2.0 } else { 0.0 });
         let diameter = (TAU * outer / (as_length(self.nodes.len() + 6) * SEPARATION)).clamp(DIAMETER_MIN, DIAMETER_MAX);
-        let radius =
-            if self.has_cards() { outer - diameter / 2.0 } else { (rect.width / 2.0 - 30.0).min(outer - 25.0) };
+        let radius = if self.has_cards() {
+            outer - diameter / 2.0
+        } else {
+            (rect.width / 2.0 - DOT_LABELS.x).min(outer - DOT_LABELS.y)
+        };
         let radius = radius.max(self.crowded_radius());
-        let mut circle = Circle { centre: rect.centre, radius, diameter: 9.0, is_wide, stops: Vec::new() };
+        let mut circle =
+            Circle { centre: rect.centre, radius, diameter: 2.0 * symbol::DOT, is_wide, stops: Vec::new() };
         if self.has_cards() {
             circle.diameter = diameter;
             circle.separate(self.nodes.iter().map(|(position, _)| *position));
@@ -138,13 +147,13 @@ impl Ring {
 
     fn paint_circle(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
         let mut item = Item::new("ring", circle.bounds());
-        item.shapes.push(circle.arc(0.0, 1.0).stroked(Ink::LineStrong, 1.0));
-        let tick = |index: u32| [-3.0, 3.0].map(|out| circle.at(index * (u32::MAX / self.ticks), out));
-        item.shapes.push(Shape::segments((0..self.ticks).map(tick)).stroked(Ink::LineStrong, 1.0));
+        item.shapes.push(circle.arc(0.0, 1.0).stroked(Ink::LineStrong, line::THIN));
+        let tick = |index: u32| [-space::XS, space::XS].map(|out| circle.at(index * (u32::MAX / self.ticks), out));
+        item.shapes.push(Shape::segments((0..self.ticks).map(tick)).stroked(Ink::LineStrong, line::THIN));
         for (from, to, stroke) in &self.arcs {
             let start = circle.turn(*from);
             let span = if from == to { 1.0 } else { (circle.turn(*to) - start).rem_euclid(1.0) };
-            item.shapes.push(stroke.apply(circle.arc(start, span)).thickened(5.5));
+            item.shapes.push(stroke.apply(circle.arc(start, span)).thickened(space::M));
         }
         canvas.add(Layer::Lines, item);
     }
@@ -160,7 +169,7 @@ impl Ring {
             }
             for (_, tag) in self.tags.iter().filter(|(id, _)| *id == peer.id) {
                 let places =
-                    circle.places(*position, tag.rect_at(canvas, disc.centre, f64::MAX), disc.width / 2.0 + 2.0);
+                    circle.places(*position, tag.rect_at(canvas, disc.centre, f64::MAX), disc.width / 2.0 + space::XXS);
                 canvas.describe(tag.describe(canvas));
                 canvas.float_with_leader(&format!("ring/tag/{}", peer.id.0), tag.clone(), places, disc.centre);
             }
@@ -174,12 +183,12 @@ impl Ring {
         for (index, (position, chip)) in self.keys.iter().enumerate() {
             let at = circle.at(*position, 0.0);
             let key = format!("ring/key/{index}");
-            let mut item = Item::new(&format!("{key}/dot"), Rect::square(at, 4.0));
-            let corners = [0.0, 0.25, 0.5, 0.75].map(|turn| Rect::square(at, 6.0).on_ring(on_circle(turn), 1.0));
-            item.shapes.push(Shape::polygon(&corners).filled(Ink::Card).stroked(Ink::Tone(chip.tone), 1.5));
+            let mut item = Item::new(&format!("{key}/dot"), Rect::square(at, symbol::DOT));
+            let corners = [0, 1, 2, 3].map(|corner| Rect::square(at, space::M).on_ring(layout::ring(corner, 4), 1.0));
+            item.shapes.push(Shape::polygon(&corners).filled(Ink::Card).stroked(Ink::Tone(chip.tone), line::REGULAR));
             item.title = Some(chip.describe(canvas));
             canvas.add(Layer::Content, item);
-            let places = circle.places(*position, chip.rect_at(canvas, at, f64::MAX), 11.0);
+            let places = circle.places(*position, chip.rect_at(canvas, at, f64::MAX), space::XL);
             canvas.float_with_leader(&key, chip.clone(), places, at);
         }
         let keys: Vec<String> = self.keys.iter().map(|(_, chip)| chip.describe(canvas)).collect();
@@ -193,7 +202,10 @@ impl Ring {
         };
         for tie in self.ties.iter().filter(|tie| tie.from != tie.to) {
             if let Some((from, to)) = node(tie.from).zip(node(tie.to)) {
-                tie.paint_along(canvas, circle.chord(from, to, if tie.is_opposed(&self.ties) { 20.0 } else { 0.0 }));
+                tie.paint_along(
+                    canvas,
+                    circle.chord(from, to, if tie.is_opposed(&self.ties) { height::CHIP } else { 0.0 }),
+                );
             }
         }
         for (from, to, stroke, label) in self.chords.iter().filter(|(from, to, ..)| from != to) {
@@ -221,26 +233,28 @@ impl Ring {
 fn paint_dot(canvas: &mut Canvas<'_>, circle: &Circle, position: u32, tone: Tone, label: Option<&Chip>) {
     let at = circle.at(position, 0.0);
     let key = format!("ring/dot/{position}");
-    let radius = if label.is_some() { 7.0 } else { 4.5 };
-    let mut item = Item::new(&key, Rect::square(at, 4.5));
-    item.shapes.push(Shape::circle(at, radius).filled(Ink::Tone(tone)).stroked(Ink::Paper, 1.0));
+    let radius = if label.is_some() { symbol::ARROWHEAD } else { symbol::DOT };
+    let mut item = Item::new(&key, Rect::square(at, symbol::DOT));
+    item.shapes.push(Shape::circle(at, radius).filled(Ink::Tone(tone)).stroked(Ink::Paper, line::THIN));
     canvas.add(Layer::Content, item);
     if let Some(label) = label {
-        let centres = [19.0, 28.0, 40.0, -28.0, -40.0].map(|out| circle.at(position, out)).into();
+        let centres = [height::LINE, height::ROW, height::TWO_LINES, -height::ROW, -height::TWO_LINES]
+            .map(|out| circle.at(position, out))
+            .into();
         canvas.float(&format!("{key}/label"), label.clone(), centres, false);
     }
 }
 
 impl Element for Ring {
     fn width(&self, sizing: &Sizing<'_>) -> f64 {
-        if self.has_cards() { 400.0 } else { 2.0 * (sizing.abridge(RADIUS_MIN) + 30.0) }
+        if self.has_cards() { SIZE.0 } else { 2.0 * (sizing.abridge(RADIUS_MIN) + DOT_LABELS.x) }
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         if self.has_cards() {
-            return sizing.abridge((400.0_f64, 220.0)).min(width).max(2.0 * self.crowded_radius() + DIAMETER_MIN);
+            return sizing.abridge(SIZE).min(width).max(2.0 * self.crowded_radius() + DIAMETER_MIN);
         }
-        2.0 * (sizing.abridge(RADIUS_MIN).min(width / 2.0 - 30.0).max(RADIUS_LEAST) + 25.0)
+        2.0 * (sizing.abridge(RADIUS_MIN).min(width / 2.0 - DOT_LABELS.x).max(RADIUS_LEAST) + DOT_LABELS.y)
     }
 
     fn is_flexible(&self) -> bool {
@@ -257,11 +271,12 @@ impl Element for Ring {
         let circle = self.circle(rect);
         canvas.traffic = Some(circle.bounds());
         if self.has_cards() {
-            canvas.routing.token_height = Some(24.0);
+            canvas.routing.token_height = Some(height::CHIP + space::XXS);
         }
         self.paint_circle(canvas, &circle);
         if let Some(text) = &self.centre {
-            let room = Rect { centre: circle.centre, width: 0.8 * circle.radius, height: 51.0 };
+            let room =
+                Rect { centre: circle.centre, width: 0.8 * circle.radius, height: 3.0 * Font::REGULAR.line_height() };
             Label::large(text.clone()).write(canvas, "ring/centre", room, true);
         }
         self.paint_keys(canvas, &circle);

@@ -4,18 +4,16 @@ use super::grid::{Grid, HEADINGS};
 use super::{Chip, SpaceTime};
 use crate::diagram::Stroke;
 use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::scale::{height, line, opacity, radius, space};
 use crate::graphics::{Ink, Item, Shape, Target};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use core::ops::Range;
 
-/// The radius of an area's corners, and its margin around events.
-const RADIUS: f64 = 10.0;
-const MARGIN: f64 = 4.0;
+/// The margin of an area around events.
+const MARGIN: f64 = space::S;
 /// How far the line of a cut stays level at each side of a lane, to pass its events.
 const EVENT_REACH: f64 = 20.0;
-/// The opacity of an area.
-const SHADE: f64 = 0.09;
 
 /// A division of every lane into a past, which is shaded, and a future.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,17 +42,18 @@ impl Cut {
             [-1.0, 1.0].map(|side| grid.point(along, grid.across(lane) + side * (grid.pitch / 2.0 - inset)))
         };
         let lanes = || self.ends.iter().map(|end| grid.before(*end)).enumerate();
-        let shaded = || lanes().filter(|(_, along)| *along > grid.start + MARGIN);
+        let shaded = || lanes().filter(|(_, along)| *along > grid.along.start + MARGIN);
         let Some(((first, start), (last, end))) = shaded().next().zip(shaded().next_back()) else { return };
         let slant = if self.line.is_some() { (grid.pitch / 2.0 - EVENT_REACH).max(0.0) } else { 0.0 };
         let mut edge = vec![sides(first, start, 0.0)[0]];
         edge.extend(lanes().take(last + 1).skip(first).flat_map(|(lane, along)| sides(lane, along, slant)));
         edge.push(sides(last, end, 0.0)[1]);
         edge.dedup_by(|one, other| Rect::square(*one, 0.5).contains(*other));
-        let outline = [&sides(first, grid.start, 0.0)[..1], &edge, &sides(last, grid.start, 0.0)[1..]].concat();
+        let outline =
+            [&sides(first, grid.along.start, 0.0)[..1], &edge, &sides(last, grid.along.start, 0.0)[1..]].concat();
         let mut item = Item::new(key, Rect::around_points(&outline));
-        item.shapes.push(shade(Shape::rounded_polyline(&outline, RADIUS), self.label.tone));
-        item.shapes.extend(self.line.map(|line| line.apply(Shape::rounded_polyline(&edge, RADIUS))));
+        item.shapes.push(shade(Shape::rounded_polyline(&outline, radius::AREA), self.label.tone));
+        item.shapes.extend(self.line.map(|line| line.apply(Shape::rounded_polyline(&edge, radius::AREA))));
         canvas.add(Layer::Regions, item);
         canvas.vocabulary.add(&canvas.translate(&self.label.text), self.label.tone, Target::Item(key.to_owned()));
 
@@ -63,8 +62,11 @@ impl Cut {
         let inset = if grid.is_downward { size.width } else { size.height } / 2.0;
         let mut centres = Vec::new();
         for (lane, along) in shaded() {
-            let places =
-                if self.line.is_some() { [along + half, along - half] } else { [grid.start + half, along - half] };
+            let places = if self.line.is_some() {
+                [along + half, along - half]
+            } else {
+                [grid.along.start + half, along - half]
+            };
             centres.extend(places.into_iter().flat_map(|along| sides(lane, along, inset)));
         }
         // Where events fill the past, its label goes just behind it.
@@ -90,8 +92,10 @@ impl Wait {
         let rect = events.expanded(MARGIN);
         let key = format!("lanes/wait/{}/{}", self.lane, self.during.start);
         let mut item = Item::new(&key, rect);
-        item.shapes
-            .push(Shape { fill: Some((Ink::Tone(self.label.tone), 2.0 * SHADE)), ..Shape::rounded(rect, RADIUS) });
+        item.shapes.push(Shape {
+            fill: Some((Ink::Tone(self.label.tone), 2.0 * opacity::SHADE)),
+            ..Shape::rounded(rect, radius::AREA)
+        });
         canvas.add(Layer::Regions, item);
         canvas.reserved.content.push(rect);
         grid.label_beside(canvas, &format!("{key}/label"), &self.label, rect);
@@ -109,11 +113,11 @@ impl SpaceTime {
     /// Draws each phase from behind the events at its start to behind those at its end.
     pub(super) fn paint_phases(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let behind = |position: u64| {
-            let lengths = (0..self.heads.len()).map(|lane| grid.length_of(grid.event_box((lane, position))));
-            grid.along(position) + lengths.fold(0.0, f64::max) / 2.0 + MARGIN
+            let lengths = (0..self.lines.heads.len()).map(|lane| grid.length_of(grid.event_box((lane, position))));
+            grid.place(position) + lengths.fold(0.0, f64::max) / 2.0 + MARGIN
         };
         let side = grid.across(0) - grid.pitch / 2.0 - if grid.is_downward { 0.0 } else { HEADINGS };
-        let other_side = grid.across(self.heads.len()) - grid.pitch / 2.0;
+        let other_side = grid.across(self.lines.heads.len()) - grid.pitch / 2.0;
         for (position, Phase { name, .. }) in (0..).zip(&self.phases) {
             let key = format!("lanes/phase/{position}");
             canvas.vocabulary.add(&canvas.translate(name), Tone::Neutral, Target::Item(key.clone()));
@@ -121,7 +125,7 @@ impl SpaceTime {
             let band = Rect::around_points(&[boundary[0], grid.point(behind(position + 1), other_side)]);
             let mut item = Item::new(&key, band);
             let mut label = Chip::from(name.clone()).strong();
-            item.shapes.push(Shape::line(&boundary, Ink::Line, 1.0).dashed());
+            item.shapes.push(Shape::line(&boundary, Ink::Line, line::THIN).dashed());
             if position == self.present {
                 item.shapes.push(shade(Shape::rounded(band, 0.0), Tone::Muted));
             } else {
@@ -134,7 +138,7 @@ impl SpaceTime {
                 Point { y: side + HEADINGS / 2.0, ..band.centre }
             };
             let lower = Point {
-                y: if grid.is_downward { band.bottom() } else { side + 1.7 * HEADINGS } - HEADINGS / 2.0,
+                y: if grid.is_downward { band.bottom() } else { side + HEADINGS + height::LINE } - HEADINGS / 2.0,
                 ..centre
             };
             let higher = Point { y: band.top() + MARGIN, ..centre };
@@ -144,5 +148,5 @@ impl SpaceTime {
 }
 
 fn shade(shape: Shape, tone: Tone) -> Shape {
-    Shape { fill: Some((Ink::Tone(tone), SHADE)), ..shape }
+    shape.shaded(Ink::Tone(tone), opacity::SHADE)
 }

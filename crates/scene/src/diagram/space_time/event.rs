@@ -5,18 +5,18 @@ use super::{Chip, LanePoint};
 use crate::diagram::Seats;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::seats::NAMED_RADIUS;
+use crate::graphics::scale::{font_size, height, space, symbol};
 use crate::graphics::{Font, as_length};
 use crate::layout::Point;
 use crate::{Rect, Subject};
 
 /// The height of a box with one line, and with two.
-const HEIGHT: f64 = 26.0;
-const TAGGED_HEIGHT: f64 = 40.0;
+const HEIGHT: f64 = height::ROW;
+const TAGGED_HEIGHT: f64 = height::TWO_LINES;
 /// The least width of a box, and the space at both sides of its texts together.
 const WIDTH_MIN: f64 = 40.0;
-const PADDING: f64 = 12.0;
-const FONT: Font = Font::bold(18.0);
-const DOT_RADIUS: f64 = 4.0;
+const PADDING: f64 = space::XL;
+const FONT: Font = Font::bold(font_size::VALUE);
 /// The greatest width of a box with seats, and the gap around each.
 const SEATS_WIDTH: f64 = 70.0;
 const SEAT_GAP: f64 = 1.0;
@@ -71,7 +71,7 @@ impl LaneEvent {
         let text =
             if self.seats.is_some() { SEATS_WIDTH - PADDING } else { FONT.width(&canvas.translate(&self.chip.text)) };
         if text <= 0.0 {
-            return Rect::square(centre, DOT_RADIUS);
+            return Rect::square(centre, symbol::DOT);
         }
         let tag = Font::REGULAR.width(&self.chip.tag_text(canvas));
         let has_tag = tag > 0.0 && tag < room.width && room.height >= TAGGED_HEIGHT;
@@ -82,7 +82,7 @@ impl LaneEvent {
 
     /// Draws the event, and returns its box.
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, grid: &Grid, present: u64) -> Rect {
-        let rect = self.size(canvas, grid).translated(grid.at(self.at));
+        let rect = self.size(canvas, grid).translated(grid.centre(self.at));
         if self.at.1 > present + 1 && self.seats.as_ref().is_some_and(|seats| seats.names(canvas).is_empty()) {
             return rect;
         }

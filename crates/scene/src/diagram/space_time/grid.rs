@@ -1,11 +1,12 @@
-//! Where lanes and positions are. "Along" is the coordinate in which time runs, and "across" is the other.
+//! Where the lanes, the positions and the events are.
 
 use super::{Chip, LanePoint, SpaceTime};
 use crate::Rect;
 use crate::diagram::canvas::Canvas;
-use crate::graphics::{as_length, whole};
+use crate::graphics::scale::{height, space};
+use crate::graphics::{LaneGrid, as_length, whole};
 use crate::layout::Point;
-use core::ops::Range;
+use core::ops::{Deref, Range};
 use std::collections::BTreeMap;
 
 /// The height of the line with the names of phases.
@@ -19,16 +20,14 @@ pub(super) const CARD_WIDTH_MAX: f64 = 90.0;
 const ROOMY: Point = Point { x: 100.0, y: 68.0 };
 const ZOOM_MAX: f64 = 1.4;
 /// The least gap between two events or cards.
-const GAP: f64 = 4.0;
+const GAP: f64 = space::S;
 /// The least distance between two positions.
 const STEP_MIN: f64 = 36.0;
 
 pub(super) struct Grid {
-    pub(super) is_downward: bool,
-    /// The area of the lanes, and where they start and end.
+    lanes: LaneGrid,
+    /// The area of the lanes.
     pub(super) plot: Rect,
-    pub(super) start: f64,
-    pub(super) end: f64,
     /// The distances between two lanes, and between two positions.
     pub(super) pitch: f64,
     step: f64,
@@ -46,10 +45,18 @@ pub(super) struct Grid {
     card: Rect,
 }
 
+impl Deref for Grid {
+    type Target = LaneGrid;
+
+    fn deref(&self) -> &LaneGrid {
+        &self.lanes
+    }
+}
+
 impl Grid {
     pub(super) fn new(diagram: &SpaceTime, canvas: &Canvas<'_>, rect: Rect) -> Self {
         let is_downward = diagram.is_downward(rect.width);
-        let lanes = as_length(diagram.heads.len().max(1));
+        let lanes = as_length(diagram.lines.heads.len().max(1));
         let headings = if diagram.phases.is_empty() { 0.0 } else { HEADINGS };
         let pitch = (if is_downward { rect.width } else { rect.height - headings } / lanes).min(PITCH_MAX);
         let (width, height) = canvas.sizing.card();
@@ -65,11 +72,11 @@ impl Grid {
             let top = rect.centre.y + (headings - breadth) / 2.0;
             Rect::from_top_left(card.right() + GAP, top, rect.width - width - GAP, breadth)
         };
+        let along = if is_downward { plot.top()..plot.bottom() } else { plot.left()..plot.right() };
+        let side = if is_downward { plot.left() } else { plot.top() };
         let mut grid = Self {
-            is_downward,
+            lanes: LaneGrid::even(is_downward, along, side + pitch / 2.0, pitch),
             plot,
-            start: if is_downward { plot.top() } else { plot.left() },
-            end: if is_downward { plot.bottom() } else { plot.right() },
             pitch,
             step: 0.0,
             shown: 0..0,
@@ -91,7 +98,7 @@ impl Grid {
 
     /// Spreads as many positions over the lanes as the events allow.
     fn spread(&mut self, diagram: &SpaceTime, canvas: &Canvas<'_>) {
-        let length = self.end - self.start;
+        let length = self.along.end - self.along.start;
         let cell = self.point(length / steps(diagram.last + 1), self.pitch);
         self.zoom = (cell.x / ROOMY.x).min(cell.y / ROOMY.y).clamp(1.0, ZOOM_MAX);
         let oldest = diagram.present.saturating_sub(whole(length / STEP_MIN) as u64);
@@ -101,16 +108,16 @@ impl Grid {
         let first = ((diagram.present + 1).min(diagram.last) + 1).saturating_sub(count);
         self.shown = first..first + count;
         self.step = length / steps(count);
-        self.origin = self.start + self.step / 2.0;
+        self.origin = self.along.start + self.step / 2.0;
     }
 
     /// Divides the lanes among the phases.
     fn spread_phases(&mut self, diagram: &SpaceTime, canvas: &Canvas<'_>) {
         self.shown = 0..diagram.last + 1;
-        let length = self.end - self.start;
+        let length = self.along.end - self.along.start;
         let longest = length / steps(self.shown.end);
         if self.is_downward {
-            self.room.height = longest - 3.0 * GAP;
+            self.room.height = longest - space::XL;
         } else {
             self.room.width = self.room.width.min(longest);
         }
@@ -118,9 +125,9 @@ impl Grid {
             let events = diagram.events.iter().filter(|event| event.at.1 == position);
             events.map(|event| self.length_of(event.size(canvas, self))).fold(0.0, f64::max) / 2.0 + GAP
         };
-        let mut place = self.start + margin(0);
+        let mut place = self.along.start + margin(0);
         let total: f64 = diagram.phases.iter().map(|phase| f64::from(phase.weight)).sum();
-        let unit = (self.end - margin(diagram.last) - GAP - place) / total.max(1.0);
+        let unit = (self.along.end - margin(diagram.last) - GAP - place) / total.max(1.0);
         self.places.push(place);
         for phase in &diagram.phases {
             place += unit * f64::from(phase.weight);
@@ -132,51 +139,29 @@ impl Grid {
         self.shown.contains(&position)
     }
 
-    pub(super) fn point(&self, along: f64, across: f64) -> Point {
-        if self.is_downward { Point { x: across, y: along } } else { Point { x: along, y: across } }
-    }
-
-    pub(super) fn length_of(&self, rect: Rect) -> f64 {
-        if self.is_downward { rect.height } else { rect.width }
-    }
-
-    pub(super) fn across(&self, lane: usize) -> f64 {
-        (as_length(lane) + 0.5) * self.pitch + if self.is_downward { self.plot.left() } else { self.plot.top() }
-    }
-
     /// Returns where a position is, which is outside the plot unless it is shown.
-    pub(super) fn along(&self, position: u64) -> f64 {
+    pub(super) fn place(&self, position: u64) -> f64 {
         let place = usize::try_from(position).ok().and_then(|index| self.places.get(index).copied());
         place.unwrap_or(self.origin + (steps(position) - steps(self.shown.start)) * self.step)
     }
 
     /// Returns the place in the plot between a position and the previous one.
     pub(super) fn before(&self, position: u64) -> f64 {
-        self.clipped(self.along(position) - self.step / 2.0)
+        self.clipped(self.place(position) - self.step / 2.0)
     }
 
-    pub(super) fn clipped(&self, along: f64) -> f64 {
-        along.min(self.end).max(self.start)
-    }
-
-    pub(super) fn at(&self, (lane, position): LanePoint) -> Point {
-        self.point(self.along(position), self.across(lane))
+    pub(super) fn centre(&self, (lane, position): LanePoint) -> Point {
+        self.at(lane, self.place(position))
     }
 
     /// Returns the box of the event at a point, which is empty if there is none.
     pub(super) fn event_box(&self, at: LanePoint) -> Rect {
-        self.boxes.get(&at).copied().unwrap_or(Rect::square(self.at(at), 0.0))
+        self.boxes.get(&at).copied().unwrap_or(Rect::square(self.centre(at), 0.0))
     }
 
     pub(super) fn head(&self, lane: usize) -> Rect {
-        let along = self.start - GAP - self.length_of(self.card) / 2.0;
-        Rect { centre: self.point(along, self.across(lane)), ..self.card }
-    }
-
-    /// Returns a box of a thickness around a part of a lane.
-    pub(super) fn strip(&self, lane: usize, along: Range<f64>, thickness: f64) -> Rect {
-        let side = self.across(lane) - thickness / 2.0;
-        Rect::around_points(&[self.point(along.start, side), self.point(along.end, side + thickness)])
+        let along = self.along.start - GAP - self.length_of(self.card) / 2.0;
+        Rect { centre: self.at(lane, along), ..self.card }
     }
 
     /// Queues a label for the first of the free places that the fewest arrows pass.
@@ -191,7 +176,7 @@ impl Grid {
     /// Queues a label beside a box, preferably on the side that faces away from the other lanes.
     pub(super) fn label_beside(&self, canvas: &mut Canvas<'_>, key: &str, label: &Chip, rect: Rect) {
         let x = f64::midpoint(rect.width, label.natural_width(canvas)) + GAP;
-        let y = rect.height / 2.0 + if label.is_bare() { 10.0 } else { 13.0 };
+        let y = rect.height / 2.0 + if label.is_bare() { height::TEXT } else { height::CHIP } / 2.0 + space::XS;
         let x = x.copysign(rect.centre.x - self.plot.centre.x);
         let y = y.copysign(rect.centre.y - self.plot.centre.y - 1.0);
         let offsets = if self.is_downward {

@@ -3,18 +3,16 @@
 use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::lanes::lost_trail;
-use crate::diagram::overlay::{Stroke, straight};
+use crate::diagram::overlay::{LABEL_PARTS, Stroke, straight};
+use crate::diagram::process_lines::lost_trail;
 use crate::diagram::routing::{Carried, Carrier};
 use crate::graphics::Item;
+use crate::graphics::scale::{line, opacity, space};
 use crate::layout::Point;
 use crate::route::{on_curve, quadratic};
 use crate::{Rect, length};
 use consistory_kernel::MessageId;
 
-/// The opacity of a thin trail, and of one in an earlier phase than the current one.
-const TRAIL_OPACITY: f64 = 0.55;
-const EARLIER_OPACITY: f64 = 0.25;
 /// The distances of a curve's control point from the straight line, in the order in which they are tried.
 const BENDS: [f64; 9] = [0.0, 40.0, -40.0, 70.0, -70.0, 100.0, -100.0, 140.0, -140.0];
 /// The number of points at which an arrow is tested against boxes, and the distance that it keeps from them.
@@ -60,11 +58,11 @@ impl LaneMessage {
 
     /// Returns the boxes of its events. If one is not shown, the message passes the edge of the plot.
     fn ends(&self, grid: &Grid) -> [Rect; 2] {
-        let [sent, received] = [self.from, self.to].map(|(_, position)| grid.along(position));
+        let [sent, received] = [self.from, self.to].map(|(_, position)| grid.place(position));
         let end = |at: LanePoint, along: f64| {
             let part = (grid.clipped(along) - sent) / (received - sent).max(1.0);
-            let edge = grid.at(self.from).toward(grid.at(self.to), part.clamp(0.0, 1.0));
-            if grid.shows(at) { grid.event_box(at).expanded(1.5) } else { Rect::square(edge, 1.0) }
+            let edge = grid.centre(self.from).toward(grid.centre(self.to), part.clamp(0.0, 1.0));
+            if grid.shows(at) { grid.event_box(at).expanded(space::XXS) } else { Rect::square(edge, 1.0) }
         };
         [end(self.from, sent), end(self.to, received)]
     }
@@ -94,7 +92,7 @@ impl LaneMessage {
         let mut others: Vec<Rect> =
             grid.boxes.iter().filter(|(at, _)| is_between(**at)).map(|(_, rect)| *rect).collect();
         let planned = planned.iter().filter(|at| is_between(**at) && grid.shows(**at) && !grid.boxes.contains_key(at));
-        others.extend(planned.map(|at| Rect::square(grid.at(*at), PLANNED_RADIUS * grid.zoom)));
+        others.extend(planned.map(|at| Rect::square(grid.centre(*at), PLANNED_RADIUS * grid.zoom)));
         let [from, to] = self.ends(grid);
         let is_clear =
             |point: Point| from.union(to).contains(point) && Rect::square(point, 0.0).is_clear_of(&others, CLEARANCE);
@@ -105,14 +103,14 @@ impl LaneMessage {
         format!("lanes/{}/{:?}/{}", if self.is_lost { "lost" } else { "message" }, self.from, self.to.0)
     }
 
-    fn draw(&self, curve: [Point; 4], opacity: f64) -> Item {
+    fn draw(&self, grid: &Grid, curve: [Point; 4], opacity: f64) -> Item {
         if self.is_lost {
-            return lost_trail(&self.key(), curve[0], curve[3]);
+            return lost_trail(&self.key(), curve[0], grid.lost_end(curve[0], curve[3]));
         }
         let mut item = Item::new(&self.key(), Rect::around_points(&curve));
         self.stroke.draw(&mut item, curve, true);
         if self.flight.is_some() {
-            item.shapes = item.shapes.into_iter().map(|shape| shape.thickened(1.5)).collect();
+            item.shapes = item.shapes.into_iter().map(|shape| shape.thickened(line::REGULAR)).collect();
         } else if !self.stroke.is_strong {
             for shape in &mut item.shapes {
                 shape.stroke_opacity = opacity;
@@ -142,21 +140,21 @@ impl SpaceTime {
                 grid.arrows.extend(samples(curve));
             }
             let is_earlier = (message.to.1..self.phases.len() as u64).contains(&self.present);
-            let opacity = if is_earlier { EARLIER_OPACITY } else { TRAIL_OPACITY };
+            let opacity = if is_earlier { opacity::PALE } else { opacity::HALF };
             match message.flight {
                 Some(id) if bend == 0.0 => canvas.routing.along_time.push((id, [curve[0], curve[3]])),
                 Some(id) => {
                     canvas.routing.carriers.push(Carrier { carries: Carried::One(id), curve, is_labelled: false });
-                    canvas.add(Layer::Lines, message.draw(curve, opacity));
+                    canvas.add(Layer::Lines, message.draw(grid, curve, opacity));
                 }
                 None => {
-                    canvas.add(Layer::Lines, message.draw(curve, opacity));
+                    canvas.add(Layer::Lines, message.draw(grid, curve, opacity));
                     labelled.extend(message.label.iter().map(|label| (message.key(), label, curve)));
                 }
             }
         }
         for (key, label, curve) in labelled.into_iter().rev() {
-            let centres = [0.3, 0.7, 0.5].map(|part| on_curve(curve, part));
+            let centres = LABEL_PARTS.map(|part| on_curve(curve, part));
             grid.label(canvas, &format!("{key}/label"), label, centres.into());
         }
     }

@@ -6,10 +6,11 @@ mod grid;
 mod messages;
 
 use super::block::{Element, into_block};
-use super::gestures::CONTROL_WIDTH;
+use super::process_lines::{Head, ProcessLines};
 use super::{Chip, Gestures, LanePoint};
-use crate::diagram::canvas::{Canvas, Layer};
+use crate::diagram::canvas::Canvas;
 use crate::diagram::sizing::Sizing;
+use crate::graphics::scale::{breakpoint, space, symbol};
 use crate::graphics::{Align, Ink, Item, Shape, as_length};
 use crate::{Card, Emphasis, Rect, Text, Tone};
 pub use areas::Cut;
@@ -20,8 +21,7 @@ pub use event::LaneEvent;
 use grid::Grid;
 pub use messages::LaneMessage;
 
-/// The least width at which time runs to the right, and the least distance between lanes that run downward.
-const WIDE: f64 = 600.0;
+/// The least distance between lanes that run downward.
 const COLUMN_MIN: f64 = 54.0;
 /// The least distance between lanes that run to the right, regular and abridged.
 const ROW_MIN: (f64, f64) = (58.0, 30.0);
@@ -36,7 +36,7 @@ const LABELS_MAX: usize = 4;
 /// Unlike [`super::Lanes`] it has no time scale: positions only order the events.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SpaceTime {
-    heads: Vec<Head>,
+    lines: ProcessLines,
     present: u64,
     last: u64,
     events: Vec<LaneEvent>,
@@ -45,13 +45,6 @@ pub struct SpaceTime {
     waits: Vec<Wait>,
     cut: Option<Cut>,
     phases: Vec<Phase>,
-    gestures: Option<Gestures>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-enum Head {
-    Card(ProcessId),
-    Label(Box<Chip>),
 }
 
 impl SpaceTime {
@@ -59,7 +52,7 @@ impl SpaceTime {
     /// `present` are shown.
     pub fn new(processes: impl IntoIterator<Item = ProcessId>, present: u64, last: u64) -> Self {
         Self {
-            heads: processes.into_iter().map(Head::Card).collect(),
+            lines: ProcessLines { heads: processes.into_iter().map(Head::Card).collect(), ..ProcessLines::default() },
             present,
             last,
             events: Vec::new(),
@@ -68,13 +61,12 @@ impl SpaceTime {
             waits: Vec::new(),
             cut: None,
             phases: Vec::new(),
-            gestures: None,
         }
     }
 
     /// Inserts a lane with the index 0, which has a label instead of a card.
     pub fn prepend_lane(&mut self, label: Chip) {
-        self.heads.insert(0, Head::Label(Box::new(label)));
+        self.lines.heads.insert(0, Head::Label(Box::new(label)));
     }
 
     /// Adds an event.
@@ -110,28 +102,24 @@ impl SpaceTime {
 
     /// Lets the user issue statements with gestures on the lanes.
     pub fn accept(&mut self, gestures: Gestures) {
-        self.gestures = Some(gestures);
+        self.lines.gestures = Some(gestures);
     }
 
     fn is_downward(&self, width: f64) -> bool {
-        (as_length(self.heads.len()) * COLUMN_MIN..WIDE).contains(&width)
+        (as_length(self.lines.heads.len()) * COLUMN_MIN..breakpoint::WIDE).contains(&width)
     }
 
     fn paint_lanes(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let mut item = Item::new("lanes", grid.plot);
-        let port = if self.phases.is_empty() { grid.before(self.present + 1) } else { grid.start };
-        let mut controls = Vec::new();
-        for (lane, head) in self.heads.iter().enumerate() {
-            let line = [grid.start, grid.end].map(|along| grid.point(along, grid.across(lane)));
-            item.shapes.push(Shape::line(&line, Ink::Line, 1.5));
-            item.shapes.push(Shape::arrowhead(line[0], line[1], 7.0).filled(Ink::LineStrong));
-            let name = match head {
+        let port = if self.phases.is_empty() { grid.before(self.present + 1) } else { grid.along.start };
+        for (lane, head) in self.lines.heads.iter().enumerate() {
+            let [start, end] = grid.line(lane);
+            item.shapes.push(Shape::arrowhead(start, end, symbol::ARROWHEAD).filled(Ink::LineStrong));
+            match head {
                 Head::Card(id) => {
                     place(canvas, *id, grid.head(lane));
                     // Without phases, the waits on a lane show what a dashed border would.
-                    if let Some(card) = canvas.sizing.scene.card(*id)
-                        && self.phases.is_empty()
-                    {
+                    if let Some(card) = canvas.sizing.scene.card(*id).filter(|_| self.phases.is_empty()) {
                         canvas.set_content(Card {
                             emphasis: Emphasis::Plain,
                             badge: Text::plain(""),
@@ -139,26 +127,17 @@ impl SpaceTime {
                             ..card.clone()
                         });
                     }
-                    canvas.set_port(*id, grid.point(port, grid.across(lane)));
-                    controls.push((*id, grid.strip(lane, grid.start..grid.end, CONTROL_WIDTH)));
-                    canvas.name_of(&(*id).into())
+                    canvas.set_port(*id, grid.at(lane, port));
                 }
-                Head::Label(label) => {
-                    label.paint(canvas, "lanes/head", grid.head(lane), Align::Middle);
-                    label.describe(canvas)
-                }
-            };
+                Head::Label(label) => label.paint(canvas, "lanes/head", grid.head(lane), Align::Middle),
+            }
             let events = self.events.iter().filter(|event| event.at.0 == lane && grid.shows(event.at));
             let waits = self.waits.iter().filter(|wait| wait.lane == lane && wait.during.end > self.present);
             let mut entries: Vec<String> = events.map(|event| event.describe(canvas)).collect();
             entries.extend(waits.map(|wait| wait.label.describe(canvas)));
-            entries.retain(|entry| !entry.is_empty());
-            canvas.describe(format!("{name}: {}", entries.join(", ")));
+            self.lines.describe(canvas, lane, entries);
         }
-        canvas.add(Layer::Frames, item);
-        if let Some(gestures) = &self.gestures {
-            gestures.add_controls(canvas, &controls);
-        }
+        self.lines.paint(canvas, grid, item, &|lane| grid.at(lane, grid.along.start));
     }
 }
 
@@ -173,7 +152,7 @@ fn place(canvas: &mut Canvas<'_>, id: ProcessId, rect: Rect) {
 
 impl Element for SpaceTime {
     fn width(&self, _: &Sizing<'_>) -> f64 {
-        WIDE
+        breakpoint::WIDE
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
@@ -181,7 +160,7 @@ impl Element for SpaceTime {
         if self.is_downward(width) {
             return card + LENGTH_MIN;
         }
-        as_length(self.heads.len()) * sizing.abridge(ROW_MIN).max(card + 2.0) + grid::HEADINGS
+        as_length(self.lines.heads.len()) * sizing.abridge(ROW_MIN).max(card + space::XXS) + grid::HEADINGS
     }
 
     fn is_flexible(&self) -> bool {
@@ -189,7 +168,7 @@ impl Element for SpaceTime {
     }
 
     fn processes(&self, _: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        placed.extend(self.heads.iter().filter_map(|head| if let Head::Card(id) = head { Some(*id) } else { None }));
+        placed.extend(self.lines.processes());
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
@@ -221,7 +200,7 @@ impl Element for SpaceTime {
             let label = Chip::from(Text::key("figure.time")).tone(Tone::Muted);
             let size = label.rect_at(canvas, rect.centre, rect.width);
             let aside = if grid.is_downward { size.width } else { size.height / 2.0 };
-            let centre = grid.point(grid.end - grid.length_of(size) / 2.0, grid.across(0) - aside);
+            let centre = grid.point(grid.along.end - grid.length_of(size) / 2.0, grid.across(0) - aside);
             canvas.float("lanes/time", label, vec![centre], false);
         }
     }

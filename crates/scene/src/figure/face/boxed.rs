@@ -3,13 +3,13 @@
 use super::Face;
 use crate::figure::heading::TIMER_ROOM;
 use crate::figure::{BadgePlace, CardContent, CardHeading, StripContent};
-use crate::graphics::card_parts::{background, border, cross, tag};
+use crate::graphics::card_parts::{background, border, cross, fault_tags};
+use crate::graphics::scale::{height, line, radius, space, symbol};
+use crate::graphics::variant::Metrics;
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, as_length};
 use crate::layout::Point;
 use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Text, Tone};
 
-const RADIUS: f64 = 8.0;
-const TIMER_RADIUS: f64 = 4.8;
 /// The distance between two dots of a quorum.
 const DOT_PITCH: f64 = 11.0;
 
@@ -24,98 +24,65 @@ pub(in crate::figure) struct Boxed<'a> {
     pub(in crate::figure) mark: Option<Tone>,
 }
 
-/// Where a card's lines are, from its top.
-struct Lines {
-    name: Font,
-    /// The middle of the line with the name.
-    head: f64,
-    /// The distance between the lines of the name and the role, if the card shows its role.
-    pitch: Option<f64>,
-    /// The height of the cells.
-    cell: f64,
-}
-
 impl Boxed<'_> {
     pub(in crate::figure) fn face(&self, scale: f64, translate: &dyn Fn(&Text) -> String) -> Face {
         let content = CardContent::new(self.card, self.variant, self.rect.width, translate);
-        let lines = self.lines();
         let mut item = Item::at("card", self.rect);
         let outline = self.outline.translated(Point { x: -self.rect.centre.x, y: -self.rect.centre.y });
         // A frame has its own background, below its content.
         if self.outline == self.rect || self.card.status == Status::Paused {
-            item.shapes = background(self.card, self.rect.centred(), RADIUS);
+            item.shapes = background(self.card, self.rect.centred(), radius::CARD);
         }
-        item.shapes.push(border(self.card, outline, RADIUS, self.mark));
-        let timer = self.heading(&mut item, &content.heading, &lines);
+        item.shapes.push(border(self.card, outline, radius::CARD, self.mark));
+        let timer = self.heading(&mut item, &content.heading);
         if self.variant.is_roomy() {
             self.footer(&mut item, &content);
         }
         let mut items = vec![item];
         if let Some(strip) = &content.strip {
-            items.extend(self.strip(strip, &content.heading, &lines, translate));
+            items.extend(self.strip(strip, &content.heading, translate));
         }
         if let Some(gauge) = self.card.gauge.as_ref().filter(|_| self.variant != Variant::Name) {
             items.push(self.gauge(gauge, translate));
         }
-        let mut left = self.rect.left() + self.variant.inset();
-        for fault in &content.faults {
-            let tag = tag(translate(&fault.text), Tone::Bad, left, self.outline.bottom() + 4.0);
-            let item = Item {
-                key: fault.explanation.to_owned(),
-                title: Some(translate(&Text::key(fault.explanation))),
-                ..tag
-            };
-            left = item.bounds.right() + 2.0;
-            items.push(item);
-        }
+        let start = Point { x: self.rect.left() + self.variant.inset(), y: self.outline.bottom() + space::S };
+        items.extend(fault_tags(self.card, start, translate));
         Face::new(self.card.id, items, timer, scale)
     }
 
-    fn lines(&self) -> Lines {
-        let small = Font::bold(14.0);
-        match self.variant {
-            Variant::Full | Variant::Medium => {
-                Lines { name: Font::bold(16.0), head: 16.0, pitch: Some(18.0), cell: 20.0 }
-            }
-            Variant::Compact => Lines { name: small, head: 13.0, pitch: Some(15.0), cell: 17.0 },
-            Variant::Heading => Lines { name: small, head: 14.0, pitch: Some(17.0), cell: 0.0 },
-            Variant::Mini => Lines { name: small, head: 10.5, pitch: Some(14.0), cell: 14.0 },
-            Variant::Tiny | Variant::Name => {
-                Lines { name: small, head: self.rect.height / 2.0, pitch: None, cell: 0.0 }
-            }
-        }
-    }
-
     /// Draws the name, role and badge, and the track of the timer or the cross of a crash. Returns the timer.
-    fn heading(&self, item: &mut Item, fitted: &CardHeading, lines: &Lines) -> Option<TimerMark> {
+    fn heading(&self, item: &mut Item, fitted: &CardHeading) -> Option<TimerMark> {
         let card = self.card;
         let inner = self.rect.centred().expanded(-self.variant.inset());
-        let middle = |line: usize| lines.head - self.rect.height / 2.0 + as_length(line) * lines.pitch.unwrap_or(0.0);
-        let symbol = Rect::square(Point { x: inner.left() + TIMER_RADIUS, y: middle(0) }, TIMER_RADIUS);
+        let Metrics { name_size, name_line, line_pitch, .. } = self.variant.metrics();
+        let font = Font::bold(name_size);
+        let middle =
+            |line: usize| line_pitch.map_or(0.0, |pitch| name_line - self.rect.height / 2.0 + as_length(line) * pitch);
+        let symbol = Rect::square(Point { x: inner.left() + symbol::CROSS, y: middle(0) }, symbol::CROSS);
         let mut left = inner.left();
         let mut timer = None;
         if card.status == Status::Crashed {
-            item.shapes.push(cross(symbol, 2.0));
+            item.shapes.push(cross(symbol.centre));
             left += TIMER_ROOM;
-        } else if card.timer.is_some() && lines.pitch.is_some() {
+        } else if card.timer.is_some() && line_pitch.is_some() {
             let mark = TimerMark::new(symbol.translated(self.rect.centre), card.running_tone());
             item.shapes.push(mark.track(self.rect.centre));
             timer = Some(mark);
             left += TIMER_ROOM;
         }
-        let name = lines.name.truncate(&card.name, inner.right() + self.variant.inset() - left);
+        let name = font.truncate(&card.name, inner.right() + self.variant.inset() - left);
         if self.variant == Variant::Name && fitted.badge.is_empty() {
-            left = left.max(-lines.name.width(&name) / 2.0);
+            left = left.max(-font.width(&name) / 2.0);
         }
-        let name_end = left + lines.name.width(&name);
-        item.write(name, Point { x: left, y: middle(0) }, lines.name, Align::Start, card.name_ink());
+        let name_end = left + font.width(&name);
+        item.write(name, Point { x: left, y: middle(0) }, font, Align::Start, card.name_ink());
 
         let badge_ink = Ink::of_text(if card.is_down() { Tone::Muted } else { card.tone });
         let badge = |item: &mut Item, y| {
             item.write(fitted.badge.clone(), Point { x: inner.right(), y }, Font::REGULAR, Align::End, badge_ink);
         };
-        if lines.pitch.is_none() {
-            if name_end + 3.0 + Font::REGULAR.width(&fitted.badge) <= inner.right() {
+        if line_pitch.is_none() {
+            if name_end + space::XS + Font::REGULAR.width(&fitted.badge) <= inner.right() {
                 badge(item, middle(0));
             }
             return None;
@@ -133,7 +100,7 @@ impl Boxed<'_> {
             BadgePlace::Name => badge(item, middle(0)),
             BadgePlace::Role | BadgePlace::Below => badge(item, middle(fitted.lines() - 1)),
             BadgePlace::Edge => {
-                badge(item, -self.rect.height / 2.0 - 2.0);
+                badge(item, -self.rect.height / 2.0 - space::XXS);
                 item.texts.last_mut().into_iter().for_each(|line| line.has_halo = true);
             }
         }
@@ -141,16 +108,11 @@ impl Boxed<'_> {
     }
 
     /// Draws the end of the strip and the number of earlier cells. Without a line for them, the cells are stripes.
-    fn strip(
-        &self,
-        strip: &StripContent<'_>,
-        heading: &CardHeading,
-        lines: &Lines,
-        translate: &dyn Fn(&Text) -> String,
-    ) -> Vec<Item> {
-        let has_line = lines.cell > 0.0 && (self.variant != Variant::Mini || heading.lines() <= 2);
-        let height = if has_line { lines.cell } else { 4.0 };
-        let below = if self.variant.is_roomy() { 26.0 } else { (lines.cell / 4.0).min(height) - 1.0 };
+    fn strip(&self, strip: &StripContent<'_>, heading: &CardHeading, translate: &dyn Fn(&Text) -> String) -> Vec<Item> {
+        let cell = self.variant.metrics().cell_height;
+        let has_line = cell > 0.0 && (self.variant != Variant::Mini || heading.lines() <= 2);
+        let height = if has_line { cell } else { space::S };
+        let below = if self.variant.is_roomy() { height::ROW } else { (cell / 4.0).min(height) - 1.0 };
         let top = self.rect.bottom() - below.max(1.0) - height;
         let gap = f64::from(self.variant.cells().gap);
         let mut left = self.rect.left() + self.variant.inset();
@@ -174,7 +136,7 @@ impl Boxed<'_> {
     fn cell(&self, cell: &Cell, rect: Rect) -> Item {
         let tone = if self.card.is_down() { Tone::Muted } else { cell.tone };
         let mut item = Item::at(&format!("cell/{}", cell.index), rect);
-        let shape = Shape::rounded(rect.centred().expanded(-0.5), 4.0).stroked(Ink::Tone(tone), 1.0);
+        let shape = Shape::rounded(rect.centred().expanded(-0.5), radius::CHIP).stroked(Ink::Tone(tone), line::THIN);
         item.shapes.push(if cell.committed { shape.filled(Ink::Tone(tone)) } else { shape.tinted(tone).dashed() });
         if rect.height >= Font::BOLD.size {
             let ink = if cell.committed { Ink::Upon(tone) } else { Ink::Text };
@@ -186,10 +148,10 @@ impl Boxed<'_> {
     /// Draws the fields that fit, and the progress toward a quorum.
     fn footer(&self, item: &mut Item, content: &CardContent<'_>) {
         let inner = self.rect.centred().expanded(-self.variant.inset());
-        let y = self.rect.height / 2.0 - 13.0;
+        let y = (self.rect.height - height::ROW) / 2.0;
         let mut right = inner.right();
         if let Some(dots) = content.dots {
-            right = self.dots(item, dots, Point { x: right, y }) - 8.0;
+            right = self.dots(item, dots, Point { x: right, y }) - space::L;
         }
         let mut line = String::new();
         for [name, value] in &content.fields {
@@ -215,7 +177,9 @@ impl Boxed<'_> {
         for seat in 0..dots.quorum {
             let centre = Point { x: start + (f64::from(seat) + 0.5) * DOT_PITCH, ..end };
             item.shapes.push(
-                Shape::circle(centre, 4.0).filled(if seat < dots.have { ink } else { Ink::Card }).stroked(ink, 1.0),
+                Shape::circle(centre, symbol::DOT)
+                    .filled(if seat < dots.have { ink } else { Ink::Card })
+                    .stroked(ink, line::THIN),
             );
         }
         start
@@ -223,7 +187,7 @@ impl Boxed<'_> {
 
     /// Draws a bar along the top edge, with a tick at its limit.
     fn gauge(&self, gauge: &Gauge, translate: &dyn Fn(&Text) -> String) -> Item {
-        let rect = Rect::from_top_left(self.rect.left() + 10.0, self.rect.top() - 3.0, self.rect.width - 20.0, 6.0);
+        let rect = self.rect.top_part(0.0).inset(space::XL, -space::XS);
         let [filled, tick] = gauge.percents().map(|percent| rect.width * f64::from(percent) / 100.0);
         let tone = if gauge.have > gauge.mark { Tone::Warning } else { self.card.running_tone() };
         let part = |left: f64, width: f64, height: f64| {
@@ -232,7 +196,7 @@ impl Boxed<'_> {
         let mut item = Item::at("gauge", rect);
         item.title = Some(translate(&gauge.says));
         item.shapes = vec![
-            part(0.0, rect.width, rect.height).filled(Ink::Card).stroked(Ink::LineStrong, 1.0),
+            part(0.0, rect.width, rect.height).filled(Ink::Card).stroked(Ink::LineStrong, line::THIN),
             part(0.0, filled, rect.height).filled(Ink::Tone(tone)),
             part(tick - 1.0, 2.0, 2.0 * rect.height).filled(Ink::Soft),
         ];

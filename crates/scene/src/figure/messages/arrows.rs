@@ -2,17 +2,14 @@
 
 use super::tracks::Span;
 use super::{MessageContext, Track};
-use crate::graphics::card_parts::cross;
+use crate::graphics::card_parts::circled_cross;
+use crate::graphics::scale::{dashes, line, opacity, symbol};
 use crate::graphics::{Ink, Item, Path, Shape, as_length, whole};
 use crate::layout::Point;
-use crate::{Rect, Route, Tone};
+use crate::{Rect, Route};
 
 /// The distance between the points at which an arrow is tested against texts, in CSS pixels.
 const SAMPLE_DISTANCE: f64 = 4.0;
-/// The opacity of an arrow, which is lighter than the label on it.
-const OPACITY: f64 = 0.75;
-/// The opacity of a background message's arrow, and of any arrow where it passes a card or a text.
-const FAINT: f64 = 0.2;
 /// With more prominent arrows than this, all are thin.
 const THICK_MAX: usize = 12;
 
@@ -24,7 +21,7 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
         let is_receding = track.is_background && cx.diagram.routing.receding.contains(&track.message.flight.id);
         if !is_receding && tracks[..index].iter().all(|other| other.route != track.route) {
             let is_thick = track.is_pending() && !track.is_background && !is_busy;
-            for path in ways(track, cx) {
+            for path in paths(track, cx) {
                 add_arrow(&mut item.shapes, track, &path, texts, is_thick, cx.layout.scale);
             }
             let columns = cx.diagram.routing.columns.as_ref().filter(|_| is_thick && track.loss.is_none());
@@ -34,8 +31,8 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
     item
 }
 
-/// Returns the way of a message, and between rows a parallel one for each further entry that it carries.
-fn ways(track: &Track, cx: &MessageContext<'_>) -> Vec<Path> {
+/// Returns the path of a message, and between rows a parallel one for each further entry that it carries.
+fn paths(track: &Track, cx: &MessageContext<'_>) -> Vec<Path> {
     let path = track.motion.path;
     let Some((columns, content)) = cx.diagram.routing.columns.as_ref().zip(track.message.content.as_ref()) else {
         return vec![path];
@@ -52,15 +49,15 @@ fn ways(track: &Track, cx: &MessageContext<'_>) -> Vec<Path> {
 fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, path: &Path, texts: &[Rect], is_thick: bool, scale: f64) {
     let is_request = track.message.flight.filled;
     let ink = Ink::Tone(track.tone());
-    let width = scale * if is_thick { 1.6 } else { 1.0 };
-    let head = scale * if is_thick { 9.0 } else { 7.0 };
+    let width = scale * if is_thick { line::REGULAR } else { line::THIN };
+    let head = scale * if is_thick { symbol::LARGE_ARROWHEAD } else { symbol::ARROWHEAD };
     let arrow = track.motion.arrow;
     let neck = (path.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
     let drawn = Span { end: track.loss.unwrap_or(neck), ..arrow };
     let mut line = |from: f64, to: f64, is_faint: bool| {
         let stroke = path.shape(from, to).stroked(ink, width);
-        let stroke_opacity = if is_faint { FAINT } else { OPACITY };
-        add(shapes, Shape { stroke_opacity, dashes: (!is_request).then_some("6 4"), ..stroke });
+        let stroke_opacity = if is_faint { opacity::PALE } else { opacity::STRONG };
+        add(shapes, Shape { stroke_opacity, dashes: (!is_request).then_some(dashes::LONG), ..stroke });
     };
     if track.is_background {
         line(drawn.start, drawn.end, true);
@@ -68,12 +65,10 @@ fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, path: &Path, texts: &[Rect]
         for_each_piece(path, drawn, texts, &mut line);
     }
     if let Some(loss) = track.loss {
-        let radius = if track.is_background { 0.8 * head } else { 1.1 * head };
-        let at = path.at(loss);
-        add(shapes, Shape::circle(at, radius).filled(Ink::Card).stroked(Ink::Tone(Tone::Bad), 1.2 * scale));
-        return add(shapes, cross(Rect::square(at, 0.38 * radius), 1.6 * scale));
+        let radius = head + if track.is_background { -scale } else { scale };
+        return circled_cross(path.at(loss), radius, scale).into_iter().for_each(|shape| add(shapes, shape));
     }
-    let opacity = if track.is_background { FAINT } else { OPACITY };
+    let opacity = if track.is_background { opacity::PALE } else { opacity::STRONG };
     let tip = Shape::arrowhead(path.at(neck), path.at(arrow.end), head);
     add(shapes, Shape { fill: Some((ink, opacity)), ..tip });
 }

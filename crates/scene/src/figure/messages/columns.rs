@@ -3,6 +3,7 @@
 use super::tracks::{Motion, Span};
 use crate::diagram::routing::Columns;
 use crate::figure::Layout;
+use crate::graphics::scale::{line, space};
 use crate::graphics::{Ink, Path, Shape, as_length};
 use crate::layout::Point;
 use crate::message::Extent;
@@ -50,14 +51,14 @@ impl Columns {
             (Some(pill), _) => {
                 let rect = unscaled(pill)?;
                 let x = match client {
-                    Some(_) if passes_rows => self.edge_below(rect) - distance.signum() * LANE / 4.0,
+                    Some(_) if passes_rows => self.edge_below(rect) - distance.signum() * space::XXS,
                     Some(_) => rect.centre.x - distance.signum() * LANE,
                     // A node is above the names of the rows, and its messages pass to their right.
                     None => {
                         rect.right()
                             - rect.height / 2.0
                             - self.position(row) * rect.width / 7.0
-                            - distance.signum() * LANE / 4.0
+                            - distance.signum() * space::XXS
                     }
                 };
                 x.max(rect.left() + LANE) * layout.scale
@@ -94,18 +95,18 @@ impl Columns {
         match content.extent {
             Extent::Index => None,
             Extent::Onward => {
-                let left = self.slots.edge(content.index.min(self.slots.indices.end - 1)) + 4.0;
+                let left = self.slots.edge(content.index.min(self.slots.indices.end - 1)) + space::S;
                 let right = self.slots.edge(u32::MAX);
-                let corners = [(left, self.inset), (left, 0.45 * self.inset), (right, 0.45 * self.inset)];
+                let corners = [(left, self.inset), (left, self.inset / 2.0), (right, self.inset / 2.0)];
                 let bracket = Shape::rounded_polyline(&corners.map(|(x, depth)| point(x, depth)), self.inset / 2.0);
-                Some(bracket.stroked(Ink::Tone(message.tone()), 2.5 * layout.scale))
+                Some(bracket.stroked(Ink::Tone(message.tone()), line::HEAVY * layout.scale))
             }
             Extent::Cut => {
-                let ends = [0.0, row.height / layout.scale + 6.0];
+                let ends = [0.0, row.height / layout.scale + space::M];
                 Some(Shape::line(
                     &ends.map(|depth| point(self.middle(content), depth)),
                     Ink::Tone(Tone::Bad),
-                    3.5 * layout.scale,
+                    line::HEAVY * layout.scale,
                 ))
             }
         }

@@ -4,6 +4,7 @@
 
 use super::tokens::{self, Token};
 use super::{MessageContext, Track};
+use crate::graphics::scale::{TOLERANCE, client, font_size, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::{Point, on_circle};
 use crate::{Delivery, Rect};
@@ -14,7 +15,7 @@ const LABELS_MAX: usize = 10;
 /// The length of a level arrow that its label must leave visible, in CSS pixels.
 const VISIBLE_MIN: f64 = 20.0;
 /// The least distance between a label on its route and the sides of the view, in CSS pixels.
-const EDGE: f64 = 6.0;
+const EDGE: f64 = space::M;
 /// The parts of its width by which a label may be moved sideways.
 const SHIFTS: [f64; 7] = [0.0, -0.2, 0.2, -0.42, 0.42, -0.54, 0.54];
 /// The number of those that leave it on its arrow.
@@ -179,7 +180,7 @@ impl Still<'_> {
         let ends = Rect::around_points(&[0.0, 1.0].map(|part| track.motion.path.at(part)));
         let hides_arrow =
             ends.height < bounds.height && ends.width < bounds.width + VISIBLE_MIN && ends.width > bounds.height;
-        let above = Point { y: place.y - 0.5 * bounds.height - 5.0, ..place };
+        let above = Point { y: place.y - 0.5 * bounds.height - space::S, ..place };
         let place = if hides_arrow && is_free(&above) { above } else { place };
         self.put(track, token.clone(), place);
         true
@@ -188,8 +189,8 @@ impl Still<'_> {
     /// Puts a token at the nearest free place within a distance of its route, with a line to that.
     fn label_apart(&mut self, track: &mut Track, distance: f64) {
         let layout = self.cx.layout;
-        let anchor =
-            nearby(track, self.time, 1.0).find(|point| Rect::square(*point, 3.0).is_clear_of(&self.taken, 0.0));
+        let anchor = nearby(track, self.time, 1.0)
+            .find(|point| Rect::square(*point, symbol::SMALL_DOT).is_clear_of(&self.taken, 0.0));
         let anchor = anchor.unwrap_or(track.motion.path.at(0.5));
         let steps = |first: f64, step: f64, end: f64| {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
@@ -215,7 +216,7 @@ impl Still<'_> {
         let ink = Ink::Tone(track.tone());
         let mut leader = Item::new("leader", Rect::default());
         leader.shapes.push(Shape::line(&[anchor, token.bounds.translated(place).nearest(anchor)], ink, layout.scale));
-        leader.shapes.push(Shape::circle(anchor, 3.0 * layout.scale).filled(ink));
+        leader.shapes.push(Shape::circle(anchor, symbol::SMALL_DOT * layout.scale).filled(ink));
         self.remarks.push(leader);
         self.put(track, token, place);
     }
@@ -238,18 +239,18 @@ impl Still<'_> {
             let (Some(token), Some(place)) = (&track.token, track.place) else { continue };
             let bounds = token.bounds.translated(place);
             let scale = self.cx.layout.scale;
-            let is_large = bounds.height > 28.0 * scale && bounds.width > 60.0 * scale;
-            let font = Font::sized(scale * if is_large { 14.0 } else { 12.0 });
+            let is_large = bounds.height > client::HEIGHT * scale && bounds.width > 2.0 * client::HEIGHT * scale;
+            let font = Font::sized(scale * if is_large { font_size::BODY } else { font_size::SMALL });
             let size = Rect { width: font.width(&track.name), height: font.size, ..bounds };
             let reach = f64::midpoint(bounds.width, size.width) + font.size;
-            let rise = f64::midpoint(bounds.height, size.height) + 3.0;
+            let rise = f64::midpoint(bounds.height, size.height) + space::XS;
             let mut sides = [(reach, 0.0), (-reach, 0.0), (0.0, -rise), (0.0, rise)]
                 .into_iter()
                 .map(|(x, y)| size.translated(Point { x, y }));
             if let Some(rect) = sides.find(|rect| {
                 self.is_free(*rect)
                     && rect.right() + EDGE <= self.view().right()
-                    && self.is_off_boundaries(rect.expanded(3.0))
+                    && self.is_off_boundaries(rect.expanded(space::XS))
                     && self.is_off_lines(*rect, tracks)
             }) {
                 let mut item = Item::new("name", rect);
@@ -284,7 +285,7 @@ impl Still<'_> {
         let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(samples);
         arrows
             .chain(self.cx.partition.iter().flat_map(|line| line.points.iter().copied()))
-            .all(|point| rect.distance(point) > 2.5)
+            .all(|point| rect.distance(point) > space::XS)
     }
 
     fn view(&self) -> Rect {
@@ -292,7 +293,7 @@ impl Still<'_> {
     }
 
     fn is_free(&self, rect: Rect) -> bool {
-        self.view().encloses(rect) && rect.is_clear_of(&self.taken, 0.9)
+        self.view().encloses(rect) && rect.is_clear_of(&self.taken, 1.0 - TOLERANCE)
     }
 }
 

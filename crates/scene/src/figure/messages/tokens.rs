@@ -3,6 +3,7 @@
 use super::MessageContext;
 use crate::diagram::{Entry, EntryLabel, Slots};
 use crate::figure::Drawing;
+use crate::graphics::scale::{client, font_size, height, line, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Arg, Delivery, Fate, Message, Rect, Sign, Text, Tone};
@@ -71,14 +72,15 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
         Delivery::Arrived => (cx.translate)(&Text::key("diagram.arrived").with("message", Arg::Plain(signed))),
     };
     // Between rows, a pill must leave more of its arrow visible than an entry, which points at its slot.
-    let height = height(cx).min(if cx.diagram.routing.columns.is_some() { 30.0 } else { 36.0 });
+    let height = height(cx).min(if cx.diagram.routing.columns.is_some() { client::HEIGHT } else { height::TALL });
     let is_pending = message.delivery == Delivery::Pending;
-    let font = Font { size: (height / 2.0).floor().max(12.0), is_bold: is_pending };
-    let rect = Rect { width: font.width(&text) + 0.75 * height - 2.0, height, ..Rect::default() };
+    let font = Font { size: font_size::at_most(height / 2.0 + 1.0), is_bold: is_pending };
+    let rect = Rect { width: font.width(&text) + 0.75 * height - space::XXS, height, ..Rect::default() };
     let is_filled = message.flight.filled && is_pending;
     let ink = Ink::Tone(tone);
     let mut item = Item::at("token", rect);
-    let outline = Shape::rounded(rect.expanded(-0.75), height / 2.0).stroked(ink, if is_pending { 1.5 } else { 1.0 });
+    let outline = Shape::rounded(rect.expanded(-line::REGULAR / 2.0), height / 2.0)
+        .stroked(ink, if is_pending { line::REGULAR } else { line::THIN });
     item.shapes.push(outline.filled(if is_filled { ink } else { Ink::Card }));
     item.write(text.clone(), Point::default(), font, Align::Middle, if is_filled { Ink::Upon(tone) } else { ink });
     token(text, vec![item], cx)
@@ -97,8 +99,12 @@ fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
     let has_two_lines = slots.label == EntryLabel::Epoch
         && slots.width() < NARROW_ENTRY
         && entries.iter().any(|entry| entry.is_requested);
-    let is_roomy =
-        cx.diagram.routing.columns.as_ref().is_some_and(|columns| columns.gap >= Entry::TWO_LINES_HEIGHT + 28.0);
+    let is_roomy = cx
+        .diagram
+        .routing
+        .columns
+        .as_ref()
+        .is_some_and(|columns| columns.gap >= Entry::TWO_LINES_HEIGHT + 2.0 * height::TEXT);
     let height = if has_two_lines && is_roomy { Entry::TWO_LINES_HEIGHT } else { height(cx) };
     let rect = |position: usize| {
         let centre = Point { x: (first + as_length(position)) * slots.pitch, y: 0.0 };
@@ -125,8 +131,8 @@ fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
 /// Adds the dashed outline of a message that is held.
 fn held(mut token: Token, tone: Tone) -> Token {
     let mut item = Item::at("held", token.bounds.scaled(1.0 / token.drawing.scale));
-    let outline = item.bounds.centred().expanded(3.0);
-    item.shapes.push(Shape::rounded(outline, outline.height / 2.0).stroked(Ink::Tone(tone), 1.2).dashed());
+    let outline = item.bounds.centred().expanded(space::XS);
+    item.shapes.push(Shape::rounded(outline, outline.height / 2.0).stroked(Ink::Tone(tone), line::THIN).dashed());
     token.drawing.items.push(item);
     token
 }

@@ -6,13 +6,14 @@ use crate::diagram::Role;
 use crate::diagram::routing::ROUTE_LENGTH_MIN;
 use crate::diagram::routing::{Carried, Carrier};
 use crate::figure::{Drawing, PartitionLine};
+use crate::graphics::scale::{TOLERANCE, symbol};
 use crate::graphics::{Path, mentions};
 use crate::layout::Point;
 use crate::{Delivery, Fate, Flight, Message, Rect, Route, Tone};
 use consistory_kernel::{ProcessId, Time};
 
 /// The radius of a dot, in unscaled CSS pixels.
-pub(super) const DOT: f64 = 4.0;
+pub(super) const DOT: f64 = symbol::DOT;
 /// With more prominent messages than this in flight, only the first of each kind has a label during playback.
 const MOVING_LABELS_MAX: usize = 14;
 /// The part of its route at which a message starts, where the routes of a broadcast have already parted.
@@ -62,7 +63,7 @@ impl Motion {
         let reach = |near: f64, end: f64| {
             let from = self.path.at(end);
             let edge = Rect { centre: from, ..label }.edge_toward(from.toward(self.path.at(near), 1_000.0));
-            crate::length(edge.x - from.x, edge.y - from.y) / length
+            from.distance(edge) / length
         };
         self.travel = Span {
             start: reach(0.1, 0.0).clamp(START, 0.42),
@@ -114,7 +115,7 @@ impl Track {
             return place;
         }
         // A message that will be lost gets to the cross at that moment.
-        let life = if self.loss.is_some() { self.message.flight.progress(Time::MAX).max(0.01) } else { 1.0 };
+        let life = if self.loss.is_some() { self.message.flight.progress(Time::MAX).max(TOLERANCE) } else { 1.0 };
         self.motion.path.at(self.motion.part((progress / life).min(1.0)))
     }
 

@@ -5,6 +5,7 @@ use super::{Partition, PartitionLine, corridors, outside};
 use crate::Rect;
 use crate::figure::layout::{Layout, MARGIN_TOP};
 use crate::figure::network::PARTITION_WIDTH;
+use crate::graphics::scale::space;
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
@@ -41,7 +42,7 @@ fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<Pa
             group.push(*part);
         }
     }
-    corridors::connect(layout, area(layout).expanded(-2.0), &mut groups);
+    corridors::connect(layout, area(layout).expanded(-space::XXS), &mut groups);
     let (direct, content) = (boundaries(layout, &groups, &open), &layout.reserved.content);
     let mut visible = outside(content, 1.0, layout, &direct);
     let length = |lines: &[PartitionLine]| lines.iter().map(|line| line.points.len()).sum::<usize>();

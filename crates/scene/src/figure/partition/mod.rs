@@ -11,6 +11,7 @@ pub use curved::partition_lines;
 use super::layout::Layout;
 use crate::Rect;
 use crate::diagram::routing::Division;
+use crate::graphics::scale::space;
 use crate::graphics::{as_length, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
@@ -79,7 +80,7 @@ fn line_between(one: Rect, other: Rect) -> PartitionLine {
     } else {
         [one.left(), one.right()].map(|x| Point { x, y: f64::midpoint(one.bottom(), other.top()) })
     };
-    let steps = whole(crate::length(end.x - start.x, end.y - start.y) / POINT_DISTANCE).max(1);
+    let steps = whole(start.distance(end) / POINT_DISTANCE).max(1);
     let part = |step| as_length(step) / as_length(steps);
     PartitionLine { points: (0..=steps).map(|step| start.toward(end, part(step))).collect() }
 }
@@ -107,14 +108,14 @@ impl Partition {
 
     /// Returns the lines, interrupted where they would cross one of `texts`.
     pub fn lines_between(&self, texts: &[Rect], layout: &Layout) -> Vec<PartitionLine> {
-        outside(texts, 4.0, layout, &self.lines)
+        outside(texts, space::S, layout, &self.lines)
     }
 
     /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line if possible, and otherwise in
     /// a corner.
     pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
         let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
-        let inside = Rect { width: view.width - size.width - 8.0, height: view.height - size.height - 4.0, ..view };
+        let inside = view.inset(size.width / 2.0 + space::S, size.height / 2.0 + space::XXS);
         let mut on_lines: Vec<&Point> = self.lines.iter().flat_map(|line| line.points.iter().skip(4)).collect();
         // The titles of the sides are at the start of a straight line.
         if self.is_straight {
@@ -126,7 +127,7 @@ impl Partition {
             [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {
             let mut others = layout.boxes().map(|(_, card)| card).chain(texts).copied().chain([layout.buttons()]);
-            others.all(|other| rect.gap(other) >= if self.is_straight { 3.0 } else { 0.0 })
+            others.all(|other| rect.gap(other) >= if self.is_straight { space::XS } else { 0.0 })
         };
         on_lines.into_iter().chain(&corners).map(|point| Rect { centre: inside.nearest(*point), ..size }).find(is_free)
     }

@@ -4,12 +4,14 @@ mod seats;
 
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
-use super::{EntryLabel, Log, Logs, Slots, WIDE, pills};
+use super::{EntryLabel, Log, Logs, Slots, pills};
 use crate::diagram::canvas::Canvas;
 use crate::diagram::routing::Division;
-use crate::graphics::{as_length, whole};
+use crate::graphics::scale::{TOLERANCE, breakpoint, client, font_size, height, space};
+use crate::graphics::{Length, Stack, as_length, whole};
 use crate::layout::{self, Point};
 use crate::{Rect, Scene};
+use core::ops::RangeInclusive;
 
 /// The sizes of a card, the largest first.
 const SIZES: [Size; 8] = [
@@ -26,8 +28,6 @@ const SIZES: [Size; 8] = [
 const FEW_MAX: usize = 3;
 const FEW_WIDE: Size = Size { width: 344.0, height: 156.0, padding: 20.0, cell: 52.0, pitch: 72.0, gap: 130.0 };
 const FEW_NARROW: Size = Size { width: 148.0, height: 114.0, padding: 7.0, cell: 38.0, pitch: 42.0, gap: 60.0 };
-/// The width of such a cluster in a wide view.
-const FEW_WIDTH: f64 = 2.0 * WIDE;
 /// The greatest ratio of a ring's width to its height, and of its height to its width.
 const STRETCH_MAX: f64 = 2.1;
 /// The greatest distance between the centres of two cards, relative to their size, and what each further card adds.
@@ -40,7 +40,10 @@ const PASSAGE_MAX: f64 = 46.0;
 /// The least distance between two cards for a partition line to pass between them.
 const CUT_MIN: f64 = 150.0;
 /// The height of the status and of a side's title.
-const LINE: f64 = 24.0;
+const LINE: f64 = height::CHIP + space::XXS;
+/// The heights of the lowest ring and of the tallest that is tried, and the step between them.
+const HEIGHTS: RangeInclusive<u32> = 200..=500;
+const HEIGHT_STEP: usize = 10;
 
 #[derive(Clone, Copy)]
 struct Size {
@@ -52,6 +55,13 @@ struct Size {
     pitch: f64,
     /// The least gap between two cards.
     gap: f64,
+}
+
+impl Size {
+    /// Returns the room that messages need between a card and the edge of its side.
+    fn clearance(self) -> f64 {
+        0.4 * self.gap
+    }
 }
 
 /// Where everything is.
@@ -69,7 +79,7 @@ struct Ring<'a> {
 }
 
 pub(super) fn least_height(logs: &Logs, scene: &Scene, width: f64) -> f64 {
-    let mut heights = (20..=50).map(|steps| 10.0 * f64::from(steps));
+    let mut heights = HEIGHTS.step_by(HEIGHT_STEP).map(f64::from);
     let fits = |height: &f64| {
         let area = within_margin(logs, Rect::from_top_left(0.0, 0.0, width, *height));
         Ring::with(logs, scene, area, SIZES[SIZES.len() - 1]).is_some()
@@ -93,12 +103,12 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     if ring.sides.is_divided() {
         for (side, own) in ring.sides.all.iter().zip(&ring.areas) {
             let inner = own.expanded(-ring.size.padding);
-            let size = if area.width >= WIDE { 15.0 } else { 12.0 };
+            let size = if area.width >= breakpoint::WIDE { font_size::BODY } else { font_size::SMALL };
             // Cards that have stayed in place leave no room at the bottom.
             let is_reversed = is_reversed(*own, ring.areas[0]) && !ring.is_in_place;
             let top = |height: f64| if is_reversed { inner.bottom() - height } else { inner.top() };
             let title = Rect::from_top_left(inner.left(), top(LINE), inner.width, LINE);
-            let left = side.paint_title(canvas, logs, title, size) + 8.0;
+            let left = side.paint_title(canvas, logs, title, size) + space::L;
             let width = inner.right() - left;
             let band = Rect::from_top_left(left, top(pills::height(side.others.len(), width, ring.pill)), width, 0.0);
             pills::paint(canvas, logs, &side.others, band, ring.pill, None);
@@ -111,17 +121,21 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     for (log, rect) in &ring.cards {
         ring.paint_seats(canvas, log, *rect, area);
     }
-    canvas.routing.token_height = Some((0.23 * ring.size.height).clamp(20.0, 36.0));
+    canvas.routing.token_height =
+        Some((ring.size.height / 4.0 - space::XXS).clamp(height::LINE + space::XXS, height::TALL));
     true
 }
 
 /// Returns the part of an area that the ring uses.
 fn within_margin(logs: &Logs, area: Rect) -> Rect {
-    if logs.logs.len() <= FEW_MAX && area.width >= 2.0 * WIDE {
-        return Rect::from_top_left(area.centre.x - FEW_WIDTH / 2.0, area.top() + 4.0, FEW_WIDTH, area.height - 18.0);
+    if logs.logs.len() <= FEW_MAX && area.width >= breakpoint::FULL {
+        return Rect {
+            width: breakpoint::FULL,
+            ..area.with_top(area.top() + space::S).with_bottom(area.bottom() - space::XL)
+        };
     }
-    let margin = if area.width >= 2.0 * WIDE { 16.0 } else { 3.0 };
-    Rect { width: area.width - 2.0 * margin, height: area.height - margin, ..area }
+    let margin = if area.width >= breakpoint::FULL { space::XXL } else { space::XS };
+    area.inset(margin, margin / 2.0)
 }
 
 impl<'a> Ring<'a> {
@@ -145,13 +159,12 @@ impl<'a> Ring<'a> {
         let above = bounds(&sides.all[0])?.bottom();
         let below = bounds(&sides.all[1])?.top();
         // The title of the upper side is above its cards.
-        let top = bounds(&sides.all[0])?.top() - LINE - 10.0;
+        let top = bounds(&sides.all[0])?.top() - LINE - space::L;
         if below - above < CUT_MIN || top < self.open.bottom() || sides.all.iter().any(|side| !side.others.is_empty()) {
             return None;
         }
         let line = f64::midpoint(above, below);
-        let strip = |top: f64, bottom: f64| Rect::from_top_left(area.left(), top, area.width, bottom - top);
-        let areas = vec![strip(top, line - DIVIDER / 4.0), strip(line + DIVIDER / 4.0, area.bottom())];
+        let areas = vec![area.with_top(top).with_bottom(line - space::L), area.with_top(line + space::L)];
         Some(Self { sides, areas, is_in_place: true, ..self })
     }
 
@@ -165,45 +178,55 @@ impl<'a> Ring<'a> {
             along.sum::<f64>() / as_length(side.logs.len().max(1))
         };
         sides.all.sort_by(|one, other| middle(one).total_cmp(&middle(other)));
-        let is_wide = area.width >= WIDE;
-        let pill = if is_wide && size.height > 100.0 { 40.0 } else { (0.42 * size.height).clamp(24.0, 32.0) };
-        let is_brief = logs.has_headline() && sides.open.len() == 1 && area.width >= WIDE / 2.0;
+        let is_wide = area.width >= breakpoint::WIDE;
+        let pill = if is_wide && size.cell > height::ROW {
+            height::TWO_LINES
+        } else {
+            (0.42 * size.height).clamp(LINE, height::TALL - space::XXS)
+        };
+        let is_brief = logs.has_headline() && sides.open.len() == 1 && area.width >= breakpoint::WIDE / 2.0;
         let has_own_line = logs.status.is_some()
-            && (area.width < 2.0 * WIDE && !is_brief || sides.is_divided() || scene.cards.len() > logs.logs.len());
+            && (area.width < breakpoint::FULL && !is_brief
+                || sides.is_divided()
+                || scene.cards.len() > logs.logs.len());
         let top = area.top() + if has_own_line { LINE } else { 0.0 };
         let open = Rect::from_top_left(area.left(), top, area.width, pills::height(sides.open.len(), area.width, pill));
         // Beside the first card there is room for a client or two.
-        let has_free_corner = area.width / 2.0 - size.width >= 230.0 * as_length(sides.open.len())
+        let has_free_corner = area.width / 2.0 - size.width
+            >= (client::WIDTH + 4.0 * space::XXL) * as_length(sides.open.len())
             && logs.logs.len() % 2 == 1
             && logs.logs.len() > FEW_MAX;
         let is_beside = sides.open.is_empty() || has_free_corner && !sides.is_divided();
-        let passage = if sides.is_divided() { 6.0 } else { (0.8 * size.gap).min(PASSAGE_MAX) };
-        let top = if is_beside { top + 6.0 } else { open.bottom() + passage };
-        let rest = Rect::from_top_left(area.left(), top, area.width, area.bottom() - top);
+        let passage = if sides.is_divided() { space::M } else { (2.0 * size.clearance()).min(PASSAGE_MAX) };
+        let top = if is_beside { top + space::M } else { open.bottom() + passage };
+        let rest = area.with_top(top);
         let areas = strips(&sides, rest, is_level(area));
         let mut cards = Vec::new();
         for (side, own) in sides.all.iter().zip(&areas) {
             let mut inner = *own;
             if sides.is_divided() {
-                let head = pills::height(side.others.len(), own.width / 2.0, pill).max(LINE) + 0.4 * size.gap;
+                let head = pills::height(side.others.len(), own.width / 2.0, pill).max(LINE) + size.clearance();
                 inner = own.expanded(-size.padding);
                 // Below a line, the title and the clients are at the far edge, out of the way of the messages that end there.
                 let skipped = if is_reversed(*own, rest) { 0.5 * size.gap } else { head };
-                inner = Rect::from_top_left(inner.left(), inner.top() + skipped, inner.width, inner.height - head);
-                let spare = inner.height - skipped + 0.4 * size.gap - size.height;
+                inner = inner.with_top(inner.top() + skipped).top_part(inner.height - head);
+                let spare = inner.height - skipped + size.clearance() - size.height;
                 if is_reversed(*own, rest) && side.logs.len() <= 2 && spare >= 0.0 {
                     let top = inner.top() + (spare / 2.0).min(0.5 * size.gap);
-                    inner = Rect::from_top_left(inner.left(), top, inner.width, size.height);
+                    inner = inner.with_top(top).top_part(size.height);
                 } else if is_reversed(*own, rest) {
-                    inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - skipped);
+                    inner = inner.top_part(inner.height - skipped);
                 }
                 if is_wide {
                     // Messages end at the line, and need a way to it.
-                    inner = Rect { width: (inner.width - 0.8 * size.gap).max(size.width.min(inner.width)), ..inner };
+                    inner = Rect {
+                        width: (inner.width - 2.0 * size.clearance()).max(size.width.min(inner.width)),
+                        ..inner
+                    };
                 }
             } else if logs.has_facts && !is_wide {
                 // The seats of the lowest cards are below them.
-                inner = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - 0.62 * size.height);
+                inner = inner.top_part(inner.height - 0.62 * size.height);
             }
             let count = side.logs.len();
             let mut places = spread(count, inner, size, false).or_else(|| spread(count, inner, size, true))?;
@@ -218,24 +241,23 @@ impl<'a> Ring<'a> {
     /// Returns the place of the status: its own line, or the `free` width beside the pills as far as no card is there.
     fn status_line(&self, area: Rect, free: f64) -> Rect {
         if self.open.top() > area.top() {
-            return Rect::from_top_left(area.left(), area.top(), area.width, LINE);
+            return area.top_part(LINE);
         }
-        let beside = Rect::from_top_left(area.left() + 6.0, area.top(), free - 12.0, self.pill);
+        let beside = area.top_part(self.pill).left_part(free).inset(space::M, 0.0);
         if self.cards.iter().all(|(_, card)| card.gap(beside) > 0.0) {
             return beside;
         }
-        Rect::from_top_left(area.left(), area.top(), free.min(area.width / 2.0 - self.size.width), LINE)
+        area.top_part(LINE).left_part(free.min(area.width / 2.0 - self.size.width))
     }
 
     fn paint_card(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, rect: Rect) {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return };
         let Size { padding, cell, pitch, .. } = self.size;
         let inner = rect.centred().expanded(-padding);
-        let head = Rect::from_top_left(inner.left(), inner.top(), inner.width, inner.height - cell - 2.0);
+        let head = inner.top_part(inner.height - cell - space::XXS);
         let tagged = Heading::new(canvas, card, rect).with_dial(logs, head, main_fact(&log.facts));
 
-        let line =
-            Rect::from_top_left(rect.left() + padding - 1.0, rect.bottom() - padding - cell, inner.width + 2.0, cell);
+        let line = rect.inset(padding - 1.0, padding).bottom_part(cell);
         let most = u32::try_from(whole(line.width / pitch)).unwrap_or(1);
         let count = most.min((logs.end().max(logs.last_index + 1) - logs.first_index).max(3)).max(1);
         // All cards show the same indices, unless one would then show no entry.
@@ -246,7 +268,7 @@ impl<'a> Ring<'a> {
         }
         slots.paint(canvas, logs, log, line);
         paint_tags(canvas, card, tagged, rect);
-        canvas.routing.entries = Some(Slots { pitch: slots.pitch.max(40.0), ..slots });
+        canvas.routing.entries = Some(Slots { pitch: slots.pitch.max(height::TWO_LINES), ..slots });
     }
 }
 
@@ -274,20 +296,10 @@ fn turn_toward(places: &mut [Rect], homes: &[Point]) {
 fn strips(sides: &Sides<'_>, area: Rect, is_level: bool) -> Vec<Rect> {
     // Up to two cards need one column or one line, and more need a ring.
     let weight = |side: &Side<'_>| if side.logs.len() <= 2 { 1.0 } else { 1.1 + 0.2 * as_length(side.logs.len()) };
-    let length = if is_level { area.width } else { area.height };
-    let unit = (length - DIVIDER * as_length(sides.all.len() - 1)) / sides.all.iter().map(weight).sum::<f64>();
-    let mut start = 0.0;
-    let strip = |side: &Side<'_>| {
-        let own = unit * weight(side);
-        let strip = if is_level {
-            Rect::from_top_left(area.left() + start, area.top(), own, area.height)
-        } else {
-            Rect::from_top_left(area.left(), area.top() + start, area.width, own)
-        };
-        start += own + DIVIDER;
-        strip
-    };
-    sides.all.iter().map(strip).collect()
+    let lengths = sides.all.iter().map(|side| ((), Length::growing(0.0, weight(side))));
+    let stack = Stack::with_gaps(lengths, DIVIDER.into());
+    let strips = if is_level { stack.across(area) } else { stack.down(area) };
+    strips.into_iter().map(|((), strip)| strip).collect()
 }
 
 /// Spreads a side's cards over an area, or returns `None` if they would be too close. A ring that `is_widened` has
@@ -312,7 +324,7 @@ fn spread(count: usize, area: Rect, size: Size, is_widened: bool) -> Option<Vec<
     } else {
         down = down.min(SPREAD_MAX * size.height + size.gap / 2.0);
     }
-    let part = |at: f64, middle: f64, extent: f64| if extent > 1e-6 { (at - middle) / extent } else { 0.0 };
+    let part = |at: f64, middle: f64, extent: f64| if extent > TOLERANCE { (at - middle) / extent } else { 0.0 };
     let card = |point: &Point| {
         let x = area.centre.x + across * part(point.x, bounds.centre.x, bounds.width);
         let y = area.centre.y + down * part(point.y, bounds.centre.y, bounds.height);

@@ -3,6 +3,7 @@
 use super::{Log, Ring};
 use crate::Rect;
 use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::scale::{height, space, symbol};
 use crate::layout::Point;
 
 /// The number of points at which a link is tested for passing the seats.
@@ -13,25 +14,25 @@ const NARROW_SEATS: f64 = 100.0;
 impl Ring<'_> {
     /// Draws a node's seats next to its card and within `area`, where the fewest of its messages pass.
     pub(super) fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect, area: Rect) {
-        let area = Rect { height: area.height + 6.0, width: area.width - 12.0, ..area };
+        let area = area.inset(space::M, -space::XS);
         for seats in &log.seats {
-            let largest = (0.07 * self.size.width).max(12.0);
-            let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect) && rect.gap(card) >= 6.0;
+            let largest = (0.07 * self.size.width).max(space::XL);
+            let is_free = |rect: &Rect| canvas.is_free(*rect) && area.encloses(*rect) && rect.gap(card) >= space::M;
             let mut places = Vec::new();
-            let widest = (self.size.width + 8.0).max(NARROW_SEATS);
+            let widest = (self.size.width + space::L).max(NARROW_SEATS);
             // Each size has its cost, in the units of the traffic.
             let sizes = [
                 (largest, widest, 0),
-                (largest, NARROW_SEATS + 24.0, 1),
-                (12.0, NARROW_SEATS, 4),
-                (5.0, NARROW_SEATS, 16),
+                (largest, NARROW_SEATS + 2.0 * space::XL, 1),
+                (space::XL, NARROW_SEATS, 4),
+                (symbol::CROSS, NARROW_SEATS, 16),
             ];
             for (radius, width, cost) in sizes {
                 let size = seats.size(canvas, radius, width);
                 let free = around(card, size, area).filter(|rect| is_free(rect) && self.is_on_side(*rect, card));
                 places.extend(free.map(|rect| (self.traffic(canvas, card, rect) + cost, rect)));
             }
-            let line = Rect { width: card.width, height: 14.0, ..card };
+            let line = Rect { width: card.width, height: height::TEXT, ..card };
             let place = places.into_iter().min_by_key(|(cost, _)| *cost).map(|(_, rect)| rect);
             let place = place.or_else(|| around(card, line, area).find(is_free));
             let Some(place) = place else { continue };
@@ -51,7 +52,7 @@ impl Ring<'_> {
                 (1..SAMPLES).map(|sample| card.centre.toward(other.centre, f64::from(sample) / f64::from(SAMPLES)));
             let is_peer =
                 self.cards.iter().any(|(_, peer)| peer == other) && (self.is_in_place || self.is_on_side(*other, card));
-            let reach = (0.25 * self.size.height).max(16.0);
+            let reach = (self.size.height / 4.0).max(space::XXL);
             let count = points.filter(|point| !card.contains(*point) && rect.distance(*point) < reach).count();
             if is_peer { 4 * count } else { count }
         };
@@ -65,8 +66,8 @@ impl Ring<'_> {
 
 /// Returns the places next to a card for a box of `size`, the best first.
 fn around(card: Rect, size: Rect, view: Rect) -> impl Iterator<Item = Rect> {
-    let down = f64::midpoint(card.height, size.height) + 8.0;
-    let across = f64::midpoint(card.width, size.width) + 10.0;
+    let down = f64::midpoint(card.height, size.height) + space::L;
+    let across = f64::midpoint(card.width, size.width) + space::L;
     let lean = (card.width - size.width).abs() / 2.0;
     let rise = (card.height - size.height).abs() / 2.0;
     let upright = [0.0, -lean, lean].map(|x| [(x, down), (x, -down)]);

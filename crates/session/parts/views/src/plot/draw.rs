@@ -4,7 +4,7 @@ use super::surface::{Label, Part, Pen, Surface};
 use super::{Mark, Plot, TIME_LABEL_GAP, count};
 use crate::spacetime::{CausalCone, EventPointKind, Relation};
 use consistory_kernel::{StepId, Time};
-use consistory_scene::figure::{Align, Font, Ink};
+use consistory_scene::figure::{Align, Font, Ink, Shape};
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Tone, length};
 
@@ -114,8 +114,8 @@ impl Plot {
             surface.polyline(&[Point { x: self.gutter, y }, Point { x: self.size.0, y }]);
         }
         surface.set_pen(Pen::line(Ink::LineStrong, 1.0));
-        for x in (0..self.columns.len()).map(|column| self.column_x(column)) {
-            surface.polyline(&[Point { x, y: self.header.height }, Point { x, y: self.size.1 }]);
+        for column in 0..self.columns.len() {
+            surface.polyline(&self.grid().line(column));
         }
         surface.set_pen(Pen::line(Ink::Tone(Tone::Bad), 1.0).dashed());
         for mark in marks.filter(|mark| mark.event.process == Self::NETWORK) {
@@ -228,9 +228,7 @@ fn corners(rect: Rect) -> [Point; 4] {
 /// Returns the head of an arrow that comes from `before` and touches a dot of `radius` at `end`.
 fn arrowhead(before: Point, end: Point, radius: f64) -> [Point; 3] {
     let distance = length(end.x - before.x, end.y - before.y).max(1.0);
-    let [tip, back] = [radius, radius + TIP].map(|offset| end.toward(before, offset / distance));
-    let (x, y) = ((tip.y - back.y) / 2.0, (back.x - tip.x) / 2.0);
-    [Point { x: back.x + x, y: back.y + y }, tip, Point { x: back.x - x, y: back.y - y }]
+    Shape::arrowhead_corners(before, end.toward(before, radius / distance), TIP)
 }
 
 /// Wraps a text into two lines, of which the second may be empty or truncated.

@@ -18,7 +18,7 @@ pub use surface::{Label, Part, Pen, Surface};
 use super::spacetime::{EventPoint, EventPointKind};
 use columns::Header;
 use consistory_kernel::{MS, ProcessId, StepId, Time};
-use consistory_scene::figure::Font;
+use consistory_scene::figure::{Font, LaneGrid};
 use consistory_scene::layout::Point;
 use consistory_scene::length;
 
@@ -31,8 +31,6 @@ const SPACED_MILLISECOND: f64 = 3.0;
 const SPACED_RANGE: (f64, f64) = (12.0, 96.0);
 /// The distance from the time labels to the first column on [`Axis::Spaced`], which leaves the rest to captions.
 const SPACED_INSET: f64 = 24.0;
-/// The part of the way to its receiver that a lost message travels.
-const LOST_AT: f64 = 0.7;
 /// The default row height on [`Axis::Order`].
 const ROW_HEIGHT: f64 = 18.0;
 /// The approximate maximum number of events drawn at once.
@@ -352,9 +350,13 @@ impl Plot {
         (self.size.0 - self.gutter - inset).max(1.0) / count(self.columns.len().max(1))
     }
 
-    fn column_x(&self, column: usize) -> f64 {
+    fn grid(&self) -> LaneGrid {
         let inset = if self.axis == Axis::Spaced { SPACED_INSET } else { self.spacing() / 2.0 };
-        self.gutter + inset + self.spacing() * count(column)
+        LaneGrid::even(true, self.header.height..self.size.1, self.gutter + inset, self.spacing())
+    }
+
+    fn column_x(&self, column: usize) -> f64 {
+        self.grid().across(column)
     }
 
     /// Returns the x coordinate of a process's column, if it has one.
@@ -390,7 +392,7 @@ impl Plot {
                 }
                 let mut at = Point { x: self.x(event.process)?, y: self.y(row) };
                 if let Some(sent) = sent.filter(|_| event.kind == EventPointKind::Lost) {
-                    at.x = sent.toward(at, LOST_AT).x;
+                    at.x = LaneGrid::lost_on_way(sent, at).x;
                 }
                 Some(Mark { event, at, sent })
             })

@@ -1,0 +1,304 @@
+//! The containers: rows, columns, lists, outlines, and the choice between a wide and a narrow arrangement.
+
+use super::block::{Block, Element};
+use super::canvas::{Canvas, Layer, ROW};
+use super::sizing::Sizing;
+use crate::graphics::scale::{TOLERANCE, line, radius, space};
+use crate::graphics::{Ink, Item, Length, Shape, Stack, as_length};
+use crate::{Rect, Tone};
+use consistory_kernel::ProcessId;
+
+/// The least horizontal gap between blocks, regular and tight.
+const GAP_ACROSS: (f64, f64) = (space::XL, space::M);
+/// The least vertical gap between blocks and between the lines of a wrapped row, regular and tight.
+const GAP_DOWN: (f64, f64) = (space::L, space::S);
+/// The most that a vertical gap grows into spare space. A horizontal one grows twice as much.
+const GAP_GROWTH_MAX: f64 = space::XL;
+
+impl Block {
+    /// Places blocks from top to bottom, more closely than [`Block::column`] if space is short. Spare height widens the
+    /// gaps, not the blocks.
+    pub fn list(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
+        Self::new(Column { blocks: blocks.into_iter().map(Into::into).collect(), is_list: true })
+    }
+
+    /// Gives the block a shorter form, for a view in which the diagram would scroll even without its details. Both must
+    /// place the same processes.
+    #[must_use]
+    pub fn or_abridged(self, short: impl Into<Self>) -> Self {
+        Self::new(Abridgeable { full: self, short: short.into(), is_slim: false })
+    }
+
+    /// Gives the block a form for cards of one line. They are the last resort before scrolling, and the first choice in
+    /// a [narrow view](super::Diagram::slim_below). Both forms must place the same processes.
+    #[must_use]
+    pub fn or_slim(self, slim: impl Into<Self>) -> Self {
+        Self::new(Abridgeable { full: self, short: slim.into(), is_slim: true })
+    }
+
+    /// Reserves `lines` lines, or `least` in the [shorter form](Self::or_abridged).
+    #[must_use]
+    pub fn heights(self, lines: u16, least: u16) -> Self {
+        self.clone().height(lines).or_abridged(self.height(least.min(lines)))
+    }
+
+    /// Draws a close outline around the block, where a [`super::Frame`] would be too tall. Arrows and regions refer to it
+    /// by `key`.
+    #[must_use]
+    pub fn outlined(self, key: impl Into<String>, tone: Option<Tone>) -> Self {
+        Self::new(Outline { key: key.into(), tone, content: self })
+    }
+}
+
+/// Blocks side by side.
+#[derive(Debug, PartialEq)]
+pub(super) struct Row(pub(super) Vec<Block>);
+
+/// The blocks of one line of a row, each with its left edge and its width relative to the row.
+type Line<'a> = Vec<(&'a Block, Rect)>;
+
+impl Row {
+    /// Stacks the fewest lines that fit a width.
+    fn lines(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Line<'_>> {
+        let fits = |length: &usize| self.0.chunks(*length).all(|line| across(line, sizing).least() <= width + 0.5);
+        let length = (1..=self.0.len()).map(|lines| self.0.len().div_ceil(lines)).find(fits).unwrap_or(1);
+        let gap = sizing.spacing(GAP_ACROSS);
+        let mut lines = Vec::new();
+        for blocks in self.0.chunks(length) {
+            // The blocks of a shorter last line are no wider than the others.
+            let own = (width + gap) * as_length(blocks.len()) / as_length(length) - gap;
+            let area = Rect::from_top_left((width - own) / 2.0, 0.0, own, 0.0);
+            let line = if let [block] = blocks { vec![(block, area)] } else { across(blocks, sizing).across(area) };
+            let height = line.iter().map(|(block, rect)| block.least_height(sizing, rect.width)).fold(0.0, f64::max);
+            let weight = blocks.iter().map(|block| flexibility(block, sizing)).fold(0.0, f64::max);
+            lines.push(Part { content: line, least: height, weight });
+        }
+        down(lines, sizing)
+    }
+}
+
+/// Something in a row or a column, with its least length and its share of the spare space.
+struct Part<T> {
+    content: T,
+    least: f64,
+    weight: f64,
+}
+
+/// Stacks parts with gaps that together grow `gap_share` as much as the parts do.
+fn spaced<T>(parts: Vec<Part<T>>, gap: f64, gap_share: f64, growth_max: f64) -> Stack<T> {
+    let weights: f64 = parts.iter().map(|part| part.weight).sum();
+    let gap_weight = gap_share * weights.max(1.0) / as_length(parts.len().max(2) - 1);
+    let parts = parts.into_iter().map(|part| (part.content, Length::growing(part.least, part.weight)));
+    Stack::with_gaps(parts, Length::growing(gap, gap_weight).by_at_most(growth_max))
+}
+
+fn across<'a>(blocks: &'a [Block], sizing: &Sizing<'_>) -> Stack<&'a Block> {
+    let part =
+        |block: &'a Block| Part { content: block, least: block.preferred_width(sizing), weight: block.share(sizing) };
+    spaced(blocks.iter().map(part).collect(), sizing.spacing(GAP_ACROSS), 0.5, 2.0 * GAP_GROWTH_MAX)
+}
+
+fn down<T>(parts: Vec<Part<T>>, sizing: &Sizing<'_>) -> Stack<T> {
+    spaced(parts, sizing.spacing(GAP_DOWN), 1.0 / 3.0, GAP_GROWTH_MAX)
+}
+
+fn flexibility(block: &Block, sizing: &Sizing<'_>) -> f64 {
+    if block.is_flexible() { block.share(sizing) } else { 0.0 }
+}
+
+impl Element for Row {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        across(&self.0, sizing).least()
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.lines(sizing, width).least()
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.0.iter().any(Block::is_flexible)
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.0.iter().for_each(|block| block.list_processes(sizing, placed));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        for (line, area) in self.lines(&canvas.sizing, rect.width).down(rect) {
+            for (block, own) in line {
+                block.paint(canvas, area.with_left(area.left() + own.left()).left_part(own.width));
+            }
+        }
+    }
+}
+
+/// Blocks from top to bottom.
+#[derive(Debug, PartialEq)]
+pub(super) struct Column {
+    pub(super) blocks: Vec<Block>,
+    /// Whether it is a [`Block::list`].
+    pub(super) is_list: bool,
+}
+
+impl Column {
+    fn stack(&self, sizing: &Sizing<'_>, width: f64) -> Stack<&Block> {
+        let heights = self.blocks.iter().map(|block| (block, block.least_height(sizing, width)));
+        if self.is_list {
+            let gap = Length::growing(space::XXS, 1.0).by_at_most(space::XXL - space::XXS);
+            return Stack::with_gaps(heights.map(|(block, height)| (block, height.into())), gap);
+        }
+        let visible = heights.filter(|(_, height)| *height > 0.0);
+        let parts = visible.map(|(block, least)| Part { content: block, least, weight: flexibility(block, sizing) });
+        down(parts.collect(), sizing)
+    }
+}
+
+impl Element for Column {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.blocks.iter().map(|block| block.preferred_width(sizing)).fold(0.0, f64::max)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.stack(sizing, width).least()
+    }
+
+    fn is_flexible(&self) -> bool {
+        if self.is_list { self.blocks.len() > 1 } else { self.blocks.iter().any(Block::is_flexible) }
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.blocks.iter().for_each(|block| block.list_processes(sizing, placed));
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        for (block, area) in self.stack(&canvas.sizing, rect.width).down(rect) {
+            block.paint(canvas, area);
+        }
+    }
+}
+
+/// Empty space for routes, with its least number of lines.
+#[derive(Debug, PartialEq)]
+pub(super) struct MessageRoom(pub(super) u16);
+
+impl Element for MessageRoom {
+    fn width(&self, _: &Sizing<'_>) -> f64 {
+        0.0
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
+        // A column leaves out a block without height, and the gap after it, so the height would jump as it grows.
+        (f64::from(self.0) * ROW).max(TOLERANCE) + sizing.message_room
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        canvas.reserved.rooms.push(rect.expanded(canvas.sizing.spacing(GAP_DOWN)));
+    }
+}
+
+/// A block with a line around it.
+#[derive(Debug, PartialEq)]
+struct Outline {
+    key: String,
+    tone: Option<Tone>,
+    content: Block,
+}
+
+impl Element for Outline {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.content.preferred_width(sizing) + 2.0 * space::XS
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.content.least_height(sizing, width - 2.0 * space::XS) + space::XS
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.content.list_processes(sizing, placed);
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let rect = Rect { height: self.height(&canvas.sizing, rect.width), ..rect };
+        let (border, thickness) = self.tone.map_or((Ink::Line, line::THIN), |tone| (Ink::Tone(tone), line::REGULAR));
+        let mut item = Item::new(&self.key, rect);
+        item.shapes.push(Shape::rounded(rect, radius::CHIP).filled(Ink::Card).stroked(border, thickness));
+        canvas.add(Layer::Frames, item);
+        canvas.reserved.content.extend((!self.content.has_processes(&canvas.sizing)).then_some(rect));
+        self.content.paint(canvas, rect.inset(space::XS, space::XS / 2.0));
+    }
+}
+
+/// Two arrangements of the same content.
+#[derive(Debug, PartialEq)]
+pub(super) struct Either {
+    pub(super) wide: Block,
+    pub(super) narrow: Block,
+}
+
+impl Either {
+    fn chosen(&self, sizing: &Sizing<'_>, width: f64) -> &Block {
+        if self.wide.preferred_width(sizing) <= width + 0.5 { &self.wide } else { &self.narrow }
+    }
+}
+
+impl Element for Either {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.wide.preferred_width(sizing)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.chosen(sizing, width).least_height(sizing, width)
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.wide.is_flexible() || self.narrow.is_flexible()
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.wide.list_processes(sizing, placed);
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        let chosen = self.chosen(&canvas.sizing, rect.width);
+        canvas.is_narrow |= core::ptr::eq(chosen, &raw const self.narrow);
+        chosen.paint(canvas, rect);
+    }
+}
+
+/// A block and its shorter form.
+#[derive(Debug, PartialEq)]
+struct Abridgeable {
+    full: Block,
+    short: Block,
+    /// Whether the shorter form is the slim one.
+    is_slim: bool,
+}
+
+impl Abridgeable {
+    fn chosen(&self, sizing: &Sizing<'_>) -> &Block {
+        let is_short = if self.is_slim { sizing.is_slim } else { sizing.is_abridged };
+        if is_short { &self.short } else { &self.full }
+    }
+}
+
+impl Element for Abridgeable {
+    fn width(&self, sizing: &Sizing<'_>) -> f64 {
+        self.chosen(sizing).preferred_width(sizing)
+    }
+
+    fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
+        self.chosen(sizing).least_height(sizing, width)
+    }
+
+    fn is_flexible(&self) -> bool {
+        self.full.is_flexible()
+    }
+
+    fn processes(&self, sizing: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
+        self.chosen(sizing).list_processes(sizing, placed);
+    }
+
+    fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        self.chosen(&canvas.sizing).paint(canvas, rect);
+    }
+}

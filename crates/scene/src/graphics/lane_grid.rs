@@ -1,0 +1,89 @@
+//! [`LaneGrid`]: the geometry of all diagrams in which each process has a line along which time runs.
+
+use super::as_length;
+use super::scale::space;
+use crate::Rect;
+use crate::layout::Point;
+use core::ops::Range;
+
+/// The part of its way that a lost message covers.
+const LOST_AFTER: f64 = 0.7;
+
+/// Parallel lanes. "Along" is the coordinate in which time runs, and "across" is the other.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LaneGrid {
+    pub(crate) is_downward: bool,
+    /// Where the lanes start and end.
+    pub(crate) along: Range<f64>,
+    lanes: Positions,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+enum Positions {
+    Even { first: f64, pitch: f64 },
+    Listed(Vec<f64>),
+}
+
+impl LaneGrid {
+    /// Creates lanes at equal distances, of which the first is at `first`. They run downward or to the right.
+    pub fn even(is_downward: bool, along: Range<f64>, first: f64, pitch: f64) -> Self {
+        Self { is_downward, along, lanes: Positions::Even { first, pitch } }
+    }
+
+    /// Creates lanes that run to the right at these y coordinates.
+    pub(crate) fn listed(along: Range<f64>, lanes: Vec<f64>) -> Self {
+        Self { is_downward: false, along, lanes: Positions::Listed(lanes) }
+    }
+
+    /// Returns where a lane is.
+    pub fn across(&self, lane: usize) -> f64 {
+        match &self.lanes {
+            Positions::Even { first, pitch } => first + as_length(lane) * pitch,
+            Positions::Listed(lanes) => lanes.get(lane).or(lanes.last()).copied().unwrap_or_default(),
+        }
+    }
+
+    /// Returns the ends of a lane.
+    pub fn line(&self, lane: usize) -> [Point; 2] {
+        [self.along.start, self.along.end].map(|along| self.at(lane, along))
+    }
+
+    /// Returns where a message ends that is lost on its way to a point.
+    pub fn lost_on_way(sent: Point, toward: Point) -> Point {
+        sent.toward(toward, LOST_AFTER)
+    }
+
+    /// Returns where a message ends that is lost at its receiver, which is just before the lane.
+    pub(crate) fn lost_end(&self, sent: Point, toward: Point) -> Point {
+        let distance = (self.across_of(toward) - self.across_of(sent)).abs();
+        sent.toward(toward, LOST_AFTER.max(1.0 - space::L / distance))
+    }
+
+    pub(crate) fn point(&self, along: f64, across: f64) -> Point {
+        if self.is_downward { Point { x: across, y: along } } else { Point { x: along, y: across } }
+    }
+
+    pub(crate) fn at(&self, lane: usize, along: f64) -> Point {
+        self.point(along, self.across(lane))
+    }
+
+    pub(crate) fn across_of(&self, point: Point) -> f64 {
+        if self.is_downward { point.x } else { point.y }
+    }
+
+    /// Returns the size of a box in the direction of time.
+    pub(crate) fn length_of(&self, rect: Rect) -> f64 {
+        if self.is_downward { rect.height } else { rect.width }
+    }
+
+    /// Returns the nearest place that is on the lanes.
+    pub(crate) fn clipped(&self, along: f64) -> f64 {
+        along.min(self.along.end).max(self.along.start)
+    }
+
+    /// Returns a box of a thickness around a part of a line that is parallel to the lanes.
+    pub(crate) fn strip(&self, across: f64, along: Range<f64>, thickness: f64) -> Rect {
+        let side = across - thickness / 2.0;
+        Rect::around_points(&[self.point(along.start, side), self.point(along.end, side + thickness)])
+    }
+}

@@ -9,20 +9,24 @@ use consistory_session::views::spacetime::Relation;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns what is in focus: what the user points at, or else the subjects of the step on which the run is paused.
+/// Returns what is in focus: what the user points at, or else the subjects of the step or the violation on which the run is
+/// paused.
 #[hook]
 pub(super) fn use_focus(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) -> Rc<Focus> {
     let is_paused = !store.clock().is_playing(store);
     let word = store.pointing().word();
     let pointed = if word.is_empty() { causally_related(store, scene) } else { Some(word) };
     let is_at_step = is_paused && has_caption(store) && store.read(|session| session.is_at_step());
-    let inputs = (is_at_step || pointed.is_some()).then(|| (Shared(figure.clone()), Shared(scene.clone()), pointed));
+    let is_at_violation = is_paused && store.read(|session| session.is_at_violation());
+    let has_focus = is_at_step || is_at_violation || pointed.is_some();
+    let inputs = has_focus.then(|| (Shared(figure.clone()), Shared(scene.clone()), is_at_step, pointed));
     use_memo(inputs, |inputs| {
-        let Some((.., pointed)) = inputs else { return Focus::default() };
+        let Some((.., is_at_step, pointed)) = inputs else { return Focus::default() };
         let messages = store.read(|session| session.messages(is_paused));
         match pointed {
             Some(targets) => Focus::of_targets(figure, &messages, targets),
-            None => Focus::of_caption(figure, scene, &messages, &|text| store.text(text)),
+            None if *is_at_step => Focus::of_caption(figure, scene, &messages, &|text| store.text(text)),
+            None => Focus::of_violation(figure),
         }
     })
 }

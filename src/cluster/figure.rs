@@ -6,8 +6,8 @@ use crate::store::view::Detail;
 use crate::store::{Store, View};
 use crate::ui::hooks::{use_font_scale, use_size};
 use consistory_scene::diagram::Diagram;
-use consistory_scene::figure::{Figure, Layout, Viewport};
-use consistory_scene::{Card, Scene, TimerArc};
+use consistory_scene::figure::{Figure, Layout, Step, Viewport};
+use consistory_scene::{Card, Scene, Text, TimerArc};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -65,8 +65,9 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), pro
     let inputs =
         (diagram.clone().map(Shared), step.clone(), Drawn(scene.clone()), viewport, store.language(), store.run_id());
     let figure = use_memo(inputs, |_| {
-        let caption = step.map(|step| store.text(&step)).unwrap_or_default();
-        (props.arrange)(scene, diagram.as_deref(), viewport, &caption, &|text| store.text(text))
+        let translate = |text: &Text| store.text(text);
+        let step = step.map(|step| Step::of(&step, &translate)).unwrap_or_default();
+        (props.arrange)(scene, diagram.as_deref(), viewport, &step, &translate)
     });
     let latest = use_mut_ref(|| Rc::new(figure.layout.clone()));
     if **latest.borrow() != figure.layout {

@@ -1,11 +1,12 @@
 //! The messages in flight as a list, which is the accessible counterpart of the canvas.
 
+use super::renderer::Moment;
 use super::toolbar::{delay_buttons, message_edits, message_title};
 use crate::i18n::{count, number};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{button, empty, row_button, tone_class};
 use crate::ui::hooks::{Watch, use_store};
-use consistory_scene::{Arg, Fate, Flight, Sign, Text, Tone};
+use consistory_scene::{Arg, Fate, Flight, Message, Sign, Text, Tone};
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
@@ -45,6 +46,13 @@ pub(crate) fn MessageList() -> Html {
             }
         </>
     }
+}
+
+/// Renders the text alternative of the messages on the canvas, which is empty while they move.
+pub(super) fn described(store: &Store, moment: &Moment) -> Html {
+    let lines = moment.paused_at.map(|_| Message::describe_all(&moment.messages)).unwrap_or_default();
+    let lines: Vec<String> = lines.iter().map(|line| store.text(line)).collect();
+    html! { <p class="sr-only messages-text">{ lines.join("\n") }</p> }
 }
 
 fn row(store: &Store, flight: &Flight, selected: bool) -> Html {

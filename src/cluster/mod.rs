@@ -49,7 +49,7 @@ use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use consistory_grading::Kind;
 use consistory_scene::diagram::Diagram;
-use consistory_scene::figure::{Figure, Layout, Viewport};
+use consistory_scene::figure::{Figure, Layout, Step, Viewport};
 use consistory_scene::{Scene, Text};
 use consistory_session::{Selection, Topics};
 use edges::Layers;
@@ -63,7 +63,7 @@ use menu::NodeMenu;
 use partition::{use_partition_label, use_partition_overlay};
 use partition_button::PartitionButton;
 use processes::Processes;
-use renderer::{Backdrop, Renderer};
+use renderer::{Backdrop, Moment, Renderer};
 use std::cell::Cell;
 use std::rc::Rc;
 use toolbar::MessageToolbar;
@@ -84,14 +84,14 @@ pub(crate) fn framed_cluster_view(store: &Store, frame: Option<Viewport>) -> Htm
     }
 }
 
-/// A function that lays out a scene, such as [`Figure::new`].
-pub(crate) type Arrange = fn(&Scene, Option<&Diagram>, Viewport, &str, &dyn Fn(&Text) -> String) -> Figure;
+/// A function that lays out a scene, such as [`Figure::at_step`].
+pub(crate) type Arrange = fn(&Scene, Option<&Diagram>, Viewport, &Step, &dyn Fn(&Text) -> String) -> Figure;
 
 /// The properties of [`ClusterView`].
 #[derive(Properties)]
 pub(crate) struct ClusterViewProps {
     /// Lays out the view. A comparison passes its own function, whose code is downloaded with it.
-    #[prop_or(Figure::new as Arrange)]
+    #[prop_or(Figure::at_step as Arrange)]
     pub(crate) arrange: Arrange,
     /// The viewport to lay the figure out for, instead of the element's size. The figure is then scaled to the element.
     #[prop_or_default]
@@ -137,7 +137,9 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let (label, label_rect) = use_partition_label(store, &scene, &figure, &layout, &partition).unzip();
 
     use_painting(store, &renderer, &canvas);
+    let moment = use_moment(store, &scene);
     let backdrop = (
+        Shared(moment.clone()),
         Shared(figure.clone()),
         Shared(focus.clone()),
         Shared(partition.placed.clone()),
@@ -148,10 +150,11 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
         let store = store.clone();
         let renderer = renderer.clone();
         let layout = layout.clone();
-        move |(figure, focus, placed, label, dragged)| {
+        move |(moment, figure, focus, placed, label, dragged)| {
             renderer.set_backdrop(
                 &store,
                 Backdrop {
+                    moment: moment.0.clone(),
                     figure: figure.0.clone(),
                     layout,
                     focus: focus.0.clone(),
@@ -232,6 +235,7 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                         { editors(store, &figure) }
                         { label.unwrap_or_default() }
                         <canvas key="canvas" ref={&canvas} class="canvas" aria-hidden="true"></canvas>
+                        { message_list::described(store, &moment) }
                         if let Some(id) = selected_message {
                             <MessageToolbar {id} renderer={(*renderer).clone()} />
                         }
@@ -273,6 +277,16 @@ impl<T> PartialEq for Shared<T> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
+}
+
+/// Returns the moment that is being rendered.
+#[hook]
+fn use_moment(store: &Store, scene: &Rc<Scene>) -> Rc<Moment> {
+    let paused_at = (!store.clock().is_playing(store)).then(|| store.read(|session| session.now()));
+    use_memo((Shared(scene.clone()), paused_at), |_| {
+        let messages = store.read(|session| session.messages(paused_at.is_some()));
+        Moment { scene: scene.clone(), messages, paused_at }
+    })
 }
 
 /// Paints the canvas in every animation frame, and keeps the painter's colours up to date.

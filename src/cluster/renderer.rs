@@ -5,11 +5,10 @@ use super::painter::{Frame, Painter};
 use super::palette::Palette;
 use crate::store::Store;
 use consistory_kernel::{MessageId, ProcessId, Time};
-use consistory_scene::figure::{Figure, Focus, Layout, MessageContext, MessageLayer, PartitionLine, Transition};
+use consistory_scene::figure::{Figure, Focus, Layout, MessageContext, MessageLayer, PartitionLine, Step, Transition};
 use consistory_scene::layout::Point;
-use consistory_scene::{Rect, Scene, Text};
+use consistory_scene::{Message, Rect, Scene, Text};
 use consistory_session::Selection;
-use consistory_session::words::Language;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent};
@@ -18,8 +17,20 @@ use web_sys::{HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent};
 #[derive(Clone, Default)]
 pub(crate) struct Renderer(Rc<RefCell<Inner>>);
 
+/// The moment of the run that the cards show.
+///
+/// On a slow machine the cards are rendered less often than the canvas is painted. The canvas keeps to their moment, so that
+/// no response is seen before its sender's card has changed.
+pub(super) struct Moment {
+    pub(super) scene: Rc<Scene>,
+    pub(super) messages: Vec<Message>,
+    /// The time, unless the run is playing.
+    pub(super) paused_at: Option<Time>,
+}
+
 /// What Yew has rendered below the canvas.
 pub(super) struct Backdrop {
+    pub(super) moment: Rc<Moment>,
     pub(super) figure: Rc<Figure>,
     /// The figure's layout, with the routes found so far.
     pub(super) layout: Rc<Layout>,
@@ -30,17 +41,11 @@ pub(super) struct Backdrop {
     pub(super) partition_label: Option<Rect>,
 }
 
-/// What the painter's messages are laid out for.
-struct LaidOut {
-    scene: Rc<Scene>,
-    language: Language,
-    paused_at: Option<Time>,
-}
-
 #[derive(Default)]
 struct Inner {
     backdrop: Option<Backdrop>,
-    laid_out: Option<LaidOut>,
+    /// Whether the painter has the messages of the backdrop.
+    is_laid_out: bool,
     painter: Option<Painter>,
     /// The time that the canvas shows, unless anything but the time has changed since.
     painted_at: Option<Time>,
@@ -68,7 +73,7 @@ impl Renderer {
         let Some(window) = web_sys::window() else { return };
         let palette = Palette::read(&window, probe);
         let mut inner = self.0.borrow_mut();
-        inner.laid_out = None;
+        inner.is_laid_out = false;
         if let Some(painter) = &mut inner.painter {
             painter.recolour(palette);
         }
@@ -86,7 +91,7 @@ impl Renderer {
             }
         }
         inner.backdrop = Some(backdrop);
-        inner.laid_out = None;
+        inner.is_laid_out = false;
     }
 
     /// Sets the factor by which the view is enlarged, so that the canvas stays sharp.
@@ -96,7 +101,6 @@ impl Renderer {
 
     /// Paints a frame.
     pub(crate) fn paint(&self, store: &Store, time: Time) {
-        let scene = store.read(|session| session.scene());
         let is_playing = store.clock().is_playing(store);
         let inner = &mut *self.0.borrow_mut();
         let was_playing = core::mem::replace(&mut inner.was_playing, is_playing);
@@ -108,21 +112,19 @@ impl Renderer {
         let (Some(painter), Some(backdrop)) = (&mut inner.painter, &inner.backdrop) else {
             return;
         };
-        let wanted =
-            LaidOut { scene: scene.clone(), language: store.language(), paused_at: (!is_playing).then_some(time) };
-        if inner.laid_out.as_ref() != Some(&wanted) {
-            painter.set_layer(lay_out(store, backdrop, wanted.paused_at));
-            inner.laid_out = Some(wanted);
+        if !core::mem::replace(&mut inner.is_laid_out, true) {
+            painter.set_layer(lay_out(store, backdrop));
             inner.painted_at = None;
         }
+        let scene = &backdrop.moment.scene;
         // Without a GPU, repainting the canvas is most of a frame's work.
-        let is_still = inner.painted_at.is_some_and(|since| !has_moved(&scene, &backdrop.figure, since, time));
+        let is_still = inner.painted_at.is_some_and(|since| !has_moved(scene, &backdrop.figure, since, time));
         if is_playing && is_still && !painter.has_transitions() {
             return;
         }
         inner.painted_at = Some(time);
         painter.paint(&Frame {
-            scene: &scene,
+            scene,
             layout: &backdrop.layout,
             faces: &backdrop.figure.faces,
             time,
@@ -153,22 +155,14 @@ impl Renderer {
     }
 }
 
-impl PartialEq for LaidOut {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.scene, &other.scene) && self.language == other.language && self.paused_at == other.paused_at
-    }
-}
-
-fn lay_out(store: &Store, backdrop: &Backdrop, paused_at: Option<Time>) -> MessageLayer {
-    let messages = store.read(|session| session.messages(paused_at.is_some()));
+fn lay_out(store: &Store, backdrop: &Backdrop) -> MessageLayer {
     let translate = |text: &Text| store.text(text);
-    let caption = store.read(|session| session.current_step()).as_ref().map(translate).unwrap_or_default();
-    let mut cx = MessageContext::new(&backdrop.layout, &backdrop.figure.drawing, &translate);
-    cx.caption = &caption;
-    cx.paused_at = paused_at;
+    let step = store.read(|session| session.current_step()).map(|step| Step::of(&step, &translate)).unwrap_or_default();
+    let mut cx = MessageContext::new(&backdrop.layout, &backdrop.figure.drawing, &translate).at_step(&step);
+    cx.paused_at = backdrop.moment.paused_at;
     cx.overlay = backdrop.partition_label;
     cx.partition = &backdrop.partition_lines;
-    MessageLayer::new(&messages, &cx)
+    MessageLayer::new(&backdrop.moment.messages, &cx)
 }
 
 fn real_ms() -> f64 {

@@ -1,5 +1,6 @@
-//! The view of a large cluster: thousands of nodes as symbols, the count of each state, and a route through them.
+//! The view of a large cluster: thousands of nodes as symbols, the count of each state, and a chart.
 
+mod bar_chart;
 mod grid;
 mod layers;
 mod paint;
@@ -261,41 +262,44 @@ pub(crate) fn LargeClusterView() -> Html {
     let switch = Callback::from(move |_| flows.set(!shows_flows));
     html! {
         <div class="crowd">
-            <div class="crowd-room" ref={&container}>
-                <div
-                    ref={&viewport.square}
-                    class={classes!("crowd-square", is_zoomed.then_some("crowd-near"))}
-                    ~style={side}
-                    role="slider"
-                    tabindex="0"
-                    aria-label={store.word("crowd.walk")}
-                    aria-valuemin="1"
-                    aria-valuemax={count.to_string()}
-                    aria-valuenow={now.map_or(1, |id| u32::from(id.0) + 1).to_string()}
-                    aria-valuetext={colouring.with(store, |cluster| describe(store, cluster, now))}
-                    onpointerdown={down}
-                    onpointermove={moves}
-                    onpointerup={up}
-                    onpointercancel={cancel}
-                    onwheel={viewport.on_wheel()}
-                    onkeydown={viewport.on_key(store, cluster.nodes.len())}
-                >
-                    <canvas ref={symbols} class="crowd-canvas" hidden={has_cards} aria-hidden="true"></canvas>
-                    if let Some(grid) = &grid {
-                        <svg class="crowd-marks" aria-hidden="true" focusable="false">
-                            if shows_flows {
-                                { layers::flows(&scene.traffic, grid, scale) }
-                            }
-                            if !has_cards {
-                                { featured.as_ref().map(|path| routes::numbered(store, path, grid, scale)) }
-                                { routes::selection(store, grid) }
-                            }
-                        </svg>
-                    }
-                    <div class="crowd-cards" aria-hidden="true">{ cards.unwrap_or_default() }</div>
-                    <div class="crowd-overview" hidden={!is_zoomed} aria-hidden="true">
-                        <canvas ref={overview} class="crowd-canvas"></canvas>
-                        <span ~style={grid.as_ref().map(layers::frame).unwrap_or_default()}></span>
+            <div class="crowd-figures">
+                { store.read(|session| session.bar_chart()).map(|chart| bar_chart::bar_chart(store, &chart)) }
+                <div class="crowd-room" ref={&container}>
+                    <div
+                        ref={&viewport.square}
+                        class={classes!("crowd-square", is_zoomed.then_some("crowd-near"))}
+                        ~style={side}
+                        role="slider"
+                        tabindex="0"
+                        aria-label={store.word("crowd.walk")}
+                        aria-valuemin="1"
+                        aria-valuemax={count.to_string()}
+                        aria-valuenow={now.map_or(1, |id| u32::from(id.0) + 1).to_string()}
+                        aria-valuetext={colouring.with(store, |cluster| describe(store, cluster, now))}
+                        onpointerdown={down}
+                        onpointermove={moves}
+                        onpointerup={up}
+                        onpointercancel={cancel}
+                        onwheel={viewport.on_wheel()}
+                        onkeydown={viewport.on_key(store, cluster.nodes.len())}
+                    >
+                        <canvas ref={symbols} class="crowd-canvas" hidden={has_cards} aria-hidden="true"></canvas>
+                        if let Some(grid) = &grid {
+                            <svg class="crowd-marks" aria-hidden="true" focusable="false">
+                                if shows_flows {
+                                    { layers::flows(&scene.traffic, grid, scale) }
+                                }
+                                if !has_cards {
+                                    { featured.as_ref().map(|path| routes::numbered(store, path, grid, scale)) }
+                                    { routes::selection(store, grid) }
+                                }
+                            </svg>
+                        }
+                        <div class="crowd-cards" aria-hidden="true">{ cards.unwrap_or_default() }</div>
+                        <div class="crowd-overview" hidden={!is_zoomed} aria-hidden="true">
+                            <canvas ref={overview} class="crowd-canvas"></canvas>
+                            <span ~style={grid.as_ref().map(layers::frame).unwrap_or_default()}></span>
+                        </div>
                     </div>
                 </div>
             </div>

@@ -21,7 +21,8 @@ pub(super) fn featured(store: &Store) -> Option<FeaturedPath> {
         .read(|session| session.featured_path().filter(|_| id.is_none_or(|id| session.propagation_path(id).is_empty())))
 }
 
-/// Renders a route with the number of each hop, and the names of its first and last nodes.
+/// Renders the number of each hop of a route, and the names of its first and last nodes. No line joins them, because a
+/// node's place in the grid says nothing about its distance from another.
 pub(super) fn numbered(store: &Store, path: &FeaturedPath, grid: &Grid, scale: f64) -> Html {
     let stop = |(hop, id): (usize, &ProcessId)| {
         let Point { x, y } = grid.centre_of(*id);
@@ -42,7 +43,6 @@ pub(super) fn numbered(store: &Store, path: &FeaturedPath, grid: &Grid, scale: f
     };
     html! {
         <g class="crowd-route">
-            { line(path.nodes.iter().copied(), grid) }
             { for path.nodes.iter().enumerate().map(stop) }
         </g>
     }

@@ -2,7 +2,7 @@
 //!
 //! ```
 //! # use consistory_protocols::consensus::raft as mutex;
-//! consistory_conformance::generic_tests!(mutex::SPEC, "src");
+//! consistory_conformance::generic_tests!(mutex::SPEC, "src", strict);
 //! ```
 //!
 //! `UPDATE_EXPECT=1 cargo test transcripts` writes each scenario's transcript into its file. After that, `cargo test`
@@ -19,6 +19,14 @@
 //! | diagrams | Nothing overlaps or is cut off, from a phone to a desktop, in both languages. Each message has an arrow and a short label. |
 //! | texts | The translations are complete, and the legend is unambiguous. |
 //!
+//! With `strict`, it also checks these:
+//!
+//! | subject | requirement |
+//! |---|---|
+//! | steps | Each step of a walkthrough declares its focus. Neither its wording nor its language changes what is drawn. |
+//! | random play | After random requests, faults and settings, and in each counterexample, the diagram agrees with the run. `CONSISTORY_PLAY_SEEDS` sets the number of runs. |
+//! | violations | Each shows two facts that conflict: as marked elements of the diagram, or as a `Conflict`. |
+//!
 //! The tests simulate thousands of runs, so set `opt-level = 1` under `[profile.test]` in `Cargo.toml`. For a quick
 //! check, `CONSISTORY_TEST_PERCENT=5` samples their seeds, scenarios, sizes and languages. The transcripts are never sampled.
 
@@ -34,6 +42,7 @@ pub mod random_run;
 #[doc(hidden)]
 pub mod suite;
 
+mod random_play;
 mod scenario_file;
 mod scenarios;
 mod statements;
@@ -41,7 +50,7 @@ mod statements;
 /// Defines one `#[test]` for each [generic check](crate) of a protocol.
 ///
 /// The arguments are the `SPEC` that `register!` defines, and the folder with the protocol's `words.yml` and `scenarios/`,
-/// relative to `Cargo.toml`. Each test calls [`add_protocol`](consistory_session::add_protocol) first. For several
+/// relative to `Cargo.toml`. A third argument `strict` adds the stricter checks of the diagram. Each test calls [`add_protocol`](consistory_session::add_protocol) first. For several
 /// protocols, put each call into a module of its own.
 #[macro_export]
 macro_rules! generic_tests {
@@ -51,12 +60,28 @@ macro_rules! generic_tests {
             ::std::path::Path::new(::std::env!("CARGO_MANIFEST_DIR")).join($folder)
         )]);
     };
+    ($spec:expr, $folder:expr, strict $(,)?) => {
+        $crate::tests_of_suites!(
+            strict[$crate::suite::Suite::new(
+                &$spec,
+                ::std::path::Path::new(::std::env!("CARGO_MANIFEST_DIR")).join($folder)
+            )
+            .strict()]
+        );
+    };
 }
 
 /// Defines one `#[test]` for each check, which runs it on all of these [`Suite`](suite::Suite)s.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! tests_of_suites {
+    (strict $suites:expr) => {
+        $crate::tests_of_suites!($suites);
+        $crate::tests_of_suites! { $suites;
+            agreement::diagrams_agree_with_random_play
+            steps::the_wording_of_a_step_does_not_change_its_diagram
+        }
+    };
     ($suites:expr) => {
         $crate::tests_of_suites! { $suites;
             diagrams::diagrams_are_legible_throughout_every_scenario

@@ -16,13 +16,21 @@ pub struct Suite {
     pub implications: &'static [(&'static str, &'static [&'static str])],
     /// Where to write the diagrams that are checked.
     pub pictures: Option<Pictures>,
+    /// Whether its violations must show two facts, in diagrams that agree with their runs.
+    pub(crate) is_strict: bool,
 }
 
 impl Suite {
     /// Makes the protocol known to sessions, and returns its suite.
     pub fn new(spec: &'static AnySpec, folder: PathBuf) -> Self {
         add_protocol(spec).unwrap_or_else(|error| panic!("{error}"));
-        Self { spec, folder, implications: &[], pictures: None }
+        Self { spec, folder, implications: &[], pictures: None, is_strict: false }
+    }
+
+    /// Makes the checks of its violations stricter.
+    #[must_use]
+    pub fn strict(self) -> Self {
+        Self { is_strict: true, ..self }
     }
 }
 

@@ -8,7 +8,7 @@ use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::why::{node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::{ClientOp, Render};
-use consistory_scene::diagram::{Alert, Block, Chip, Diagram, Table};
+use consistory_scene::diagram::{Alert, Block, Chip, Conflict, ConflictFact, Diagram, Table};
 use consistory_scene::{Card, Cell, Emphasis, Field, Text, TimerArc, Tone};
 
 impl Render for Newcomer {
@@ -43,11 +43,17 @@ impl Render for Newcomer {
         Some(Diagram::new(Block::row([Block::cluster(), Block::of(table).width(14).weight(0)])))
     }
 
-    /// Names the evidence of a violation, and marks it in the diagram.
+    /// Names the evidence of a violation, marks it in the diagram, and shows the two facts that conflict.
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
         let backup = *violation.nodes.first()?;
         let sentence = node_text("newcomer.diagram.ahead", backup).with("index", number(world.node(backup)?.log_len()));
-        Some(Alert::new(sentence).marking([backup, PRIMARY]))
+        let length = |id| {
+            let value = Text::plain(or_dash(world.node(id).map(Node::log_len)));
+            ConflictFact::new(node_text("newcomer.diagram.length", id), value)
+        };
+        let subject = Text::key("newcomer.diagram.conflict");
+        let conflict = Conflict::new(subject, length(PRIMARY).tone(Tone::Good), length(backup).tone(Tone::Bad));
+        Some(Alert::new(sentence).marking([backup, PRIMARY]).conflict(conflict))
     }
 
     fn node_fields(_: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {

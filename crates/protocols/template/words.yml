@@ -29,6 +29,8 @@ newcomer.field.entry: { en: "Entry", zh: "条目" }
 newcomer.property.copies-follow: { en: "Log prefix", zh: "日志前缀" }
 newcomer.property.copies-follow.says: { en: "No backup has an entry that the primary lacks.", zh: "任何备份节点都没有主节点所缺少的条目。" }
 newcomer.diagram.ahead: { en: "%{node} has entry %{index}, which the primary lacks.", zh: "%{node} 存有条目 %{index}，而主节点没有该条目。" }
+newcomer.diagram.length: { en: "entries at %{node}", zh: "%{node} 的条目数" }
+newcomer.diagram.conflict: { en: "A backup is ahead of the primary", zh: "备份节点领先于主节点" }
 newcomer.mutant.answer-before-persisting: { en: "The primary responds before it writes to disk, so a crash loses the entry.", zh: "主节点在写入磁盘之前就响应，因此崩溃会丢失条目。" }
 newcomer.mutant.answer-before-persisting.rule: { en: "The primary writes an entry to disk before it responds.", zh: "主节点先把条目写入磁盘，再作出响应。" }
 

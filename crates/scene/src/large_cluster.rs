@@ -128,6 +128,47 @@ impl FeaturedPath {
     }
 }
 
+/// An amount that a large cluster cannot show on its nodes, as bars on one scale.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct BarChart {
+    /// What the height of a bar is.
+    pub title: Text,
+    /// What the bars stand for, and in which order.
+    pub axis: Text,
+    /// The bars, from left to right.
+    pub bars: Vec<Bar>,
+    /// The value of a bar of the full height. No bar has more.
+    pub scale: u32,
+}
+
+/// A bar of a [`BarChart`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Bar {
+    /// The node that it is about.
+    pub node: ProcessId,
+    /// Its height.
+    pub value: u32,
+    /// Its colour.
+    pub tone: Tone,
+}
+
+impl Bar {
+    /// Creates the bar of a node.
+    pub fn new(node: ProcessId, value: u32, tone: Tone) -> Self {
+        Self { node, value, tone }
+    }
+}
+
+impl BarChart {
+    /// Creates a chart whose scale reaches at least `scale`.
+    pub fn new(title: Text, axis: Text, bars: Vec<Bar>, scale: u32) -> Self {
+        let scale = bars.iter().map(|bar| bar.value).fold(scale.max(1), u32::max);
+        Self { title, axis, bars, scale }
+    }
+}
+
 /// A measured time series and its theoretical prediction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Curve {

@@ -31,6 +31,7 @@ mod card;
 pub mod chart;
 #[doc(hidden)]
 mod compat;
+mod description;
 pub mod diagram;
 pub mod figure;
 mod flight;
@@ -42,6 +43,7 @@ mod metric;
 mod placement;
 mod rect;
 mod route;
+mod step;
 mod text;
 mod views;
 mod widget;
@@ -52,9 +54,10 @@ pub use card::{
 };
 pub use flight::{Fate, Flight, LegendEntry, Shape, Sign};
 pub use large_cluster::{
-    ColourScheme, Curve, FeaturedPath, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Traffic, grid_width,
+    Bar, BarChart, ColourScheme, Curve, FeaturedPath, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Traffic,
+    grid_width,
 };
-pub use message::{Delivery, LogContent, Message};
+pub use message::{Delivery, LogContent, Loss, Message};
 pub use metric::Metric;
 pub use placement::{KeyRing, KeyRingGeometry, Placement};
 pub use rect::{Rect, length};
@@ -145,6 +148,12 @@ impl Scene {
         self.cards.iter().find(|card| card.id == id)
     }
 
+    /// Returns the name of a node that has a card, or of a client.
+    pub(crate) fn name(&self, id: ProcessId) -> Option<&String> {
+        let client = || self.clients.iter().find(|client| client.id == id).map(|client| &client.name);
+        self.card(id).map(|card| &card.name).or_else(client)
+    }
+
     /// Returns a node's status, or `None` for a client. In a large cluster, a paused node without a card is reported as
     /// up.
     pub fn status(&self, id: ProcessId) -> Option<Status> {
@@ -172,6 +181,12 @@ impl Scene {
     pub fn flight(&self, id: consistory_kernel::MessageId) -> Option<&Flight> {
         self.flights.iter().find(|flight| flight.id == id)
     }
+}
+
+/// Returns whether the [sides](Scene::sides) of a partition separate two processes. A client on no side reaches everyone.
+pub fn separates(sides: &[Vec<ProcessId>], one: ProcessId, other: ProcessId) -> bool {
+    let has_side = |id| sides.iter().any(|side| side.contains(&id));
+    has_side(one) && has_side(other) && !sides.iter().any(|side| side.contains(&one) && side.contains(&other))
 }
 
 /// Returns whether a process is in more than one group of a partition.

@@ -17,6 +17,20 @@ pub struct Message {
     pub is_routine: bool,
     /// What it has to do with a replicated log, if anything.
     pub content: Option<LogContent>,
+    /// Why it has been lost or will be, if that is known.
+    pub loss: Option<Loss>,
+}
+
+/// Why a message is lost, which decides where its arrow ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Loss {
+    /// A partition separates its ends. It ends at the partition's line.
+    Partition,
+    /// Its receiver is down or not a member. It ends at the receiver.
+    Receiver,
+    /// The network drops it, or its link is cut. It ends on its way.
+    Network,
 }
 
 /// The place in a log that a message is about, and the entries that it carries there.
@@ -89,6 +103,13 @@ impl Message {
 
     /// Describes a message in flight by its name alone.
     pub fn new(flight: Flight) -> Self {
-        Self { label: flight.name.clone(), flight, delivery: Delivery::Pending, is_routine: false, content: None }
+        Self {
+            label: flight.name.clone(),
+            flight,
+            delivery: Delivery::Pending,
+            is_routine: false,
+            content: None,
+            loss: None,
+        }
     }
 }

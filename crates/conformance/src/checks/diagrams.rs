@@ -133,8 +133,9 @@ fn view_defects(
 ) -> Vec<String> {
     let views: Vec<_> = VIEWS.into_iter().zip(starts).collect();
     let snapshot = Snapshot::of(session, selected);
-    // The sides of a partition may move apart.
-    let may_move = !session.scene().groups.is_empty();
+    // The sides of a partition may move apart, and the cards make room for the conflict of a violation.
+    let may_move =
+        !session.scene().groups.is_empty() || session.diagram(None).is_some_and(|diagram| diagram.has_conflict());
     let mut found = Vec::new();
     for language in LANGUAGES {
         with_wording(session, language, |wording| {

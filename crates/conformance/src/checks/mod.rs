@@ -2,6 +2,7 @@
 //!
 //! Requirements that need the same runs share a check, because a test runner may give each test a process of its own.
 
+pub mod agreement;
 pub mod diagrams;
 pub mod extremes;
 mod labels;
@@ -11,6 +12,7 @@ pub mod random_faults;
 pub mod readability;
 pub mod replays;
 pub mod settings;
+pub mod steps;
 pub mod transcripts;
 pub mod translations;
 pub mod violations;

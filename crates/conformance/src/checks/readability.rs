@@ -96,10 +96,7 @@ fn problems(
     figure: &Figure,
     layer: &MessageLayer,
 ) -> BTreeMap<&'static str, String> {
-    let Figure { layout, drawing, .. } = figure;
-    let name = |track: &Track| {
-        format!("{0} {1}→{2}", track.message.flight.letter, track.message.flight.from, track.message.flight.to)
-    };
+    let layout = &figure.layout;
     let mut found = BTreeMap::new();
     let mut report = |problem, example: Option<String>| found.extend(example.map(|example| (problem, example)));
 
@@ -127,6 +124,27 @@ fn problems(
         prominent().find(|track| track.message.delivery == Delivery::Pending && !has_label(track)).map(name),
     );
 
+    let excess = layout.height - viewport.height;
+    report("the figure is taller than the view", (excess > 0.5).then(|| format!("{excess:.0} px")));
+    report("something that the caption names is left out", lost_words);
+    let groups = &session.scene().groups;
+    report(
+        "a side of the partition is not one region",
+        (!Partition::new(layout, groups).is_contiguous()).then(|| format!("{groups:?}")),
+    );
+    found.extend(collisions(session, figure, layer));
+    found
+}
+
+/// Returns what overlaps, is cut off or is too small in a picture, each with an example.
+pub(super) fn collisions(
+    session: &dyn Session,
+    figure: &Figure,
+    layer: &MessageLayer,
+) -> BTreeMap<&'static str, String> {
+    let Figure { layout, drawing, .. } = figure;
+    let mut found = BTreeMap::new();
+    let mut report = |problem, example: Option<String>| found.extend(example.map(|example| (problem, example)));
     let mut texts: Vec<Rect> = layout.boxes().map(|(_, card)| *card).chain(drawing.covered.iter().copied()).collect();
     let covers = |texts: &[Rect], rect: Rect| texts.iter().any(|text| text.gap(rect) < 0.0);
     for label in &layer.labels {
@@ -141,16 +159,13 @@ fn problems(
             drawing.items.iter().flat_map(|item| &item.texts).find(|line| line.font.size * drawing.scale < 12.0);
         report("a text is smaller than 12 px", small.map(|line| line.text.clone()));
     }
-    let excess = layout.height - viewport.height;
-    report("the figure is taller than the view", (excess > 0.5).then(|| format!("{excess:.0} px")));
-    report("something that the caption names is left out", lost_words);
-    let groups = &session.scene().groups;
-    report(
-        "a side of the partition is not one region",
-        (!Partition::new(layout, groups).is_contiguous()).then(|| format!("{groups:?}")),
-    );
     report("the layout has a defect", figure.defects().pop());
     found
+}
+
+fn name(track: &Track) -> String {
+    let flight = &track.message.flight;
+    format!("{} {}→{}", flight.letter, flight.from, flight.to)
 }
 
 /// Returns the words of a caption that name something in a figure.

@@ -2,6 +2,7 @@
 //!
 //! `--nocapture` prints the sentences.
 
+use super::agreement::Viewer;
 use super::diagrams::{MISSING_DIAGRAM, ROOM_ADVICE};
 use crate::figures::{LANGUAGES, VIEWS, sampled_views, with_wording};
 use crate::scenarios::{open_printed, seek};
@@ -95,12 +96,20 @@ fn defects(suite: &Suite, name: &str, session: &LiveRun) -> Vec<String> {
                 if !marks_evidence(&figure) {
                     found.insert(format!("{view}: nothing is marked; mark the evidence in `Render::violation`"));
                 }
+                if suite.is_strict && !shows_two_facts(&figure) {
+                    found
+                        .insert(format!("{view}: mark the two elements that conflict, or give the alert a `Conflict`"));
+                }
                 if let Some(pictures) = &suite.pictures {
                     let picture = snapshot.svg(viewport, wording, &pictures.colours);
                     pictures.write(&format!("{name}.{view}.{}.svg", language.tag()), &picture);
                 }
             }
         });
+    }
+    if suite.is_strict {
+        let disagreements = Viewer::new(suite, LANGUAGES[0]).look(name, session);
+        found.extend(disagreements.iter().map(|(defect, example)| format!("{defect} ({example})")));
     }
     found.iter().map(|defect| format!("{name}, at the violation: {defect}")).collect()
 }
@@ -118,6 +127,12 @@ fn own_alert(run: &LiveRun) -> Option<Alert> {
 fn marks_evidence(figure: &Figure) -> bool {
     let is_red_border = |shape: &Shape| shape.is_border && matches!(shape.stroke, Some((Ink::Tone(Tone::Bad), _)));
     figure.items().any(|item| item.key.starts_with("violation/") || item.shapes.iter().any(is_red_border))
+}
+
+/// A border around a card is no fact, and neither is one element by itself.
+fn shows_two_facts(figure: &Figure) -> bool {
+    let count = |prefix| figure.items().filter(|item| item.key.starts_with(prefix)).count();
+    count("conflict/") == 2 || count("violation/") >= 2
 }
 
 /// Returns the violated properties whose implications the protocol lists as not reached.

@@ -1,4 +1,4 @@
-//! The lookup that a large distributed hash table shows.
+//! The lookup and the chart that a large cluster shows.
 
 use consistory_kernel::{MS, ProcessId};
 use consistory_scene::Arg;
@@ -27,4 +27,31 @@ fn the_path_grows_with_a_lookup_and_stays_when_it_ends() {
         let hops = i64::try_from(mean.and_then(|metric| metric.value).expect("a hop count") / 1_000).expect("a few");
         assert!(last.note.args.contains(&("hops", Arg::Number(hops))), "{last:?} has {hops} hops");
     }
+}
+
+#[test]
+fn each_hop_of_a_lookup_leaves_fewer_closer_nodes() {
+    for protocol in ["chord", "kademlia"] {
+        let text =
+            format!("protocol {protocol}\nset nodes=1000 clients=0 latency=const:10ms seed=1\nlookup n2 54\nrun 400ms");
+        let mut session = open_scenario(&text).expect("a scenario").session;
+        session.apply(Command::Seek { to: 400 * MS }).expect("a time");
+        let chart = session.bar_chart().expect("a chart");
+        let nodes: Vec<ProcessId> = chart.bars.iter().map(|bar| bar.node).collect();
+        assert_eq!(nodes, session.featured_path().expect("a path").nodes, "{protocol}");
+        let values: Vec<u32> = chart.bars.iter().map(|bar| bar.value).collect();
+        assert!(values.len() > 2 && values.is_sorted_by(|one, next| one > next), "{protocol}: {values:?}");
+        assert_eq!((values.last(), chart.scale), (Some(&0), 1000), "{protocol}");
+    }
+}
+
+#[test]
+fn the_bars_of_the_queues_are_sorted_and_add_up_to_the_waiting_requests() {
+    let text = "protocol load-balancing\nset servers=70 policy=random utilisation=90%\nrun 200ms";
+    let mut session = open_scenario(text).expect("a scenario").session;
+    session.apply(Command::Seek { to: 200 * MS }).expect("a time");
+    let values: Vec<u32> = session.bar_chart().expect("a chart").bars.iter().map(|bar| bar.value).collect();
+    assert!(values.len() == 70 && values[0] > 0 && values.is_sorted_by(|one, next| one >= next), "{values:?}");
+    let waiting = session.figures().into_iter().find(|metric| metric.id() == "waiting");
+    assert_eq!(waiting.and_then(|metric| metric.value), Some(values.iter().sum::<u32>().into()));
 }

@@ -27,11 +27,11 @@ const IMPLICATIONS: &[(&str, &[&str])] = &[
     ("finds-closest", &["missed"]),
 ];
 
-consistory_conformance::tests_of_suites!(suites());
+consistory_conformance::tests_of_suites!(strict suites());
 
 fn suites() -> Vec<Suite> {
     let suite = |spec| {
-        let mut suite = Suite::new(spec, folder_of(spec));
+        let mut suite = Suite::new(spec, folder_of(spec)).strict();
         suite.implications = IMPLICATIONS;
         suite.pictures = std::env::var_os("PICTURES").map(|folder| Pictures::new(folder.into(), colours()));
         suite

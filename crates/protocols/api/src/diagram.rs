@@ -1,13 +1,20 @@
 //! What a protocol draws its [diagram](consistory_scene::diagram) from: the world, the selection and the recent past.
 
 use crate::Render;
+use crate::internal::timeline_diagram::duration;
+use crate::spec::ClientOp;
 use consistory_kernel::{
-    Fact, Journal, NoteRecord, OperationStage, Outcome, ProcessId, Protocol, ReplyOf, StepId, StepKind, StepRecord,
-    Time, Timeline, World,
+    AnyWorld, Edit, Fact, Journal, MS, MarkKind, NoteRecord, OperationStage, Outcome, ProcessId, Protocol, ReplyOf,
+    StepId, StepKind, StepRecord, Time, Timeline, World, notes,
 };
+use consistory_kernel::{ClientState, Violation};
+use consistory_scene::diagram::{Diagram, LanePartition};
+use consistory_scene::{Loss, separates};
 
 /// How many steps and operation events a diagram can look back. This bounds its cost in a long run.
 const LOOK_BACK: usize = 4_000;
+/// How many partitions and healings it can look back.
+const NETWORK_CHANGES_MAX: usize = 12;
 
 /// A run at its cursor.
 pub struct DiagramContext<'a, P: Protocol> {
@@ -15,6 +22,7 @@ pub struct DiagramContext<'a, P: Protocol> {
     pub world: &'a World<P>,
     /// The node that the user has selected. A diagram that details one node should prefer it.
     pub selected: Option<ProcessId>,
+    selected_client: Option<ProcessId>,
     timeline: &'a Timeline,
 }
 
@@ -22,7 +30,8 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
     /// Creates the context at a timeline's cursor. The simulator does so for a protocol; its tests can too.
     pub fn new(timeline: &'a Timeline, selected: Option<ProcessId>) -> Self {
         let world = timeline.world().typed::<P>();
-        Self { world, selected: selected.filter(|id| id.0 < world.node_count()), timeline }
+        let selected_client = selected.filter(|id| id.0 >= world.node_count());
+        Self { world, selected: selected.filter(|id| id.0 < world.node_count()), selected_client, timeline }
     }
 
     /// Returns the time that the diagram shows: that of the last step, or of a later [`Render::DIAGRAM_INTERVAL`].
@@ -38,6 +47,17 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
     /// contain.
     pub fn end(&self) -> &'a World<P> {
         self.timeline.tip().typed()
+    }
+
+    /// Returns the worlds just before the first and the last crash since the latest commit, in which nodes may have known of
+    /// commits that no running node knows of. Each takes a replay from a keyframe.
+    pub(crate) fn before_crashes(&self) -> Vec<AnyWorld> {
+        let since_commit = self.notes().take_while(|note| note.note.mark != Some(MarkKind::Commit));
+        let crashes: Vec<StepId> =
+            since_commit.filter(|note| notes::is_crash(note.key)).map(|note| note.step.id).collect();
+        let mut ends: Vec<&StepId> = crashes.first().into_iter().chain(crashes.last()).collect();
+        ends.dedup();
+        ends.into_iter().filter_map(|crash| self.world_before(*crash)).collect()
     }
 
     /// Returns the ids of the clients.
@@ -59,6 +79,64 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
     /// Returns the notes of [`Self::steps`], the latest first.
     pub fn notes(&self) -> impl Iterator<Item = PastNote<'a>> + use<'a, P> {
         self.steps().flat_map(|step| step.notes().rev())
+    }
+
+    /// Returns the violation that the diagram should be about: the first since the run was last acted on.
+    pub fn violation(&self) -> Option<&'a Violation> {
+        self.world.violations().iter().find(|violation| !is_acted_on_after(self.timeline, violation.step))
+    }
+
+    /// Names the `followed` operation in a diagram, if another one is under way whose client is not among the `shown` ones.
+    pub fn following(&self, diagram: Diagram, followed: Option<PastOperation<'a, P>>, shown: &[ProcessId]) -> Diagram
+    where
+        P::Op: ClientOp,
+    {
+        let Some(followed) = followed else { return diagram };
+        let is_hidden = |id: ProcessId| {
+            let is_other = |client: &ClientState| {
+                if id == followed.client { client.serial != followed.serial } else { !shown.contains(&id) }
+            };
+            self.world.client(id).is_some_and(|client| client.pending.is_some() && is_other(client))
+        };
+        if self.clients().any(is_hidden) { diagram.following(followed.client, followed.op.caption()) } else { diagram }
+    }
+
+    /// Returns the world just before a step. This takes a replay from a keyframe.
+    #[doc(hidden)]
+    pub fn world_before(&self, step: StepId) -> Option<AnyWorld> {
+        self.timeline.world_after(StepId(step.0.checked_sub(1)?))
+    }
+
+    /// Returns the client that the user has selected.
+    pub fn selected_client(&self) -> Option<ProcessId> {
+        self.selected_client
+    }
+
+    /// Returns the partitions during [the recent steps](Self::steps), the oldest first. Only the last few are listed.
+    pub fn partitions(&self) -> Vec<PastPartition> {
+        let is_change =
+            |note: &PastNote<'_>| [notes::PARTITIONED, notes::PARTITION_ENDED, notes::HEALED].contains(&note.key);
+        let changes: Vec<PastStep<'_>> =
+            self.notes().filter(is_change).map(|note| note.step).take(NETWORK_CHANGES_MAX).collect();
+        let mut partitions = Vec::new();
+        let mut end = None;
+        for change in &changes {
+            let start = (change.id, change.record.time);
+            let sides = if end.is_none() { sides(self.world) } else { sides_after(self.timeline, change.id) };
+            partitions.push(PastPartition { sides, start, end });
+            end = Some(start);
+        }
+        // A partition may have begun before the oldest of the steps.
+        if changes.len() < NETWORK_CHANGES_MAX
+            && self.world.steps().0 as usize > LOOK_BACK
+            && let Some(oldest) = self.steps().last()
+        {
+            let sides = if end.is_none() { sides(self.world) } else { sides_after(self.timeline, oldest.id) };
+            partitions.push(PastPartition { sides, start: (oldest.id, oldest.record.time), end });
+        }
+        partitions.retain(|partition| !partition.sides.is_empty());
+        partitions.reverse();
+        partitions
     }
 
     /// Returns the recent client operations, the one invoked last first.
@@ -102,6 +180,57 @@ fn past_step(timeline: &Timeline, id: StepId) -> Option<PastStep<'_>> {
     Some(PastStep { id, record, journal: timeline.journal_of(id) })
 }
 
+/// Returns whether a run has an action between a step and its cursor. The answer to a random choice is none.
+#[doc(hidden)]
+pub fn is_acted_on_after(timeline: &Timeline, step: StepId) -> bool {
+    let since = step.0 + 1..timeline.world().steps().0;
+    timeline.edits().any(|(step, _, edit)| since.contains(&step.0) && !matches!(edit, Edit::Answer(_)))
+}
+
+/// Returns the sides of a world's partition, with one for each node that is in no group.
+#[doc(hidden)]
+pub fn sides(world: &AnyWorld) -> Vec<Vec<ProcessId>> {
+    with_isolated(world.network().groups(), world.node_count())
+}
+
+fn with_isolated(groups: &[Vec<ProcessId>], nodes: u16) -> Vec<Vec<ProcessId>> {
+    let is_isolated = |id: &ProcessId| !groups.is_empty() && groups.iter().all(|group| !group.contains(id));
+    groups.iter().cloned().chain((0..nodes).map(ProcessId).filter(is_isolated).map(|id| vec![id])).collect()
+}
+
+/// Returns the sides after a step. Only a change that no edit has made takes a replay.
+fn sides_after(timeline: &Timeline, step: StepId) -> Vec<Vec<ProcessId>> {
+    match timeline.edit_on(timeline.current(), step) {
+        Some(Edit::Partition(groups)) => with_isolated(groups, timeline.world().node_count()),
+        Some(Edit::Heal) => Vec::new(),
+        _ => timeline.world_after(step).as_ref().map(sides).unwrap_or_default(),
+    }
+}
+
+/// A partition that began before the cursor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PastPartition {
+    /// Its groups, and one for each node that is in none.
+    pub sides: Vec<Vec<ProcessId>>,
+    /// The step that began it, and the time of that.
+    pub start: (StepId, Time),
+    /// The step that healed or replaced it, and the time of that.
+    pub end: Option<(StepId, Time)>,
+}
+
+impl PastPartition {
+    /// Returns it on a time axis. `position` maps a step and its time to the axis.
+    pub fn on_axis(&self, position: &dyn Fn(StepId, Time) -> u64) -> LanePartition {
+        let (step, start) = self.start;
+        let partition = LanePartition::new(self.sides.clone(), position(step, start));
+        match self.end {
+            Some((step, end)) => partition.until(position(step, end), duration((end - start).next_multiple_of(MS))),
+            None => partition,
+        }
+    }
+}
+
 /// A step before the cursor.
 #[derive(Clone, Copy)]
 pub struct PastStep<'a> {
@@ -117,6 +246,23 @@ impl<'a> PastStep<'a> {
     pub fn delivered(&self) -> Option<u8> {
         let is_between_nodes = self.record.detail != consistory_kernel::Body::CLIENT_KIND;
         (self.record.kind == StepKind::Deliver && is_between_nodes).then_some(self.record.detail)
+    }
+
+    /// Returns why the step lost a message, if it did. `partitions` are those of [`DiagramContext::partitions`].
+    pub fn loss(&self, partitions: &[PastPartition]) -> Option<Loss> {
+        let record = self.record;
+        let reason = self.notes().next().filter(|_| record.kind == StepKind::Lose)?.key;
+        // The kernel has one reason for partitions and cut links.
+        let is_cause = |partition: &PastPartition| {
+            partition.start.0 < self.id
+                && partition.end.is_none_or(|(end, _)| record.cause < end)
+                && separates(&partition.sides, record.peer, record.actor)
+        };
+        Some(match reason {
+            notes::LOST_UNREACHABLE if partitions.iter().any(is_cause) => Loss::Partition,
+            notes::LOST_DOWN | notes::LOST_ABSENT => Loss::Receiver,
+            _ => Loss::Network,
+        })
     }
 
     /// Returns the notes that the step recorded, in order.

@@ -17,8 +17,8 @@ use consistory_kernel::{
 };
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
-    Arg, Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, LogContent, Matrix, NodeStyle, Placement,
-    Shape, Sign, Strip, Subject, Text, Tone,
+    Arg, BarChart, Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, LogContent, Matrix, NodeStyle,
+    Placement, Shape, Sign, Strip, Subject, Text, Tone,
 };
 
 /// How a protocol is drawn and explained. Only [`Render::card`] is required.
@@ -104,6 +104,10 @@ pub trait Render: Protocol<Message: StyledMessage> {
     }
     /// Returns the route that a large cluster shows while no selected node has a [`Render::thread`].
     fn featured_path(_world: &World<Self>) -> Option<FeaturedPath> {
+        None
+    }
+    /// Returns the chart that a large cluster shows beside its nodes.
+    fn bar_chart(_world: &World<Self>) -> Option<BarChart> {
         None
     }
     /// The translation key of the title of the panel that shows the board, for protocols whose nodes do not store a

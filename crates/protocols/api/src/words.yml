@@ -101,6 +101,7 @@ diagram.rejection: { en: "rejected", zh: "被拒绝" }
 diagram.log.uncommitted: { en: "The leader has committed up to index %{commit}. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者已提交至索引 %{commit}。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
 diagram.log.nothing_committed: { en: "The leader knows of no committed entry. Entry %{index} is stored on %{nodes}; a quorum of %{quorum} must acknowledge it.", zh: "领导者尚不知道任何已提交的条目。条目 %{index} 存储在 %{nodes} 上，需要 %{quorum} 个节点确认。" }
 diagram.log.lease: { en: "lease valid", zh: "租约有效" }
+diagram.log.lease_left: { en: "lease: %{time} left", zh: "租约还剩 %{time}" }
 diagram.log.stale_read: { en: "%{node} served a read from its state at index %{index}, without the write acknowledged at index %{missing}.", zh: "%{node} 用截至索引 %{index} 的状态响应了读请求，其中缺少索引 %{missing} 处已确认的写入。" }
 diagram.paused: { en: "paused", zh: "暂停" }
 diagram.crashed: { en: "crashed", zh: "崩溃" }
@@ -254,6 +255,10 @@ consensus.termination: { en: "Termination", zh: "终止性" }
 consensus.termination.says: { en: "If a value was proposed, every running process eventually decides once faults stop and a majority is connected.", zh: "故障停止且多数派连通之后，只要有值被提议，每个运行中的进程最终都会作出决定。" }
 consensus.why.patience: { en: "%{client} retries at another node after %{retry} without a response, and gives up after %{give_up}", zh: "%{client} 若 %{retry} 内没有收到响应就向另一个节点重试，%{give_up} 后放弃" }
 consensus.why.knows: { en: "%{node} has decided on %{value}", zh: "%{node} 已决定为 %{value}" }
+consensus.conflict.invented: { en: "Nobody proposed the value %{value}", zh: "没有人提议过值 %{value}" }
+consensus.conflict.proposed: { en: "proposed by clients", zh: "客户端提议的值" }
+consensus.conflict.decided: { en: "decided", zh: "决定的值" }
+consensus.conflict.changed: { en: "%{node} changes its decision", zh: "%{node} 改变了决定" }
 
 # The board of copies
 copies.title: { en: "Replicas", zh: "副本" }
@@ -290,17 +295,28 @@ figure.failed: { en: "%{operation} failed", zh: "%{operation} 失败" }
 figure.unknown: { en: "%{operation} unknown", zh: "%{operation} 结果未知" }
 figure.majority: { en: "%{count} of %{total}: a majority", zh: "%{count}/%{total}：多数派" }
 figure.minority: { en: "%{count} of %{total}: no majority", zh: "%{count}/%{total}：不足多数" }
+figure.majority-running: { en: "%{count} of %{total} running: a majority", zh: "%{count}/%{total} 在运行：多数派" }
+figure.minority-running: { en: "%{count} of %{total} running: no majority", zh: "%{count}/%{total} 在运行：不足多数" }
 figure.time: { en: "time", zh: "时间" }
 figure.words.partition: { en: "partition|partitioned|isolated", zh: "网络分区|分区|隔离" }
 figure.words.range: { en: "to|–", zh: "至|到|–" }
 figure.words.everyone: { en: "all|every|each|both|other|others|majority|quorum|servers|nodes|replicas|logs|acceptors|brokers|voters|histories", zh: "所有|全部|每个|每台|各|都|其他|其余|多数|法定人数" }
-figure.words.timers: { en: "timer|timeout|times out|timed out|time out|expires|expired|heartbeat|lease|behind|lagged", zh: "计时器|超时|到期|过期|心跳|租约|落后" }
-figure.words.knowledge: { en: "learn|learned|know|known|told|followers deliver|Ack for|own high watermark|dashed", zh: "得知|知道|获知|才知|也交付|Ack 沿|虚线" }
-figure.words.conflict: { en: "differ|differs|conflict|conflicting", zh: "不同|不一致|冲突" }
-figure.words.last-entry: { en: "last|up-to-date|up to date|newer|older", zh: "最后|更新|较新|较旧" }
-figure.words.progress: { en: "next index|match index|nextIndex|matchIndex", zh: "下一索引|匹配索引|nextIndex|matchIndex" }
-figure.words.ballot: { en: "ballot|promised", zh: "编号|已承诺" }
-figure.words.sent: { en: "Sent", zh: "Sent" }
+figure.committed-untold: { en: "committed, but not told yet", zh: "已提交，但尚未得知" }
+figure.side: { en: "Side %{number} of the partition: %{members}", zh: "网络分区的第 %{number} 侧：%{members}" }
+figure.no-side: { en: "Connected to every side: %{members}", zh: "与各侧都连通：%{members}" }
+figure.partition-lasted: { en: "partition, %{duration}", zh: "网络分区，%{duration}" }
+figure.message: { en: "%{from} → %{to}: %{message}", zh: "%{from} → %{to}：%{message}" }
+figure.message.partition: { en: "%{from} → %{to}: %{message}, stopped by the partition", zh: "%{from} → %{to}：%{message}，被网络分区阻断" }
+figure.message.down: { en: "%{from} → %{to}: %{message}, whose receiver is down", zh: "%{from} → %{to}：%{message}，接收方已停机" }
+figure.message.dropped: { en: "%{from} → %{to}: %{message}, which will be lost", zh: "%{from} → %{to}：%{message}，将会丢失" }
+figure.message.held: { en: "%{from} → %{to}: %{message}, held", zh: "%{from} → %{to}：%{message}，已暂扣" }
+figure.more-messages: { en: "Further messages: %{count}", zh: "其他消息：%{count}" }
+figure.queued: { en: "+%{count} queued", zh: "+%{count} 排队中" }
+figure.queued-briefly: { en: "+%{count}", zh: "+%{count}" }
+figure.attempt: { en: "attempt %{attempt}", zh: "第 %{attempt} 次尝试" }
+figure.attempt-queued: { en: "attempt %{attempt}, +%{count} queued", zh: "第 %{attempt} 次尝试，+%{count} 排队中" }
+figure.following: { en: "shown: %{operation}", zh: "图中所示：%{operation}" }
+figure.followed: { en: "shown", zh: "图中所示" }
 figure.untold: { en: "not told yet", zh: "尚未得知" }
 figure.untold-briefly: { en: "not told", zh: "未得知" }
 figure.discarded: { en: "discarded", zh: "已作废" }
@@ -308,3 +324,33 @@ figure.conflicts: { en: "conflicts", zh: "冲突" }
 figure.lacks: { en: "lacks", zh: "缺少" }
 figure.replaced: { en: "will be replaced", zh: "将被替换" }
 figure.replaced-briefly: { en: "stale", zh: "过时" }
+conflict.broken_promise: { en: "%{node} breaks its promise", zh: "%{node} 违背了承诺" }
+conflict.promised: { en: "promised nothing below", zh: "承诺的最低编号" }
+conflict.took_part: { en: "then took part in", zh: "之后却参与了" }
+conflict.log.at: { en: "at %{node}", zh: "在 %{node} 上" }
+conflict.log.missing: { en: "missing", zh: "缺失" }
+conflict.log.differing: { en: "The logs differ at %{word} %{index}", zh: "两份日志在%{word} %{index} 处不同" }
+conflict.log.reapplied: { en: "%{node} applies two entries at %{word} %{index}", zh: "%{node} 在%{word} %{index} 处应用了两个条目" }
+conflict.log.applied_earlier: { en: "applied earlier", zh: "先前应用的" }
+conflict.log.another: { en: "another entry", zh: "另一个条目" }
+conflict.log.unrequested: { en: "Nobody requested the entry at %{word} %{index}", zh: "没有人请求过%{word} %{index} 处的条目" }
+conflict.log.request: { en: "request %{serial} of %{client}", zh: "%{client} 的第 %{serial} 个请求" }
+conflict.log.not_this: { en: "not this command", zh: "不是该命令" }
+conflict.log.lacking: { en: "%{node} lacks the entry at %{word} %{index}", zh: "%{node} 缺少%{word} %{index} 处的条目" }
+conflict.log.entry: { en: "%{command} (%{epoch})", zh: "%{command}（%{epoch}）" }
+conflict.log.acknowledged_up_to: { en: "acknowledged up to", zh: "已确认到" }
+conflict.log.read_up_to: { en: "%{node} read only up to", zh: "%{node} 只读到" }
+conflict.acknowledged: { en: "acknowledged", zh: "已确认" }
+conflict.two_leaders: { en: "Two leaders in %{epoch}", zh: "%{epoch} 中有两个领导者" }
+conflict.elected: { en: "elected in %{epoch}", zh: "在%{epoch} 当选" }
+conflict.also_elected: { en: "also elected in %{epoch}", zh: "也在%{epoch} 当选" }
+conflict.stale_read: { en: "A read misses an acknowledged write", zh: "读操作错过了已确认的写入" }
+conflict.first: { en: "first", zh: "起初" }
+conflict.later: { en: "later", zh: "后来" }
+conflict.once: { en: "once", zh: "一次" }
+conflict.twice: { en: "twice", zh: "两次" }
+conflict.after_crash: { en: "after the crash", zh: "崩溃之后" }
+conflict.lost: { en: "lost", zh: "丢失" }
+conflict.went_back: { en: "%{key} goes back to an older version at %{node}", zh: "%{node} 上的 %{key} 退回到了旧版本" }
+conflict.before: { en: "before", zh: "之前" }
+conflict.after: { en: "after", zh: "之后" }

@@ -5,10 +5,11 @@ use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
 use super::{Anchor, Chip, Diagram};
 use crate::graphics::scale::{height, line, radius, space};
-use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary, mentions};
+use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary};
 use crate::layout::Point;
-use crate::{Card, Rect, Text, Tone};
-use consistory_kernel::ProcessId;
+use crate::step::Step;
+use crate::{Card, Fate, Rect, Text, Tone};
+use consistory_kernel::{MessageId, ProcessId};
 use std::collections::BTreeMap;
 
 /// The width of a digit.
@@ -96,8 +97,8 @@ pub(crate) struct Canvas<'a> {
     pub(crate) vocabulary: Vocabulary,
     /// The process whose frame is being drawn.
     pub(crate) owner: Option<ProcessId>,
-    /// The step of the walkthrough that the figure illustrates, if there is one.
-    pub(crate) caption: &'a str,
+    /// The step of the walkthrough that the figure illustrates.
+    pub(crate) step: Step,
     view: Rect,
     diagram: Option<&'a Diagram>,
     translate: &'a dyn Fn(&Text) -> String,
@@ -133,7 +134,7 @@ impl<'a> Canvas<'a> {
             routing: Routing::of(sizing.scene),
             vocabulary,
             owner: None,
-            caption: "",
+            step: Step::default(),
             view,
             diagram,
             translate,
@@ -153,20 +154,11 @@ impl<'a> Canvas<'a> {
         self.view
     }
 
-    /// Returns whether a detail is shown: always outside a walkthrough, and otherwise if the step has one of the words of a key,
-    /// which are separated by `|`.
-    pub(crate) fn is_discussed(&self, words: &'static str) -> bool {
-        !self.has_caption() || self.is_mentioned(words)
-    }
-
-    /// Returns whether a step has one of the words of a key.
-    pub(crate) fn is_mentioned(&self, words: &'static str) -> bool {
-        self.has_caption() && self.translate(&Text::key(words)).split('|').any(|word| mentions(self.caption, word))
-    }
-
-    /// Returns whether the figure illustrates a step of a walkthrough.
-    pub(crate) fn has_caption(&self) -> bool {
-        !self.caption.is_empty()
+    /// Returns whether a message is in flight, but will not arrive as things are.
+    pub(crate) fn is_stopped(&self, id: MessageId) -> bool {
+        self.sizing.scene.flight(id).is_some_and(|flight| {
+            flight.fate != Fate::Travelling || self.routing.separates(flight.from, flight.to) || self.is_down(flight.to)
+        })
     }
 
     pub(crate) fn translator(&self) -> &'a dyn Fn(&Text) -> String {
@@ -255,10 +247,7 @@ impl<'a> Canvas<'a> {
     pub(crate) fn name_of(&self, anchor: &Anchor) -> String {
         let scene = self.sizing.scene;
         let name = match anchor {
-            Anchor::Process(id) => {
-                let client = || scene.clients.iter().find(|client| client.id == *id).map(|client| &client.name);
-                scene.card(*id).map(|card| &card.name).or_else(client)
-            }
+            Anchor::Process(id) => scene.name(*id),
             Anchor::Key(key) => {
                 let item = self.items.iter().find(|(_, item)| item.key == *key);
                 item.and_then(|(_, item)| item.texts.first()).map(|line| &line.text)
@@ -370,7 +359,13 @@ impl<'a> Canvas<'a> {
 
     /// Returns whether a box is inside the view, and covers no text and no card.
     pub(crate) fn is_free(&self, rect: Rect) -> bool {
-        let mut others = self.covered.iter().chain(self.slots.iter().map(|slot| &slot.card));
+        self.is_free_except(rect, None)
+    }
+
+    /// Does the same as [`Self::is_free`] for a box that may touch one process.
+    pub(crate) fn is_free_except(&self, rect: Rect, id: Option<ProcessId>) -> bool {
+        let cards = self.slots.iter().filter(|slot| Some(slot.id) != id).map(|slot| &slot.card);
+        let mut others = self.covered.iter().chain(cards);
         self.view.encloses(rect) && others.all(|other| rect.gap(*other) >= 1.0)
     }
 
@@ -396,6 +391,9 @@ impl<'a> Canvas<'a> {
 
     /// Places the floating labels, and the diagram's callouts within `area`, and marks what the alert refers to.
     pub(crate) fn finish(mut self, area: Rect) -> Painted {
+        for queue in self.diagram.into_iter().flat_map(|diagram| &diagram.queues) {
+            queue.paint(&mut self);
+        }
         let mut floating = core::mem::take(&mut self.floating);
         floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
         for label in &floating {
@@ -404,7 +402,14 @@ impl<'a> Canvas<'a> {
         for callout in self.diagram.into_iter().flat_map(|diagram| &diagram.callouts) {
             callout.paint(&mut self, area);
         }
+        if let Some(followed) = self.diagram.and_then(|diagram| diagram.followed.as_ref())
+            && self.step.focus().is_none()
+        {
+            followed.paint(&mut self, area);
+        }
         self.mark_items();
+        let sides = self.sizing.scene.describe_sides();
+        self.description.splice(..0, sides.iter().map(self.translate));
         for (id, centre) in &self.ports {
             if let Some(slot) = self.slots.iter_mut().find(|slot| slot.id == *id) {
                 slot.port = Rect::square(*centre, 0.0).into();

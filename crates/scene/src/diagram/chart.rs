@@ -12,7 +12,7 @@ use crate::layout::Point;
 use crate::{LineStyle, Plot, Rect, Text, Tone, Widget};
 
 /// The height of the title, and of the labels below the horizontal axis.
-const TITLE: f64 = height::ROW;
+const TITLE: f64 = height::TALL;
 const FOOTER: f64 = 20.0;
 /// The greatest ratio of height to width.
 const ASPECT_MAX: f64 = 0.85;
@@ -170,7 +170,7 @@ impl Element for Chart {
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        TITLE + FOOTER + 76.0
+        TITLE + FOOTER + 2.0 * height::TALL
     }
 
     fn is_flexible(&self) -> bool {

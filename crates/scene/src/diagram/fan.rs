@@ -174,11 +174,13 @@ impl Fan {
             [start, corner, corner, end]
         };
         let mut item = Item::new(&format!("line/{}", row.id.0), Rect::around_points(&curve));
-        match row.stroke {
+        // An arrow would seem to pass a partition.
+        let stroke = row.stroke.filter(|_| !canvas.routing.separates(self.source, row.id));
+        match stroke {
             Some(stroke) => stroke.draw(&mut item, curve, true),
             None => item.shapes.push(Shape::curve(curve).stroked(Ink::Line, line::REGULAR)),
         }
-        canvas.add(if row.stroke.is_some() { Layer::Lines } else { Layer::Frames }, item);
+        canvas.add(if stroke.is_some() { Layer::Lines } else { Layer::Frames }, item);
         canvas.routing.carriers.push(Carrier {
             carries: Carried::Link(self.source, row.id),
             curve,

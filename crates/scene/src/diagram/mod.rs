@@ -28,6 +28,7 @@ mod cells;
 mod chart;
 mod chip;
 mod client_names;
+pub(crate) mod conflict;
 mod containers;
 mod fan;
 mod frame;
@@ -43,8 +44,9 @@ mod overlay_network;
 mod payload;
 mod peers;
 mod pipeline;
-mod process_lines;
+pub(crate) mod process_lines;
 mod processes;
+mod queue;
 mod region;
 mod replicas;
 mod ring;
@@ -64,6 +66,7 @@ pub use bracket::Bracket;
 pub use callout::Callout;
 pub use chart::Chart;
 pub use chip::{Chip, Chips};
+pub use conflict::{Conflict, ConflictFact};
 pub use fan::{Fan, FanRow};
 pub use frame::Frame;
 pub use gestures::Gestures;
@@ -76,6 +79,10 @@ pub use logs::{Arrangement, Boundary, Entry, EntryLabel, Log, Logs, Remark};
 pub use overlay::{Anchor, Arrow, Stroke};
 pub use overlay_network::{Leaf, Mesh, Peer, Tie, Trie};
 pub use pipeline::{Pipeline, PipelineLine};
+pub use process_lines::LanePartition;
+#[doc(hidden)]
+pub use process_lines::{DrawnPartition, DrawnPast, DrawnTrail};
+pub use queue::ClientQueue;
 pub use region::Region;
 pub use replicas::{Coordinator, Replica, Replicas};
 pub use ring::Ring;
@@ -87,8 +94,8 @@ pub use table::Table;
 pub use tiles::Tiles;
 pub use tree::Tree;
 
-use crate::{Text, Tone};
-use consistory_kernel::MessageId;
+use crate::{Arg, Text, Tone};
+use consistory_kernel::{MessageId, ProcessId};
 
 /// The figure of a protocol at one instant. Nodes and clients that no block places are added below it.
 #[derive(Clone, Debug, PartialEq)]
@@ -112,6 +119,10 @@ pub struct Diagram {
     pub(crate) roles: Vec<Role>,
     pub(crate) note: Option<(Text, Tone)>,
     pub(crate) alert: Option<Alert>,
+    pub(crate) queues: Vec<ClientQueue>,
+    /// The name of the operation that it shows, and the messages of the others.
+    pub(crate) followed: Option<Callout>,
+    pub(crate) unrelated: Vec<MessageId>,
 }
 
 /// How much a diagram's cards show.
@@ -132,12 +143,15 @@ pub enum CardDetail {
 pub struct Alert {
     pub(crate) sentence: Text,
     pub(crate) marked: Vec<(Anchor, Tone)>,
+    conflict: Option<Box<Conflict>>,
+    /// See [`Self::outdated`].
+    pub(crate) is_outdated: bool,
 }
 
 impl Alert {
     /// Creates an alert that marks nothing.
     pub fn new(sentence: Text) -> Self {
-        Self { sentence, marked: Vec::new() }
+        Self { sentence, marked: Vec::new(), conflict: None, is_outdated: false }
     }
 
     /// Also marks these processes or elements. Those that the diagram no longer has are ignored.
@@ -152,6 +166,25 @@ impl Alert {
     pub fn contrasting(mut self, anchors: impl IntoIterator<Item = impl Into<Anchor>>) -> Self {
         self.marked.extend(anchors.into_iter().map(|anchor| (anchor.into(), Tone::Good)));
         self
+    }
+
+    /// Shows the two facts that conflict above the diagram, for a violation that has no place of its own in it.
+    #[must_use]
+    pub fn conflict(self, conflict: Conflict) -> Self {
+        Self { conflict: Some(Box::new(conflict)), ..self }
+    }
+
+    /// Declares that the run has been acted on since the violation, so that the figure is no longer about it. It then has no
+    /// conflict, and dims nothing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn outdated(self) -> Self {
+        Self { conflict: None, is_outdated: true, ..self }
+    }
+
+    /// Returns the sentence that names the evidence.
+    pub fn sentence(&self) -> &Text {
+        &self.sentence
     }
 
     /// Replaces the sentence by one that contains it.
@@ -186,6 +219,9 @@ impl Diagram {
             roles: Vec::new(),
             note: None,
             alert: None,
+            queues: Vec::new(),
+            followed: None,
+            unrelated: Vec::new(),
         }
     }
 
@@ -235,7 +271,13 @@ impl Diagram {
 
     /// Returns the diagram that a comparison shows, if that is another.
     pub(crate) fn for_comparison(&self) -> Option<Self> {
-        Some(self.compared.clone()?.alert(self.alert.clone()).receding(self.receding.iter().copied()))
+        Some(
+            self.compared
+                .clone()?
+                .alert(self.alert.clone())
+                .queues(self.queues.clone())
+                .receding(self.receding.iter().copied()),
+        )
     }
 
     /// Declares that the diagram plots the run's [`crate::Curve`], so that the timeline does not repeat it.
@@ -312,6 +354,38 @@ impl Diagram {
     #[must_use]
     pub fn alert(self, alert: Option<Alert>) -> Self {
         Self { alert, ..self }
+    }
+
+    /// Returns the conflict that is shown above it.
+    pub(crate) fn conflict(&self) -> Option<&Conflict> {
+        self.alert.as_ref()?.conflict.as_deref()
+    }
+
+    /// Returns whether it shows a [`Conflict`], for which the cards make room.
+    pub fn has_conflict(&self) -> bool {
+        self.conflict().is_some()
+    }
+
+    /// Sets what waits at the clients. The simulator does so for every protocol.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn queues(self, queues: Vec<ClientQueue>) -> Self {
+        Self { queues, ..self }
+    }
+
+    /// Names the operation that the diagram shows while several are under way, at its client. Selecting another client should
+    /// show that one's. A step of a built-in walkthrough says what is shown, so it leaves the name out.
+    #[must_use]
+    pub fn following(self, client: ProcessId, operation: Text) -> Self {
+        let text = Text::key("figure.following").with("operation", Arg::Text(Box::new(operation)));
+        Self { followed: Some(Callout::new(client, text, Text::key("figure.followed"), Tone::Client)), ..self }
+    }
+
+    /// Makes the messages of other operations [recede](Self::receding), even while no other message is in flight.
+    #[must_use]
+    pub fn unrelated(self, messages: impl IntoIterator<Item = MessageId>) -> Self {
+        let unrelated: Vec<MessageId> = messages.into_iter().collect();
+        Self { unrelated: unrelated.clone(), ..self.receding(unrelated) }
     }
 
     /// Returns the sentence of the violation that the diagram shows, if any.

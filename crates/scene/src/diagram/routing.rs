@@ -1,6 +1,7 @@
 //! What a diagram decides about the messages and the partition lines that are drawn over it.
 
 use super::logs::Detours;
+use super::process_lines::DrawnPast;
 use super::{Entry, Role, Slots};
 use crate::graphics::Item;
 use crate::layout::Point;
@@ -18,10 +19,18 @@ pub(crate) const UP: Point = Point { x: 0.0, y: -1.0 };
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Routing {
     pub(crate) carriers: Vec<Carrier>,
-    /// The send and the receipt of each message in flight along a time axis.
-    pub(crate) along_time: Vec<(MessageId, [Point; 2])>,
+    /// The messages in flight along a time axis.
+    pub(crate) along_time: Vec<TimedFlight>,
+    /// What a time axis shows of the past.
+    pub(crate) past: DrawnPast,
+    /// The curves of lost messages' trails that the partition's line cuts short, once that is known.
+    pub(crate) stopped: Vec<[Point; 4]>,
+    /// The sides of the current partition.
+    pub(crate) sides: Vec<Vec<ProcessId>>,
     /// See [`crate::diagram::Diagram::receding`].
     pub(crate) receding: Vec<MessageId>,
+    /// See [`crate::diagram::Diagram::unrelated`].
+    pub(crate) unrelated: Vec<MessageId>,
     /// The links that the diagram is about, by sender and receiver, each with the curve that its messages follow.
     pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
     /// The ways to draw the messages that have [payloads](crate::diagram::Diagram::payloads).
@@ -47,8 +56,23 @@ pub(crate) struct Routing {
 impl Routing {
     pub(crate) fn of(scene: &Scene) -> Self {
         let crashed = scene.cards.iter().filter(|card| card.status == Status::Crashed);
-        Self { crashed: crashed.map(|card| card.id).collect(), ..Self::default() }
+        Self { crashed: crashed.map(|card| card.id).collect(), sides: scene.sides(), ..Self::default() }
     }
+
+    /// Returns whether the current partition separates two processes.
+    pub(crate) fn separates(&self, one: ProcessId, other: ProcessId) -> bool {
+        crate::separates(&self.sides, one, other)
+    }
+}
+
+/// A message in flight along a time axis.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct TimedFlight {
+    pub(crate) id: MessageId,
+    /// Its send and its receipt.
+    pub(crate) ends: [Point; 2],
+    /// Where it ends if a partition stops it.
+    pub(crate) at_partition: Option<Point>,
 }
 
 /// An arrow of the diagram on which messages travel.
@@ -127,10 +151,12 @@ pub(crate) struct Division {
     /// From the left or from the top.
     pub(crate) areas: Vec<Rect>,
     pub(crate) largest: usize,
+    /// The lines as boxes without thickness, unless they are those between the areas. A time axis has no areas.
+    pub(crate) lines: Vec<Rect>,
 }
 
 impl Division {
     pub(crate) fn new(scene: &Scene, areas: Vec<Rect>, largest: usize) -> Self {
-        Self { groups: scene.groups.clone(), areas, largest }
+        Self { groups: scene.groups.clone(), areas, largest, lines: Vec::new() }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::layout::Boxes;
 use super::plan::note_height;
-use super::{Figure, Layout, Plan, Viewport};
+use super::{Figure, Layout, Plan, Step, Viewport};
 use crate::diagram::canvas::CHARACTER;
 use crate::diagram::{Arrangement, Diagram};
 use crate::graphics::scale::{client, space};
@@ -39,6 +39,17 @@ impl Figure {
         caption: &str,
         translate: &dyn Fn(&Text) -> String,
     ) -> Self {
+        Self::compact_at_step(scene, diagram, viewport, &Step::narrated(caption), translate)
+    }
+
+    /// Does the same as [`Self::compact`] for a step, which may declare its focus and its details.
+    pub fn compact_at_step(
+        scene: &Scene,
+        diagram: Option<&Diagram>,
+        viewport: Viewport,
+        step: &Step,
+        translate: &dyn Fn(&Text) -> String,
+    ) -> Self {
         let Viewport { width, height, scale, .. } = viewport;
         let viewport = viewport.shared();
         let rows = diagram.and_then(Diagram::for_comparison);
@@ -47,7 +58,7 @@ impl Figure {
         {
             let plan = Plan::best(scene, diagram, viewport.without_note().arranged(Some(Arrangement::Rows)));
             if plan.fits {
-                return plan.draw(diagram, caption, translate);
+                return plan.draw(diagram, step, translate);
             }
         }
         let (width, height) = (width / scale, height / scale);
@@ -60,7 +71,7 @@ impl Figure {
             layout.scaled(scale)
         });
         let layout = layout.unwrap_or_else(|| Layout::cards_only(scene, viewport));
-        Self::of_cards(scene, diagram, layout, caption, translate)
+        Self::of_cards(scene, diagram, layout, step, translate)
     }
 
     /// Returns the width in unscaled CSS pixels below which [`Self::compact`] shows only cards.

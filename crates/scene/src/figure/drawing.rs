@@ -2,6 +2,7 @@
 
 use crate::Rect;
 use crate::diagram::gestures::LaneControl;
+use crate::diagram::process_lines::DrawnPast;
 use crate::diagram::routing::Routing;
 use crate::graphics::Item;
 use consistory_kernel::ProcessId;
@@ -24,4 +25,12 @@ pub struct Drawing {
     pub inputs: Vec<(ProcessId, Rect)>,
     pub(super) omissions: Vec<String>,
     pub(super) routing: Routing,
+}
+
+impl Drawing {
+    /// Returns the trails and the partitions on its time axis, so that tests can compare them with the run.
+    #[doc(hidden)]
+    pub fn past(&self) -> &DrawnPast {
+        &self.routing.past
+    }
 }

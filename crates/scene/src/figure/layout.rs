@@ -137,7 +137,7 @@ impl Layout {
             port.rect = port.rect.scaled(by);
         }
         let Reserved { content, timelines, rooms, captions, division, .. } = &mut self.reserved;
-        let sides = division.iter_mut().map(|division| &mut division.areas);
+        let sides = division.iter_mut().flat_map(|division| [&mut division.areas, &mut division.lines]);
         for rect in [content, timelines, rooms, captions].into_iter().chain(sides).flatten() {
             *rect = rect.scaled(by);
         }

@@ -32,6 +32,7 @@ pub use crate::graphics::LaneGrid;
 pub use crate::graphics::{
     Align, CellMetrics, Font, Ink, Item, Link, Shape, Target, TextLine, TimerMark, Variant, Vocabulary,
 };
+pub use crate::step::Step;
 pub use card_content::{CardContent, FaultLabel, StripContent};
 pub use drawing::Drawing;
 pub use face::Face;
@@ -46,9 +47,9 @@ pub use transition::{Sprite, Transition};
 
 use crate::diagram::canvas::Canvas;
 use crate::diagram::sizing::Sizing;
-use crate::diagram::{Arrangement, Diagram};
+use crate::diagram::{Anchor, Arrangement, Diagram};
 use crate::layout::Point;
-use crate::{Rect, Scene, Text};
+use crate::{Rect, Scene, Text, Tone};
 use picture::{Finisher, Picture};
 use plan::Plan;
 
@@ -137,6 +138,11 @@ impl Viewport {
         self.is_shared
     }
 
+    /// Returns its box in unscaled CSS pixels.
+    fn unscaled(self) -> Rect {
+        Rect::from_top_left(0.0, 0.0, self.width, self.height).scaled(1.0 / self.scale)
+    }
+
     /// Sets whether a diagram may scroll.
     #[must_use]
     pub const fn scrolling(self, may_scroll: bool) -> Self {
@@ -158,7 +164,9 @@ pub struct Figure {
     pub overlay: Drawing,
     /// The words by which a caption can refer to all of these.
     pub vocabulary: Vocabulary,
-    caption: String,
+    step: Step,
+    /// What a violation marks, unless it is outdated.
+    violated: Vec<Target>,
 }
 
 impl Figure {
@@ -172,12 +180,23 @@ impl Figure {
         caption: &str,
         translate: &dyn Fn(&Text) -> String,
     ) -> Self {
+        Self::at_step(scene, diagram, viewport, &Step::narrated(caption), translate)
+    }
+
+    /// Does the same as [`Self::new`] for a step, which may declare its focus and its details.
+    pub fn at_step(
+        scene: &Scene,
+        diagram: Option<&Diagram>,
+        viewport: Viewport,
+        step: &Step,
+        translate: &dyn Fn(&Text) -> String,
+    ) -> Self {
         let plan = diagram.map(|diagram| (diagram, Plan::best(scene, diagram, viewport)));
         let may_scroll = viewport.may_scroll && viewport.height >= SCROLLING_HEIGHT_MIN * viewport.scale;
         if let Some((diagram, plan)) = plan.filter(|(_, plan)| plan.fits || may_scroll) {
-            return plan.draw(diagram, caption, translate);
+            return plan.draw(diagram, step, translate);
         }
-        Self::of_cards(scene, diagram, Layout::cards_only(scene, viewport), caption, translate)
+        Self::of_cards(scene, diagram, Layout::cards_only(scene, viewport), step, translate)
     }
 
     /// Returns a figure that has only the diagram's marks and callouts, and its note if the layout has room for one.
@@ -185,7 +204,7 @@ impl Figure {
         scene: &Scene,
         diagram: Option<&Diagram>,
         layout: Layout,
-        caption: &str,
+        step: &Step,
         translate: &dyn Fn(&Text) -> String,
     ) -> Self {
         let sizing = Sizing::new(scene, layout.variant, 1.0);
@@ -204,11 +223,22 @@ impl Figure {
         }
         let (picture, _) =
             Finisher { sizing, scale: layout.scale, has_badges: true, translate }.finish(canvas.finish(area));
-        Self::of(layout, picture, caption)
+        Self::of(layout, picture, diagram, step)
     }
 
-    fn of(layout: Layout, Picture { drawing, faces, overlay, vocabulary }: Picture, caption: &str) -> Self {
-        Self { layout, drawing, faces, overlay, vocabulary, caption: caption.to_owned() }
+    fn of(
+        layout: Layout,
+        Picture { drawing, faces, overlay, vocabulary }: Picture,
+        diagram: Option<&Diagram>,
+        step: &Step,
+    ) -> Self {
+        let alert = diagram.and_then(|diagram| diagram.alert.as_ref()).filter(|alert| !alert.is_outdated);
+        let target = |(anchor, _): &(Anchor, Tone)| match anchor {
+            Anchor::Process(id) => Target::Process(*id),
+            Anchor::Key(key) => Target::Item(key.clone()),
+        };
+        let violated = alert.iter().flat_map(|alert| &alert.marked).map(target).collect();
+        Self { layout, drawing, faces, overlay, vocabulary, step: step.clone(), violated }
     }
 
     /// Returns its drawings, the topmost last.
@@ -246,9 +276,10 @@ impl Figure {
         }
         for (id, card) in layout.boxes() {
             let own: Vec<_> = self.face(*id).into_iter().flat_map(|face| texts(&face.drawing)).collect();
+            // The tag of a client's queue is at its edge.
+            let own = own.into_iter().filter(|(name, _)| !name.contains(" of queue/"));
             let on_card: Vec<_> = own
-                .into_iter()
-                .filter(|(_, text)| (card.top() + 1.0..card.bottom() - 1.0).contains(&text.centre.y))
+                .filter(|(_, text)| card.expanded(-1.0).contains(Point { x: card.centre.x, ..text.centre }))
                 .collect();
             defects.extend(collisions(&on_card, *card, "its card"));
         }

@@ -58,7 +58,9 @@ impl Finisher<'_> {
                 Boxed { card, rect, outline: slot.frame.scaled(zoom), variant, mark }.face(scale / zoom, self.translate)
             }
             (_, Some(client)) => {
-                Face::new(slot.id, vec![pill::draw(client, rect, mark, self.translate)], None, scale / zoom)
+                let mut items = vec![pill::draw(client, rect, mark, self.translate)];
+                items.extend(slot.face.drain(..).map(|tag| tag.moved_to(tag.bounds.scaled(zoom).centre)));
+                Face::new(slot.id, items, None, scale / zoom)
             }
             (_, None) => Face::new(slot.id, core::mem::take(&mut slot.face), slot.timer, scale),
         };

@@ -1,10 +1,10 @@
 //! Fits a diagram to its viewport: chooses the sizes, what collapses, and how much room messages get.
 
 use super::picture::Finisher;
-use super::{Figure, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Viewport};
+use super::{Figure, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Step, Viewport};
 use crate::diagram::canvas::{CHARACTER, Canvas};
 use crate::diagram::sizing::Sizing;
-use crate::diagram::{Block, CardDetail, Diagram, Label, Priority, bracket};
+use crate::diagram::{Block, CardDetail, Conflict, Diagram, Label, Priority, bracket};
 use crate::graphics::scale::{breakpoint, font_size};
 use crate::graphics::{Font, Variant};
 use crate::{Rect, Scene, Text, Tone};
@@ -36,8 +36,8 @@ pub(super) struct Plan<'a> {
     /// The diagram's root, followed by the processes that it does not place.
     root: Block,
     view: Rect,
-    /// The height of the bar with the buttons, or of the margin if there is none.
-    top: f64,
+    /// The place of a violation's conflict, below the buttons or the margin. It has no height if there is none.
+    conflict: Rect,
     content: Rect,
     note: Rect,
     /// The height that the viewport has beyond what is needed.
@@ -158,7 +158,11 @@ impl<'a> Plan<'a> {
             !diagram.root.fills_view() && viewport.height >= HINT_HEIGHT_MIN * viewport.scale / viewport.enlargement;
         let has_bar = !viewport.is_shared && (viewport.has_buttons || has_hint_line);
         let top = if has_bar { MARGIN_TOP / viewport.enlargement } else { margin };
-        let top = top / sizing.zoom;
+        let bar = top / sizing.zoom;
+        // A view of a comparison is too small for a conflict.
+        let has_conflict = diagram.has_conflict() && !viewport.is_shared;
+        let conflict = if has_conflict { Conflict::height(&sizing, viewport.unscaled()) } else { 0.0 };
+        let top = bar + conflict;
         let width_max =
             if diagram.root.fills_view() { f64::INFINITY } else { WIDTH_MAX / sizing.zoom / viewport.enlargement };
         let inner_width = (width - 2.0 * margin).min(width_max);
@@ -173,7 +177,7 @@ impl<'a> Plan<'a> {
         Self {
             view: Rect::from_top_left(0.0, 0.0, width, height),
             note: Rect::from_top_left(left, content.bottom() + margin, inner_width, note),
-            top,
+            conflict: Rect::from_top_left(left, bar, inner_width, conflict),
             content,
             spare,
             fits: spare >= 0.0,
@@ -184,10 +188,14 @@ impl<'a> Plan<'a> {
         }
     }
 
-    pub(super) fn draw(&self, diagram: &Diagram, caption: &str, translate: &dyn Fn(&Text) -> String) -> Figure {
+    pub(super) fn draw(&self, diagram: &Diagram, step: &Step, translate: &dyn Fn(&Text) -> String) -> Figure {
         let mut canvas = Canvas::new(self.sizing, self.view, Some(diagram), translate);
-        canvas.caption = caption;
+        canvas.step = step.clone();
         canvas.routing.receding.clone_from(&diagram.receding);
+        canvas.routing.unrelated.clone_from(&diagram.unrelated);
+        if let Some(conflict) = diagram.conflict().filter(|_| self.conflict.height > 0.0) {
+            conflict.paint(&mut canvas, self.conflict, self.viewport.unscaled());
+        }
         self.root.paint(&mut canvas, self.content);
         write_note(&mut canvas, diagram, self.note);
         diagram.regions.iter().enumerate().for_each(|(index, region)| region.paint(&mut canvas, index));
@@ -200,13 +208,13 @@ impl<'a> Plan<'a> {
             diagram.roles.iter().filter_map(|role| Some((role.clone(), canvas.find(&role.key.as_str().into())?)));
         canvas.routing.roles = placed.collect();
         let unit = self.sizing.zoom * self.viewport.scale;
-        let area = Rect::from_top_left(0.0, self.top, self.view.width, self.note.top() - self.top);
+        let area = self.view.with_top(self.conflict.bottom()).with_bottom(self.note.top());
         let (picture, placed) =
             Finisher { sizing: self.sizing, scale: unit, has_badges: diagram.has_badges, translate }
                 .finish(canvas.finish(area));
         let mut layout = Layout::of_diagram(&self.sizing, self.view, area, &placed, unit);
         layout.enlargement = self.viewport.enlargement;
-        Figure::of(layout, picture, caption)
+        Figure::of(layout, picture, Some(diagram), step)
     }
 }
 

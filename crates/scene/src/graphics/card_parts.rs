@@ -17,6 +17,11 @@ impl Card {
         matches!(self.status, Status::Crashed | Status::Absent)
     }
 
+    /// Returns whether its role is one that even the smallest card names, such as a leader's, or whether it is paused.
+    pub(crate) fn has_notable_role(&self) -> bool {
+        self.status == Status::Paused || self.status == Status::Up && self.emphasis != Emphasis::Plain
+    }
+
     /// Returns the colour of its name.
     pub(crate) fn name_ink(&self) -> Ink {
         if self.is_down() { Ink::Faint } else { Ink::Text }

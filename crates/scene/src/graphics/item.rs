@@ -67,6 +67,11 @@ impl Item {
         Self { origin: bounds.centre, ..Self::new(key, bounds) }
     }
 
+    /// Returns an item whose coordinates are relative to its centre at another place.
+    pub(crate) fn moved_to(&self, centre: Point) -> Self {
+        Self { origin: centre, bounds: Rect { centre, ..self.bounds }, ..self.clone() }
+    }
+
     /// Returns it with a further shape.
     pub(crate) fn with(mut self, shape: Shape) -> Self {
         self.shapes.push(shape);

@@ -67,6 +67,10 @@ impl LaneGrid {
         self.point(along, self.across(lane))
     }
 
+    pub(crate) fn along_of(&self, point: Point) -> f64 {
+        if self.is_downward { point.y } else { point.x }
+    }
+
     pub(crate) fn across_of(&self, point: Point) -> f64 {
         if self.is_downward { point.x } else { point.y }
     }

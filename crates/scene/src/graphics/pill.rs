@@ -44,6 +44,11 @@ impl Pill {
     }
 }
 
+/// Returns the part of its box that a client with an operation fills.
+pub(crate) fn outline(rect: Rect) -> Rect {
+    Rect { height: rect.height.min(height::TWO_LINES), ..rect }
+}
+
 /// Draws a client. `mark` is the tone in which a violation marks it.
 pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &dyn Fn(&Text) -> String) -> Item {
     let last = client.operations.last();
@@ -51,15 +56,17 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
     let ink = Ink::Tone(if client.is_absent { Tone::Muted } else { Tone::Client });
     let width = if is_waiting || mark.is_some() { line::THICK } else { line::THIN };
     let has_text = rect.width >= TEXT_WIDTH_MIN && (last.is_some() || client.is_absent);
+    let height = outline(rect).height;
+    // A client that has no room for its operation still shows that it waits.
+    let name = if is_waiting && !has_text { format!("{}…", client.name) } else { client.name.clone() };
+    let name_width = Font::bold(font_size::NAME).width(&name) + height;
     // A client that has sent nothing yet does not fill its box.
-    let height = rect.height.min(height::TWO_LINES);
-    let name_width = Font::bold(font_size::NAME).width(&client.name) + height;
     let width_max = if has_text { rect.width } else { name_width };
     let rect = Rect { width: rect.width.min(width_max), height, ..rect };
     let outline = Shape::rounded(rect.centred().expanded(-0.5), Pill::radius(rect)).filled(Ink::Card);
     let outline = Shape { is_border: true, ..outline.stroked(mark.map_or(ink, Ink::Tone), width) };
     let outline = if client.is_absent { outline.dashed() } else { outline };
-    let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_text);
+    let mut pill = Pill::new(rect, vec![outline], &name, ink, has_text);
     if has_text && client.is_absent {
         let status = translate(&Text::key("kernel.status.absent"));
         if pill.font.width(&status) <= pill.room.width {

@@ -130,5 +130,7 @@ fn a_partition_between_adjacent_lanes_is_a_level_line() {
     let lines = Partition::new(&after(text).layout, &session.scene().groups).lines;
     let [line] = &lines[..] else { panic!("{lines:?}") };
     let line = Rect::around_points(&line.points);
-    assert!(line.height < 0.5 && line.width > 0.9 * PHONE.width, "{line:?}");
+    let (_, card) = after(text).layout.cards[0];
+    let axis = PHONE.width - card.right();
+    assert!(line.height < 0.5 && line.left() > card.right() && line.width > 0.9 * axis, "{line:?}");
 }

@@ -8,7 +8,9 @@ use crate::key_settings::KeySetting;
 use crate::operations::ErasedOps;
 use crate::settings::SettingNotes;
 use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
-use consistory_scene::{Board, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, Metric, Subject};
+use consistory_scene::{
+    BarChart, Board, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, Metric, Subject,
+};
 use core::any::Any;
 use core::ops::Deref;
 
@@ -73,6 +75,10 @@ pub trait DynInspector: Sync {
     fn thread(&self, world: &AnyWorld, id: ProcessId) -> Vec<(ProcessId, Time)>;
     /// See [`crate::Render::featured_path`].
     fn featured_path(&self, _world: &AnyWorld) -> Option<FeaturedPath> {
+        None
+    }
+    /// See [`crate::Render::bar_chart`].
+    fn bar_chart(&self, _world: &AnyWorld) -> Option<BarChart> {
         None
     }
     /// Returns the index of a node's style in a colour scheme, or `None` if the node is down.
@@ -156,6 +162,10 @@ impl<P: Spec> DynInspector for Erased<P> {
 
     fn featured_path(&self, world: &AnyWorld) -> Option<FeaturedPath> {
         P::featured_path(world.typed())
+    }
+
+    fn bar_chart(&self, world: &AnyWorld) -> Option<BarChart> {
+        P::bar_chart(world.typed())
     }
 
     fn aspect_of(&self, world: &AnyWorld, aspect: usize, id: ProcessId) -> Option<u8> {

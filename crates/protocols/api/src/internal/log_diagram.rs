@@ -1,21 +1,25 @@
 //! What the figures of the replicated logs share: their entries, quorums and leases, and the sentences about them.
 
-use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::kv::{Store, Value};
-use crate::blocks::why::{comma_list, node_text, nodes, number};
+use crate::blocks::why::{comma_list, local_time, node_text, number};
 use crate::diagram::DiagramContext;
 use crate::internal::kv_labels;
+use crate::internal::timeline_diagram::duration;
 use crate::operations::in_words;
 use crate::spec::{EpochName, Spec};
-use consistory_kernel::{AnyWorld, Flight, ProcessId, World};
-use consistory_scene::diagram::{Alert, Arrangement, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
+use consistory_kernel::{AnyWorld, Flight, MS, ProcessId, Time, World};
+use consistory_scene::diagram::{Arrangement, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Text, Tone};
 use core::ops::Range;
+
+pub use super::released::{applied_alert, entries_alert, entry_alert, lease, stale_read_alert};
 
 /// The number of operations after a read for which the cards show what they would read.
 const RECENT_OPERATIONS: usize = 16;
 /// The number of elections for whose entries the cards of a ring have room.
 const ELECTIONS_MAX: u32 = 4;
+/// How often a diagram with the bar of a lease is redrawn.
+pub const LEASE_INTERVAL: Option<Time> = Some(10 * MS);
 /// The greatest length of a summary of a store, in characters.
 const SUMMARY_MAX: usize = 12;
 
@@ -60,6 +64,10 @@ impl<P: Spec> LogSource<P> {
             [cx.world, end].iter().all(|world| world.client(*id).is_some_and(|client| client.serial == 0))
         };
         logs.idle = cx.clients().filter(is_idle).collect();
+        for before in cx.before_crashes() {
+            let entries = logs.logs.iter().flat_map(|log| self.last_entries(before.typed(), log.id));
+            logs.forgotten.extend(entries.filter(|entry| entry.is_committed));
+        }
         logs
     }
 
@@ -211,13 +219,12 @@ pub fn phases(keys: &[&'static str], current: Option<usize>) -> Vec<Remark> {
     keys.iter().enumerate().flat_map(phase).skip(1).collect()
 }
 
-/// Describes a leader's lease. Only a missing one stands out.
-pub fn lease(is_valid: bool) -> Remark {
-    if is_valid {
-        detail(Text::key("diagram.log.lease"))
-    } else {
-        Remark::new(Text::key("diagram.log.no_lease"), Tone::Neutral)
-    }
+/// Describes a leader's lease of a `length`, which lasts `until` a time on its own clock. It is `None` if it is not valid.
+pub fn lease_bar(world: &AnyWorld, id: ProcessId, until: Option<Time>, length: Time) -> Remark {
+    let Some(until) = until else { return Remark::new(Text::key("diagram.log.no_lease"), Tone::Bad) };
+    let left = until.saturating_sub(local_time(world, id)).min(length);
+    let time = Arg::Text(Box::new(duration(left / MS * MS)));
+    Remark::new(Text::key("diagram.log.lease_left").with("time", time), Tone::Good).counting_down(left, length)
 }
 
 /// Returns whether a client has read recently, so that it matters what each node would return.
@@ -271,30 +278,4 @@ pub fn commit_note(matrix: &Matrix, leader: &MatrixRow, commit: u32, quorum: usi
 /// Returns a text with the arguments `node` and `other`.
 pub fn pair_text(key: &'static str, node: ProcessId, other: ProcessId) -> Text {
     node_text(key, node).with("other", Arg::Process(other))
-}
-
-/// Returns an alert about the entries of two nodes at an index. Its arguments are `node`, `other` and `index`.
-pub fn entries_alert(key: &'static str, node: ProcessId, other: ProcessId, index: u32) -> Alert {
-    let sentence = pair_text(key, node, other).with("index", number(index));
-    Alert::new(sentence).marking([entry_key(node, index), entry_key(other, index)])
-}
-
-/// Returns an alert about one node's entry. Its arguments are `node` and `index`.
-pub fn entry_alert(key: &'static str, node: ProcessId, index: u32) -> Alert {
-    Alert::new(node_text(key, node).with("index", number(index))).marking([entry_key(node, index)])
-}
-
-/// Returns the alert of two entries applied at one index: with the key `by_two` if two nodes applied them, and `by_one`
-/// if the same node did.
-pub fn applied_alert(applied: &AppliedLog, by_two: &'static str, by_one: &'static str) -> Option<Alert> {
-    Some(match applied.first_conflict()? {
-        (node, index, Some(other)) => entries_alert(by_two, node, other, index).marking([other]),
-        (node, index, None) => entry_alert(by_one, node, index),
-    })
-}
-
-/// Returns the alert of a read from a state with the entries up to `applied`, but without the write at `missing`.
-pub fn stale_read_alert(world: &AnyWorld, node: ProcessId, applied: u32, missing: u32) -> Alert {
-    let sentence = node_text("diagram.log.stale_read", node).with("index", number(applied));
-    Alert::new(sentence.with("missing", number(missing))).marking(nodes(world).map(|id| entry_key(id, missing)))
 }

@@ -6,7 +6,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::why::{names, node_text, number};
 use crate::diagram::{DiagramContext, PastNote, PastStep};
 use crate::message_style::StyledMessage;
-use crate::spec::Spec;
+use crate::spec::{ClientOp, Spec};
 use consistory_kernel::{Body, Fact, MessageId, NodeSet, ProcessId, Protocol, StepId, StepKind, World};
 use consistory_scene::diagram::{Bracket, CardDetail, Chip, Coordinator, Diagram, Replicas};
 use consistory_scene::{Arg, Message, Text, Tone};
@@ -91,6 +91,36 @@ pub fn current<'a>(starts: impl Iterator<Item = PastNote<'a>>, mut busy: NodeSet
         }
     }
     current
+}
+
+/// Does the same as [`current`] for operations on keys, all of which are on the key of the first. That is the selected
+/// client's, or else one on the `preferred` key, or else the latest.
+pub fn current_of_one_key<'a, P: Protocol>(
+    cx: &DiagramContext<'a, P>,
+    is_start: &dyn Fn(&PastNote<'_>) -> bool,
+    preferred: Option<Key>,
+    busy: NodeSet,
+) -> Vec<PastNote<'a>> {
+    let starts = || cx.notes().filter(is_start);
+    let selected = cx.selected_client().and_then(|id| starts().find(|note| note.process("client") == Some(id)));
+    let first = selected.or_else(|| preferred.and_then(|key| starts().find(|note| key_of(note) == Some(key))));
+    let mut current = current(first.into_iter().chain(starts()), busy);
+    let key = current.first().and_then(key_of);
+    current.retain(|start| key_of(start) == key);
+    current
+}
+
+/// Names the first of the operations that `starts` begin, if another one is under way.
+pub fn following<P: Protocol<Op: ClientOp>>(
+    cx: &DiagramContext<'_, P>,
+    diagram: Diagram,
+    starts: &[PastNote<'_>],
+) -> Diagram {
+    let shown: Vec<ProcessId> = starts.iter().filter_map(|start| start.process("client")).collect();
+    let followed = starts.first().zip(shown.first()).and_then(|(start, client)| {
+        cx.operations().find(|operation| operation.client == *client && operation.invoked_at <= start.time())
+    });
+    cx.following(diagram, followed, &shown)
 }
 
 /// Returns the bracket of a quorum, which counts its members until there are enough.

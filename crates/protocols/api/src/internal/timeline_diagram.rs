@@ -1,7 +1,7 @@
 //! Shared code for diagrams along a time axis: the recent steps, the visible time, and when nodes were down or paused.
 
 use crate::Render;
-use crate::diagram::{DiagramContext, PastNote, PastOperation, PastStep};
+use crate::diagram::{DiagramContext, PastNote, PastOperation, PastPartition, PastStep};
 use crate::message_style::StyledMessage;
 use crate::spec::ClientOp;
 use consistory_kernel::{AnyWorld, MS, MessageId, ProcessId, ProcessStatus, StepId, StepKind, Time, notes};
@@ -39,6 +39,8 @@ pub struct History<'a> {
     pub steps: Vec<PastStep<'a>>,
     /// Their notes, the oldest first.
     pub notes: Vec<PastNote<'a>>,
+    /// Their partitions, the oldest first.
+    pub partitions: Vec<PastPartition>,
     /// The time of the oldest step, and the diagram's present.
     pub since: Time,
     pub now: Time,
@@ -59,7 +61,7 @@ impl<'a> History<'a> {
         steps.reverse();
         let notes = steps.iter().flat_map(|step| step.notes()).collect();
         let since = steps.first().map_or(0, |step| step.record.time);
-        Self { steps, notes, since, now: cx.now(), end: cx.end().time() }
+        Self { steps, notes, partitions: cx.partitions(), since, now: cx.now(), end: cx.end().time() }
     }
 
     /// Returns the step that sent the message, or armed the timer, of `step`.
@@ -166,13 +168,13 @@ impl TimeAxis {
             self.lanes.flight(id, sent, ended);
             let stroke = style(step);
             count += usize::from(stroke.is_some());
-            match stroke {
-                Some(_) if record.kind == StepKind::Lose => self.lanes.lost_message(sent, ended),
-                Some(stroke) => {
+            match (stroke, step.loss(&history.partitions)) {
+                (Some(_), Some(loss)) => self.lanes.lost_by(loss, id, sent, ended),
+                (Some(stroke), None) => {
                     self.lanes.message(sent, ended, stroke, None);
                     self.lanes.carry(id);
                 }
-                None => {}
+                (None, _) => {}
             }
         }
     }
@@ -203,7 +205,7 @@ impl TimeAxis {
         }
     }
 
-    /// Adds the outages, the messages in flight and the present, and returns the lanes.
+    /// Adds the outages, the partitions, the messages in flight and the present, and returns the lanes.
     pub fn finish(mut self, history: &History<'_>, world: &AnyWorld) -> Lanes {
         for id in world.process_ids() {
             let Some(lane) = self.lanes.lane_of(id) else { continue };
@@ -215,6 +217,9 @@ impl TimeAxis {
                 };
                 self.lanes.labelled_span(lane, outage.during, chip);
             }
+        }
+        for partition in &history.partitions {
+            self.lanes.partition(partition.on_axis(&|_, time| time));
         }
         self.add_flights(world);
         self.lanes.follow(history.now, Text::key("diagram.now"));

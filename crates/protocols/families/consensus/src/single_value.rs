@@ -9,9 +9,15 @@
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
 use consistory_kernel::{Map, MonitorReport, OpKind, Operation, ProcessId, Set, Time};
+use consistory_protocol_api::blocks::labels::listed;
 use consistory_protocol_api::blocks::why::node_text;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::{ClientOp, ConsensusProperty, Property};
+use consistory_scene::diagram::Alert;
 use consistory_scene::{Arg, Text};
+
+/// The greatest length of a list of the proposed values, in characters.
+const PROPOSALS_LENGTH_MAX: usize = 16;
 
 /// A client's request to decide on this value. The response is the value that was decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -225,6 +231,11 @@ impl Consensus {
         self.proposed.contains(&value)
     }
 
+    /// Lists the first few values that clients have proposed.
+    pub(crate) fn proposed_values(&self) -> Arg {
+        Arg::Plain(listed(&self.proposed, PROPOSALS_LENGTH_MAX))
+    }
+
     /// Returns when the first proposal arrived.
     pub fn first_proposed_at(&self) -> Option<Time> {
         self.first_proposed_at
@@ -240,6 +251,20 @@ impl Consensus {
     pub fn has_terminated(&self, mut up: impl Iterator<Item = bool>) -> bool {
         !self.decisions.is_empty() && up.all(|has_decided| has_decided)
     }
+}
+
+/// Adds the conflict of a decision on the sentence's `value`, which no client has proposed.
+pub(crate) fn invented(alert: Alert, consensus: &Consensus) -> Alert {
+    alert.between(
+        "consensus.conflict.invented",
+        fact("consensus.conflict.proposed", consensus.proposed_values()),
+        stated("consensus.conflict.decided", "value"),
+    )
+}
+
+/// Adds the conflict of a node that has decided twice. `values` are the names of the sentence's arguments.
+pub(crate) fn changed(alert: Alert, [first, later]: [&'static str; 2]) -> Alert {
+    alert.between("consensus.conflict.changed", stated("conflict.first", first), stated("conflict.later", later))
 }
 
 /// Returns the claim that process `id` knows `value` to be the decision.

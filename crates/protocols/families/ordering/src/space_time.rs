@@ -4,10 +4,11 @@
 //! The diagram's rows are not a time scale. An event takes the first row that is after its causes and not before any
 //! earlier event, so that a pause takes no room and a burst stays legible.
 
-use consistory_kernel::{AnyWorld, Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, Time, World};
+use consistory_kernel::{Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, Time, World};
 use consistory_protocol_api::blocks::why::nodes;
-use consistory_scene::diagram::{Chip, LaneEvent, LaneMessage, LanePoint, SpaceTime, Stroke};
-use consistory_scene::{Text, Tone};
+use consistory_protocol_api::diagram::{DiagramContext, PastPartition, sides};
+use consistory_scene::diagram::{Chip, LaneEvent, LaneMessage, LanePartition, LanePoint, SpaceTime, Stroke};
+use consistory_scene::{Loss, Text, Tone, separates};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -206,14 +207,15 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
     /// Draws a lane per node with its messages and outages, but without events, and with room for the events of `end`.
     /// `traced` are the messages in flight of the kinds that the trace records.
     /// `outage_words` are the keys that label a crash and a restart.
-    pub(super) fn lanes(
+    pub(super) fn lanes<P: Protocol>(
         &self,
         end: &Self,
-        world: &AnyWorld,
+        cx: &DiagramContext<'_, P>,
         traced: &[MessageId],
         outage_words: [&'static str; 2],
         style: impl Fn(&TraceMessage<M>) -> Trail,
     ) -> SpaceTime {
+        let world = cx.world;
         let pending = self
             .messages()
             .filter(|message| message.received.is_none() && world.flights().any(|flight| message.is_sent_with(flight)));
@@ -221,6 +223,9 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             pending.map(|message| self.arrival(end, message)).fold(end.row.max(self.row), u64::max).max(LAST_MIN);
         let mut lanes = SpaceTime::new(nodes(world), self.row, last);
         lanes.reserve(end.events().map(|event| (event.node.index(), event.row)));
+        let partitions = cx.partitions();
+        partitions.iter().for_each(|partition| lanes.partition(self.on_rows(partition)));
+        let losses = losses(cx, &partitions);
         let is_between_nodes = |flight: &&Flight| flight.from.0.max(flight.to.0) < world.node_count();
         let mut flights: Vec<&Flight> = world.flights().filter(is_between_nodes).collect();
         flights.sort_by_key(|flight| flight.id);
@@ -229,14 +234,20 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             let arrow =
                 |row, stroke| LaneMessage::new((message.from.index(), message.sent), (message.to.index(), row), stroke);
             let is_own = |flight: &&Flight| message.is_sent_with(flight) && traced.contains(&flight.id);
+            let lost = losses.get(&(message.from, message.to, message.sent_at));
+            // A reliable channel sends its messages again, unless a partition still stops them.
+            let lost = lost.filter(|_| !is_reliable || separates(&sides(world), message.from, message.to));
             lanes.message(if let Some(row) = message.received {
                 arrow(row, stroke).label(label)
             } else if let Some(index) = flights.iter().position(is_own) {
                 arrow(self.arrival(end, message), stroke).in_flight(flights.remove(index).id)
+            } else if let Some((id, loss)) = lost {
+                arrow(message.sent + 1, stroke).lost_by(*loss, *id).label(label)
             } else if is_reliable {
                 arrow(self.arrival(end, message), stroke.dashed()).label(label)
             } else {
-                arrow(message.sent + 1, stroke).lost()
+                // Its loss is older than the steps that a diagram can look back on.
+                continue;
             });
         }
         // The other messages, such as acknowledgements, leave no trail.
@@ -252,6 +263,35 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         }
         lanes
     }
+
+    /// Returns a partition from the row after the events that precede it to the row after those that precede its end.
+    fn on_rows(&self, partition: &PastPartition) -> LanePartition {
+        let (first_step, start) = partition.start;
+        partition.on_axis(&|step, time| {
+            // What happens at the very time of a partition precedes it, and what happens at the time of its end follows that.
+            let row_after = |time| self.events().rfind(|event| event.time <= time).map_or(0, |event| event.row + 1);
+            if step == first_step {
+                return row_after(start);
+            }
+            let last = time.saturating_sub(1).max(start);
+            // A later event may share its row with an earlier one, and may be the receipt of a message from the other side.
+            let later = self.events().find(|event| event.time > last).map_or(u64::MAX, |event| event.row);
+            row_after(last).min(later).max(row_after(start))
+        })
+    }
+}
+
+/// Returns the recent losses, by the sender and the receiver of the message and the time of its send.
+fn losses<P: Protocol>(
+    cx: &DiagramContext<'_, P>,
+    partitions: &[PastPartition],
+) -> Map<(ProcessId, ProcessId, Time), (MessageId, Loss)> {
+    let lost = cx.steps().filter_map(|step| {
+        let loss = step.loss(partitions)?;
+        let sent_at = cx.step(step.record.cause)?.record.time;
+        Some(((step.record.peer, step.record.actor, sent_at), (MessageId(step.record.item), loss)))
+    });
+    lost.collect()
 }
 
 fn event_key((lane, row): LanePoint) -> String {

@@ -5,8 +5,8 @@ use super::{AXIS, LanePoint, Lanes};
 use crate::Rect;
 use crate::chart::fraction;
 use crate::diagram::bracket::DEPTH_MIN;
-use crate::diagram::canvas::{CHIP_HEIGHT, Canvas};
-use crate::diagram::routing::{Division, ROUTE_LENGTH_MIN};
+use crate::diagram::canvas::CHIP_HEIGHT;
+use crate::diagram::routing::ROUTE_LENGTH_MIN;
 use crate::diagram::sizing::Sizing;
 use crate::graphics::scale::{font_size, space};
 use crate::graphics::{LaneGrid, Length, Stack, as_length, whole};
@@ -121,25 +121,5 @@ impl Lanes {
         let has_regular = self.rows.iter().skip(1).any(|row| !row.is_close);
         let thickness = if has_regular { font_size::SMALL + 1.0 + pitch / 7.0 } else { CHIP_HEIGHT };
         Geometry { grid: LaneGrid::listed(plot.left()..plot.right(), rows), head, plot, range, thickness }
-    }
-
-    /// Makes the sides of a partition bands across the timeline, if the lanes of each side are adjacent. Returns the y
-    /// coordinates of the lines between them.
-    pub(super) fn divide(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) -> Vec<f64> {
-        let scene = canvas.sizing.scene;
-        let groups = scene.sides();
-        let side = |(lane, id)| Some((lane, groups.iter().position(|group| group.contains(&id))?));
-        let members: Vec<_> = self.lines.cards().filter_map(side).collect();
-        let bands: Vec<_> = members.chunk_by(|(_, one), (_, other)| one == other).collect();
-        if bands.len() < 2 || bands.len() != groups.len() || members.len() != groups.iter().flatten().count() {
-            return Vec::new();
-        }
-        let firsts = bands[1..].iter().filter_map(|band| band.first());
-        let lines: Vec<f64> = firsts.map(|(lane, _)| geometry.y(lane - 1).midpoint(geometry.y(*lane))).collect();
-        let edges = [&[geometry.plot.top() - TOP], &lines[..], &[geometry.plot.bottom()]].concat();
-        let areas = edges.windows(2).map(|ends| rect.with_top(ends[0]).with_bottom(ends[1]));
-        let largest = (0..bands.len()).rev().max_by_key(|band| bands[*band].len()).unwrap_or(0);
-        canvas.reserved.division = Some(Division::new(scene, areas.collect(), largest));
-        lines
     }
 }

@@ -2,6 +2,7 @@
 
 use super::geometry::Geometry;
 use super::{Lanes, Row};
+use crate::Card;
 use crate::Rect;
 use crate::diagram::Chip;
 use crate::diagram::bracket::DEPTH_MIN;
@@ -93,6 +94,9 @@ impl Row {
         canvas.place(id, name);
         canvas.set_outline(id, rect);
         canvas.set_frame(rect, None);
+        if let Some((tone, card)) = self.border.zip(canvas.sizing.scene.card(id)) {
+            canvas.set_content(Card { tone, ..card.clone() });
+        }
         canvas.cover(rect);
         canvas.reserved.content.push(rect);
         let mut item = canvas.frame_background(id, rect);

@@ -3,16 +3,16 @@
 use super::geometry::Geometry;
 use super::spans::{Span, SpanKind};
 use super::{LanePoint, Lanes};
-use crate::Rect;
 use crate::chart::fraction;
 use crate::diagram::Chip;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::{LABEL_PARTS, Stroke, label_positions, straight};
-use crate::diagram::process_lines::lost_trail;
+use crate::diagram::process_lines::Leg;
 use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
 use crate::graphics::scale::symbol;
 use crate::graphics::{Ink, Item, Shape, as_length};
 use crate::layout::Point;
+use crate::{Loss, Rect};
 use consistory_kernel::MessageId;
 
 /// The arrow of a message.
@@ -23,6 +23,14 @@ pub(super) struct Trail {
     stroke: Stroke,
     label: Option<Chip>,
     carried: Option<MessageId>,
+}
+
+/// A message that did not arrive.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Lost {
+    id: Option<MessageId>,
+    ends: [LanePoint; 2],
+    loss: Loss,
 }
 
 impl Lanes {
@@ -41,9 +49,14 @@ impl Lanes {
         self.flights.push((id, [from, to]));
     }
 
-    /// Adds a message that ends in a cross before it reaches `toward`.
+    /// Adds a message that ends in a cross just before it reaches `toward`.
     pub fn lost_message(&mut self, from: LanePoint, toward: LanePoint) {
-        self.lost.push([from, toward]);
+        self.lost.push(Lost { id: None, ends: [from, toward], loss: Loss::Receiver });
+    }
+
+    /// Adds a message that ends in a cross at the cause of its loss. `toward` is the receiver's lane at the time of the loss.
+    pub fn lost_by(&mut self, loss: Loss, id: MessageId, from: LanePoint, toward: LanePoint) {
+        self.lost.push(Lost { id: Some(id), ends: [from, toward], loss });
     }
 
     /// Labels the trail of a message, if earlier labels leave room.
@@ -63,30 +76,34 @@ impl Lanes {
         })
     }
 
-    /// Draws all messages. `partition` has the y coordinates of the lines at which lost ones end.
-    pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, partition: &[f64]) {
+    pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+        let leg = |message, [from, to]: [LanePoint; 2]| Leg {
+            message,
+            lanes: [from.0, to.0],
+            ends: self.ends(geometry, [from, to]),
+        };
         for (id, ends) in &self.flights {
-            let [start, end] = self.ends(geometry, *ends);
-            let is_short = start.distance(end) < ROUTE_LENGTH_MIN;
-            canvas
-                .routing
-                .along_time
-                .push((*id, if is_short { ends.map(|end| geometry.at(end)) } else { [start, end] }));
+            let mut leg = leg(Some(*id), *ends);
+            if leg.ends[0].distance(leg.ends[1]) < ROUTE_LENGTH_MIN {
+                leg.ends = ends.map(|end| geometry.at(end));
+            }
+            self.lines.add_flight(canvas, &geometry.grid, *id, leg);
         }
         let is_shown = |trail: &&Trail| geometry.shows(if self.has_rounds { trail.from.1 } else { trail.to.1 });
         for trail in self.messages.iter().filter(is_shown) {
             self.paint_trail(canvas, geometry, trail);
         }
-        for ends @ [from, toward] in self.lost.iter().filter(|[from, _]| geometry.shows(from.1)) {
-            let [start, end] = self.ends(geometry, *ends);
-            let crossings = partition.iter().map(|y| (y - start.y) / (end.y - start.y)).filter(|part| *part > 0.0);
-            let at_line = crossings.reduce(f64::min).filter(|part| *part < 1.0);
-            let end = at_line.map_or(geometry.grid.lost_end(start, end), |part| start.toward(end, part));
-            canvas.cover(Rect::square(end, symbol::SMALL_DOT));
-            canvas.add(Layer::Lines, lost_trail(&format!("{}/lost/{from:?}/{}", self.key, toward.0), start, end));
+        let mut lost_ends = Vec::new();
+        for Lost { id, ends: ends @ [from, toward], loss } in
+            self.lost.iter().filter(|lost| geometry.shows(lost.ends[0].1))
+        {
+            let key = format!("{}/lost/{from:?}/{}", self.key, toward.0);
+            lost_ends.push((ends, self.lines.paint_lost(canvas, &geometry.grid, &key, leg(*id, *ends), *loss)));
         }
         for (ends @ [from, to], label) in self.trail_labels.iter().filter(|([from, _], _)| geometry.shows(from.1)) {
-            let [start, end] = self.ends(geometry, *ends);
+            // The label of a lost message stays on the part of its way that it has covered.
+            let lost = lost_ends.iter().find(|(own, _)| *own == ends);
+            let [start, end] = lost.map_or(self.ends(geometry, *ends), |(_, drawn)| *drawn);
             // Near its sender, the label of a request is at another height than that of the response.
             let near = 1.0 / as_length(3 * from.0.abs_diff(to.0).max(1));
             let width = label.natural_width(canvas);
@@ -103,11 +120,13 @@ impl Lanes {
         let hidden = fraction(geometry.range.start.saturating_sub(from.1), to.1.saturating_sub(from.1));
         let start = Point { y: start.toward(end, hidden).y, ..start };
         let is_stub = hidden > 0.0 && end.x - start.x < ROUTE_LENGTH_MIN;
-        if is_stub || start.distance(end) < symbol::ARROWHEAD {
+        if is_stub || start.distance(end) < symbol::ARROWHEAD || carried.is_some_and(|id| canvas.is_stopped(id)) {
             return;
         }
-        let curve = straight(start, end);
         let key = format!("{}/message/{from:?}/{}", self.key, to.0);
+        let leg = Leg { message: *carried, lanes: [from.0, to.0], ends: [start, end] };
+        let start = self.lines.delivered(canvas, &geometry.grid, &key, leg);
+        let curve = straight(start, end);
         let mut item = Item::new(&key, Rect::around_points(&curve));
         stroke.draw(&mut item, curve, true);
         if geometry.shows(from.1) {

@@ -9,7 +9,7 @@ mod messages;
 mod spans;
 
 use super::block::{Element, into_block};
-use super::process_lines::{Head, ProcessLines};
+use super::process_lines::{Head, LanePartition, ProcessLines};
 use super::{Bracket, Chip, Gestures, Stroke};
 use crate::diagram::canvas::{CHARACTER, Canvas};
 use crate::diagram::sizing::Sizing;
@@ -48,7 +48,7 @@ pub struct Lanes {
     messages: Vec<messages::Trail>,
     trail_labels: Vec<([LanePoint; 2], Chip)>,
     flights: Vec<(MessageId, [LanePoint; 2])>,
-    lost: Vec<[LanePoint; 2]>,
+    lost: Vec<messages::Lost>,
     cuts: Vec<(Vec<LanePoint>, Stroke, Option<Chip>)>,
 }
 
@@ -57,6 +57,7 @@ struct Row {
     is_close: bool,
     held: Option<Vec<Chip>>,
     lock: Option<Tone>,
+    border: Option<Tone>,
 }
 
 impl Lanes {
@@ -98,6 +99,13 @@ impl Lanes {
         }
     }
 
+    /// Sets the colour of the border of a card that [holds chips](Self::hold), in place of the card's own.
+    pub fn border(&mut self, lane: usize, tone: Tone) {
+        if let Some(row) = self.rows.get_mut(lane) {
+            row.border = Some(tone);
+        }
+    }
+
     /// Marks a quorum beside the cards. Its room is reserved even while it has no members.
     pub fn quorum(&mut self, bracket: Bracket) {
         self.quorum = Some(bracket);
@@ -106,6 +114,11 @@ impl Lanes {
     /// Adds a line across the lanes, such as a cut, a recovery line or the present.
     pub fn cut(&mut self, points: impl IntoIterator<Item = LanePoint>, stroke: Stroke, label: Option<Chip>) {
         self.cuts.push((points.into_iter().collect(), stroke, label));
+    }
+
+    /// Adds a partition. One that is not added is drawn from the present on.
+    pub fn partition(&mut self, partition: LanePartition) {
+        self.lines.partitions.push(partition);
     }
 
     /// Lets the user issue statements with gestures on the lanes that are headed by cards.
@@ -160,13 +173,14 @@ impl Element for Lanes {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let geometry = self.geometry(&canvas.sizing, rect);
-        let partition = self.divide(canvas, &geometry, rect);
+        let present = self.present.unwrap_or(geometry.range.start);
+        self.lines.paint_partitions(canvas, &geometry.grid, &|time| geometry.x(time), present);
         canvas.reserved.timelines.push(geometry.plot);
         self.paint_heads(canvas, &geometry, rect);
         self.paint_axis(canvas, &geometry, rect);
         self.paint_spans(canvas, &geometry);
         self.paint_marks(canvas, &geometry);
-        self.paint_messages(canvas, &geometry, &partition);
+        self.paint_messages(canvas, &geometry);
         self.paint_cuts(canvas, &geometry, rect);
         self.describe(canvas, &geometry);
     }

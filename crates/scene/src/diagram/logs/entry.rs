@@ -30,7 +30,7 @@ pub struct Entry {
     pub index: u32,
     /// The colour of its epoch.
     pub tone: Tone,
-    /// Solid if its node knows it to be committed, and otherwise dashed.
+    /// Whether its node knows it to be committed. It is then filled.
     pub is_committed: bool,
     /// Whether a client has requested it, unlike a no-op.
     pub is_requested: bool,
@@ -80,6 +80,18 @@ impl Entry {
     /// Returns the key of the slot at an index of a node's log, by which an alert marks it.
     pub fn key(id: ProcessId, index: u32) -> String {
         format!("log/{}/{index}", id.0)
+    }
+
+    /// Returns the longest wording of its command.
+    #[doc(hidden)]
+    pub fn command(&self) -> Option<&Text> {
+        self.commands.first()
+    }
+
+    /// Returns the longest wording of its epoch, if it has one.
+    #[doc(hidden)]
+    pub fn epoch_name(&self) -> Option<&Text> {
+        self.epochs.first()
     }
 
     /// Returns whether it has the same command as another entry.
@@ -222,6 +234,15 @@ pub(super) fn remark_on(item: &mut Item, label: EntryLabel, wordings: &[String])
     let Some((remark, first)) = wordings.iter().find(fits).zip(item.texts.first().cloned()) else { return };
     item.texts.clear();
     write_two_lines(item, first.text, first.font, remark.clone(), first.ink);
+}
+
+/// Turns an uncommitted entry into one that is committed, although its node does not know that: its outline is solid.
+pub(super) fn outline_solidly(item: &mut Item) {
+    for shape in item.shapes.iter_mut().filter(|shape| shape.dashes.is_some()) {
+        shape.dashes = None;
+        shape.fill = shape.fill.map(|(ink, _)| (ink, opacity::TINT));
+        shape.stroke = shape.stroke.map(|(ink, _)| (ink, line::THICK));
+    }
 }
 
 /// Makes the outline and the second line of an entry red.

@@ -3,7 +3,7 @@
 use super::{Logs, Remark};
 use crate::diagram::canvas::Canvas;
 use crate::graphics::card_parts::{background, border, cross, cross_in, tag};
-use crate::graphics::scale::{client, font_size, height, line, radius, space};
+use crate::graphics::scale::{client, font_size, height, line, opacity, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark};
 use crate::layout::Point;
 use crate::{Arg, Card, Emphasis, Rect, Status, Text, TimerArc, Tone};
@@ -51,7 +51,7 @@ impl<'c, 'a> Heading<'c, 'a> {
         if remark.is_none() {
             rest = self.badge(rest, Font::HEADING);
         }
-        let timer = if remark.is_some() { self.card.timer.as_ref() } else { self.discussed_timer() };
+        let timer = if remark.is_some() { self.card.timer.as_ref() } else { self.shown_timer() };
         if timer.is_some() {
             self.timer(Rect { height: space::M, ..rest.left_part(BAR.min(rest.width)) });
             rest = rest.with_left(rest.left() + BAR + space::M);
@@ -71,7 +71,7 @@ impl<'c, 'a> Heading<'c, 'a> {
     pub(super) fn small(mut self, area: Rect) {
         let has_one_line = area.width >= ONE_LINE_WIDTH;
         let role_height = if !has_one_line && area.height >= 2.0 * height::LINE { font_size::NAME } else { 0.0 };
-        let has_bar = area.height >= height::ROW + role_height && self.discussed_timer().is_some();
+        let has_bar = area.height >= height::ROW + role_height && self.shown_timer().is_some();
         let bar_height = if area.height >= TALL { space::XL } else { space::M };
         let [first, second, bar] = area.lines([height::LINE, role_height, if has_bar { bar_height } else { 0.0 }]);
         let size = if area.height >= client::HEIGHT { font_size::NAME } else { font_size::BODY };
@@ -86,6 +86,14 @@ impl<'c, 'a> Heading<'c, 'a> {
         }
         if self.card.status == Status::Crashed {
             self.cross(rest);
+        } else if role_height == 0.0 && !has_one_line && self.card.has_notable_role() {
+            let line = rest.with_right(rest.right() + space::XS);
+            if Font::REGULAR.fits(&self.brief_role(), line.width) {
+                self.role(line, font_size::SMALL);
+            } else {
+                self.badge(rest, Font::REGULAR);
+                self.role_tag();
+            }
         } else {
             self.badge(rest, Font::REGULAR);
         }
@@ -116,6 +124,9 @@ impl<'c, 'a> Heading<'c, 'a> {
             below = below.with_top(below.top() + line_height);
         } else {
             self.name(first, font_size::BODY, 0.0);
+            if self.card.has_notable_role() {
+                self.role_tag();
+            }
         }
         let fact = fact.filter(|fact| below.height < height::TEXT || !self.fact(fact, below.top_part(font_size::NAME)));
         if self.card.status == Status::Crashed {
@@ -145,12 +156,26 @@ impl<'c, 'a> Heading<'c, 'a> {
         fact
     }
 
+    /// Returns the role without what it has in parentheses, which is a detail.
+    fn brief_role(&self) -> String {
+        let text = self.canvas.translate(&self.card.shown_role());
+        text.split(['(', '（']).next().unwrap_or_default().trim_end().to_owned()
+    }
+
+    /// Draws the role on the top edge of a card that has no room for it.
+    fn role_tag(&mut self) {
+        let card = self.item.bounds;
+        let tag = tag(self.brief_role(), self.card.running_tone(), card.left(), card.top() - space::M);
+        self.canvas.cover(tag.bounds);
+        self.canvas.add_to_face(self.card.id, Item { key: "role".to_owned(), ..tag });
+    }
+
     /// Writes a fact in a line, and returns whether it fits.
     fn fact(&mut self, fact: &Remark, line: Rect) -> bool {
         let text = self.canvas.translate(&fact.text);
         let size = if line.width >= LARGEST_DIAL_WIDTH { font_size::BODY } else { font_size::SMALL };
         let font = Font { size, is_bold: fact.tone == Tone::Bad };
-        let fits = font.fits(&text, line.width);
+        let fits = font.fits(&text, line.width) && fact.remaining().is_none();
         if fits {
             self.item.write_from_left(text.clone(), line, font, fact.ink());
             self.canvas.describe(text);
@@ -158,9 +183,9 @@ impl<'c, 'a> Heading<'c, 'a> {
         fits
     }
 
-    /// Returns the timer of a row, unless a step of the walkthrough is about something else.
-    fn discussed_timer(&self) -> Option<&'c TimerArc> {
-        self.card.timer.as_ref().filter(|_| self.canvas.is_discussed("figure.words.timers"))
+    /// Returns the timer of a row, unless a step of the walkthrough leaves it out.
+    fn shown_timer(&self) -> Option<&'c TimerArc> {
+        self.card.timer.as_ref().filter(|_| self.canvas.step.keeps("timers"))
     }
 
     fn name_and_role(&mut self, line: Rect, is_largest: bool) {
@@ -188,9 +213,7 @@ impl<'c, 'a> Heading<'c, 'a> {
             self.item.write_centred(text, pill.centre, font, Ink::Upon(card.tone));
             return pill.right();
         }
-        // What a role has in parentheses is a detail.
-        let brief = text.split(['(', '（']).next().unwrap_or_default().trim_end();
-        let shown = if Font::REGULAR.fits(&text, line.width) { &text } else { brief };
+        let shown = &if Font::REGULAR.fits(&text, line.width) { text } else { self.brief_role() };
         let is_plain = card.emphasis == Emphasis::Plain && card.status == Status::Up;
         let font = Font { size, is_bold: !is_plain }.shrunk_to_fit(shown, line.width);
         let text = self.canvas.fitted(shown, font, line.width);
@@ -231,7 +254,12 @@ pub(super) fn paint_tags(canvas: &mut Canvas<'_>, card: &Card, fact: Option<&Rem
     let mut free = rect.left();
     for remark in faults.chain(fact.cloned()) {
         let text = canvas.translate(&remark.text);
-        let item = tag(text.clone(), remark.tone, left, rect.top() - space::XS);
+        let mut item = tag(text.clone(), remark.tone, left, rect.top() - space::XS);
+        if let Some(part) = remark.remaining() {
+            let inner = item.bounds.centred().expanded(-1.0);
+            let bar = Shape::rounded(inner.left_part(part * inner.width), inner.height / 2.0);
+            item.shapes.push(bar.shaded(Ink::Tone(remark.tone), opacity::PALE));
+        }
         left = item.bounds.right() + space::XS;
         if item.bounds.right() <= canvas.view().right() {
             free = left + space::XS;

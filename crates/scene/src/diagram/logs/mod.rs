@@ -95,8 +95,10 @@ pub struct Remark {
     shorter: Option<Text>,
     tone: Tone,
     is_strong: bool,
-    /// The key of the words of which a step must have one for it to be shown.
-    topic: Option<&'static str>,
+    /// The detail that a step must declare for it to be shown.
+    detail: Option<&'static str>,
+    /// What is left of a time, and the whole of it.
+    countdown: Option<[u64; 2]>,
 }
 
 impl Logs {
@@ -135,8 +137,23 @@ impl Logs {
         if self.is_store {
             return None;
         }
-        let known = self.logs.iter().filter_map(|log| log.entry(index)).find(|entry| entry.is_committed);
-        known.or_else(|| self.forgotten.iter().find(|entry| entry.index == index))
+        self.known_committed(index).or_else(|| self.forgotten.iter().find(|entry| entry.index == index))
+    }
+
+    /// Returns the entry at an index of which a node knows that it is committed.
+    fn known_committed(&self, index: u32) -> Option<&Entry> {
+        self.logs.iter().filter_map(|log| log.entry(index)).find(|entry| entry.is_committed && !self.is_store)
+    }
+
+    /// Returns the boundaries. While no leader has one, the committed entries still have theirs.
+    fn shown_boundaries(&self) -> Vec<Boundary> {
+        let without_leader = || {
+            let shown = self.end().saturating_sub(Self::WINDOW).max(self.first_index)..self.end();
+            let last = shown.map_while(|index| self.committed(index)).last()?;
+            let has_copy = |log: &&Log| log.entry(last.index).is_some_and(|entry| entry.is_copy_of(last));
+            Some(Boundary::new(self.logs.iter().find(has_copy)?.id, last.index + 1, Text::key("figure.committed")))
+        };
+        if self.boundaries.is_empty() { without_leader().into_iter().collect() } else { self.boundaries.clone() }
     }
 
     /// Returns the index after the end of the longest log.
@@ -207,7 +224,7 @@ impl Log {
 impl Remark {
     /// Creates a remark. With [`Tone::Muted`] it is a detail, which a small card leaves out.
     pub fn new(text: Text, tone: Tone) -> Self {
-        Self { text, shorter: None, tone, is_strong: false, topic: None }
+        Self { text, shorter: None, tone, is_strong: false, detail: None, countdown: None }
     }
 
     /// Adds a shorter wording, for where a row has little room.
@@ -222,10 +239,21 @@ impl Remark {
         Self { is_strong: true, ..self }
     }
 
-    /// Leaves it out of the steps of a walkthrough that have none of the words of a key, which are separated by `|`.
+    /// Leaves it out of the steps of a walkthrough that have a declaration without this detail after `show`.
     #[must_use]
-    pub fn about(self, words: &'static str) -> Self {
-        Self { topic: Some(words), ..self }
+    pub fn about(self, detail: &'static str) -> Self {
+        Self { detail: Some(detail), ..self }
+    }
+
+    /// Adds a bar that shows what is `left` of a `whole`, such as the time of a lease.
+    #[must_use]
+    pub fn counting_down(self, left: u64, whole: u64) -> Self {
+        Self { countdown: Some([left.min(whole), whole]), ..self }
+    }
+
+    /// Returns the part of its bar that is filled, if it has one.
+    fn remaining(&self) -> Option<f64> {
+        self.countdown.map(|[left, whole]| crate::chart::fraction(left, whole))
     }
 
     /// Returns the longest wording that fits a width, in the larger of `font` and the smallest font in which it does.

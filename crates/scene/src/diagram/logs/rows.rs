@@ -3,7 +3,7 @@
 use super::Detours;
 use super::heading::{Heading, main_fact, paint_tags};
 use super::sides::{Side, Sides};
-use super::{EntryLabel, Log, Logs, Slots, pills, requests};
+use super::{EntryLabel, Log, Logs, Remark, Slots, pills, requests};
 use crate::diagram::bracket;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::routing::{Columns, Division};
@@ -152,7 +152,9 @@ impl<'a> Rows<'a> {
 
     /// Returns the height of the band around a partition line.
     fn divider(&self) -> f64 {
-        if self.has_large_texts() { height::TWO_LINES } else { height::ROW }
+        let least = if self.has_large_texts() { height::TWO_LINES } else { height::ROW };
+        // The messages that it stops are read on both sides of the line.
+        (self.gap + height::LINE).min(self.row + space::M).max(least)
     }
 
     fn pill_height(&self) -> f64 {
@@ -256,11 +258,23 @@ impl<'a> Rows<'a> {
         }
         self.paint_margin(canvas);
         if self.sides.is_divided() {
-            let margin = (self.divider() / 2.0 - space::L).min(canvas.view().right() - area.right());
-            let areas = areas.into_iter().map(|own| own.expanded(margin)).collect();
-            canvas.reserved.division = Some(Division::new(canvas.sizing.scene, areas, self.sides.largest()));
+            self.divide(canvas, area, &areas);
         }
         self.set_routing(canvas, area, slots, boundaries);
+    }
+
+    /// Gives the sides their areas. The lines between them also cross the detours around the rows.
+    fn divide(&self, canvas: &mut Canvas<'_>, area: Rect, sides: &[Rect]) {
+        let margin = (self.divider() / 2.0 - space::L).min(canvas.view().right() - area.right());
+        let areas = sides.iter().map(|own| own.expanded(margin)).collect();
+        let across = area.with_left(area.left() - self.margin).expanded(SIDE_DETOUR + space::L).clipped(canvas.view());
+        let line = |pair: &[Rect]| Rect {
+            centre: Point { y: pair[0].bottom().midpoint(pair[1].top()), ..across.centre },
+            height: 0.0,
+            ..across
+        };
+        let division = Division::new(canvas.sizing.scene, areas, self.sides.largest());
+        canvas.reserved.division = Some(Division { lines: sides.windows(2).map(line).collect(), ..division });
     }
 
     fn paint_open_pills(&self, canvas: &mut Canvas<'_>, band: Rect) {
@@ -285,8 +299,8 @@ impl<'a> Rows<'a> {
         if self.sides.is_divided() {
             title = title.with_left(side.paint_title(canvas, self.logs, title, self.font_size()) + space::XL);
         }
-        let boundary =
-            self.logs.boundaries.iter().find(|boundary| side.logs.iter().any(|log| log.id == boundary.owner))?;
+        let boundaries = self.logs.shown_boundaries();
+        let boundary = boundaries.iter().find(|boundary| side.logs.iter().any(|log| log.id == boundary.owner))?;
         let extent = match below {
             Some(below) => below.with_top(title.bottom() - space::M),
             None => own.with_top(title.top()).with_bottom(own.bottom() + space::S),
@@ -462,7 +476,10 @@ impl<'a> Rows<'a> {
 
 fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
     let font = Font::sized(if area.height >= MEDIUM_ROW { font_size::BODY } else { font_size::SMALL });
-    let shown = log.facts.iter().filter(|fact| fact.topic.is_none_or(|words| canvas.is_discussed(words)));
+    let shown = log.facts.iter().filter(|fact| fact.detail.is_none_or(|detail| canvas.step.keeps(detail)));
+    if let Some((fact, part)) = shown.clone().find_map(|fact| Some((fact, fact.remaining()?))) {
+        return paint_countdown(canvas, log, fact, part, area);
+    }
     let facts: Vec<_> = shown.take(if area.height >= 2.0 * height::TEXT + space::XXS { 2 } else { 1 }).collect();
     let mut item = Item::at("facts", area);
     for (index, fact) in facts.iter().enumerate() {
@@ -470,5 +487,18 @@ fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
         let y = from_middle(index, facts.len(), font.line_height());
         item.write(text, Point { x: space::L - area.width / 2.0, y }, font, Align::Start, fact.ink());
     }
+    canvas.add_to_face(log.id, item);
+}
+
+/// Draws a fact above a bar that is filled to a part.
+fn paint_countdown(canvas: &mut Canvas<'_>, log: &Log, fact: &Remark, part: f64, area: Rect) {
+    let mut item = Item::at("facts", area);
+    let thickness = (area.height - height::LINE).clamp(space::XS, space::XL);
+    let [line, bar] =
+        area.centred().with_left(space::L - area.width / 2.0).lines([height::TEXT + space::XXS, thickness]);
+    let (text, font) = fact.fitted(canvas, Font::BOLD, line.width);
+    item.write_from_left(text, line, font, fact.ink());
+    item.shapes.push(Shape::rounded(bar, thickness / 2.0).filled(Ink::Line));
+    item.shapes.push(Shape::rounded(bar.left_part(part * bar.width), thickness / 2.0).filled(Ink::Tone(fact.tone)));
     canvas.add_to_face(log.id, item);
 }

@@ -3,7 +3,7 @@
 use super::{Log, Logs};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::graphics::{Font, Ink, Item};
-use crate::{Arg, Rect, Scene, Text};
+use crate::{Arg, Rect, Scene, Status, Text};
 use consistory_kernel::ProcessId;
 
 /// With more sides than this, the cards stay in place.
@@ -62,13 +62,19 @@ impl<'a> Sides<'a> {
 }
 
 impl Side<'_> {
-    /// Says whether the side has a majority, from the left of a line. Returns the x coordinate at which that ends.
+    /// Says whether the side has a majority of running voters, from the left of a line. Returns the x coordinate at which that ends.
     pub(super) fn paint_title(&self, canvas: &mut Canvas<'_>, logs: &Logs, line: Rect, size: f64) -> f64 {
         let total = logs.voters.len();
-        let count = self.logs.iter().filter(|log| logs.voters.contains(&log.id)).count();
+        let voters = || self.logs.iter().filter(|log| logs.voters.contains(&log.id));
+        let count = voters().filter(|log| canvas.sizing.scene.status(log.id) == Some(Status::Up)).count();
         let Some(first) = self.logs.first().filter(|_| total > 0) else { return line.left() };
         let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
-        let title = Text::key(if 2 * count > total { "figure.majority" } else { "figure.minority" });
+        let title = Text::key(match (2 * count > total, count == voters().count()) {
+            (true, true) => "figure.majority",
+            (false, true) => "figure.minority",
+            (true, false) => "figure.majority-running",
+            (false, false) => "figure.minority-running",
+        });
         let title = canvas.translate(&title.with("count", number(count)).with("total", number(total)));
         let font = Font::sized(size);
         let shown = canvas.fitted(&title, font, line.width);

@@ -1,6 +1,6 @@
 //! [`Slots`]: the part of the logs that is shown, and where each index is.
 
-use super::entry::{empty_slot, outline_in_red, remark_on};
+use super::entry::{empty_slot, outline_in_red, outline_solidly, remark_on};
 use super::{Entry, EntryLabel, Log, Logs};
 use crate::diagram::canvas::Canvas;
 use crate::graphics::scale::{opacity, radius, space};
@@ -74,7 +74,7 @@ impl Slots {
                     let mut item = self.entry(canvas, logs, log, entry, rect);
                     item.subject = Some(Subject::Entry(log.id, index.into()));
                     name(canvas, logs, log, entry, &key);
-                    let state = Text::key(if entry.is_committed { "figure.committed" } else { "figure.uncommitted" });
+                    let state = State::of(logs, entry).text(is_down);
                     described.push(format!(
                         "{index}: {} ({})",
                         item.title.clone().unwrap_or_default(),
@@ -95,32 +95,30 @@ impl Slots {
         canvas.describe(described.join("; "));
     }
 
-    /// Draws an entry in the light of what is committed at its index. A step that is not about who knows what shows every copy
-    /// of a committed entry as committed.
+    /// Draws an entry: dashed until it is committed, and filled once its node knows that. A node that is down knows nothing,
+    /// so all its committed entries are filled, and all its entries are pale.
     fn entry(&self, canvas: &Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, rect: Rect) -> Item {
         let is_down = canvas.is_down(log.id);
-        let committed = if entry.is_committed { None } else { logs.committed(entry.index) };
-        let is_untold = committed.is_some_and(|committed| entry.is_copy_of(committed));
         let draw = |entry: &Entry| entry.item(&Entry::key(log.id, entry.index), rect, self.label, canvas.translator());
         let word = |key| canvas.translate(&Text::key(key));
         let mut item = draw(entry);
-        let is_replaced = committed.is_some_and(|committed| !entry.has_command_of(committed));
-        if entry.is_lost {
-            return item;
-        } else if is_untold && canvas.has_caption() && (is_down || !canvas.is_mentioned("figure.words.knowledge")) {
-            item = draw(&entry.clone().committed(true));
-        } else if is_untold && !is_down {
-            remark_on(&mut item, self.label, &[word("figure.untold"), word("figure.untold-briefly")]);
-        } else if is_replaced {
-            remark_on(&mut item, self.label, &[word("figure.replaced"), word("figure.replaced-briefly")]);
-            outline_in_red(&mut item);
-            return item;
-        } else if !entry.is_committed && canvas.is_mentioned("figure.words.conflict") && !log.leads(canvas) {
-            let leaders = logs.logs.iter().filter(|other| other.leads(canvas));
-            if leaders.filter_map(|leader| leader.entry(entry.index)).any(|other| !entry.is_copy_of(other)) {
+        match State::of(logs, entry) {
+            State::Lost => return item,
+            State::Untold if is_down => item = draw(&entry.clone().committed(true)),
+            State::Untold => {
+                outline_solidly(&mut item);
+                remark_on(&mut item, self.label, &[word("figure.untold"), word("figure.untold-briefly")]);
+            }
+            State::Replaced => {
+                remark_on(&mut item, self.label, &[word("figure.replaced"), word("figure.replaced-briefly")]);
+                outline_in_red(&mut item);
+                return item;
+            }
+            State::Uncommitted if canvas.step.adds("conflicts") && conflicts_with_leader(canvas, logs, log, entry) => {
                 remark_on(&mut item, self.label, &[word("figure.conflicts")]);
                 outline_in_red(&mut item);
             }
+            State::Uncommitted | State::Committed => {}
         }
         if is_down {
             item.fade();
@@ -135,6 +133,51 @@ impl Slots {
         item.shapes.push(Shape::rounded(item.bounds.centred(), radius::CHIP).shaded(Ink::Tone(entry.tone), opacity));
         item
     }
+}
+
+/// What has become of an entry. Its look and its text alternative both follow from this.
+#[derive(Clone, Copy)]
+enum State {
+    Uncommitted,
+    /// It is committed, but its node does not know that.
+    Untold,
+    Committed,
+    /// Another command is committed at its index.
+    Replaced,
+    /// It will never be committed.
+    Lost,
+}
+
+impl State {
+    fn of(logs: &Logs, entry: &Entry) -> Self {
+        if entry.is_lost {
+            Self::Lost
+        } else if entry.is_committed {
+            Self::Committed
+        } else if logs.committed(entry.index).is_some_and(|committed| entry.is_copy_of(committed)) {
+            Self::Untold
+        } else if logs.known_committed(entry.index).is_some_and(|committed| !entry.has_command_of(committed)) {
+            Self::Replaced
+        } else {
+            Self::Uncommitted
+        }
+    }
+
+    fn text(self, is_down: bool) -> Text {
+        Text::key(match self {
+            Self::Uncommitted => "figure.uncommitted",
+            Self::Untold if !is_down => "figure.committed-untold",
+            Self::Untold | Self::Committed => "figure.committed",
+            Self::Replaced => "figure.replaced",
+            Self::Lost => "figure.discarded",
+        })
+    }
+}
+
+/// Returns whether a leader has another entry at the index of a follower's.
+fn conflicts_with_leader(canvas: &Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry) -> bool {
+    let leaders = logs.logs.iter().filter(|other| other.leads(canvas));
+    !log.leads(canvas) && leaders.filter_map(|leader| leader.entry(entry.index)).any(|other| !entry.is_copy_of(other))
 }
 
 /// Lets captions refer to an entry by its command, its epoch and its position.

@@ -146,9 +146,11 @@ impl Peer {
         if let Some(number) = self.number {
             write_centred(item, number.to_string(), -space::XXS, Font::bold(font_size::HEADLINE), ink);
         }
-        if card.timer.is_some() && canvas.is_discussed("figure.words.timers") {
-            let centre = item.bounds.expanded(-space::XL).corner();
-            let timer = TimerMark::new(Rect::square(centre, INSET), Tone::Neutral);
+        if card.timer.is_some() && canvas.step.keeps("timers") {
+            // On the corner, it leaves the whole line to the name and the value.
+            let corner = item.bounds.centred().expanded(-space::XS).corner();
+            let timer = TimerMark::new(Rect::square(corner, INSET).translated(item.origin), Tone::Neutral);
+            item.shapes.push(Shape::circle(corner, space::L).filled(Ink::Card));
             item.shapes.push(timer.track(item.origin));
             canvas.set_timer(self.id, timer);
         }

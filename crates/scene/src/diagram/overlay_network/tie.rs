@@ -105,8 +105,17 @@ impl Tie {
         let [from, to] = [self.from, self.to].map(|id| canvas.name_of(&id.into()));
         let key = format!("{}/{from}-{to}", if self.is_message() { "trail" } else { "structure" });
         let mut item = Item::new(&key, Rect::around_points(&curve));
+        let is_separated = canvas.routing.separates(self.from, self.to);
         match self.kind {
             Kind::Live => return,
+            // The figure has no time axis, so an earlier message would seem to pass the partition.
+            Kind::Trail(_) if is_separated => return,
+            Kind::Lost if is_separated => {
+                if !canvas.is_down(self.to) {
+                    canvas.routing.stopped.push(curve);
+                }
+                return;
+            }
             Kind::Link => item.shapes.push(Shape::curve(curve).stroked(Ink::LineStrong, line::THIN)),
             Kind::Pointer(tone) => Stroke::thin(tone).draw(&mut item, curve, true),
             Kind::Trail(tone) => {

@@ -4,13 +4,13 @@ use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::{LABEL_PARTS, Stroke, straight};
-use crate::diagram::process_lines::lost_trail;
+use crate::diagram::process_lines::Leg;
 use crate::diagram::routing::{Carried, Carrier};
 use crate::graphics::Item;
 use crate::graphics::scale::{line, opacity, space};
 use crate::layout::Point;
 use crate::route::{on_curve, quadratic};
-use crate::{Rect, length};
+use crate::{Loss, Rect, length};
 use consistory_kernel::MessageId;
 
 /// The distances of a curve's control point from the straight line, in the order in which they are tried.
@@ -29,13 +29,15 @@ pub struct LaneMessage {
     stroke: Stroke,
     label: Option<Chip>,
     flight: Option<MessageId>,
-    is_lost: bool,
+    loss: Option<Loss>,
+    /// The message that has left the trail, if that is known.
+    ended: Option<MessageId>,
 }
 
 impl LaneMessage {
     /// Creates the trail of a message. A thin one is lighter than a message in flight.
     pub fn new(from: LanePoint, to: LanePoint, stroke: Stroke) -> Self {
-        Self { from, to, stroke, label: None, flight: None, is_lost: false }
+        Self { from, to, stroke, label: None, flight: None, loss: None, ended: None }
     }
 
     /// Labels the trail, if there is room.
@@ -50,10 +52,16 @@ impl LaneMessage {
         Self { flight: id.into(), ..self }
     }
 
-    /// Makes the trail end in a cross before it arrives.
+    /// Makes the trail end in a cross just before it arrives.
     #[must_use]
     pub fn lost(self) -> Self {
-        Self { is_lost: true, ..self }
+        Self { loss: Some(Loss::Receiver), ..self }
+    }
+
+    /// Makes the trail of a message end in a cross at the cause of its loss.
+    #[must_use]
+    pub fn lost_by(self, loss: Loss, id: MessageId) -> Self {
+        Self { loss: Some(loss), ended: Some(id), ..self }
     }
 
     /// Returns the boxes of its events. If one is not shown, the message passes the edge of the plot.
@@ -100,13 +108,10 @@ impl LaneMessage {
     }
 
     fn key(&self) -> String {
-        format!("lanes/{}/{:?}/{}", if self.is_lost { "lost" } else { "message" }, self.from, self.to.0)
+        format!("lanes/{}/{:?}/{}", if self.loss.is_some() { "lost" } else { "message" }, self.from, self.to.0)
     }
 
-    fn draw(&self, grid: &Grid, curve: [Point; 4], opacity: f64) -> Item {
-        if self.is_lost {
-            return lost_trail(&self.key(), curve[0], grid.lost_end(curve[0], curve[3]));
-        }
+    fn draw(&self, curve: [Point; 4], opacity: f64) -> Item {
         let mut item = Item::new(&self.key(), Rect::around_points(&curve));
         self.stroke.draw(&mut item, curve, true);
         if self.flight.is_some() {
@@ -126,6 +131,25 @@ fn samples(curve: [Point; 4]) -> impl Iterator<Item = Point> {
 }
 
 impl SpaceTime {
+    /// Returns the first phase from which no trail passes the current partition. Phases are no times, so messages of one
+    /// phase may have been sent both before and during a partition.
+    pub(super) fn first_partitioned_phase(&self, canvas: &Canvas<'_>) -> u64 {
+        let is_delivered = |message: &&LaneMessage| message.flight.is_none() && message.loss != Some(Loss::Partition);
+        let passing = self.messages.iter().filter(is_delivered).filter(|message| self.is_separated(canvas, message));
+        passing.map(|message| message.to.1).max().unwrap_or(0)
+    }
+
+    fn is_separated(&self, canvas: &Canvas<'_>, message: &LaneMessage) -> bool {
+        let ends = self.lines.process(message.from.0).zip(self.lines.process(message.to.0));
+        ends.is_some_and(|(from, to)| canvas.routing.separates(from, to))
+    }
+
+    /// Returns whether the partition that has stopped a message is drawn where that was. Phases have only the current one.
+    fn is_on_partition(&self, canvas: &Canvas<'_>, message: &LaneMessage) -> bool {
+        self.phases.is_empty()
+            || self.is_separated(canvas, message) && message.from.1 >= self.first_partitioned_phase(canvas)
+    }
+
     pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, grid: &mut Grid) {
         let mut labelled = Vec::new();
         for message in &self.messages {
@@ -133,7 +157,9 @@ impl SpaceTime {
                 continue;
             }
             let is_receding = message.flight.is_some_and(|id| canvas.routing.receding.contains(&id));
-            let may_bend = self.phases.is_empty() && !is_receding && !message.is_lost;
+            // A message that a partition or a crash stops goes straight to its cross.
+            let is_stopped = message.flight.is_some_and(|id| canvas.is_stopped(id));
+            let may_bend = self.phases.is_empty() && !is_receding && !is_stopped && message.loss.is_none();
             let bend = if may_bend { message.bend(grid, &self.planned) } else { 0.0 };
             let curve = if self.phases.is_empty() { message.curve(grid, bend) } else { message.line_in_phase(grid) };
             if !is_receding {
@@ -141,17 +167,33 @@ impl SpaceTime {
             }
             let is_earlier = (message.to.1..self.phases.len() as u64).contains(&self.present);
             let opacity = if is_earlier { opacity::PALE } else { opacity::HALF };
-            match message.flight {
-                Some(id) if bend == 0.0 => canvas.routing.along_time.push((id, [curve[0], curve[3]])),
-                Some(id) => {
+            let leg = Leg { message: message.ended, lanes: [message.from.0, message.to.0], ends: [curve[0], curve[3]] };
+            let drawn = match (message.flight, message.loss) {
+                (Some(id), _) if bend == 0.0 => {
+                    self.lines.add_flight(canvas, grid, id, leg);
+                    continue;
+                }
+                (Some(id), _) => {
                     canvas.routing.carriers.push(Carrier { carries: Carried::One(id), curve, is_labelled: false });
-                    canvas.add(Layer::Lines, message.draw(grid, curve, opacity));
+                    canvas.add(Layer::Lines, message.draw(curve, opacity));
+                    continue;
                 }
-                None => {
-                    canvas.add(Layer::Lines, message.draw(grid, curve, opacity));
-                    labelled.extend(message.label.iter().map(|label| (message.key(), label, curve)));
+                (None, Some(Loss::Partition)) if !self.is_on_partition(canvas, message) => continue,
+                (None, Some(loss)) => {
+                    let [start, end] = self.lines.paint_lost(canvas, grid, &message.key(), leg, loss);
+                    straight(start, end)
                 }
-            }
+                (None, None) => {
+                    // A message that its channel still holds has not passed anything yet.
+                    let has_arrived = message.to.1 <= self.present || !self.phases.is_empty();
+                    let start =
+                        if has_arrived { self.lines.delivered(canvas, grid, &message.key(), leg) } else { curve[0] };
+                    let curve = if start == curve[0] { curve } else { straight(start, curve[3]) };
+                    canvas.add(Layer::Lines, message.draw(curve, opacity));
+                    curve
+                }
+            };
+            labelled.extend(message.label.iter().map(|label| (message.key(), label, drawn)));
         }
         for (key, label, curve) in labelled.into_iter().rev() {
             let centres = LABEL_PARTS.map(|part| on_curve(curve, part));

@@ -6,7 +6,7 @@ mod grid;
 mod messages;
 
 use super::block::{Element, into_block};
-use super::process_lines::{Head, ProcessLines};
+use super::process_lines::{Head, LanePartition, ProcessLines};
 use super::{Chip, Gestures, LanePoint};
 use crate::diagram::canvas::Canvas;
 use crate::diagram::sizing::Sizing;
@@ -100,6 +100,12 @@ impl SpaceTime {
         self.phases.push(Phase { name, weight });
     }
 
+    /// Adds a partition, which starts and ends just before the events at its positions. One that is not added is drawn from
+    /// the present on.
+    pub fn partition(&mut self, partition: LanePartition) {
+        self.lines.partitions.push(partition);
+    }
+
     /// Lets the user issue statements with gestures on the lanes.
     pub fn accept(&mut self, gestures: Gestures) {
         self.lines.gestures = Some(gestures);
@@ -107,6 +113,22 @@ impl SpaceTime {
 
     fn is_downward(&self, width: f64) -> bool {
         (as_length(self.lines.heads.len()) * COLUMN_MIN..breakpoint::WIDE).contains(&width)
+    }
+
+    fn paint_partitions(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
+        if self.phases.is_empty() {
+            return self.lines.paint_partitions(canvas, grid, &|position| grid.before(position), self.present + 1);
+        }
+        let first = self.first_partitioned_phase(canvas);
+        let place = |position| if position == 0 { grid.along.start } else { grid.place(position) };
+        self.lines.paint_partitions(canvas, grid, &place, first);
+        canvas.routing.past.has_phases = true;
+        // The line also runs between the cards, where the messages are that belong to no phase.
+        let heads = grid.along_of(grid.head(0).corner())..grid.along.start + space::XXL;
+        let borders = self.lines.borders(grid, &canvas.routing.sides);
+        if let Some(division) = &mut canvas.reserved.division {
+            division.lines.splice(..0, borders.into_iter().map(|(_, across)| grid.strip(across, heads.clone(), 0.0)));
+        }
     }
 
     fn paint_lanes(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
@@ -185,6 +207,7 @@ impl Element for SpaceTime {
         for event in &events {
             grid.boxes.insert(event.at, event.paint(canvas, &grid, self.present));
         }
+        self.paint_partitions(canvas, &grid);
         self.paint_messages(canvas, &mut grid);
         self.paint_phases(canvas, &grid);
         for wait in self.waits.iter().rev() {

@@ -1,12 +1,12 @@
 //! Draws the arrows of messages as in a sequence diagram: solid for a request, dashed for a response.
 
 use super::tracks::Span;
-use super::{MessageContext, Track};
-use crate::graphics::card_parts::circled_cross;
+use super::{MessageContext, Track, losses};
+use crate::graphics::card_parts::{circled_cross, cross};
 use crate::graphics::scale::{dashes, line, opacity, symbol};
 use crate::graphics::{Ink, Item, Path, Shape, as_length, whole};
 use crate::layout::Point;
-use crate::{Rect, Route};
+use crate::{Rect, Route, Tone};
 
 /// The distance between the points at which an arrow is tested against texts, in CSS pixels.
 const SAMPLE_DISTANCE: f64 = 4.0;
@@ -27,6 +27,13 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
             let columns = cx.diagram.routing.columns.as_ref().filter(|_| is_thick && track.loss.is_none());
             item.shapes.extend(columns.and_then(|columns| columns.extent(&track.message, cx.layout)));
         }
+    }
+    for curve in &cx.diagram.routing.stopped {
+        let path = Path::Curve(Route::along(*curve).scaled(cx.diagram.scale));
+        let end = losses::crossing(&path, cx.partition).unwrap_or(0.5);
+        let line = path.shape(0.0, end).stroked(Ink::Tone(Tone::Bad), line::THICK * cx.layout.scale);
+        add(&mut item.shapes, line.faded(opacity::HALF));
+        add(&mut item.shapes, cross(path.at(end)));
     }
     item
 }

@@ -4,6 +4,7 @@
 
 mod arrows;
 mod columns;
+mod losses;
 mod still;
 mod tokens;
 mod tracks;
@@ -11,7 +12,7 @@ mod tracks;
 pub use still::MessageLabel;
 pub use tracks::Track;
 
-use super::{Drawing, Layout, PartitionLine};
+use super::{Drawing, Layout, PartitionLine, Step};
 use crate::layout::Point;
 use crate::{Flight, Message, Rect, Text};
 use consistory_kernel::{MessageId, Time};
@@ -33,12 +34,30 @@ pub struct MessageContext<'a> {
     pub partition: &'a [PartitionLine],
     #[doc(hidden)]
     pub previous: &'a [MessageLabel],
+    /// The step, if it is more than its caption.
+    step: Option<&'a Step>,
 }
 
 impl<'a> MessageContext<'a> {
     /// Creates the context of a figure's layout and drawing during playback.
     pub fn new(layout: &'a Layout, diagram: &'a Drawing, translate: &'a dyn Fn(&Text) -> String) -> Self {
-        Self { layout, diagram, translate, caption: "", paused_at: None, overlay: None, partition: &[], previous: &[] }
+        Self {
+            layout,
+            diagram,
+            translate,
+            caption: "",
+            paused_at: None,
+            overlay: None,
+            partition: &[],
+            previous: &[],
+            step: None,
+        }
+    }
+
+    /// Sets the step in place of [its caption](Self::caption), so that it can declare the messages that it is about.
+    #[must_use]
+    pub fn at_step(self, step: &'a Step) -> Self {
+        Self { caption: step.caption(), step: Some(step), ..self }
     }
 }
 
@@ -90,12 +109,14 @@ pub struct MessageLayer {
 impl MessageLayer {
     /// Lays out messages. The layer is empty if there are more than [`Message::DESCRIBED_MAX`].
     pub fn new(messages: &[Message], cx: &MessageContext<'_>) -> Self {
-        if messages.is_empty() || messages.len() > Message::DESCRIBED_MAX {
+        if messages.is_empty() && cx.diagram.routing.stopped.is_empty() || messages.len() > Message::DESCRIBED_MAX {
             return Self::default();
         }
+        let narrated = Step::narrated(cx.caption);
+        let step = cx.step.unwrap_or(&narrated);
         let cards = cx.layout.boxes().map(|(_, rect)| *rect);
         let texts: Vec<Rect> = cards.chain(cx.diagram.covered.iter().copied()).chain(cx.overlay).collect();
-        let mut tracks = tracks::of(messages, cx);
+        let mut tracks = tracks::of(messages, step, cx);
         let mut items = vec![arrows::draw(&tracks, &texts, cx)];
         let mut labels = Vec::new();
         if let Some(time) = cx.paused_at {

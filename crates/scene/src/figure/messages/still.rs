@@ -3,7 +3,7 @@
 //! One of each group of equal messages shows its label, and the others do if there is room. The rest are dots.
 
 use super::tokens::{self, Token};
-use super::{MessageContext, Track};
+use super::{MessageContext, Track, losses};
 use crate::graphics::scale::{TOLERANCE, client, font_size, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
 use crate::layout::{Point, on_circle};
@@ -64,8 +64,7 @@ pub(super) fn settle(
     texts: &[Rect],
     cx: &MessageContext<'_>,
 ) -> (Vec<MessageLabel>, Vec<Item>) {
-    let crosses =
-        tracks.iter().filter(|track| !track.is_background).filter_map(|track| Some(track.motion.path.at(track.loss?)));
+    let crosses = tracks.iter().filter(|track| !track.is_background).filter_map(Track::cross);
     let crosses: Vec<Rect> = crosses.map(|at| Rect::square(at, CROSS_RADIUS * cx.layout.scale)).collect();
     let taken = [texts, &[cx.layout.buttons()], &crosses].concat();
     let fixed = taken.len();
@@ -168,7 +167,8 @@ impl Still<'_> {
             let x = point.x + shift * bounds.width;
             Point { x: x.min(view.right() - EDGE - bounds.right()).max(EDGE - bounds.left()), ..point }
         };
-        let is_free = |place: &Point| self.is_free(bounds.translated(*place));
+        let shifts = if token.is_aligned { &SHIFTS[..1] } else { shifts };
+        let is_free = |place: &Point| self.is_free(bounds.translated(*place)) && self.is_on_side(track, *place);
         let mut places =
             nearby(track, self.time, reach).flat_map(|point| shifts.iter().map(move |shift| moved(point, *shift)));
         let Some(place) = places.find(is_free) else { return false };
@@ -197,12 +197,14 @@ impl Still<'_> {
         };
         let mut best = None;
         let mut least = distance * layout.scale;
-        for (wording, token) in tokens::of(&track.message, track.tone(), self.cx).enumerate() {
+        for (wording, token) in
+            tokens::of(&track.message, track.tone(), self.cx).filter(|token| !token.is_aligned).enumerate()
+        {
             for y in steps(anchor.y - least, GRID.y, anchor.y + least) {
                 for x in steps(1.0 - token.bounds.left(), GRID.x, layout.width) {
                     let rect = token.bounds.translated(Point { x, y });
                     let cost = rect.distance(anchor) + as_length(wording) * CONTENT_COST;
-                    if cost < least && self.is_free(rect) {
+                    if cost < least && self.is_free(rect) && self.is_on_side(track, rect.centre) {
                         let cost = cost + if layout.overlaps_content(rect) { CONTENT_COST } else { 0.0 };
                         if cost < least {
                             least = cost;
@@ -269,6 +271,12 @@ impl Still<'_> {
         track.token = Some(token);
         track.place = Some(place);
         track.is_dot = false;
+    }
+
+    /// Returns whether a place for the label of a lost message is on its sender's side of the partition.
+    fn is_on_side(&self, track: &Track, place: Point) -> bool {
+        let start = track.motion.path.at(track.motion.arrow.start);
+        track.loss.is_none() || losses::crosses(start, place, self.cx.partition).is_none()
     }
 
     fn is_off_boundaries(&self, rect: Rect) -> bool {

@@ -23,6 +23,8 @@ pub(super) struct Token {
     pub(super) drawing: Drawing,
     /// Its box in CSS pixels.
     pub(super) bounds: Rect,
+    /// Whether it is entries in the columns of their indices, out of which it must not move.
+    pub(super) is_aligned: bool,
 }
 
 /// Returns the ways to draw a message, the most telling first.
@@ -55,7 +57,7 @@ fn height(cx: &MessageContext<'_>) -> f64 {
 fn token(text: String, items: Vec<Item>, cx: &MessageContext<'_>) -> Token {
     let scale = cx.diagram.scale.clamp(cx.layout.scale, ZOOM_MAX * cx.layout.scale);
     let bounds = items.iter().map(|item| item.bounds).reduce(Rect::union).unwrap_or_default().scaled(scale);
-    Token { text, drawing: Drawing { items, scale, ..Drawing::default() }, bounds }
+    Token { text, drawing: Drawing { items, scale, ..Drawing::default() }, bounds, is_aligned: false }
 }
 
 /// Draws a text in a pill, which is filled for a request and hollow for a response.
@@ -125,7 +127,7 @@ fn cells(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> Token {
         item.write(count, Point::default(), Font::BOLD, Align::Middle, Ink::Text);
         items.push(item);
     }
-    token(text, items, cx)
+    Token { is_aligned, ..token(text, items, cx) }
 }
 
 /// Adds the dashed outline of a message that is held.

@@ -1,16 +1,17 @@
 //! Gives each message its route and its prominence, and says where it is at a time.
 
 use super::MessageContext;
+use super::losses::{self, toward_partition};
 use super::tokens::{self, Token};
 use crate::diagram::Role;
 use crate::diagram::routing::ROUTE_LENGTH_MIN;
-use crate::diagram::routing::{Carried, Carrier};
-use crate::figure::{Drawing, PartitionLine};
+use crate::diagram::routing::{Carried, Carrier, TimedFlight};
+use crate::figure::{Drawing, Step};
+use crate::graphics::Path;
 use crate::graphics::scale::{TOLERANCE, symbol};
-use crate::graphics::{Path, mentions};
 use crate::layout::Point;
-use crate::{Delivery, Fate, Flight, Message, Rect, Route, Tone};
-use consistory_kernel::{ProcessId, Time};
+use crate::{Delivery, Fate, Flight, Loss, Message, Rect, Route, Tone};
+use consistory_kernel::Time;
 
 /// The radius of a dot, in unscaled CSS pixels.
 pub(super) const DOT: f64 = symbol::DOT;
@@ -18,8 +19,6 @@ pub(super) const DOT: f64 = symbol::DOT;
 const MOVING_LABELS_MAX: usize = 14;
 /// The part of its route at which a message starts, where the routes of a broadcast have already parted.
 const START: f64 = 0.15;
-/// The number of points at which a route is tested against a partition line.
-const SAMPLES: u32 = 80;
 /// The greatest part of the view's width that a moving label takes.
 const LABEL_WIDTH_MAX: f64 = 0.5;
 
@@ -158,12 +157,21 @@ impl Track {
         self.message.content.as_ref().is_some_and(|content| !content.entries.is_empty())
     }
 
+    fn is_subject_of(&self, step: &Step) -> bool {
+        step.is_about(&self.message.flight, &self.name, &self.label)
+    }
+
+    /// Returns where its arrow ends in a cross, if it is lost or will be.
+    pub fn cross(&self) -> Option<Point> {
+        Some(self.motion.path.at(self.loss?))
+    }
+
     pub(super) fn wants_label(&self) -> bool {
         !self.is_background && !self.is_labelled_by_diagram() && (self.is_pending() || !self.has_entries())
     }
 
     /// Creates the track of a message. With `shows_routine`, no message recedes for being routine.
-    fn new(message: &Message, shows_routine: bool, cx: &MessageContext<'_>) -> Option<Self> {
+    fn new(message: &Message, shows_routine: bool, step: &Step, cx: &MessageContext<'_>) -> Option<Self> {
         let flight = &message.flight;
         let layout = cx.layout;
         let routing = &cx.diagram.routing;
@@ -173,8 +181,15 @@ impl Track {
         let carrier = routing.carriers.iter().rfind(|carrier| keys.contains(&carrier.carries));
         let route_of = |carrier: &Carrier| Route::along(carrier.curve).scaled(cx.diagram.scale);
         let carrier = carrier.filter(|carrier| route_of(carrier).extent() >= ROUTE_LENGTH_MIN * layout.scale);
-        let along_time = routing.along_time.iter().find(|(id, _)| *id == flight.id).map(|(_, [sent, received])| {
-            let path = Path::Curve(Route::straight(*sent, *received).scaled(cx.diagram.scale));
+        let timed = routing.along_time.iter().find(|timed| timed.id == flight.id);
+        let on_line = timed.and_then(|timed| timed.at_partition).filter(|_| message.loss == Some(Loss::Partition));
+        let mut at_stop = None;
+        let along_time = timed.map(|TimedFlight { ends: [sent, received], .. }| {
+            // A message that a partition stops heads for the place on its line, as if it went on beyond that.
+            let reach = on_line.map(|end| (ROUTE_LENGTH_MIN / sent.distance(end).max(1.0) + TOLERANCE).max(2.0));
+            at_stop = reach.map(f64::recip);
+            let end = on_line.zip(reach).map_or(*received, |(end, reach)| sent.toward(end, reach));
+            let path = Path::Curve(Route::straight(*sent, end).scaled(cx.diagram.scale));
             Motion { path, arrow: Span::WHOLE, travel: Span::WHOLE, stop: 1.0, rest: None }
         });
         let is_left_out = carrier.is_none()
@@ -184,16 +199,17 @@ impl Track {
             return None;
         }
         let is_held = matches!(flight.fate, Fate::Held { .. });
+        let shows_routine = shows_routine && !routing.unrelated.contains(&flight.id);
         let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held && !shows_routine;
         let is_receding = routing.receding.contains(&flight.id) && !is_held && !shows_routine;
         let featured = routing.featured.iter().find(|(ends, _)| *ends == [flight.from, flight.to]);
         let featured = featured.map(|(_, curve)| Route::along(*curve).scaled(cx.diagram.scale));
-        let is_background = is_receding || is_routine && featured.is_none() && !is_named(&label, cx);
+        let is_background = is_receding || is_routine && featured.is_none() && !step.is_about_routine(flight, &label);
         let along_route = || {
             let route = carrier
                 .map(route_of)
                 .or(featured.filter(|route| route.extent() >= ROUTE_LENGTH_MIN * layout.scale))
-                .or_else(|| toward_partition(flight, cx))
+                .or_else(|| toward_partition(message, cx))
                 .or_else(|| own_route(flight, &name, cx))?;
             // A dot stops short of the arrowhead.
             let end = (1.0 - 1.4 * layout.glyph() / route.length().max(1.0)).max(0.5);
@@ -207,13 +223,12 @@ impl Track {
         };
         let in_column = routing.columns.as_ref().and_then(|columns| columns.motion(message, is_background, layout));
         let mut motion = in_column.or(along_time).or_else(along_route)?;
-        let loss = matches!(flight.fate, Fate::Doomed { .. }).then(|| {
-            let on_the_way =
-                if motion.rest.is_some() { motion.stop } else { motion.part(flight.progress(Time::MAX)).max(0.5) };
-            crossing(&motion.path, cx.partition).unwrap_or(on_the_way)
-        });
+        if at_stop.is_none() {
+            motion = losses::diverted(message, motion, cx).unwrap_or(motion);
+        }
         let is_futile = message.delivery == Delivery::Pending && routing.crashed.contains(&flight.to) && !is_background;
-        let loss = loss.or(is_futile.then_some(motion.stop));
+        let is_lost = matches!(flight.fate, Fate::Doomed { .. }) || is_futile;
+        let loss = at_stop.or_else(|| is_lost.then(|| losses::part(message, motion, timed.is_some(), cx)));
         if let Some(loss) = loss {
             motion.travel = Span { start: motion.travel.start.min(loss / 2.0), end: loss };
             motion.rest = motion.rest.filter(|rest| *rest < loss);
@@ -224,7 +239,8 @@ impl Track {
             is_background,
             is_dot: true,
             is_hidden: is_receding && cx.paused_at.is_some() && !cx.caption.is_empty(),
-            carrier: carrier.cloned(),
+            // The diagram's arrow would go on beyond the cross.
+            carrier: carrier.filter(|carrier| carrier.is_labelled || loss.is_none()).cloned(),
             name,
             label,
             motion,
@@ -236,15 +252,10 @@ impl Track {
     }
 }
 
-/// Returns whether the caption names a message by the first word of its label.
-fn is_named(label: &str, cx: &MessageContext<'_>) -> bool {
-    mentions(cx.caption, label.split([' ', '(']).next().unwrap_or_default())
-}
-
-/// Makes the messages between two rows dots on the arrow of the kind that the caption names. Their labels would share a column.
-fn follow_named(tracks: &mut [Track], cx: &MessageContext<'_>) {
+/// Makes the messages between two rows dots on the arrow of the kind that the step is about. Their labels would share a column.
+fn follow_named(tracks: &mut [Track], step: &Step, cx: &MessageContext<'_>) {
     let link = |track: &Track| (track.message.flight.from, track.message.flight.to, track.message.delivery);
-    let is_discussed = |track: &Track| mentions(cx.caption, &track.name) || is_named(&track.label, cx);
+    let is_discussed = |track: &Track| track.is_subject_of(step);
     for index in 0..tracks.len() {
         let own = &tracks[index];
         let named =
@@ -256,45 +267,6 @@ fn follow_named(tracks: &mut [Track], cx: &MessageContext<'_>) {
         track.is_background = true;
         track.dot_radius = cx.layout.scale * (DOT - 1.0);
     }
-}
-
-/// Returns the first part of a route that touches a partition line.
-fn crossing(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
-    let bounds = path.bounds().expanded(2.0 * DOT);
-    let near: Vec<Rect> = lines
-        .iter()
-        .flat_map(|line| &line.points)
-        .filter(|point| bounds.contains(**point))
-        .map(|point| Rect::square(*point, 0.0))
-        .collect();
-    let reach = (path.length() / f64::from(2 * SAMPLES)).max(DOT);
-    let distance = |part: f64| near.iter().map(|point| point.distance(path.at(part))).fold(f64::INFINITY, f64::min);
-    let parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
-    let touching =
-        parts.skip_while(|part| distance(*part) > 1.5 * reach).take_while(|part| distance(*part) <= 1.5 * reach);
-    touching.min_by(|one, other| distance(*one).total_cmp(&distance(*other)))
-}
-
-/// Returns the straight route of a message that a partition line stops before it meets a card. It need not go around those
-/// behind the line.
-fn toward_partition(flight: &Flight, cx: &MessageContext<'_>) -> Option<Route> {
-    if !matches!(flight.fate, Fate::Doomed { .. }) || cx.layout.reserved.division.is_none() {
-        return None;
-    }
-    let from = cx.layout.rect(flight.from)?.expanded(DOT);
-    let to = cx.layout.rect(flight.to)?.centre;
-    // A receiver that is behind another would get the same line.
-    let is_hidden = |(id, card): &(ProcessId, Rect)| {
-        *id != flight.to
-            && *id != flight.from
-            && (1..SAMPLES).any(|step| card.contains(from.centre.toward(to, f64::from(step) / f64::from(SAMPLES))))
-    };
-    let turn = if cx.layout.boxes().any(is_hidden) { 0.16 } else { 0.0 };
-    let to = Point { x: to.x - turn * (to.y - from.centre.y), y: to.y + turn * (to.x - from.centre.x) };
-    let route = Route::straight(from.edge_toward(to), to);
-    let end = crossing(&Path::Curve(route), cx.partition)?;
-    let mut points = (1..=SAMPLES).map(|step| route.at(end * f64::from(step) / f64::from(SAMPLES)));
-    points.all(|point| cx.layout.boxes().all(|(_, card)| !card.contains(point))).then_some(route)
 }
 
 /// Returns the route of a message that no arrow of the diagram carries.
@@ -317,9 +289,9 @@ fn own_route(flight: &Flight, name: &str, cx: &MessageContext<'_>) -> Option<Rou
 }
 
 /// Returns the tracks of messages, the most prominent first.
-pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
+pub(super) fn of(messages: &[Message], step: &Step, cx: &MessageContext<'_>) -> Vec<Track> {
     let all = |shows_routine| -> Vec<Track> {
-        messages.iter().filter_map(|message| Track::new(message, shows_routine, cx)).collect()
+        messages.iter().filter_map(|message| Track::new(message, shows_routine, step, cx)).collect()
     };
     let mut tracks = all(false);
     // Someone who stops outside a walkthrough wants to know what the dots are.
@@ -327,11 +299,11 @@ pub(super) fn of(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Track> {
         tracks = all(true);
     }
     if cx.paused_at.is_some() && cx.diagram.routing.columns.is_some() {
-        follow_named(&mut tracks, cx);
+        follow_named(&mut tracks, step, cx);
     }
     let has_news = tracks.iter().any(|track| track.is_pending() && !track.is_background);
     let is_worth_a_trail = |track: &Track| {
-        let is_discussed = cx.caption.is_empty() || is_named(&track.label, cx) || mentions(cx.caption, &track.name);
+        let is_discussed = cx.caption.is_empty() || track.is_subject_of(step);
         !track.is_background && (!has_news || is_discussed || track.message.delivery == Delivery::Lost)
     };
     tracks.retain(|track| track.is_pending() || is_worth_a_trail(track));

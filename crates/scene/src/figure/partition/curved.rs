@@ -1,7 +1,7 @@
 //! Divides a figure whose cards stay in place: smooth lines run midway between the groups.
 
 use super::contour::Field;
-use super::{Partition, PartitionLine, corridors, outside};
+use super::{Partition, PartitionLine, corridors, outside, straight};
 use crate::Rect;
 use crate::figure::layout::{Layout, MARGIN_TOP};
 use crate::figure::network::PARTITION_WIDTH;
@@ -11,6 +11,11 @@ use consistory_kernel::ProcessId;
 
 pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition {
     let area = area(layout).expanded(-1.0);
+    if let [first, second] = &boxes_with_parts(layout, groups)[..]
+        && let Some(partition) = straight::partition([first, second], &open_clients(layout, groups), area, layout.scale)
+    {
+        return partition;
+    }
     let (groups, lines) = divide(layout, groups);
     let side = |(index, own): (usize, &Vec<Rect>)| {
         let foreign = corridors::others(&groups, index);
@@ -18,7 +23,11 @@ pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition
         Field::new(layout, &depth).contours(&|_| true)
     };
     // The last group is that of the clients on no side.
-    Partition { sides: groups[..groups.len() - 1].iter().enumerate().map(side).collect(), lines, is_straight: false }
+    Partition {
+        sides: groups[..groups.len() - 1].iter().enumerate().map(side).collect(),
+        lines,
+        ..Partition::default()
+    }
 }
 
 /// Returns the lines between groups of cards and clients.
@@ -30,10 +39,13 @@ pub fn partition_lines(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Partit
     divide(layout, groups).1
 }
 
-/// Returns the boxes that belong to each side, followed by the clients in no group, and the lines between the sides.
-fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<PartitionLine>) {
-    let open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
-    let open: Vec<Rect> = layout.clients.iter().filter(open).map(|(_, rect)| *rect).collect();
+fn open_clients(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Rect> {
+    let is_open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
+    layout.clients.iter().filter(is_open).map(|(_, rect)| *rect).collect()
+}
+
+/// Returns the boxes that belong to each side, the side with the most processes first.
+fn boxes_with_parts(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     let mut groups = boxes(layout, groups);
     groups.sort_by_key(|group| core::cmp::Reverse(group.len()));
     for (id, part) in &layout.reserved.parts {
@@ -42,6 +54,13 @@ fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<Pa
             group.push(*part);
         }
     }
+    groups
+}
+
+/// Returns the boxes that belong to each side, followed by the clients in no group, and the lines between the sides.
+fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<PartitionLine>) {
+    let open = open_clients(layout, groups);
+    let mut groups = boxes_with_parts(layout, groups);
     corridors::connect(layout, area(layout).expanded(-space::XXS), &mut groups);
     let (direct, content) = (boundaries(layout, &groups, &open), &layout.reserved.content);
     let mut visible = outside(content, 1.0, layout, &direct);

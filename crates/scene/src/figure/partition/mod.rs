@@ -1,10 +1,12 @@
 //! Divides a figure among a partition's groups: a region for each, and lines between them.
 //!
-//! The lines are straight if the diagram has moved the sides apart, and otherwise curve between the cards.
+//! The lines are straight if the diagram has moved the sides apart, or if a straight line can divide them
+//! where they are. Otherwise they curve between the cards.
 
 mod contour;
 mod corridors;
 mod curved;
+mod straight;
 
 pub use curved::partition_lines;
 
@@ -53,11 +55,21 @@ pub struct Partition {
     /// See [`partition_lines`].
     pub lines: Vec<PartitionLine>,
     /// Whether each side is a rectangle.
-    pub(super) is_straight: bool,
+    pub(super) has_rectangles: bool,
+    /// Whether the lines are straight. They then pass behind the cards and the diagram's content.
+    is_straight: bool,
 }
 
 impl Division {
     fn partition(&self) -> Partition {
+        let line = |line: &Rect| PartitionLine::straight(line.corner(), Point { x: line.right(), y: line.bottom() });
+        let mut lines: Vec<PartitionLine> = self.lines.iter().map(line).collect();
+        if self.areas.is_empty() {
+            return Partition { lines, is_straight: true, ..Partition::default() };
+        }
+        if lines.is_empty() {
+            lines.extend(self.areas.windows(2).map(|pair| line_between(pair[0], pair[1])));
+        }
         let mut areas = self.areas.clone();
         areas.swap(0, self.largest);
         let corners = |area: Rect| {
@@ -68,8 +80,7 @@ impl Division {
                     .to_vec(),
             ]
         };
-        let lines = self.areas.windows(2).map(|pair| line_between(pair[0], pair[1])).collect();
-        Partition { sides: areas.into_iter().map(corners).collect(), lines, is_straight: true }
+        Partition { sides: areas.into_iter().map(corners).collect(), lines, has_rectangles: true, is_straight: true }
     }
 }
 
@@ -80,9 +91,14 @@ fn line_between(one: Rect, other: Rect) -> PartitionLine {
     } else {
         [one.left(), one.right()].map(|x| Point { x, y: f64::midpoint(one.bottom(), other.top()) })
     };
-    let steps = whole(start.distance(end) / POINT_DISTANCE).max(1);
-    let part = |step| as_length(step) / as_length(steps);
-    PartitionLine { points: (0..=steps).map(|step| start.toward(end, part(step))).collect() }
+    PartitionLine::straight(start, end)
+}
+
+impl PartitionLine {
+    fn straight(start: Point, end: Point) -> Self {
+        let steps = whole(start.distance(end) / POINT_DISTANCE).max(1);
+        Self { points: (0..=steps).map(|step| start.toward(end, as_length(step) / as_length(steps))).collect() }
+    }
 }
 
 impl Partition {
@@ -108,7 +124,9 @@ impl Partition {
 
     /// Returns the lines, interrupted where they would cross one of `texts`.
     pub fn lines_between(&self, texts: &[Rect], layout: &Layout) -> Vec<PartitionLine> {
-        outside(texts, space::S, layout, &self.lines)
+        let content =
+            if self.is_straight && layout.reserved.division.is_none() { &layout.reserved.content[..] } else { &[] };
+        outside(&[texts, content].concat(), space::S, layout, &self.lines)
     }
 
     /// Returns the place of a label of `size` that covers no process and none of `texts`: on a line if possible, and otherwise in
@@ -120,16 +138,23 @@ impl Partition {
         // The titles of the sides are at the start of a straight line.
         if self.is_straight {
             let end = on_lines.last().map_or_else(Point::default, |end| **end);
-            on_lines.retain(|point| end.x - point.x > 0.6 * size.width || end.y - point.y > 0.8 * size.height);
+            let is_at_end =
+                |point: &&Point| (end.x - point.x).abs() < 0.6 * size.width && (end.y - point.y).abs() < size.height;
             on_lines.reverse();
+            on_lines.sort_by_key(is_at_end);
         }
         let corners =
             [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {
             let mut others = layout.boxes().map(|(_, card)| card).chain(texts).copied().chain([layout.buttons()]);
-            others.all(|other| rect.gap(other) >= if self.is_straight { space::XS } else { 0.0 })
+            others.all(|other| rect.gap(other) >= if self.is_straight { 1.0 } else { 0.0 })
         };
-        on_lines.into_iter().chain(&corners).map(|point| Rect { centre: inside.nearest(*point), ..size }).find(is_free)
+        // Next to the line is still nearer than in a corner.
+        let offsets = [(0.0, 0.0), (0.0, -0.5), (0.0, 0.5), (-0.5, 0.0), (0.5, 0.0), (0.0, -1.0), (0.0, 1.0)];
+        let near = offsets
+            .into_iter()
+            .flat_map(|(x, y)| on_lines.iter().map(move |point| point.moved(x * size.width, y * size.height)));
+        near.chain(corners).map(|point| Rect { centre: inside.nearest(point), ..size }).find(is_free)
     }
 }
 

@@ -5,6 +5,7 @@ use consistory_protocols::api::scenarios;
 use consistory_protocols::api::scenarios::ScenarioFile;
 use consistory_protocols::api::words::WORDS;
 use consistory_protocols::{AnySpec, GROUPS, IDS, TITLES};
+use consistory_scene::figure::Step;
 use consistory_scene::{Arg, Text};
 use std::sync::OnceLock;
 
@@ -135,7 +136,7 @@ pub fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
 }
 
 /// Returns the text of a built-in caption, given its key and values, as in `KEY votes=3`. Like [`narration`], it accepts only
-/// the keys of the protocol's scenarios.
+/// the keys of the protocol's scenarios, from which the text also gets the [declaration](Step) of its step.
 #[doc(hidden)]
 pub fn caption(spec: &AnySpec, said: &str) -> Option<Text> {
     let key = said.split(' ').next()?;
@@ -144,13 +145,17 @@ pub fn caption(spec: &AnySpec, said: &str) -> Option<Text> {
         let mut steps = text.match_indices(&statement).filter_map(|(at, _)| text[at + "say ".len()..].lines().next());
         steps.find(|step| step.split(' ').next() == Some(key))
     };
-    let mut words = spec.scenarios.iter().copied().find_map(find)?.split(' ');
+    let line = spec.scenarios.iter().copied().find_map(find)?;
+    let line = line.split(" #").next().unwrap_or(line);
+    let start = Step::KEYWORDS.iter().filter_map(|keyword| line.find(&format!(" {keyword} "))).min();
+    let (values, declaration) = line.split_at(start.unwrap_or(line.len()));
+    let mut words = values.split(' ');
     let mut text = Text::key(words.next()?);
     for (name, _) in words.filter_map(|word| word.split_once('=')) {
         let value = said.split(' ').find_map(|word| word.strip_prefix(name)?.strip_prefix('='));
         text = text.with(name, Arg::Plain(value.unwrap_or("?").to_owned()));
     }
-    Some(text)
+    Some(if declaration.is_empty() { text } else { text.with(Step::DECLARATION, Arg::Plain(declaration.to_owned())) })
 }
 
 /// Returns the English template of one of a protocol's keys. It is loaded with the protocol, whatever the page's language.

@@ -13,6 +13,7 @@ use crate::{expected, notation};
 use consistory_kernel::{DiskOutcome, MessageAction, Moment, RandomFaults, RuleState, Time};
 use consistory_protocol_api::notation::parse_duration;
 use consistory_resources::{ErrorMessage, SessionError};
+use consistory_scene::figure::Step;
 
 /// The maximum size of a text, in bytes and in lines.
 pub const BYTES_MAX: usize = 256 * 1024;
@@ -64,7 +65,7 @@ pub fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<CustomText>) -> Re
     Ok(true)
 }
 
-/// Parses `raft.split-vote.why votes=$majority` or `en "…" zh "…"`.
+/// Parses `raft.split-vote.why votes=$majority focus n1` or `en "…" zh "…"`.
 fn caption(tokens: &mut Tokens<'_>) -> Result<Caption, SessionError> {
     let is_custom = |first: Token<'_>| matches!(first.text, ENGLISH | CHINESE) || first.text.starts_with('"');
     if tokens.peek().is_some_and(is_custom) {
@@ -75,6 +76,10 @@ fn caption(tokens: &mut Tokens<'_>) -> Result<Caption, SessionError> {
         caption.push(' ');
         caption.push_str(value.text);
         tokens.take();
+    }
+    // Like the key, the declaration counts only as a protocol's own scenario has it.
+    if tokens.peek().is_some_and(|token| Step::KEYWORDS.contains(&token.text)) {
+        while tokens.take().is_some() {}
     }
     Ok(Caption::Key(caption))
 }

@@ -10,6 +10,7 @@ use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{has_mutant, node_text, number};
 use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastStep};
+use consistory_protocol_api::internal::conflict::{Contradiction, worded};
 use consistory_protocol_api::internal::timeline_diagram::{
     History, TimeAxis, duration, minor_messages, timeline_diagram,
 };
@@ -296,20 +297,32 @@ pub(super) fn message_label(message: &Message) -> Option<Text> {
 }
 
 pub(super) fn violation(world: &World<Checkpoints>, violation: &Violation) -> Option<Alert> {
-    let sentence = match (violation.property, &violation.nodes[..]) {
-        (properties::RECOVERABLE, &[worker]) => {
-            node_text("checkpoints.diagram.violation.missing", worker).with("count", number(saved(world)))
+    let complete = worded("checkpoints.conflict.complete", "checkpoints.conflict.saved");
+    let about = |key, worker| node_text(key, worker).with("count", number(saved(world)));
+    Some(match (violation.property, &violation.nodes[..], worker_ahead(world)) {
+        (properties::RECOVERABLE, &[worker], _) => Alert::new(about("checkpoints.diagram.violation.missing", worker))
+            .between(
+                "checkpoints.conflict.missing",
+                complete,
+                worded("conflict.log.at", "checkpoints.conflict.overwritten"),
+            ),
+        (properties::SAME_RESULT, _, Some((worker, step))) => {
+            let sentence = about("checkpoints.diagram.violation.ahead", worker).with("step", number(step));
+            Alert::new(sentence).marking([worker]).between(
+                "checkpoints.conflict.ahead",
+                complete,
+                worded("checkpoints.conflict.restored", "checkpoints.conflict.step"),
+            )
         }
-        (properties::SAME_RESULT, _) => {
-            let Some((worker, step)) = worker_ahead(world) else {
-                return Some(Alert::new(count_badge("checkpoints.diagram.violation.result", world.monitor().step)));
-            };
-            let sentence = node_text("checkpoints.diagram.violation.ahead", worker).with("step", number(step));
-            return Some(Alert::new(sentence.with("count", number(saved(world)))).marking([worker]));
+        (properties::SAME_RESULT, _, None) => {
+            Alert::new(count_badge("checkpoints.diagram.violation.result", world.monitor().step)).between(
+                "checkpoints.conflict.result",
+                worded("checkpoints.conflict.without", "checkpoints.conflict.one_result"),
+                worded("checkpoints.conflict.with", "checkpoints.conflict.other_result"),
+            )
         }
         _ => return None,
-    };
-    Some(Alert::new(sentence))
+    })
 }
 
 #[cfg(test)]

@@ -73,6 +73,18 @@ checkpoints.diagram.lost_briefly: { en: "lost", zh: "丢失" }
 checkpoints.diagram.at_risk: { en: "at risk", zh: "有风险" }
 checkpoints.diagram.earlier_line: { en: "← recovery line", zh: "← 恢复线" }
 checkpoints.diagram.save: { en: "save", zh: "保存" }
+checkpoints.conflict.complete: { en: "last complete checkpoint", zh: "最后一个完整的检查点" }
+checkpoints.conflict.saved: { en: "step %{count}", zh: "第 %{count} 步" }
+checkpoints.conflict.missing: { en: "%{node} can no longer roll back", zh: "%{node} 无法再回滚" }
+checkpoints.conflict.overwritten: { en: "overwritten", zh: "已被覆盖" }
+checkpoints.conflict.ahead: { en: "The workers restart from different steps", zh: "各工作节点从不同的步骤重新开始" }
+checkpoints.conflict.restored: { en: "%{node} restores", zh: "%{node} 恢复到" }
+checkpoints.conflict.step: { en: "step %{step}", zh: "第 %{step} 步" }
+checkpoints.conflict.result: { en: "Step %{count} has the wrong result", zh: "第 %{count} 步的结果不对" }
+checkpoints.conflict.without: { en: "without failures", zh: "没有故障时" }
+checkpoints.conflict.one_result: { en: "one result", zh: "一个结果" }
+checkpoints.conflict.with: { en: "in this run", zh: "此次模拟中" }
+checkpoints.conflict.other_result: { en: "another result", zh: "另一个结果" }
 
 # Global rollback
 checkpoints.all-go-back.title: { en: "Global rollback", zh: "全局回滚" }

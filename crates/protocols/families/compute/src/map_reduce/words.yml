@@ -100,6 +100,9 @@ map-reduce.diagram.discarded: { en: "%{task} discarded", zh: "%{task} 已丢弃"
 map-reduce.diagram.no_output: { en: "pending", zh: "待完成" }
 map-reduce.diagram.waits: { en: "%{task} waits", zh: "%{task} 等待" }
 map-reduce.diagram.again_brief: { en: "%{task} again", zh: "重做 %{task}" }
+map-reduce.conflict.miscounted: { en: "“%{word}” is miscounted", zh: "“%{word}”的计数不对" }
+map-reduce.conflict.input: { en: "in the input", zh: "在输入中" }
+map-reduce.conflict.output: { en: "in the output of %{task}", zh: "在 %{task} 的输出中" }
 
 # Word count
 map-reduce.count-words.title: { en: "Word count", zh: "词频统计" }

@@ -3,9 +3,11 @@
 use super::node::majority;
 use super::view::tone;
 use super::{MajorityVote, properties};
+use crate::single_value;
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::internal::quorum_diagram;
 use consistory_scene::diagram::{Alert, Block, Bracket, CardDetail, Chip, Diagram, Replica, Replicas, Seats};
 use consistory_scene::{Arg, Text, Tone};
@@ -121,20 +123,35 @@ pub(super) fn violation(world: &World<MajorityVote>, violation: &Violation) -> O
     let first_decision = |id| monitor.consensus.decisions().find(|(other, _)| *other == id).map(|(_, it)| it.value);
     let decision = |id| world.node(id)?.decision.map(|decision| decision.value);
     let about = |key, id, value| node_text(key, id).with("value", Arg::Number(value));
-    let sentence = match (violation.property, &violation.nodes[..]) {
-        (properties::AGREEMENT, &[one, other]) => about("majority-vote.diagram.disagree", one, first_decision(one)?)
-            .with("other", Arg::Process(other))
-            .with("second", Arg::Number(decision(other)?)),
+    Some(match (violation.property, &violation.nodes[..]) {
+        (properties::AGREEMENT, &[one, other]) => {
+            let [first, second] = [first_decision(one)?, decision(other)?];
+            let sentence = about("majority-vote.diagram.disagree", one, first).with("other", Arg::Process(other));
+            let side = |id, value| fact("majority-vote.conflict.decided", Arg::Number(value)).at(id).tone(tone(value));
+            Alert::new(sentence.with("second", Arg::Number(second))).between(
+                "majority-vote.conflict.disagree",
+                side(one, first),
+                side(other, second),
+            )
+        }
         (properties::INTEGRITY, &[id]) => {
-            about("majority-vote.diagram.changed", id, first_decision(id)?).with("second", Arg::Number(decision(id)?))
+            let sentence = about("majority-vote.diagram.changed", id, first_decision(id)?);
+            single_value::changed(Alert::new(sentence.with("second", Arg::Number(decision(id)?))), ["value", "second"])
         }
         (properties::ONE_VOTE, &[id]) => {
             let first = monitor.first_vote(id)?;
             let second = vote(world, id).filter(|second| *second != first)?;
-            about("majority-vote.diagram.voted_twice", id, first).with("second", Arg::Number(second))
+            let sentence = about("majority-vote.diagram.voted_twice", id, first).with("second", Arg::Number(second));
+            Alert::new(sentence).between(
+                "majority-vote.conflict.voted_twice",
+                stated("conflict.first", "value").tone(tone(first)),
+                stated("conflict.later", "second").tone(tone(second)),
+            )
         }
-        (properties::VALIDITY, &[id]) => about("majority-vote.diagram.invented", id, decision(id)?),
+        (properties::VALIDITY, &[id]) => {
+            let alert = Alert::new(about("majority-vote.diagram.invented", id, decision(id)?));
+            single_value::invented(alert, &monitor.consensus)
+        }
         _ => return None,
-    };
-    Some(Alert::new(sentence))
+    })
 }

@@ -25,6 +25,9 @@ majority-vote.diagram.changed: { en: "%{node} decided %{value} and then %{second
 majority-vote.diagram.voted_twice: { en: "%{node} voted for %{value} and then for %{second}, so it counts for both.", zh: "%{node} 先投给 %{value}，又投给 %{second}，两边都计入了它的票。" }
 majority-vote.diagram.invented: { en: "%{node} decided %{value}, which no client proposed.", zh: "%{node} 决定了 %{value}，但没有客户端提议过它。" }
 majority-vote.diagram.brief: { en: "%{count}/%{needed} for %{value}", zh: "%{value}：%{count}/%{needed}" }
+majority-vote.conflict.decided: { en: "%{node} decided", zh: "%{node} 决定" }
+majority-vote.conflict.disagree: { en: "Two values are decided", zh: "决定了两个值" }
+majority-vote.conflict.voted_twice: { en: "%{node} votes twice", zh: "%{node} 投了两次票" }
 
 # Message descriptions
 majority-vote.says.vote: { en: "Announces the sender's vote.", zh: "通告发送方的投票。" }

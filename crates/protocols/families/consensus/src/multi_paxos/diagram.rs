@@ -11,9 +11,10 @@ use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::replicated_log::{leader, quorum};
 use consistory_protocol_api::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::log_diagram::{
-    self, LogSource, applied_alert, detail, entry_alert, entry_key, pair_text,
-};
+use consistory_protocol_api::internal::conflict::{Contradiction, broken_promise, fact};
+use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, entry_key, pair_text};
+use consistory_protocol_api::internal::log_evidence;
+use consistory_protocol_api::internal::quorum_diagram::nested;
 use consistory_scene::diagram::{self, Alert, Boundary, Diagram, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -121,14 +122,15 @@ fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
     let Some(node) = world.node(id) else { return Vec::new() };
     let mut facts = Vec::new();
     if node.role == Role::Follower && node.promised != Ballot::NONE {
-        facts.push(detail(with_ballot("multi-paxos.diagram.promised", node.promised)).about("figure.words.ballot"));
+        facts.push(detail(with_ballot("multi-paxos.diagram.promised", node.promised)).about("promises"));
     }
     if world.config().lease == 0 {
         return facts;
     }
     let holds_lease = |id, node: &Node| node.holds_lease(quorum(world), local_time(world, id));
-    if node.is_leader() {
-        facts.push(log_diagram::lease(holds_lease(id, node)));
+    if let Some(state) = node.leader_state() {
+        let until = holds_lease(id, node).then(|| state.lease_until(quorum(world)));
+        facts.push(log_diagram::lease_bar(world, id, until, world.config().lease));
     } else if node.bound && !alive(world).any(|(id, node)| holds_lease(id, node)) {
         facts.push(detail(Text::key("diagram.log.promised")));
     }
@@ -222,6 +224,7 @@ pub(super) fn message_label(message: &Message) -> Text {
 }
 
 pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Option<Alert> {
+    const CHOSEN: &str = "multi-paxos.conflict.chosen";
     const APPLIED_TWICE: &str = "multi-paxos.diagram.applied_twice";
     let (id, monitor) = (*violation.nodes.first()?, world.monitor());
     let evidence = monitor.evidence.0;
@@ -229,37 +232,47 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
         let argument = |ballot| Arg::Text(Box::new(brief_ballot(ballot)));
         node_text(key, id).with("one", argument(one)).with("other", argument(other))
     };
-    let conflict = |key, slot, one, other| {
-        let has_proposal = |id: &ProcessId| log_of(world, *id).is_some_and(|(log, _)| log.proposal(slot).is_some());
+    let conflict = |key, slot, [one, other]: [Ballot; 2], heading| {
+        let proposal = |id: ProcessId| log_of(world, id)?.0.proposal(slot);
+        let side = |heading, ballot: Ballot| {
+            let accepted = nodes(world).filter_map(proposal).find(|proposal| proposal.ballot == ballot);
+            let value = accepted
+                .map_or(Text::key("multi-paxos.conflict.overwritten"), |proposal| command_text(proposal.command));
+            fact(heading, nested(value))
+                .with("ballot", nested(brief_ballot(ballot)))
+                .tone(Tone::nth(ballot.round.into()))
+        };
         Alert::new(about_ballots(key, one, other).with("index", number(slot)))
-            .marking(nodes(world).filter(has_proposal).map(|id| entry_key(id, slot)))
+            .marking(nodes(world).filter(|id| proposal(*id).is_some()).map(|id| entry_key(id, slot)))
+            .between("multi-paxos.conflict.slot", side(CHOSEN, one), side(heading, other))
     };
     Some(match violation.property {
         properties::AGREEMENT => {
             let Entry { slot, ballot, .. } = evidence.disagreeing?;
-            conflict("multi-paxos.diagram.conflict", slot, monitor.slots.conflict(slot)?.0, ballot)
+            conflict("multi-paxos.diagram.conflict", slot, [monitor.slots.conflict(slot)?.0, ballot], CHOSEN)
         }
         properties::CHOSEN_IS_STABLE => {
             let slot = evidence.unstable?;
-            let (chosen, rival) = monitor.slots.conflict(slot)?;
-            conflict("multi-paxos.diagram.unstable", slot, chosen, rival)
+            let ballots = monitor.slots.conflict(slot)?.into();
+            conflict("multi-paxos.diagram.unstable", slot, ballots, "multi-paxos.conflict.accepted")
         }
         properties::STATE_MACHINE_SAFETY => {
-            applied_alert(&monitor.applied, "multi-paxos.diagram.applied_differently", APPLIED_TWICE)?
+            SOURCE.applied(world, &monitor.applied, ["multi-paxos.diagram.applied_differently", APPLIED_TWICE])?
         }
-        properties::INTEGRITY => entry_alert(APPLIED_TWICE, id, monitor.applied.first_change()?.1),
+        properties::INTEGRITY => SOURCE.reapplied(world, APPLIED_TWICE, id, monitor.applied.first_change()?.1),
         properties::PROMISE_KEPT => {
             let (ballot, promised) = evidence.broken_promise?;
-            Alert::new(about_ballots("multi-paxos.diagram.broken_promise", ballot, promised))
+            let alert = Alert::new(about_ballots("multi-paxos.diagram.broken_promise", ballot, promised));
+            broken_promise(alert, "other", "one")
         }
         properties::VALIDITY => {
             let Entry { slot, command: Command::Client { client, serial, .. }, .. } = evidence.unrequested? else {
                 return None;
             };
-            entry_alert("multi-paxos.diagram.unrequested", id, slot)
-                .reworded(|sentence| sentence.with("client", Arg::Process(client)).with("serial", number(serial)))
+            let sentence = Text::key("multi-paxos.diagram.unrequested").with("client", Arg::Process(client));
+            SOURCE.unrequested(world, sentence.with("serial", number(serial)), id, slot)
         }
-        properties::FRESH_READS => log_diagram::stale_read_alert(world, id, log_of(world, id)?.1, monitor.acknowledged),
+        properties::FRESH_READS => log_evidence::stale_read(world, id, log_of(world, id)?.1, monitor.acknowledged),
         _ => return None,
     })
 }

@@ -14,6 +14,7 @@ use consistory_protocol_api::blocks::log_view;
 use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::why::{alive, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::log_diagram::LEASE_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, names_of};
 use consistory_scene::diagram::{Alert, Diagram};
@@ -33,6 +34,8 @@ pub(super) fn quorum(world: &World<MultiPaxos>) -> usize {
 }
 
 impl Render for MultiPaxos {
+    const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = LEASE_INTERVAL;
+
     const EPOCHS: Option<EpochName> = Some(ROUND);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

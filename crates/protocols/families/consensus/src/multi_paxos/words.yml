@@ -89,6 +89,10 @@ multi-paxos.diagram.is_chosen: { en: "slot %{slot} is chosen", zh: "槽位 %{slo
 multi-paxos.diagram.prefix_words: { en: "chosen", zh: "已选定" }
 multi-paxos.diagram.nothing: { en: "none", zh: "无" }
 multi-paxos.diagram.elected: { en: "a majority promised", zh: "多数派已承诺" }
+multi-paxos.conflict.overwritten: { en: "another value", zh: "另一个值" }
+multi-paxos.conflict.slot: { en: "Slot %{index} has two values", zh: "槽位 %{index} 有两个值" }
+multi-paxos.conflict.accepted: { en: "accepted in ballot %{ballot}", zh: "在编号 %{ballot} 被接受" }
+multi-paxos.conflict.chosen: { en: "chosen in ballot %{ballot}", zh: "在编号 %{ballot} 被选定" }
 
 # Parameters
 multi-paxos.parameter.election_timeout: { en: "Election timeout", zh: "选举超时" }

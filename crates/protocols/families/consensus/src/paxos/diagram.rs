@@ -7,11 +7,12 @@ use super::proposer::Phase as ProposerPhase;
 use super::roles::{Quorums, Roles};
 use super::view::{badge, ballot_text, tone};
 use super::{Learning, Paxos, properties};
-use crate::single_value::Proposal;
+use crate::single_value::{self, Proposal};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastStep};
+use consistory_protocol_api::internal::conflict::{Contradiction, broken_promise, fact, stated, worded};
 use consistory_protocol_api::internal::quorum_diagram::{self, Exchange, Operation, Phase, Trace, nested};
 use consistory_protocol_api::internal::store_rows;
 use consistory_protocol_api::message_style::StyledMessage;
@@ -178,8 +179,9 @@ fn acceptor(world: &World<Paxos>, id: ProcessId) -> Replica {
     let promise = Block::of(Label::new(full).tone(tone).or_shorter(short));
     let ballot = accepted.map_or(Text::plain(""), |vote| about("paxos.diagram.in_ballot", vote.ballot));
     let wordings = |value| [learned_text(value), Text::plain(format!("✓ {value}"))];
+    let is_right = learned(world, id) == chosen(world).map(|vote| vote.value.value);
     Replica::new(id)
-        .badge(learned(world, id).into_iter().flat_map(wordings), Tone::Good)
+        .badge(learned(world, id).into_iter().flat_map(wordings), if is_right { Tone::Good } else { Tone::Bad })
         .line(Block::either(promise.clone().width(PROMISE_DIGITS), promise.clone().height(2).or_abridged(promise)))
         .values([value_chip(accepted.map(|vote| vote.value.value)).tag(ballot)])
 }
@@ -278,6 +280,8 @@ pub(super) fn message_label(world: &World<Paxos>, message: &Message) -> Option<T
 }
 
 pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<Alert> {
+    const CHOSEN: &str = "paxos.conflict.chosen";
+    const PROPOSED: &str = "paxos.conflict.proposed";
     let culprit = *violation.nodes.last()?;
     let accepted = |id: ProcessId| durable(world, id)?.accepted;
     let learned = |key| Some(node_text(key, culprit).with("value", number(learned(world, culprit)?)));
@@ -288,40 +292,61 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
         Some(Vote { ballot: attempt.ballot, value })
     });
     let votes: Vec<Vote> = nodes(world).filter_map(accepted).chain(issued).collect();
+    let acceptors = |vote: Vote| names(world, &world.monitor().acceptors_of(vote.ballot).to_vec());
+    let side = |heading, vote: Vote| {
+        let side = fact(heading, Arg::Number(vote.value.value)).with("ballot", nested(badge(vote.ballot)));
+        let side = side.tone(tone(vote.value.value)).with("nodes", acceptors(vote));
+        if heading == CHOSEN { side.detail("paxos.conflict.acceptors") } else { side }
+    };
     let conflict = |key, one: Vote, other: Vote| {
         let proposal = |vote| nested(with_vote(Text::key("paxos.diagram.value_in_ballot"), vote));
         let text = Text::key(key).with("one", proposal(one)).with("other", proposal(other));
         let holders = nodes(world).filter(|id| accepted(*id).is_some_and(|vote| vote == one || vote == other));
         Alert::new(text).marking(holders.map(Replica::value_key))
     };
-    let sentence = match violation.property {
+    Some(match violation.property {
         properties::AGREEMENT => {
             let (first, quorum) = (chosen(world)?, alive(world).next()?.1.quorums.phase2);
             let is_chosen = |vote: &&Vote| world.monitor().acceptors_of(vote.ballot).count() >= quorum;
-            let second = votes.iter().filter(is_chosen).find(|vote| vote.value != first.value)?;
-            let acceptors = |vote: Vote| names(world, &world.monitor().acceptors_of(vote.ballot).to_vec());
-            let with_quorums = |text: Text| text.with("first", acceptors(first)).with("second", acceptors(*second));
-            return Some(conflict("paxos.diagram.two_chosen", first, *second).reworded(with_quorums));
+            let second = *votes.iter().filter(is_chosen).find(|vote| vote.value != first.value)?;
+            let with_quorums = |text: Text| text.with("first", acceptors(first)).with("second", acceptors(second));
+            let alert = conflict("paxos.diagram.two_chosen", first, second).reworded(with_quorums);
+            alert.between("paxos.conflict.two_chosen", side(CHOSEN, first), side(CHOSEN, second))
         }
         properties::CHOSEN_IS_KEPT => {
             let first = chosen(world)?;
-            let later = votes.iter().find(|vote| vote.ballot > first.ballot && vote.value != first.value)?;
-            return Some(conflict("paxos.diagram.not_kept", first, *later));
+            let later = *votes.iter().find(|vote| vote.ballot > first.ballot && vote.value != first.value)?;
+            let alert = conflict("paxos.diagram.not_kept", first, later);
+            alert.between("paxos.conflict.not_kept", side(CHOSEN, first), side(PROPOSED, later))
         }
         properties::UNIQUE_BALLOTS => {
             let rival = |one: &Vote| votes.iter().find(|other| other.ballot == one.ballot && other.value != one.value);
             let (one, other) = votes.iter().find_map(|one| Some((*one, *rival(one)?)))?;
-            return Some(conflict("paxos.diagram.shared_ballot", one, other));
+            let alert = conflict("paxos.diagram.shared_ballot", one, other);
+            alert.between("paxos.conflict.shared_ballot", side(PROPOSED, one), side(PROPOSED, other))
         }
-        properties::PROMISE_KEPT => with_vote(node_text("paxos.diagram.broken_promise", culprit), accepted(culprit)?)
-            .with("promised", nested(badge(world.monitor().promise_of(culprit)?))),
-        properties::LEARNED_WAS_CHOSEN => learned("paxos.diagram.not_chosen")?,
+        properties::PROMISE_KEPT => {
+            let sentence = with_vote(node_text("paxos.diagram.broken_promise", culprit), accepted(culprit)?);
+            let sentence = sentence.with("promised", nested(badge(world.monitor().promise_of(culprit)?)));
+            broken_promise(Alert::new(sentence), "promised", "accepted")
+        }
+        properties::LEARNED_WAS_CHOSEN => {
+            let nothing = worded("paxos.conflict.chosen_so_far", "paxos.diagram.no_value");
+            Alert::new(learned("paxos.diagram.not_chosen")?).between(
+                "paxos.conflict.not_chosen",
+                chosen(world).map_or(nothing, |vote| side(CHOSEN, vote)),
+                stated("paxos.conflict.learned", "value"),
+            )
+        }
         properties::INTEGRITY => {
             let (_, first) = world.monitor().consensus.decisions().find(|(id, _)| *id == culprit)?;
-            learned("paxos.diagram.changed")?.with("first", Arg::Number(first.value))
+            let sentence = learned("paxos.diagram.changed")?.with("first", Arg::Number(first.value));
+            single_value::changed(Alert::new(sentence), ["first", "value"])
         }
-        properties::VALIDITY => with_vote(Text::key("paxos.diagram.invented"), chosen(world)?),
+        properties::VALIDITY => {
+            let alert = Alert::new(with_vote(Text::key("paxos.diagram.invented"), chosen(world)?));
+            single_value::invented(alert, &world.monitor().consensus)
+        }
         _ => return None,
-    };
-    Some(Alert::new(sentence))
+    })
 }

@@ -60,6 +60,7 @@ fn explain_node(world: &World<Paxos>, id: ProcessId) -> Vec<Explanation> {
 fn disk_contents(id: ProcessId, disk: &Durable) -> Text {
     let text = match disk.accepted {
         Some(vote) => with_vote(node_text("paxos.why.disk.accepted", id), vote),
+        None if disk.promised == Ballot::NONE => node_text("paxos.why.disk.empty", id),
         None => with_ballot(node_text("paxos.why.disk", id), disk.promised),
     };
     with_other(text, disk.promised)

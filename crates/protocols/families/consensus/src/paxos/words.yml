@@ -56,6 +56,15 @@ paxos.diagram.broken_promise: { en: "%{node} accepted %{value} in ballot %{accep
 paxos.diagram.not_chosen: { en: "%{node} learned %{value}, which no quorum accepted in one ballot.", zh: "%{node} 获知了 %{value}，但没有法定人数在同一编号下接受它。" }
 paxos.diagram.changed: { en: "%{node} learned %{first}, and later %{value}.", zh: "%{node} 先获知了 %{first}，后来又获知了 %{value}。" }
 paxos.diagram.invented: { en: "%{value} is chosen, but no client proposed it.", zh: "%{value} 被选定，但没有客户端提议过它。" }
+paxos.conflict.acceptors: { en: "accepted by %{nodes}", zh: "由 %{nodes} 接受" }
+paxos.conflict.two_chosen: { en: "Two values are chosen", zh: "选定了两个值" }
+paxos.conflict.not_kept: { en: "A later ballot ignores the chosen value", zh: "后来的编号忽略了已选定的值" }
+paxos.conflict.shared_ballot: { en: "One ballot has two values", zh: "一个编号有两个值" }
+paxos.conflict.chosen_so_far: { en: "chosen so far", zh: "至今选定的值" }
+paxos.conflict.not_chosen: { en: "%{node} learns a value that is not chosen", zh: "%{node} 得知了未被选定的值" }
+paxos.conflict.learned: { en: "%{node} learned", zh: "%{node} 得知" }
+paxos.conflict.chosen: { en: "chosen in ballot %{ballot}", zh: "在编号 %{ballot} 被选定" }
+paxos.conflict.proposed: { en: "proposed in ballot %{ballot}", zh: "在编号 %{ballot} 被提议" }
 
 # Message descriptions
 paxos.says.prepare: { en: "Phase 1a: asks the acceptors to promise a ballot (proposal number).", zh: "阶段 1a：请求接受者对一个提案编号（ballot）作出承诺。" }
@@ -189,6 +198,7 @@ paxos.mutant.follow-the-last.rule: { en: "A learner learns a value only after a 
 paxos.why.is_down: { en: "%{node} is down", zh: "%{node} 已停机" }
 paxos.why.disk: { en: "On disk: promised ballot %{round}.%{proposer}, no accepted proposal", zh: "磁盘上：已承诺编号 %{round}.%{proposer}，没有已接受的提案" }
 paxos.why.disk.accepted: { en: "On disk: promised ballot %{other_round}.%{other_proposer}, accepted %{value} in %{round}.%{proposer}", zh: "磁盘上：已承诺编号 %{other_round}.%{other_proposer}，已接受提案 %{round}.%{proposer}，值为 %{value}" }
+paxos.why.disk.empty: { en: "On disk: no promise and no accepted proposal", zh: "磁盘上：没有承诺，也没有已接受的提案" }
 paxos.why.rule.down: { en: "Acceptors persist promises and accepted proposals before responding, and proposers persist their highest round, so restarts are safe. A restarted learner queries the acceptors again.", zh: "接受者在响应之前持久化承诺和已接受的提案，提议者持久化最大轮数，因此重启不影响安全性。学习者重启后重新查询接受者。" }
 paxos.why.rule.paused: { en: "Messages to a paused node are queued. Other nodes cannot distinguish the pause from a crash.", zh: "发往已暂停节点的消息会排队等待。其他节点无法区分暂停与崩溃。" }
 paxos.why.preparing: { en: "%{node} is waiting for promises for ballot %{round}.%{proposer}", zh: "%{node} 正在等待对提案编号 %{round}.%{proposer} 的承诺" }

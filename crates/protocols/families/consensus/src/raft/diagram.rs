@@ -6,13 +6,12 @@ use super::node::{Progress, Role};
 use super::view::TERM;
 use super::{Raft, properties};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_protocol_api::blocks::applied_log::AppliedLog;
 use consistory_protocol_api::blocks::replicated_log::{leader, quorum};
 use consistory_protocol_api::blocks::why::{alive, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::log_diagram::{
-    self, LogSource, applied_alert, detail, entries_alert, entry_alert, entry_key, pair_text,
-};
+use consistory_protocol_api::internal::conflict::{Contradiction, worded};
+use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail};
+use consistory_protocol_api::internal::log_evidence;
 use consistory_protocol_api::{ClientOp, Render};
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
@@ -127,7 +126,7 @@ fn facts(world: &World<Raft>, id: ProcessId) -> Vec<Remark> {
 
 /// Returns a follower's match index, or its next index while the leader still searches for the end of the match.
 pub(crate) fn progress_fact(matched: u32, next: u32) -> Remark {
-    let fact = |key, index: u32| detail(Text::key(key).with("index", number(index))).about("figure.words.progress");
+    let fact = |key, index: u32| detail(Text::key(key).with("index", number(index))).about("progress");
     if matched == 0 && next > 1 { fact("raft.diagram.next", next) } else { fact("raft.diagram.match", matched) }
 }
 
@@ -192,36 +191,45 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
     let (monitor, log) = (world.monitor(), |id: ProcessId| world.disk(id).map(|disk| &disk.log));
     Some(match (violation.property, &violation.nodes[..]) {
         (properties::ELECTION_SAFETY, &[one, other]) => {
-            let term = world.disk(one)?.term.min(world.disk(other)?.term);
-            Alert::new(pair_text("raft.diagram.two_leaders", one, other).with("term", number(term)))
+            two_leaders([one, other], world.disk(one)?.term.min(world.disk(other)?.term))
         }
-        (properties::LEADER_APPEND_ONLY, &[leader]) => entry_alert("raft.diagram.deleted", leader, monitor.deleted.0?),
+        (properties::LEADER_APPEND_ONLY, &[leader]) => {
+            let index = monitor.deleted.0?;
+            SOURCE.alert(Text::key("raft.diagram.deleted"), leader, index).between(
+                "raft.conflict.deleted",
+                worded("raft.conflict.had", "diagram.log.entry"),
+                SOURCE.fact(world, leader, index),
+            )
+        }
         (properties::LEADER_COMPLETENESS, &[leader]) => {
             let own = log(leader)?;
             let (index, chain) = monitor.committed_entries().find(|(index, chain)| own.chain(*index) != *chain)?;
-            let holders = nodes(world).filter(|id| log(*id).is_some_and(|log| log.chain(index) == chain));
+            let holders: Vec<_> =
+                nodes(world).filter(|id| log(*id).is_some_and(|log| log.chain(index) == chain)).collect();
             // The diagram draws an entry as committed only once a leader knows that it is.
-            let is_known = index as usize <= monitor.commit_latencies.len();
-            let sentence = node_text(if is_known { "raft.diagram.lost" } else { "raft.diagram.lost_early" }, leader);
-            Alert::new(sentence.with("index", number(index)).with("term", number(monitor.term_of(index, chain)?)))
-                .marking([entry_key(leader, index)])
-                .contrasting(holders.map(|id| entry_key(id, index)))
+            let (key, status) = if index as usize <= monitor.commit_latencies.len() {
+                ("raft.diagram.lost", log_evidence::COMMITTED)
+            } else {
+                ("raft.diagram.lost_early", "raft.conflict.on_majority")
+            };
+            let sentence = Text::key(key).with("term", number(monitor.term_of(index, chain)?));
+            SOURCE.lacking(world, sentence, status, (leader, index), &holders)
         }
         (properties::LOG_MATCHING, &[one, other]) => {
             let (mine, theirs) = (log(one)?, log(other)?);
             let index = (1..=mine.last_index()).find(|index| mine.chain(*index) != theirs.chain(*index))?;
-            entries_alert("raft.diagram.logs_differ", one, other, index)
+            SOURCE.differing(world, "raft.diagram.logs_differ", [one, other], index)
         }
-        (properties::STATE_MACHINE_SAFETY, _) => conflict_alert(&monitor.applied)?,
+        (properties::STATE_MACHINE_SAFETY, _) => SOURCE.applied(world, &monitor.applied, APPLIED_KEYS)?,
         (properties::INTEGRITY, _) => {
             let (id, index) = monitor.applied.first_change()?;
-            entry_alert("raft.diagram.applied_twice", id, index)
+            SOURCE.reapplied(world, "raft.diagram.applied_twice", id, index)
         }
         (properties::VALIDITY, &[id]) => {
             let index = monitor.unrequested.0?;
             let Command::Client { client, serial, .. } = log(id)?.entry(index)?.command else { return None };
-            entry_alert("raft.diagram.unrequested", id, index)
-                .reworded(|sentence| sentence.with("client", Arg::Process(client)).with("serial", number(serial)))
+            let sentence = Text::key("raft.diagram.unrequested").with("client", Arg::Process(client));
+            SOURCE.unrequested(world, sentence.with("serial", number(serial)), id, index)
         }
         (properties::FAITHFUL_SNAPSHOTS, &[id]) => {
             let disk = world.disk(id)?;
@@ -229,14 +237,20 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
                 let Command::Client { client, .. } = disk.log.entry(index)?.command else { return None };
                 disk.snapshot.session(client).is_none().then_some((index, client))
             })?;
-            entry_alert("raft.diagram.no_session", id, index)
-                .reworded(|sentence| sentence.with("client", Arg::Process(client)))
+            SOURCE.alert(Text::key("raft.diagram.no_session").with("client", Arg::Process(client)), id, index).between(
+                "raft.conflict.no_session",
+                worded("raft.conflict.covered", "diagram.log.entry"),
+                worded("raft.conflict.session", "conflict.log.missing"),
+            )
         }
         _ => return None,
     })
 }
 
-/// Describes the two entries that were applied at one index.
-pub(crate) fn conflict_alert(applied: &AppliedLog) -> Option<Alert> {
-    applied_alert(applied, "raft.diagram.applied_differently", "raft.diagram.applied_twice")
+/// The sentences about two entries that two nodes, or one, have applied at one index.
+pub(crate) const APPLIED_KEYS: [&str; 2] = ["raft.diagram.applied_differently", "raft.diagram.applied_twice"];
+
+pub(crate) fn two_leaders(leaders: [ProcessId; 2], term: u32) -> Alert {
+    let alert = log_evidence::two_leaders("raft.diagram.two_leaders", leaders, TERM.of(term.into()));
+    alert.reworded(|sentence| sentence.with("term", number(term)))
 }

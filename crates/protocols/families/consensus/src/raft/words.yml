@@ -63,6 +63,12 @@ raft.diagram.voted: { en: "voted for %{node}", zh: "已投票给 %{node}" }
 raft.diagram.next_chunk: { en: "next chunk", zh: "下一块" }
 raft.diagram.elected: { en: "elected by a majority", zh: "获多数票当选" }
 raft.diagram.elected_briefly: { en: "elected", zh: "已当选" }
+raft.conflict.deleted: { en: "The leader deletes an entry of its own log", zh: "领导者删除了自己日志中的条目" }
+raft.conflict.had: { en: "%{node} had", zh: "%{node} 原有" }
+raft.conflict.on_majority: { en: "stored by a majority", zh: "已由多数派存储" }
+raft.conflict.no_session: { en: "The snapshot of %{node} forgets %{client}", zh: "%{node} 的快照遗漏了 %{client}" }
+raft.conflict.covered: { en: "covers, from %{client}", zh: "涵盖 %{client} 的" }
+raft.conflict.session: { en: "session of %{client}", zh: "%{client} 的会话" }
 raft.next_index: { en: "nextIndex", zh: "nextIndex" }
 raft.match_index: { en: "matchIndex", zh: "matchIndex" }
 

@@ -6,15 +6,17 @@ use super::node::{Node, Role};
 use super::storage::Content;
 use super::view::configuration;
 use super::{RaftProduction, Reads, properties};
-use crate::raft::diagram::{self as raft, append_label, conflict_alert, outcome_label};
+use crate::raft::diagram::{self as raft, append_label, outcome_label};
 use crate::raft::log;
 use crate::raft::view::TERM;
-use consistory_kernel::{NodeSet, ProcessId, Violation, World};
+use consistory_kernel::{NodeSet, ProcessId, Time, Violation, World};
 use consistory_protocol_api::Render;
 use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::log_diagram::{self, LogSource, entries_alert, entry_key, pair_text};
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
+use consistory_protocol_api::internal::log_diagram::{self, LogSource, entry_key, pair_text};
+use consistory_protocol_api::internal::log_evidence;
 use consistory_scene::diagram::{Alert, Bracket, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -173,7 +175,7 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
     if world.config().reads == Reads::Lease
         && let Some(node) = world.node(id).filter(|node| node.leader_state().is_some())
     {
-        facts.push(log_diagram::lease(node.holds_lease(world.config(), local_time(world, id))));
+        facts.push(log_diagram::lease_bar(world, id, lease_end(world, id, node), world.config().lease));
     }
     match leader(world).and_then(|(leader, node)| Some((leader, node.leader_state()?, node.members()))) {
         Some((leader, state, members)) if leader != id && members.all().contains(id) => {
@@ -184,6 +186,13 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
         None => facts.extend(world.disk(id).and_then(|disk| disk.vote).filter(|vote| *vote != id).map(raft::vote_fact)),
     }
     facts
+}
+
+/// Returns the time on its own clock until which a leader has a valid lease.
+fn lease_end(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Option<Time> {
+    let grants = node.leader_state()?.progress.iter().map(|replica| replica.context.until);
+    let is_valid_before = |end: &Time| *end > local_time(world, id) && node.holds_lease(world.config(), end - 1);
+    grants.filter(is_valid_before).max()
 }
 
 fn note(world: &World<RaftProduction>) -> Text {
@@ -247,19 +256,17 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
     let ordered = |one, other, is_first: bool| if is_first { (one, other) } else { (other, one) };
     Some(match (violation.property, &violation.nodes[..]) {
         (properties::ELECTION_SAFETY, &[one, other]) => {
-            let term = world.disk(one)?.term.min(world.disk(other)?.term);
-            Alert::new(pair_text("raft.diagram.two_leaders", one, other).with("term", number(term)))
+            raft::two_leaders([one, other], world.disk(one)?.term.min(world.disk(other)?.term))
         }
         (properties::LEADER_COMPLETENESS, &[id]) => {
             let own = log(id)?;
             let (term, index, chain) =
                 world.monitor().committed_prefixes().find(|(_, index, chain)| own.chain(*index) != *chain)?;
-            let sentence = node_text("raft.diagram.lost", id).with("index", number(index)).with("term", number(term));
-            Alert::new(sentence)
-                .marking([entry_key(id, index)])
-                .contrasting(holders(index, chain).map(|id| entry_key(id, index)))
+            let sentence = Text::key("raft.diagram.lost").with("term", number(term));
+            let holders: Vec<ProcessId> = holders(index, chain).collect();
+            SOURCE.lacking(world, sentence, log_evidence::COMMITTED, (id, index), &holders)
         }
-        (properties::STATE_MACHINE_SAFETY, _) => conflict_alert(&world.monitor().applied)?,
+        (properties::STATE_MACHINE_SAFETY, _) => SOURCE.applied(world, &world.monitor().applied, raft::APPLIED_KEYS)?,
         (properties::QUORUMS_OVERLAP, &[one, other]) => {
             let (rival, index, voters) = world.monitor().rival.0?;
             let leader = if rival == one { other } else { one };
@@ -267,27 +274,51 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
             let sentence = pair_text("raft-production.diagram.disjoint", rival, leader).with("index", number(index));
             let sentence =
                 sentence.with("stored", names(world, &stored)).with("voters", names(world, &voters.to_vec()));
-            Alert::new(sentence).marking(stored.into_iter().chain(voters.nodes()).map(|id| entry_key(id, index)))
+            Alert::new(sentence)
+                .marking(stored.into_iter().chain(voters.nodes()).map(|id| entry_key(id, index)))
+                .between(
+                    "raft-production.conflict.disjoint",
+                    stated("raft-production.conflict.committed_on", "stored"),
+                    stated("raft-production.conflict.can_elect", "voters"),
+                )
         }
         (properties::SUCCESSOR_READY, &[one, other]) => {
             let (leader, successor) = ordered(one, other, world.node(one).and_then(Node::leader_state).is_some());
-            entries_alert("raft-production.diagram.unready", leader, successor, log(leader)?.last_index())
+            SOURCE.differing(world, "raft-production.diagram.unready", [leader, successor], log(leader)?.last_index())
         }
         (properties::FRESH_READS, &[id]) => {
-            log_diagram::stale_read_alert(world, id, world.node(id)?.commit, world.monitor().missed.0?)
+            log_evidence::stale_read(world, id, world.node(id)?.commit, world.monitor().missed.0?)
         }
         (properties::EXCLUSIVE_LEASE, &[id]) => {
             let (other, _) = leader(world).filter(|(other, _)| *other != id)?;
-            Alert::new(pair_text("raft-production.diagram.kept_lease", id, other)).marking([other])
+            Alert::new(pair_text("raft-production.diagram.kept_lease", id, other)).marking([other]).between(
+                "raft-production.conflict.kept_lease",
+                stated("raft-production.conflict.leader", "other"),
+                stated("raft-production.conflict.holder", "node"),
+            )
         }
         (properties::BACKED_TERMS, &[id]) => {
-            Alert::new(node_text("raft-production.diagram.unbacked", id).with("term", number(world.node(id)?.term())))
+            let sentence = node_text("raft-production.diagram.unbacked", id);
+            Alert::new(sentence.with("term", number(world.node(id)?.term()))).between(
+                "raft-production.conflict.unbacked",
+                worded("raft-production.conflict.needed", "raft-production.conflict.quorum"),
+                worded("raft-production.conflict.received", "raft-production.conflict.fewer"),
+            )
         }
         (properties::PRE_VOTES_ANSWERED, &[voter, candidate]) => {
             let sentence = pair_text("raft-production.diagram.unanswered", voter, candidate);
-            Alert::new(sentence.with("term", number(world.disk(voter)?.term)))
+            Alert::new(sentence.with("term", number(world.disk(voter)?.term))).between(
+                "raft-production.conflict.unanswered",
+                stated("raft-production.conflict.term", "term"),
+                fact("raft-production.conflict.term", number(world.disk(candidate)?.term)).at(candidate),
+            )
         }
-        (properties::LEADER_IN_TOUCH, &[id]) => Alert::new(node_text("raft-production.diagram.out_of_touch", id)),
+        (properties::LEADER_IN_TOUCH, &[id]) => Alert::new(node_text("raft-production.diagram.out_of_touch", id))
+            .between(
+                "raft-production.conflict.out_of_touch",
+                worded("raft-production.conflict.responses_needed", "raft-production.conflict.quorum"),
+                worded("raft-production.conflict.responses", "raft-production.conflict.fewer"),
+            ),
         _ => return None,
     })
 }

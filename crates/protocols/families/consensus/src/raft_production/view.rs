@@ -17,6 +17,7 @@ use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::blocks::{log_view, replica_table};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::log_diagram::LEASE_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, names_of};
 use consistory_scene::diagram::{Alert, Diagram};
@@ -26,6 +27,8 @@ use consistory_scene::{
 };
 
 impl Render for RaftProduction {
+    const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = LEASE_INTERVAL;
+
     const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

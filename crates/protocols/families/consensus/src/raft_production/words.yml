@@ -112,6 +112,22 @@ raft-production.diagram.stepped_down: { en: "no longer leader", zh: "不再是�
 raft-production.diagram.pre_votes_briefly: { en: "needs %{needed}", zh: "需要 %{needed} 张" }
 raft-production.diagram.leaderless: { en: "no leader", zh: "没有领导者" }
 raft-production.diagram.own_count: { en: "its voters: %{count} nodes", zh: "其投票者：%{count} 个" }
+raft-production.conflict.disjoint: { en: "Two majorities have no server in common", zh: "两个多数派没有共同的服务器" }
+raft-production.conflict.committed_on: { en: "entry %{index} is committed on", zh: "条目 %{index} 提交于" }
+raft-production.conflict.can_elect: { en: "enough to elect %{node}", zh: "足以选出 %{node}" }
+raft-production.conflict.kept_lease: { en: "A lease outlasts its leader", zh: "租约比领导权持续得更久" }
+raft-production.conflict.leader: { en: "the leader is", zh: "领导者是" }
+raft-production.conflict.holder: { en: "the lease is held by", zh: "租约的持有者是" }
+raft-production.conflict.unbacked: { en: "%{node} moves to term %{term} too early", zh: "%{node} 过早进入任期 %{term}" }
+raft-production.conflict.needed: { en: "pre-votes needed", zh: "需要的预投票" }
+raft-production.conflict.quorum: { en: "a majority", zh: "多数派" }
+raft-production.conflict.received: { en: "pre-votes received", zh: "收到的预投票" }
+raft-production.conflict.fewer: { en: "fewer", zh: "不足多数" }
+raft-production.conflict.unanswered: { en: "%{node} does not tell %{other} its term", zh: "%{node} 没有把自己的任期告诉 %{other}" }
+raft-production.conflict.term: { en: "term of %{node}", zh: "%{node} 的任期" }
+raft-production.conflict.out_of_touch: { en: "%{node} stays leader without a majority", zh: "%{node} 没有多数派却仍是领导者" }
+raft-production.conflict.responses_needed: { en: "responses needed", zh: "需要的响应" }
+raft-production.conflict.responses: { en: "responses received", zh: "收到的响应" }
 
 # Parameters
 raft-production.key.pre_vote_fixes: { en: "Pre-Vote fixes", zh: "预投票修复" }

@@ -13,7 +13,8 @@ use super::{Zab, properties};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::why::{node_text, nodes};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, entry_alert, pair_text};
+use consistory_protocol_api::internal::conflict::{Contradiction, stated};
+use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, pair_text};
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -179,22 +180,35 @@ fn lock_note(world: &World<Zab>) -> Option<(Text, Tone)> {
 }
 
 pub(super) fn violation(world: &World<Zab>, violation: &Violation) -> Option<Alert> {
-    let (key, id) = match (violation.property, &violation.nodes[..]) {
-        (properties::LOCK_ORDER, &[holder, first]) => {
-            return Some(Alert::new(pair_text("zab.violation.lock", holder, first)));
+    const DELIVERED: &str = "zab.conflict.delivered";
+    const DELIVERS: &str = "zab.conflict.delivers";
+    if let (properties::LOCK_ORDER, &[holder, first]) = (violation.property, &violation.nodes[..]) {
+        return Some(Alert::new(pair_text("zab.violation.lock", holder, first)).between(
+            "zab.conflict.lock",
+            stated("zab.conflict.first_child", "other"),
+            stated("zab.conflict.holder", "node"),
+        ));
+    }
+    let [key, subject, expected_heading, actual_heading] = match violation.property {
+        properties::TOTAL_ORDER => ["zab.violation.total_order", "zab.conflict.total_order", DELIVERED, DELIVERS],
+        properties::PRIMARY_ORDER => {
+            ["zab.violation.primary_order", "zab.conflict.primary_order", "zab.conflict.next", DELIVERS]
         }
-        (properties::TOTAL_ORDER, &[id]) => ("zab.violation.total_order", id),
-        (properties::PRIMARY_ORDER, &[id]) => ("zab.violation.primary_order", id),
-        (properties::PRIMARY_INTEGRITY, &[id]) => ("zab.violation.integrity", id),
-        (properties::NO_DUPLICATES, &[id]) => ("zab.violation.duplicate", id),
-        (_, nodes) => ("zab.violation.read", *nodes.first()?),
+        properties::PRIMARY_INTEGRITY => {
+            ["zab.violation.integrity", "zab.conflict.integrity", DELIVERED, "zab.conflict.last"]
+        }
+        properties::NO_DUPLICATES => {
+            ["zab.violation.duplicate", "zab.conflict.duplicate", "zab.conflict.applied", "zab.conflict.reapplied"]
+        }
+        _ => ["zab.violation.read", "zab.conflict.read", "zab.conflict.seen", "zab.conflict.served"],
     };
+    let id = *violation.nodes.first()?;
     let &properties::Evidence { position, actual, expected } = world.monitor().evidence.0.get(&violation.property)?;
     let holders = nodes(world).filter(|other| {
         *other != id && world.disk(*other).and_then(|disk| disk.get(position)).is_some_and(|own| own.zxid == expected)
     });
-    let alert =
-        entry_alert(key, id, position).contrasting(holders.map(|holder| log_diagram::entry_key(holder, position)));
     let [actual, expected] = [actual, expected].map(|zxid| Arg::Plain(zxid.to_string()));
-    Some(alert.reworded(|sentence| sentence.with("actual", actual).with("expected", expected)))
+    let alert = SOURCE.alert(Text::key(key).with("actual", actual).with("expected", expected), id, position);
+    let alert = alert.contrasting(holders.map(|holder| log_diagram::entry_key(holder, position)));
+    Some(alert.between(subject, stated(expected_heading, "expected"), stated(actual_heading, "actual")))
 }

@@ -190,6 +190,22 @@ zab.diagram.committed: { en: "committed on %{node}", zh: "%{node} 上已提交" 
 zab.diagram.commit_words: { en: "commits|committed|delivered", zh: "已提交|提交|交付" }
 zab.diagram.trunc: { en: "Trunc after %{zxid}", zh: "Trunc：截至 %{zxid}" }
 zab.diagram.ack_epoch: { en: "AckEpoch: last is %{zxid}", zh: "AckEpoch：最后是 %{zxid}" }
+zab.conflict.lock: { en: "%{node} takes the lock out of turn", zh: "%{node} 没有按顺序获得锁" }
+zab.conflict.first_child: { en: "first in the queue", zh: "队列中的第一个" }
+zab.conflict.holder: { en: "holds the lock", zh: "持有锁" }
+zab.conflict.total_order: { en: "Two transactions at position %{index}", zh: "位置 %{index} 上有两个事务" }
+zab.conflict.primary_order: { en: "%{node} delivers out of order", zh: "%{node} 没有按顺序交付" }
+zab.conflict.next: { en: "next in order", zh: "按顺序应交付" }
+zab.conflict.integrity: { en: "The new leader lacks a transaction", zh: "新领导者缺少一个事务" }
+zab.conflict.last: { en: "the last at %{node}", zh: "%{node} 的最后一个" }
+zab.conflict.duplicate: { en: "One request is applied twice", zh: "一个请求被应用了两次" }
+zab.conflict.applied: { en: "applied as", zh: "应用为" }
+zab.conflict.reapplied: { en: "applied again as", zh: "再次应用为" }
+zab.conflict.read: { en: "A read goes back in time", zh: "读操作回到了过去" }
+zab.conflict.seen: { en: "the client has seen", zh: "客户端已见过" }
+zab.conflict.served: { en: "%{node} serves the read at", zh: "%{node} 响应读取时位于" }
+zab.conflict.delivered: { en: "delivered earlier", zh: "先前已交付" }
+zab.conflict.delivers: { en: "%{node} delivers", zh: "%{node} 交付了" }
 zab.violation.total_order: { en: "%{node} delivered %{actual} at position %{index}, where %{expected} had been delivered.", zh: "%{node} 在位置 %{index} 交付了 %{actual}，而那里已交付过 %{expected}。" }
 zab.violation.primary_order: { en: "%{node} delivered %{actual}, but the next in order is %{expected}.", zh: "%{node} 交付了 %{actual}，但按顺序下一个应是 %{expected}。" }
 zab.violation.integrity: { en: "the new leader %{node} lacks %{expected}, which has been delivered.", zh: "新领导者 %{node} 缺少已交付的 %{expected}。" }

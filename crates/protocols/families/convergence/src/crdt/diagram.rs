@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::labels::{named, shortened};
 use consistory_protocol_api::blocks::why::{has_mutant, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::actors;
+use consistory_protocol_api::internal::conflict::{Contradiction, stated};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, Callout, CardDetail, Chip, Diagram, Frame, Input, Label, Tiles};
 use consistory_scene::figure::LABELLED_MESSAGES_MAX;
@@ -206,17 +207,24 @@ pub(super) fn message_label<D: Datatype>(message: &Message<D>, nodes: u16) -> Te
 
 pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violation) -> Option<Alert> {
     let value = |id: ProcessId| world.disk(id).map(|disk| disk.state.data.value());
-    let (sentence, own, other) = match (violation.property, &violation.nodes[..]) {
-        (properties::STRONG_CONVERGENCE, &[one, other]) => {
-            (node_text("crdt.diagram.diverged", one).with("other", Arg::Process(other)), value(one)?, value(other)?)
-        }
-        (properties::EVERY_UPDATE_COUNTS, &[id]) => {
-            let (_, expected) = world.monitor().expected.get(id.index())?;
-            (node_text("crdt.diagram.wrong", id), value(id)?, expected.data.value())
-        }
+    let reads = |argument, id| stated("crdt.conflict.reads", argument).at(id);
+    let (sentence, [own, other], subject, [expected, actual]) = match (violation.property, &violation.nodes[..]) {
+        (properties::STRONG_CONVERGENCE, &[one, other]) => (
+            node_text("crdt.diagram.diverged", one).with("other", Arg::Process(other)),
+            [value(one)?, value(other)?],
+            "crdt.conflict.diverged",
+            [reads("value", one).tone(tone_of(one)), reads("second", other).tone(tone_of(other))],
+        ),
+        (properties::EVERY_UPDATE_COUNTS, &[id]) => (
+            node_text("crdt.diagram.wrong", id),
+            [value(id)?, world.monitor().expected.get(id.index())?.1.data.value()],
+            "crdt.conflict.wrong",
+            [stated("crdt.conflict.expected", "second"), reads("value", id)],
+        ),
         _ => return None,
     };
     let short = |value: &str| Arg::Plain(shortened(value, 16));
-    let sentence = sentence.with("value", short(&own)).with("second", short(&other));
-    (own != other).then(|| Alert::new(sentence).marking(violation.nodes.iter().map(|id| value_key(*id))))
+    let alert = Alert::new(sentence.with("value", short(&own)).with("second", short(&other)));
+    let alert = alert.marking(violation.nodes.iter().map(|id| value_key(*id)));
+    (own != other).then(|| alert.between(subject, expected, actual))
 }

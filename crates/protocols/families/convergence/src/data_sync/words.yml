@@ -59,6 +59,9 @@ data-sync.diagram.equal: { en: "= %{hash}, skipped", zh: "= %{hash}，跳过" }
 data-sync.diagram.total_sent: { en: "sent in total: %{count} bytes", zh: "累计发送：%{count} 字节" }
 data-sync.diagram.found: { en: "%{count} found", zh: "发现 %{count} 个" }
 data-sync.diagram.unknown: { en: "unchecked", zh: "未比较" }
+data-sync.conflict.corrupt: { en: "%{node} takes a corrupt value for valid", zh: "%{node} 把损坏的值当作有效值" }
+data-sync.conflict.written: { en: "the client wrote", zh: "客户端写入的" }
+data-sync.conflict.overwritten: { en: "%{node} loses a write", zh: "%{node} 丢失了一次写入" }
 
 # Explanations
 data-sync.says.ask: { en: "Requests all entries, changed entries or specific entries.", zh: "请求全部条目、有变更的条目或指定条目。" }

@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named_list, plain_list};
 use consistory_protocol_api::blocks::why::{node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::internal::timeline_diagram::{duration, round_up};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -301,12 +302,31 @@ pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Opti
     let id = *violation.nodes.first()?;
     world.node(id)?.deeds.iter().find_map(|event| {
         let MonitorEvent::Heard(item, before) = event else { return None };
-        let written = world.monitor().updates.get(&(item.key, item.stamp)).map(|update| update.value);
-        let key = match violation.property {
-            properties::NEVER_OLDER if *before > Some(item.stamp) => "epidemics.diagram.violation.older",
-            properties::ONLY_WRITTEN if written != Some(item.value) => "epidemics.diagram.violation.unwritten",
-            _ => return None,
+        let written = |stamp| world.monitor().updates.get(&(item.key, stamp));
+        let alert = |key| {
+            let sentence = node_text(key, id).with("update", Arg::Plain(assignment(item.key, item.value)));
+            Alert::new(sentence.with("key", Arg::Plain(item.key.to_string())))
         };
-        Some(Alert::new(node_text(key, id).with("update", Arg::Plain(assignment(item.key, item.value)))))
+        let shown = |heading, update: &Update| {
+            let time = Arg::Time(update.written_at);
+            fact(heading, Arg::Plain(assignment(item.key, update.value))).with("time", time)
+        };
+        match violation.property {
+            properties::NEVER_OLDER if *before > Some(item.stamp) => {
+                Some(alert("epidemics.diagram.violation.older").between(
+                    "conflict.went_back",
+                    shown("epidemics.conflict.before", written((*before)?)?),
+                    shown("epidemics.conflict.after", written(item.stamp)?),
+                ))
+            }
+            properties::ONLY_WRITTEN if written(item.stamp).map(|update| update.value) != Some(item.value) => {
+                Some(alert("epidemics.diagram.violation.unwritten").between(
+                    "epidemics.conflict.unwritten",
+                    shown("epidemics.conflict.written", written(item.stamp)?),
+                    stated("epidemics.conflict.stored", "update"),
+                ))
+            }
+            _ => None,
+        }
     })
 }

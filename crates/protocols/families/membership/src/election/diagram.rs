@@ -8,6 +8,7 @@ use consistory_protocol_api::blocks::cards::tone_of;
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{alive, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact};
 use consistory_protocol_api::internal::log_diagram::pair_text;
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, flight_of};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -167,5 +168,10 @@ pub(super) fn violation(world: &World<Election>, violation: &Violation) -> Optio
         }
         None => Alert::new(pair_text("election.diagram.lower_won", winner, higher)),
     };
-    Some(alert.marking([winner]))
+    let id = |heading, node| fact(heading, number(world.config().id(node))).at(node);
+    Some(alert.marking([winner]).between(
+        "election.conflict.lower_won",
+        id("election.conflict.running", higher),
+        id("election.conflict.winner", winner),
+    ))
 }

@@ -95,6 +95,9 @@ election.diagram.lower_won: { en: "%{node} won although %{other}, with a higher 
 election.diagram.words: { en: "node %{id}", zh: "节点 %{id}" }
 election.diagram.beaten: { en: "lost to %{id}", zh: "输给 %{id}" }
 election.diagram.dropped: { en: "has lost", zh: "已落选" }
+election.conflict.lower_won: { en: "The highest ID does not win", zh: "最大的 ID 没有当选" }
+election.conflict.running: { en: "ID of the running %{node}", zh: "运行中的 %{node} 的 ID" }
+election.conflict.winner: { en: "ID of the winner, %{node}", zh: "当选者 %{node} 的 ID" }
 
 # Bully algorithm
 election.bully.title: { en: "Bully algorithm", zh: "霸道算法（Bully）" }

@@ -7,6 +7,7 @@ use consistory_kernel::{MS, MessageId, ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::why::{alive, armed_timer, is_paused, local_time, node_text, nodes};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::diagram::PastNote;
+use consistory_protocol_api::internal::conflict::{Contradiction, worded};
 use consistory_protocol_api::internal::timeline_diagram::{
     History, TimeAxis, aged, duration, minor_messages, round_up, timeline_diagram,
 };
@@ -289,5 +290,9 @@ fn phi_curve(state: &PeerState, config: &Config, ends: (Time, u64)) -> Vec<(Time
 
 pub(super) fn violation(violation: &Violation) -> Option<Alert> {
     let (properties::FORGIVES, &[observer, peer]) = (violation.property, &violation.nodes[..]) else { return None };
-    Some(Alert::new(node_text("heartbeats.diagram.violation", observer).with("other", Arg::Process(peer))))
+    Some(Alert::new(node_text("heartbeats.diagram.violation", observer).with("other", Arg::Process(peer))).between(
+        "heartbeats.conflict.unforgiven",
+        worded("heartbeats.conflict.heard", "heartbeats.diagram.alive").at(peer),
+        worded("heartbeats.diagram.belief", "heartbeats.conflict.dead"),
+    ))
 }

@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::numbers::{round_to_u64, to_f64};
 use consistory_protocol_api::blocks::why::{alive, has_mutant, node_text, nodes, number};
 use consistory_protocol_api::diagram::{DiagramContext, PastStep};
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::internal::timeline_diagram::{History, TimeAxis, aged, minor_messages, timeline_diagram};
 use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
@@ -293,7 +294,9 @@ impl<'a> Timeline<'a> {
         for request in self.requests.iter().rev() {
             let Some((old, new)) = request.change else { continue };
             let written = if request.is_stale() { chip(new).tone(Tone::Bad).solid() } else { chip(new) };
-            axis.lanes.span(lane, request.time()..end, written);
+            // The current value is named even if it has only just been written.
+            let draw = if end == self.history.now { Lanes::labelled_span } else { Lanes::span };
+            draw(&mut axis.lanes, lane, request.time()..end, written);
             value = old;
             end = request.time();
         }
@@ -346,14 +349,28 @@ pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<
         let store = world.node(STORE)?;
         let Some(MonitorEvent::Wrote { before }) = store.monitor_event.0 else { return None };
         let sentence = Text::key("leases.diagram.violation.lost").with("old", number(before));
-        return Some(Alert::new(sentence.with("new", number(store.durable.counter))).marking([STALE]));
+        return Some(Alert::new(sentence.with("new", number(store.durable.counter))).marking([STALE]).between(
+            "leases.conflict.lost",
+            fact("leases.conflict.due", number(before + 1)),
+            stated("leases.conflict.written", "new"),
+        ));
     }
-    let key = match violation.property {
-        properties::TOKENS_RISE => "leases.diagram.violation.token",
-        properties::ONE_LEASE => "leases.diagram.violation.early",
-        _ => return None,
-    };
     let lock = world.node(LOCK)?;
     let (holder, _) = lock.lease?;
-    Some(Alert::new(node_text(key, holder).with("token", number(lock.durable.token))).marking([holder]))
+    let (previous, left) = world.monitor().replaced.0;
+    let alert = |key| Alert::new(node_text(key, holder).with("token", number(lock.durable.token))).marking([holder]);
+    let granted = worded("leases.conflict.granted", "leases.token");
+    match violation.property {
+        properties::TOKENS_RISE => Some(alert("leases.diagram.violation.token").between(
+            "leases.conflict.token",
+            worded("leases.conflict.earlier", "leases.token").with("token", number(previous)),
+            granted,
+        )),
+        properties::ONE_LEASE => Some(alert("leases.diagram.violation.early").between(
+            "leases.conflict.early",
+            fact("leases.conflict.left", Arg::Time(left)),
+            granted,
+        )),
+        _ => None,
+    }
 }

@@ -3,6 +3,7 @@
 use super::Leases;
 use super::node::{LOCK, MonitorEvent};
 use consistory_kernel::{MonitorReport, NodeSet, Observation, Observer, Time};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::statistics::TimeSeries;
 use consistory_protocol_api::properties;
 use consistory_scene::Severity;
@@ -28,6 +29,8 @@ pub struct Monitor {
     token: u32,
     /// The expiry time of the last lease, by the lock service's clock.
     until: Time,
+    /// The token that the last grant has replaced, and the time that was left of its lease.
+    pub(super) replaced: Unhashed<(u32, Time)>,
     pub(super) holders: NodeSet,
     pub(super) curve: TimeSeries,
     pub(super) writes: u64,
@@ -54,6 +57,7 @@ impl Observer<Leases> for Monitor {
                     report.check(TOKENS_RISE, node.durable.token > self.token, &[me]);
                     report.check(ONE_LEASE, at >= self.until, &[me]);
                 }
+                self.replaced.0 = (self.token, self.until.saturating_sub(at));
                 (self.token, self.until) = (node.durable.token, at + observation.config.lease);
             }
             Some(MonitorEvent::Wrote { before }) => {

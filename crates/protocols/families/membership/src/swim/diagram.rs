@@ -8,6 +8,7 @@ use crate::detection::Status;
 use consistory_kernel::{Body, ProcessId, StepId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::why::{alive, is_paused, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, flight_of};
 use consistory_protocol_api::internal::timeline_diagram::History;
 use consistory_protocol_api::message_style::StyledMessage;
@@ -297,13 +298,23 @@ pub(super) fn violation(world: &World<Swim>, violation: &Violation) -> Option<Al
     match (violation.property, &violation.nodes[..]) {
         (properties::SUSPECTED_FIRST, &[observer, member]) => {
             let sentence = about("swim.diagram.violation.unsuspected", observer, member);
-            Some(Alert::new(sentence).marking([observer]))
+            Some(Alert::new(sentence).marking([observer]).between(
+                "swim.conflict.unsuspected",
+                worded("swim.conflict.suspected", "swim.conflict.nobody"),
+                stated("swim.conflict.declared", "node"),
+            ))
         }
         (properties::NEWEST_WINS, &[observer]) => world.node(observer)?.monitor_events.0.iter().find_map(|event| {
             let MonitorEvent::Applied { before, update } = event else { return None };
             let sentence = about("swim.diagram.violation.reverted", observer, update.subject);
             let sentence = sentence.with("old", number(before.0)).with("new", number(update.state.0));
-            (update.state.0 < before.0).then(|| Alert::new(sentence).marking([observer]))
+            (update.state.0 < before.0).then(|| {
+                Alert::new(sentence).marking([observer]).between(
+                    "swim.conflict.reverted",
+                    stated("conflict.before", "old"),
+                    stated("conflict.after", "new"),
+                )
+            })
         }),
         _ => None,
     }

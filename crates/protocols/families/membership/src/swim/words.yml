@@ -77,6 +77,11 @@ swim.diagram.words.alive: { en: "alive", zh: "存活" }
 swim.diagram.words.suspect: { en: "suspect|suspected|suspicion", zh: "怀疑" }
 swim.diagram.words.dead: { en: "dead", zh: "死亡" }
 swim.diagram.message.news: { en: "%{name}: %{news}", zh: "%{name}：%{news}" }
+swim.conflict.unsuspected: { en: "%{other} gets no chance to refute", zh: "%{other} 没有机会反驳" }
+swim.conflict.suspected: { en: "suspected by", zh: "怀疑它的节点" }
+swim.conflict.nobody: { en: "nobody", zh: "没有" }
+swim.conflict.declared: { en: "declared dead by", zh: "宣告其失效的节点" }
+swim.conflict.reverted: { en: "The incarnation of %{other} goes back at %{node}", zh: "%{node} 上 %{other} 的化身号倒退了" }
 
 # Detecting a crash
 swim.crash.title: { en: "Detecting a crash", zh: "检测节点崩溃" }

@@ -10,6 +10,7 @@ use consistory_protocol_api::blocks::cards::tone_of;
 use consistory_protocol_api::blocks::labels::{named, plain_label};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
 use consistory_scene::diagram::{Alert, CardDetail, Chip, Diagram, Gestures, LaneEvent, SpaceTime, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use std::rc::Rc;
@@ -34,7 +35,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Broadcast>) -> Diagram {
     let [trace, end] = [world, cx.end()].map(|world| &history(world).trace);
     let style = |message: &TraceMessage<PostId>| Stroke::thin(tone_of(message.data.0)).into();
     let posts = flights_where(world, |message| matches!(message, Message::Post(_)));
-    let mut lanes = trace.lanes(end, world, &posts, ["broadcast.diagram.crash", "broadcast.diagram.restart"], style);
+    let mut lanes = trace.lanes(end, cx, &posts, ["broadcast.diagram.crash", "broadcast.diagram.restart"], style);
     for event in trace.events() {
         let is_sent_here = |message: &TraceMessage<PostId>| (message.from, message.sent) == (event.node, event.row);
         if !matches!(event.data.1, Action::Resent) || trace.messages().any(is_sent_here) {
@@ -215,14 +216,24 @@ pub(super) fn message_label(world: &World<Broadcast>, message: &Message) -> Opti
 
 pub(super) fn violation(world: &World<Broadcast>, violation: &Violation) -> Option<Alert> {
     let (monitor, node) = (world.monitor(), *violation.nodes.first()?);
-    let (sentence, post) = match violation.property {
-        properties::AT_MOST_ONCE => (node_text("broadcast.diagram.twice", node), monitor.repeated.0?),
+    let alert = |sentence: Text, post| {
+        Alert::new(sentence.with("post", name(world, post))).marking(delivery(world, node, post).map(Event::key))
+    };
+    Some(match violation.property {
+        properties::AT_MOST_ONCE => alert(node_text("broadcast.diagram.twice", node), monitor.repeated.0?).between(
+            "broadcast.conflict.twice",
+            worded("broadcast.conflict.broadcast", "conflict.once"),
+            worded("broadcast.conflict.delivered", "conflict.twice"),
+        ),
         properties::CHOSEN_ORDER => {
             let (post, skipped, order) = monitor.premature.0?;
             let key = if order == Order::Total { "broadcast.diagram.diverges" } else { "broadcast.diagram.premature" };
-            (node_text(key, node).with("skipped", name(world, skipped)), post)
+            alert(node_text(key, node).with("skipped", name(world, skipped)), post).between(
+                "broadcast.conflict.premature",
+                stated("broadcast.conflict.due", "skipped").tone(tone_of(skipped.0)),
+                stated("broadcast.conflict.delivers", "post"),
+            )
         }
         _ => return None,
-    };
-    Some(Alert::new(sentence.with("post", name(world, post))).marking(delivery(world, node, post).map(Event::key)))
+    })
 }

@@ -54,6 +54,12 @@ broadcast.diagram.diverges: { en: "%{node} delivers %{post} at the position wher
 broadcast.diagram.resent: { en: "resent", zh: "重传" }
 broadcast.diagram.waiting: { en: "%{post} waits for %{missing}", zh: "%{post} 等待 %{missing}" }
 broadcast.diagram.waited: { en: "%{post} waited for %{missing}", zh: "%{post} 曾等待 %{missing}" }
+broadcast.conflict.twice: { en: "%{post} is duplicated", zh: "%{post} 重复了" }
+broadcast.conflict.broadcast: { en: "broadcast", zh: "广播了" }
+broadcast.conflict.delivered: { en: "delivered at %{node}", zh: "在 %{node} 上交付了" }
+broadcast.conflict.premature: { en: "%{node} delivers out of order", zh: "%{node} 没有按顺序交付" }
+broadcast.conflict.due: { en: "must come first", zh: "必须先交付" }
+broadcast.conflict.delivers: { en: "%{node} delivers", zh: "%{node} 交付了" }
 
 # Statements
 broadcast.parameter.scripted: { en: "Scripted (no retransmissions)", zh: "脚本模式（不重传）" }

@@ -8,6 +8,7 @@ use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{names, node_text, nodes};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Chips, Cut, Diagram, Gestures, LaneEvent, Stroke};
 use consistory_scene::{Arg, Text, Tone};
@@ -43,7 +44,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
     let is_traced = |message: &Message| matches!(message, Message::Money(..) | Message::Marker(..));
     let traced = flights_where(world, is_traced);
     let outages = ["chandy-lamport.diagram.crash", "chandy-lamport.diagram.restart"];
-    let mut lanes = trace.lanes(&ledger(cx.end()).trace, world, &traced, outages, |message| trail(world, message));
+    let mut lanes = trace.lanes(&ledger(cx.end()).trace, cx, &traced, outages, |message| trail(world, message));
     trace.events().for_each(|event| lanes.event(drawn(world, event)));
     if let Some(snapshot) = snapshot {
         lanes.cut(cut(cx, snapshot));
@@ -212,14 +213,22 @@ pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> 
         properties::CONSISTENT_CUT => {
             let (message, amount) = crossing(world, Crossing::Backward)?;
             let sentence = about_channel("chandy-lamport.diagram.backward", message.from, message.to, amount);
-            Some(Alert::new(sentence).marking(ends(message)))
+            Some(Alert::new(sentence).marking(ends(message)).between(
+                "chandy-lamport.conflict.backward",
+                worded("chandy-lamport.conflict.sent", "chandy-lamport.conflict.after"),
+                worded("chandy-lamport.conflict.received", "chandy-lamport.conflict.before"),
+            ))
         }
         properties::MONEY_KEPT => {
             let (cut, _, sum, _) = world.monitor().last.0.as_ref()?;
             let deposited = Arg::Number(cut.values().map(|history| history.deposited).sum());
             let sentence = with_amount("chandy-lamport.diagram.wrong_total", *sum).with("deposited", deposited);
             let missed = crossing(world, Crossing::Forward).into_iter().flat_map(|(message, _)| ends(message));
-            Some(Alert::new(sentence).marking(missed))
+            Some(Alert::new(sentence).marking(missed).between(
+                "chandy-lamport.conflict.wrong_total",
+                stated("chandy-lamport.conflict.deposited", "deposited"),
+                stated("chandy-lamport.conflict.recorded", "amount"),
+            ))
         }
         _ => None,
     }

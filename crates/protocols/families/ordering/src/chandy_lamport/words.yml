@@ -59,6 +59,14 @@ chandy-lamport.diagram.recorded: { en: "recorded", zh: "已记录" }
 chandy-lamport.diagram.in_flight: { en: "%{amount} in flight", zh: "在途 %{amount}" }
 chandy-lamport.diagram.twice: { en: "%{amount} twice", zh: "%{amount} 计两次" }
 chandy-lamport.diagram.recording: { en: "recording arrivals", zh: "记录到达的款项" }
+chandy-lamport.conflict.backward: { en: "A payment of %{amount} is counted twice", zh: "一笔 %{amount} 的付款被计算了两次" }
+chandy-lamport.conflict.sent: { en: "%{from} sends it", zh: "%{from} 发送于" }
+chandy-lamport.conflict.after: { en: "after the cut", zh: "切割之后" }
+chandy-lamport.conflict.received: { en: "%{to} receives it", zh: "%{to} 接收于" }
+chandy-lamport.conflict.before: { en: "before the cut", zh: "切割之前" }
+chandy-lamport.conflict.wrong_total: { en: "The snapshot has the wrong total", zh: "快照的总额不对" }
+chandy-lamport.conflict.deposited: { en: "money in the system", zh: "系统中的金额" }
+chandy-lamport.conflict.recorded: { en: "money in the snapshot", zh: "快照中的金额" }
 
 # Statements
 chandy-lamport.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }

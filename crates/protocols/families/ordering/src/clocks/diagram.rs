@@ -7,6 +7,7 @@ use consistory_kernel::{Observation, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::labels::plain_label;
 use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
 use consistory_scene::diagram::{Alert, CardDetail, Chip, Cut, Diagram, Gestures, LaneEvent, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 
@@ -68,7 +69,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Clocks>) -> Diagram {
         Trail { label, ..Stroke::thin(if is_cause { PAST } else { Tone::Neutral }).into() }
     };
     let traced = flights_where(world, |message| matches!(message, Message::Sync(..)));
-    let mut lanes = trace.lanes(end, world, &traced, ["clocks.diagram.crash", "clocks.diagram.restart"], style);
+    let mut lanes = trace.lanes(end, cx, &traced, ["clocks.diagram.crash", "clocks.diagram.restart"], style);
     if let Some(focus) = focus {
         trace.events().for_each(|event| lanes.event(drawn(world, event, focus)));
         let end =
@@ -200,11 +201,19 @@ pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<
             };
             let sentence = about(key).with("cause", Arg::Plain(name(cause)));
             let sentence = sentence.with("before", Arg::Plain(before)).with("after", Arg::Plain(after));
-            Some(Alert::new(sentence).marking([cause.key(), event.key()]))
+            Some(Alert::new(sentence).marking([cause.key(), event.key()]).between(
+                "clocks.conflict.not_later",
+                stated("clocks.conflict.cause", "before"),
+                stated("clocks.conflict.event", "after"),
+            ))
         }
         properties::NEAR_PHYSICAL => {
             let sentence = about("clocks.diagram.drifted").with("hybrid", number(stamps.hybrid.time));
-            Some(Alert::new(sentence).marking([event.key()]))
+            Some(Alert::new(sentence).marking([event.key()]).between(
+                "clocks.conflict.drifted",
+                fact("clocks.conflict.physical", number(stamps.physical)),
+                stated("clocks.conflict.hybrid", "hybrid"),
+            ))
         }
         _ => None,
     }

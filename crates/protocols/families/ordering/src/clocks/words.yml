@@ -48,6 +48,12 @@ clocks.diagram.not_later.vector: { en: "event %{cause} happened before %{event},
 clocks.diagram.drifted: { en: "event %{event} has a hybrid time of %{hybrid} ms, ahead of every physical clock.", zh: "事件 %{event} 的混合时间为 %{hybrid} 毫秒，超过了所有物理时钟。" }
 clocks.diagram.past: { en: "causal past of %{event}", zh: "%{event} 的因果历史" }
 clocks.diagram.concurrent_with: { en: "concurrent with %{event}", zh: "与 %{event} 并发" }
+clocks.conflict.not_later: { en: "%{event} follows %{cause}, but its timestamp does not", zh: "%{event} 在 %{cause} 之后，时间戳却不是" }
+clocks.conflict.cause: { en: "timestamp of %{cause}", zh: "%{cause} 的时间戳" }
+clocks.conflict.event: { en: "timestamp of %{event}", zh: "%{event} 的时间戳" }
+clocks.conflict.drifted: { en: "The hybrid time of %{event} is in the future", zh: "%{event} 的混合时间处于未来" }
+clocks.conflict.physical: { en: "physical time, in ms", zh: "物理时间（毫秒）" }
+clocks.conflict.hybrid: { en: "hybrid time, in ms", zh: "混合时间（毫秒）" }
 
 # Statements
 clocks.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }

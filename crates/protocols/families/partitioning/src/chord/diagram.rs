@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, named, named_list};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Peer, Ring, Stroke, Tie};
@@ -316,11 +317,19 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
         (properties::ONE_RING, &[id]) => {
             let successors = &view.member(id)?.successors;
             if successors.iter().any(|next| view.has(*next)) {
-                return Some(Alert::new(node_text("chord.diagram.split", id)));
+                return Some(Alert::new(node_text("chord.diagram.split", id)).between(
+                    "chord.conflict.split",
+                    worded("chord.conflict.due", "chord.conflict.one_ring"),
+                    worded("chord.conflict.actual", "chord.conflict.rings"),
+                ));
             }
             let listed = &successors[..successors.len().min(4)];
             let sentence = node_text("chord.diagram.dead_end", id).with("successors", names(world, listed));
-            Some(Alert::new(sentence).marking(listed.iter().copied()))
+            Some(Alert::new(sentence).marking(listed.iter().copied()).between(
+                "chord.conflict.dead_end",
+                fact("chord.conflict.next", Arg::Process(view.next_member(id).unwrap_or(id))),
+                stated("chord.conflict.listed", "successors"),
+            ))
         }
         (properties::RIGHT_LOOKUPS, &[id]) => {
             let (position, found) = world.node(id)?.monitor_events.0.iter().find_map(|event| {
@@ -330,13 +339,21 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             let (_, owner) = view.around(position)?;
             let sentence = Text::key("chord.diagram.wrong_owner").with("key", number(view.shown(position)));
             let sentence = sentence.with("found", view.named(found)).with("owner", view.named(owner));
-            Some(Alert::new(sentence).marking([found, owner]))
+            Some(Alert::new(sentence).marking([found, owner]).between(
+                "chord.conflict.wrong_owner",
+                stated("chord.conflict.owner", "owner"),
+                stated("chord.conflict.found", "found"),
+            ))
         }
         (properties::NO_KEY_LOST, _) => {
             let key = world.monitor().last_lost.0?;
             let (_, owner) = view.around(dht::key_position(key))?;
             let sentence = node_text("chord.diagram.lost", owner).with("key", Arg::Plain(key.to_string()));
-            Some(Alert::new(sentence).marking([owner]))
+            Some(Alert::new(sentence).marking([owner]).between(
+                "chord.conflict.lost",
+                stated("conflict.acknowledged", "key"),
+                worded("chord.conflict.stored", "chord.conflict.nobody"),
+            ))
         }
         _ => None,
     }

@@ -15,8 +15,8 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Names, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Curve, Emphasis, Explanation, FeaturedPath, Field, LineStyle, Metric, NodeStyle, Plot,
-    Sign, Strip, Subject, Text, Tone, Widget,
+    Arg, BarChart, Board, Card, Cell, Curve, Emphasis, Explanation, FeaturedPath, Field, LineStyle, Metric, NodeStyle,
+    Plot, Sign, Strip, Subject, Text, Tone, Widget,
 };
 
 impl Render for Chord {
@@ -106,12 +106,14 @@ impl Render for Chord {
     }
 
     fn featured_path(world: &World<Self>) -> Option<FeaturedPath> {
-        let pending = Trace::pending(world, None).map(|trace| (trace.path, Text::key("dht.route.pending")));
-        let (path, note) = pending.or_else(|| {
-            let last = world.monitor().lookups.last.as_ref()?;
-            Some((last.path.clone(), Text::key("chord.route.found").with("owner", Arg::Process(last.found?))))
-        })?;
-        dht::featured_path(path, note, world.members(), &world.monitor().lookups)
+        dht::featured_path(featured_lookup(world)?, world.members(), &world.monitor().lookups)
+    }
+
+    fn bar_chart(world: &World<Self>) -> Option<BarChart> {
+        let lookup = featured_lookup(world)?;
+        // A lookup goes clockwise to the last node before the key.
+        let distance = |id| lookup.position.wrapping_sub(world.config().position(id)).wrapping_sub(1);
+        Some(dht::closer_nodes(world, &lookup.path, distance))
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
@@ -182,4 +184,14 @@ fn lookup_plot(world: &World<Chord>) -> Option<Widget> {
     plot.line(LineStyle::Dots, Tone::Epoch(1), &stops);
     plot.line(LineStyle::Dots, Tone::Good, &[point(last.place)]);
     Some(Widget::Plot(plot))
+}
+
+/// Returns a lookup that is in progress, or else the last one that has ended.
+fn featured_lookup(world: &World<Chord>) -> Option<dht::FeaturedLookup> {
+    if let Some(Trace { position, path, .. }) = Trace::pending(world, None) {
+        return Some(dht::FeaturedLookup { position, path, note: Text::key("dht.route.pending") });
+    }
+    let last = world.monitor().lookups.last.as_ref()?;
+    let note = Text::key("chord.route.found").with("owner", Arg::Process(last.found?));
+    Some(dht::FeaturedLookup { position: last.place, path: last.path.clone(), note })
 }

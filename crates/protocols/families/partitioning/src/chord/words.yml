@@ -109,6 +109,20 @@ chord.diagram.hop: { en: "hop %{count}", zh: "第 %{count} 跳" }
 chord.diagram.successor: { en: "successor %{node}", zh: "后继 %{node}" }
 chord.diagram.words.finger: { en: "finger", zh: "指针" }
 chord.diagram.words.successor: { en: "successor", zh: "后继" }
+chord.conflict.split: { en: "The ring has split", zh: "环已分裂" }
+chord.conflict.due: { en: "the successors must form", zh: "后继指针应构成" }
+chord.conflict.one_ring: { en: "one ring", zh: "一个环" }
+chord.conflict.actual: { en: "they form", zh: "实际构成" }
+chord.conflict.rings: { en: "several rings", zh: "多个环" }
+chord.conflict.dead_end: { en: "%{node} knows no live successor", zh: "%{node} 不知道任何存活的后继" }
+chord.conflict.next: { en: "next live node", zh: "下一个存活节点" }
+chord.conflict.listed: { en: "its successors, all down", zh: "它的后继，均已停机" }
+chord.conflict.wrong_owner: { en: "The lookup of key %{key} ends at the wrong node", zh: "键 %{key} 的查找停在了错误的节点" }
+chord.conflict.owner: { en: "the key's owner", zh: "键的属主" }
+chord.conflict.found: { en: "the lookup's result", zh: "查找的结果" }
+chord.conflict.lost: { en: "The key %{key} is lost", zh: "键 %{key} 丢失了" }
+chord.conflict.stored: { en: "stored by", zh: "存储它的节点" }
+chord.conflict.nobody: { en: "no node", zh: "没有" }
 
 # Key lookup and replication
 chord.path-of-a-key.title: { en: "Key lookup and replication", zh: "键的查找与复制" }

@@ -5,17 +5,17 @@ mod ids;
 pub(crate) mod oracle;
 pub(crate) mod uptime;
 
-use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protocol, Recipients, Setup, Time};
+use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protocol, Recipients, Setup, Time, World};
 use consistory_protocol_api::blocks::hashing::hash_of;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::statistics::Histogram;
-use consistory_protocol_api::blocks::why::number;
+use consistory_protocol_api::blocks::why::{alive, number};
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{Names, Spec, default_setup};
 use consistory_scene::diagram::Chart;
-use consistory_scene::{Arg, Cell, FeaturedPath, Metric, NodeGlyph, NodeStyle, Text, Tone, Widget};
+use consistory_scene::{Arg, Bar, BarChart, Cell, FeaturedPath, Metric, NodeGlyph, NodeStyle, Text, Tone, Widget};
 use std::rc::Rc;
 
 pub use ids::NodeIds;
@@ -184,11 +184,36 @@ pub fn lookup_path(result: Option<&LookupResult>, now: Time) -> Vec<(ProcessId, 
     result.iter().flat_map(|result| result.path.iter().chain(&result.found)).map(|id| (*id, now)).collect()
 }
 
+/// The lookup that a large cluster shows.
+pub(crate) struct FeaturedLookup {
+    /// The target position.
+    pub(crate) position: u32,
+    /// The originator, followed by the nodes on the route.
+    pub(crate) path: Vec<ProcessId>,
+    /// The sentence about it, without the arguments that [`featured_path`] adds.
+    pub(crate) note: Text,
+}
+
+/// Returns a bar for each node on a lookup's path, with the number of running nodes at a smaller `distance` from the target.
+pub(crate) fn closer_nodes<P: Protocol>(
+    world: &World<P>,
+    path: &[ProcessId],
+    distance: impl Fn(ProcessId) -> u32,
+) -> BarChart {
+    let distances: Vec<u32> = alive(world).map(|(id, _)| distance(id)).collect();
+    let bar = |id: &ProcessId| {
+        let own = distance(*id);
+        Bar::new(*id, saturating_u32(distances.iter().filter(|other| **other < own).count()), Tone::Epoch(1))
+    };
+    let title = Text::key("dht.chart.closer");
+    let axis = Text::key("dht.chart.hops");
+    BarChart::new(title, axis, path.iter().map(bar).collect(), world.members().into())
+}
+
 /// Returns a lookup's route for the large-cluster view. `note` gets the arguments `from`, `to`, `hops` and `nodes`, and
 /// the `count` and the `mean` hop count of the finished lookups.
 pub(crate) fn featured_path(
-    path: Vec<ProcessId>,
-    note: Text,
+    FeaturedLookup { path, note, .. }: FeaturedLookup,
     members: u16,
     stats: &LookupStats,
 ) -> Option<FeaturedPath> {

@@ -27,3 +27,5 @@ dht.setting.lookup: { en: "The statement takes a whole identifier, but the diagr
 dht.diagram.key: { en: "key %{id}", zh: "键 %{id}" }
 dht.diagram.space: { en: "%{bits}-bit identifiers: 0 to %{last}", zh: "%{bits} 位标识符：0 至 %{last}" }
 dht.diagram.leading_bits: { en: "Identifiers 0 to %{last} (the top %{shown} of %{bits} bits)", zh: "标识符 0 至 %{last}（%{bits} 位中的最高 %{shown} 位）" }
+dht.chart.closer: { en: "Nodes that are still closer to the key", zh: "仍比它更接近键的节点数" }
+dht.chart.hops: { en: "The nodes on the lookup's path, hop by hop", zh: "查找路径上的节点，按跳排列" }

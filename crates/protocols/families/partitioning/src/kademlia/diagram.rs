@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, named, named_list};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, worded};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Leaf, Tie, Trie};
@@ -230,10 +231,23 @@ pub(super) fn violation(world: &World<Kademlia>, violation: &Violation) -> Optio
             let result = world.node(id)?.last.0.as_deref()?;
             let (found, closest) = (result.found?, properties::closest(&world.observation(id), result.place)?);
             let sentence = node_text("kademlia.diagram.missed", id).with("found", Arg::Process(found));
-            Some(Alert::new(sentence.with("closest", Arg::Process(closest))).marking([found, closest]))
+            let distance = |heading, id| {
+                let distance = world.config().space.shown(world.config().position(id) ^ result.place);
+                let side = fact(heading, Arg::Process(id)).with("distance", number(distance));
+                side.detail("kademlia.conflict.distance")
+            };
+            Some(Alert::new(sentence.with("closest", Arg::Process(closest))).marking([found, closest]).between(
+                "kademlia.conflict.missed",
+                distance("kademlia.conflict.closest", closest),
+                distance("kademlia.conflict.found", found),
+            ))
         }
         (properties::KEEPS_THE_LIVING, &[id, other]) => {
-            Some(Alert::new(node_text("kademlia.diagram.evicted", id).with("other", Arg::Process(other))))
+            Some(Alert::new(node_text("kademlia.diagram.evicted", id).with("other", Arg::Process(other))).between(
+                "kademlia.conflict.evicted",
+                worded("kademlia.conflict.state", "kademlia.conflict.alive"),
+                worded("kademlia.conflict.bucket", "kademlia.conflict.gone"),
+            ))
         }
         _ => None,
     }

@@ -14,8 +14,8 @@ use consistory_protocol_api::{Glyph, Names, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chip, Table};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Emphasis, Explanation, FeaturedPath, Field, LineStyle, NodeStyle, Plot, Sign, Strip,
-    Subject, Text, Tone, Widget,
+    Arg, BarChart, Board, Card, Cell, Emphasis, Explanation, FeaturedPath, Field, LineStyle, NodeStyle, Plot, Sign,
+    Strip, Subject, Text, Tone, Widget,
 };
 
 /// The number of tree levels drawn on the board.
@@ -98,13 +98,12 @@ impl Render for Kademlia {
     }
 
     fn featured_path(world: &World<Self>) -> Option<FeaturedPath> {
-        let lookups = alive(world).flat_map(|(_, node)| node.pending_lookups.values());
-        let oldest = lookups.filter(|lookup| lookup.purpose.is_requested()).min_by_key(|lookup| lookup.started_at);
-        let (path, note) = match oldest {
-            Some(lookup) => (lookup.path_so_far(world.config())?, Text::key("dht.route.pending")),
-            None => (world.monitor().lookups.last.as_ref()?.path.clone(), Text::key("kademlia.route.found")),
-        };
-        dht::featured_path(path, note, world.members(), &world.monitor().lookups)
+        dht::featured_path(featured_lookup(world)?, world.members(), &world.monitor().lookups)
+    }
+
+    fn bar_chart(world: &World<Self>) -> Option<BarChart> {
+        let lookup = featured_lookup(world)?;
+        Some(dht::closer_nodes(world, &lookup.path, |id| world.config().position(id) ^ lookup.position))
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
@@ -165,4 +164,16 @@ fn path_table(world: &World<Kademlia>) -> Option<Widget> {
     }
     let caption = Text::key("kademlia.says.way").with("bits", Arg::Plain(bits(last.place, shown)));
     Some(table.into_widget(caption, &["kademlia.says.node", "kademlia.says.id", "kademlia.says.shared"]))
+}
+
+/// Returns the oldest requested lookup that is in progress, or else the last one that has ended.
+fn featured_lookup(world: &World<Kademlia>) -> Option<dht::FeaturedLookup> {
+    let lookups = alive(world).flat_map(|(_, node)| node.pending_lookups.values());
+    let oldest = lookups.filter(|lookup| lookup.purpose.is_requested()).min_by_key(|lookup| lookup.started_at);
+    if let Some(lookup) = oldest {
+        let path = lookup.path_so_far(world.config())?;
+        return Some(dht::FeaturedLookup { position: lookup.position, path, note: Text::key("dht.route.pending") });
+    }
+    let last = world.monitor().lookups.last.as_ref()?;
+    Some(dht::FeaturedLookup { position: last.place, path: last.path.clone(), note: Text::key("kademlia.route.found") })
 }

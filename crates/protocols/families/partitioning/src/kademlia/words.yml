@@ -76,6 +76,15 @@ kademlia.diagram.missed: { en: "the lookup of %{node} ended at %{found}, but %{c
 kademlia.diagram.evicted: { en: "%{node} evicted %{other} from a k-bucket, although %{other} is alive.", zh: "%{node} 把仍然在线的 %{other} 移出了 k 桶。" }
 kademlia.diagram.responded: { en: "%{distance} · asked", zh: "%{distance} · 已查询" }
 kademlia.diagram.own: { en: "known to %{node}", zh: "%{node} 已知的节点" }
+kademlia.conflict.distance: { en: "XOR distance %{distance}", zh: "异或距离 %{distance}" }
+kademlia.conflict.missed: { en: "The lookup misses the closest node", zh: "查找错过了最近的节点" }
+kademlia.conflict.closest: { en: "closest to the key", zh: "离键最近" }
+kademlia.conflict.found: { en: "found by %{node}", zh: "%{node} 找到的" }
+kademlia.conflict.evicted: { en: "%{node} evicts a live contact", zh: "%{node} 淘汰了仍存活的联系人" }
+kademlia.conflict.state: { en: "%{other} is", zh: "%{other}" }
+kademlia.conflict.alive: { en: "alive", zh: "仍存活" }
+kademlia.conflict.bucket: { en: "in %{node}'s bucket", zh: "在 %{node} 的桶中" }
+kademlia.conflict.gone: { en: "evicted", zh: "已被淘汰" }
 
 # Lookup by XOR distance
 kademlia.closer-by-bits.title: { en: "Lookup by XOR distance", zh: "按异或距离查找" }

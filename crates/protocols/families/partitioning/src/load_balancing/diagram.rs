@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::cards::{count_badge, percent_text};
 use consistory_protocol_api::blocks::labels::ok;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_scene::diagram::{
     Alert, Amount, Arrow, Block, CardDetail, Chip, Chips, Diagram, Fan, FanRow, Frame, Label, Stroke,
 };
@@ -232,15 +233,35 @@ pub(super) fn message_label(message: &Message) -> Option<Text> {
 }
 
 pub(super) fn violation(world: &World<LoadBalancing>, violation: &Violation) -> Option<Alert> {
+    const ALLOWED: &str = "load-balancing.conflict.allowed";
     Some(match (violation.property, &violation.nodes[..]) {
-        (properties::ANSWERED_ONCE, _) => Alert::new(Text::key("load-balancing.diagram.answered_twice")),
+        (properties::ANSWERED_ONCE, _) => Alert::new(Text::key("load-balancing.diagram.answered_twice")).between(
+            "load-balancing.conflict.answered_twice",
+            worded("load-balancing.conflict.started", "conflict.once"),
+            worded("load-balancing.conflict.ended", "conflict.twice"),
+        ),
         (properties::WITHIN_BUDGET, _) => {
-            Alert::new(count_badge("load-balancing.diagram.over_budget", world.monitor().repeated)).marking(["retried"])
+            let repeated = world.monitor().repeated;
+            // The first violation is the first retry beyond the budget.
+            Alert::new(count_badge("load-balancing.diagram.over_budget", repeated)).marking(["retried"]).between(
+                "load-balancing.conflict.over_budget",
+                fact(ALLOWED, number(repeated.saturating_sub(1))),
+                stated("load-balancing.conflict.sent", "count"),
+            )
         }
-        (properties::ONLY_HEALTHY, &[_, id]) => Alert::new(node_text("load-balancing.diagram.unhealthy", id)),
+        (properties::ONLY_HEALTHY, &[_, id]) => Alert::new(node_text("load-balancing.diagram.unhealthy", id)).between(
+            "load-balancing.conflict.unhealthy",
+            worded("load-balancing.conflict.state", "load-balancing.conflict.out"),
+            stated("load-balancing.conflict.chosen", "node"),
+        ),
         (properties::BOUNDED_QUEUES, &[id]) => {
             let sentence = node_text("load-balancing.diagram.overfull", id).with("limit", number(world.config().queue));
-            Alert::new(sentence.with("count", number(world.node(id)?.server()?.queue.len()))).marking([queue_key(id)])
+            let sentence = sentence.with("count", number(world.node(id)?.server()?.queue.len()));
+            Alert::new(sentence).marking([queue_key(id)]).between(
+                "load-balancing.conflict.overfull",
+                stated(ALLOWED, "limit"),
+                stated("load-balancing.conflict.queued", "count"),
+            )
         }
         _ => return None,
     })

@@ -8,7 +8,7 @@ use super::{LoadBalancing, diagram, theory};
 use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::cards::{arc, count_badge, field, plain_card, text_field};
 use consistory_protocol_api::blocks::numbers::{permille, saturating_u32};
-use consistory_protocol_api::blocks::why::{explanation, node_text, obstacles};
+use consistory_protocol_api::blocks::why::{alive, explanation, node_text, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
@@ -16,9 +16,15 @@ use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chart, Stroke};
 use consistory_scene::{
-    Arg, Board, Card, Cell, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Strip, Subject, Text,
-    Tone, Widget,
+    Arg, Bar, BarChart, Board, Card, Cell, Curve, Emphasis, Explanation, Field, NodeGlyph, NodeStyle, Sign, Strip,
+    Subject, Text, Tone, Widget,
 };
+use core::cmp::Reverse;
+
+/// The greatest length of a queue that is not drawn as a warning.
+const QUEUE_SHORT: usize = 3;
+/// The step in which the scale of the queues' chart grows, so that it seldom changes.
+const QUEUE_SCALE: u32 = 40;
 
 impl Render for LoadBalancing {
     const BOARD_TITLE: Option<&'static str> = Some("load-balancing.held");
@@ -33,7 +39,7 @@ impl Render for LoadBalancing {
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
         node.server().map_or(1, |server| match server.queue.len() {
             0 => u8::from(!server.serving.is_empty()),
-            1..=3 => 2,
+            1..=QUEUE_SHORT => 2,
             _ => 3,
         })
     }
@@ -93,6 +99,23 @@ impl Render for LoadBalancing {
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
         Some(world.monitor().curve.curve(Text::key("load-balancing.says.waiting"), None))
+    }
+
+    fn bar_chart(world: &World<Self>) -> Option<BarChart> {
+        let bar = |(id, node): (ProcessId, &Node)| {
+            let length = node.server()?.queue.len();
+            Some(Bar::new(
+                id,
+                saturating_u32(length),
+                if length > QUEUE_SHORT { Tone::Warning } else { Tone::Epoch(1) },
+            ))
+        };
+        let mut bars: Vec<Bar> = alive(world).filter_map(bar).collect();
+        bars.sort_by_key(|bar| Reverse(bar.value));
+        let scale = bars.first()?.value.max(1).next_multiple_of(QUEUE_SCALE);
+        let title = Text::key("load-balancing.chart.queued");
+        let axis = Text::key("load-balancing.chart.servers");
+        Some(BarChart::new(title, axis, bars, scale))
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
@@ -168,7 +191,11 @@ fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> 
     let speed = (server.speed != 100).then(|| field("load-balancing.speed", format!("{}%", server.speed)));
     Card {
         badge: count_badge("load-balancing.queue", server.queue.len()),
-        tone: if server.queue.len() > 3 && emphasis == Emphasis::Plain { Tone::Warning } else { Tone::Neutral },
+        tone: if server.queue.len() > QUEUE_SHORT && emphasis == Emphasis::Plain {
+            Tone::Warning
+        } else {
+            Tone::Neutral
+        },
         strip: Some(strip),
         pile: server
             .queue

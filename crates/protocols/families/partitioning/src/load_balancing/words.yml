@@ -151,6 +151,20 @@ load-balancing.diagram.fast: { en: "fast", zh: "快" }
 load-balancing.diagram.ms: { en: "%{count} ms job", zh: "%{count} 毫秒" }
 load-balancing.diagram.p99: { en: "p99: %{count} ms", zh: "p99：%{count} 毫秒" }
 load-balancing.diagram.requests: { en: "requests in service and queued", zh: "正在处理和排队的请求" }
+load-balancing.chart.queued: { en: "Requests queued at each server", zh: "每台服务器上排队的请求数" }
+load-balancing.chart.servers: { en: "Servers, from the longest queue to the shortest", zh: "服务器，按队列从长到短排列" }
+load-balancing.conflict.allowed: { en: "allowed", zh: "允许" }
+load-balancing.conflict.answered_twice: { en: "One request has two outcomes", zh: "一个请求有两个结果" }
+load-balancing.conflict.started: { en: "the request began", zh: "请求开始了" }
+load-balancing.conflict.ended: { en: "the request ended", zh: "请求结束了" }
+load-balancing.conflict.over_budget: { en: "The retries exceed their budget", zh: "重试次数超出了预算" }
+load-balancing.conflict.sent: { en: "sent", zh: "已发送" }
+load-balancing.conflict.unhealthy: { en: "A request goes to a server that is out of service", zh: "请求被发往已停用的服务器" }
+load-balancing.conflict.state: { en: "%{node} is", zh: "%{node}" }
+load-balancing.conflict.out: { en: "out of service", zh: "已停用" }
+load-balancing.conflict.chosen: { en: "the balancer chooses", zh: "均衡器选择了" }
+load-balancing.conflict.overfull: { en: "The queue of %{node} exceeds its limit", zh: "%{node} 的队列超出了上限" }
+load-balancing.conflict.queued: { en: "queued", zh: "排队中" }
 
 # Round robin with a slow server
 load-balancing.equal-shares.title: { en: "Round robin with a slow server", zh: "轮询与慢服务器" }

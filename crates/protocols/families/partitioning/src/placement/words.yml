@@ -110,6 +110,11 @@ placement.diagram.keys: { en: "%{count} keys", zh: "%{count} 个键" }
 placement.diagram.moving: { en: "%{count} of %{keys} keys move", zh: "%{keys} 个键迁移 %{count} 个" }
 placement.diagram.missing: { en: "%{count} of %{keys} keys lost", zh: "%{keys} 个键丢失 %{count} 个" }
 placement.diagram.positions: { en: "positions 0–%{count}, clockwise", zh: "顺时针 0–%{count}" }
+placement.conflict.dropped: { en: "The last copy of %{key} is deleted", zh: "%{key} 的最后一个副本被删除了" }
+placement.conflict.old_owner: { en: "its old owner, %{node}", zh: "原属主 %{node}" }
+placement.conflict.gave_up: { en: "gave up %{key}", zh: "已放弃 %{key}" }
+placement.conflict.new_owner: { en: "its new owner", zh: "新属主" }
+placement.conflict.lacks: { en: "lacks %{key}", zh: "没有 %{key}" }
 
 # Modulo hashing
 placement.one-more.title: { en: "Modulo hashing", zh: "取模哈希" }

@@ -10,6 +10,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named, plain_label};
 use consistory_protocol_api::blocks::why::{alive, has_mutant, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::{DiagramContext, PastNote};
+use consistory_protocol_api::internal::conflict::{Contradiction, stated};
 use consistory_protocol_api::internal::quorum_diagram::{
     self, Exchange, Freshness, Operation, Phase, Trace, key_of, nested,
 };
@@ -103,8 +104,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
     let world = cx.world;
     let needed = usize::from(world.node_count() / 2 + 1 - u16::from(has_mutant(world, Mutant::SmallQuorum))).max(1);
     let busy = alive(world).filter(|(_, node)| !node.running.is_empty()).map(|(id, _)| id).collect();
-    let starts =
-        quorum_diagram::current(cx.notes().filter(|note| QUERIES.contains(&note.key) || is_update(note)), busy);
+    let is_start = |note: &PastNote<'_>| QUERIES.contains(&note.key) || is_update(note);
+    let starts = quorum_diagram::current_of_one_key(cx, &is_start, violated_key(cx), busy);
     let stored = || nodes(world).find_map(|id| world.disk(id)?.registers.keys().next().copied());
     let key = starts.first().and_then(key_of).or_else(stored);
     let shown = starts.first().zip(key).map(|(latest, key)| Shown::around(cx, *latest, key)).unwrap_or_default();
@@ -129,9 +130,17 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
         .overlap(must_meet.then(|| quorum_diagram::overlap(world, shown.intersection())));
     let operations: Vec<Operation> = starts.iter().filter_map(|start| operation(cx, *start, needed)).collect();
     let (sentence, tone) = note(world, &shown);
-    quorum_diagram::diagram(row, &operations, BOTH, quorum_diagram::messages(cx))
+    let diagram = quorum_diagram::diagram(row, &operations, BOTH, quorum_diagram::messages(cx));
+    quorum_diagram::following(cx, diagram, &starts)
         .compared_as(rows)
         .toned_note(sentence.with("quorum", number(needed)), tone)
+}
+
+/// Returns the key of the violation that the diagram is about.
+fn violated_key(cx: &DiagramContext<'_, Abd>) -> Option<Key> {
+    let violation = cx.violation()?;
+    let decreased = cx.world.monitor().decrease.0.filter(|_| violation.property == properties::MONOTONE_REPLICAS);
+    decreased.map(|(key, ..)| key).or_else(|| cx.step(violation.step)?.notes().find_map(|note| key_of(&note)))
 }
 
 fn replica(world: &World<Abd>, id: ProcessId, key: Option<Key>) -> Replica {
@@ -215,26 +224,42 @@ pub(super) fn message_label(message: &Message) -> Text {
 
 pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Alert> {
     let id = *violation.nodes.first()?;
-    Some(Alert::new(match violation.property {
+    Some(match violation.property {
         properties::ATOMICITY => {
             let done = world.node(id)?.completed?;
-            let key = if done.asked.op.is_write() { "abd.diagram.old_write" } else { "abd.diagram.old_read" };
-            Text::key(key)
+            let (key, heading) = if done.asked.op.is_write() {
+                ("abd.diagram.old_write", "abd.conflict.wrote")
+            } else {
+                ("abd.diagram.old_read", "abd.conflict.read")
+            };
+            let sentence = Text::key(key)
                 .with("client", Arg::Process(done.asked.client))
+                .with("key", Arg::Plain(done.asked.op.key().to_string()))
                 .with("value", Arg::Plain(value_text(done.version)))
                 .with("tag", nested(tag(done.version.tag)))
-                .with("floor", nested(tag(world.monitor().floor(done.asked.client)?)))
+                .with("floor", nested(tag(world.monitor().floor(done.asked.client)?)));
+            Alert::new(sentence).between(
+                "abd.conflict.old",
+                stated("abd.conflict.completed", "floor"),
+                stated(heading, "tag"),
+            )
         }
         properties::UNIQUE_TAGS => {
             let (reused, first, second) = world.monitor().reuse.0?;
             let sentence = node_text("abd.diagram.reused_tag", id).with("tag", nested(tag(reused)));
-            sentence.with("first", Arg::Number(first)).with("second", Arg::Number(second))
+            Alert::new(sentence.with("first", Arg::Number(first)).with("second", Arg::Number(second))).between(
+                "abd.conflict.reused_tag",
+                stated("conflict.first", "first"),
+                stated("conflict.later", "second"),
+            )
         }
         properties::MONOTONE_REPLICAS => {
             let (key, before, after) = world.monitor().decrease.0?;
             let sentence = node_text("abd.diagram.went_back", id).with("key", Arg::Plain(key.to_string()));
-            sentence.with("before", nested(tag(before))).with("after", nested(tag(after)))
+            Alert::new(sentence.with("before", nested(tag(before))).with("after", nested(tag(after))))
+                .marking([Replica::value_key(id)])
+                .between("conflict.went_back", stated("conflict.before", "before"), stated("conflict.after", "after"))
         }
         _ => return None,
-    }))
+    })
 }

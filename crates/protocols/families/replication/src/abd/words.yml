@@ -33,6 +33,11 @@ abd.diagram.old_read: { en: "%{client} read %{value} with %{tag} after an operat
 abd.diagram.old_write: { en: "%{client} wrote %{value} with %{tag} after an operation with %{floor} had completed.", zh: "带有%{floor} 的操作完成之后，%{client} 却以%{tag} 写入了 %{value}。" }
 abd.diagram.reused_tag: { en: "%{node} wrote both %{first} and %{second} with %{tag}.", zh: "%{node} 用同一个%{tag} 写入了 %{first} 和 %{second}。" }
 abd.diagram.went_back: { en: "%{node}'s copy of %{key} went back from %{before} to %{after}.", zh: "%{node} 上的 %{key} 从%{before} 退回到了%{after}。" }
+abd.conflict.wrote: { en: "then %{client} writes %{value} with", zh: "之后 %{client} 写入 %{value}，使用" }
+abd.conflict.read: { en: "then %{client} reads %{value} with", zh: "之后 %{client} 读到 %{value}，带有" }
+abd.conflict.old: { en: "A later operation on %{key} has an older tag", zh: "%{key} 上较晚的操作带有较旧的标签" }
+abd.conflict.completed: { en: "completed earlier with", zh: "更早完成的操作带有" }
+abd.conflict.reused_tag: { en: "Two values have %{tag}", zh: "两个值都带有%{tag}" }
 
 # Message descriptions
 abd.says.query: { en: "Asks a replica for its value and tag.", zh: "向副本查询值和标签。" }

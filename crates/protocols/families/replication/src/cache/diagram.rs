@@ -12,6 +12,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::{Op, Reply};
 use consistory_protocol_api::blocks::why::{node_text, nodes, number};
 use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastOperation, PastStep};
+use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::internal::timeline_diagram::{
     Access, History, TimeAxis, aged, duration, message_name, minor_messages, timeline_diagram,
 };
@@ -57,16 +58,23 @@ pub(super) fn violation(world: &World<Cache>, violation: &Violation) -> Option<A
     if violation.property == properties::DURABLE_WRITES {
         let (key, value) = monitor.lost?;
         let sentence = node_text("cache.diagram.violation.lost", *violation.nodes.first()?);
-        return Some(
-            Alert::new(sentence.with("key", key.fact().into()).with("value", number(value))).marking([PRIMARY]),
-        );
+        let alert = Alert::new(sentence.with("key", key.fact().into()).with("value", number(value)));
+        return Some(alert.marking([PRIMARY]).between(
+            "cache.conflict.lost",
+            stated("conflict.acknowledged", "value"),
+            worded("conflict.after_crash", "conflict.lost"),
+        ));
     }
     let (key, cached) = monitor.stale_entry(world.config())?;
     let sentence = Text::key("cache.diagram.violation.stale")
         .with("key", key.fact().into())
         .with("cached", value_fact(cached).into())
         .with("stored", value_fact(monitor.primary.value(key)).into());
-    Some(Alert::new(sentence).marking([anchor(CACHE, key)]).contrasting([anchor(PRIMARY, key)]))
+    Some(Alert::new(sentence).marking([anchor(CACHE, key)]).contrasting([anchor(PRIMARY, key)]).between(
+        "cache.conflict.stale",
+        stated("cache.conflict.stored", "stored"),
+        stated("cache.conflict.cached", "cached"),
+    ))
 }
 
 fn anchor(node: ProcessId, key: Key) -> String {

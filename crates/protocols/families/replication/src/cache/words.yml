@@ -142,6 +142,10 @@ cache.diagram.waits: { en: "waits", zh: "等待" }
 cache.diagram.stale_words: { en: "stale", zh: "旧值" }
 cache.diagram.unread: { en: "not used for reads", zh: "不用于读取" }
 cache.diagram.nothing: { en: "nothing to remove", zh: "没有条目可删" }
+cache.conflict.lost: { en: "A write of %{key} is lost", zh: "%{key} 的一次写入丢失了" }
+cache.conflict.stale: { en: "The cached %{key} stays stale", zh: "缓存中的 %{key} 一直是旧值" }
+cache.conflict.stored: { en: "%{key} in the database", zh: "数据库中的 %{key}" }
+cache.conflict.cached: { en: "%{key} in the cache", zh: "缓存中的 %{key}" }
 
 # Cache-aside
 cache.cache-aside.title: { en: "Cache-aside", zh: "旁路缓存" }

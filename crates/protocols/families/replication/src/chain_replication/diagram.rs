@@ -13,7 +13,8 @@ use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::why::{names, node_text, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, entries_alert, entry_key, pair_text};
+use consistory_protocol_api::internal::conflict::{Contradiction, worded};
+use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, pair_text};
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Remark};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 use core::ops::Range;
@@ -149,7 +150,7 @@ impl View<'_> {
         if !sent.is_empty() {
             let is_resent = self.resend.is_some_and(|(from, _)| from == id);
             let key = if is_resent { "chain-replication.diagram.resend" } else { "chain-replication.diagram.sent" };
-            facts.push(detail(Text::key(key).with("updates", Arg::Plain(span(&sent)))).about("figure.words.sent"));
+            facts.push(detail(Text::key(key).with("updates", Arg::Plain(span(&sent)))).about("sent"));
         }
         facts
     }
@@ -235,14 +236,21 @@ pub(super) fn violation(world: &World<ChainReplication>, violation: &Violation) 
     Some(match (violation.property, &violation.nodes[..]) {
         (properties::UPDATE_PROPAGATION, &[previous, id]) => {
             let index = first_missing(history(id)?, history(previous)?)?;
-            entries_alert("chain-replication.diagram.diverged", id, previous, index)
+            SOURCE.differing(world, "chain-replication.diagram.diverged", [id, previous], index)
         }
         (properties::STRONG_CONSISTENCY, &[id]) => {
             let Some(index) = first_missing(world.monitor().longest_reply(), history(id)?) else {
-                return Some(Alert::new(node_text("chain-replication.diagram.forked", id)));
+                return Some(Alert::new(node_text("chain-replication.diagram.forked", id)).between(
+                    "chain-replication.conflict.forked",
+                    worded("chain-replication.conflict.earlier", "chain-replication.conflict.history"),
+                    worded("chain-replication.conflict.now", "chain-replication.conflict.other_history"),
+                ));
             };
-            let sentence = node_text("chain-replication.diagram.stale", id).with("index", number(index));
-            Alert::new(sentence).marking(servers(world.node_count()).map(|id| entry_key(id, index)))
+            let replied = digest(world.monitor().longest_reply(), index as usize);
+            let has_update = |id: &ProcessId| history(*id).is_some_and(|own| digest(own, index as usize) == replied);
+            let holders: Vec<ProcessId> = servers(world.node_count()).filter(has_update).collect();
+            let sentence = Text::key("chain-replication.diagram.stale");
+            SOURCE.lacking(world, sentence, "chain-replication.conflict.reflected", (id, index), &holders)
         }
         _ => return None,
     })

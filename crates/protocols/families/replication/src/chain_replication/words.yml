@@ -77,6 +77,12 @@ chain-replication.diagram.diverged: { en: "update %{index} of %{node} is not upd
 chain-replication.diagram.stale: { en: "%{node} responded without update %{index}, which an earlier response reflected.", zh: "%{node} 的响应缺少更新 %{index}，而之前的响应已反映该更新。" }
 chain-replication.diagram.forked: { en: "%{node} responded from a history that contradicts an earlier response.", zh: "%{node} 的响应所依据的历史与之前的响应矛盾。" }
 chain-replication.diagram.position: { en: "update", zh: "更新" }
+chain-replication.conflict.forked: { en: "Two responses fit no single history", zh: "两个响应不属于同一个历史" }
+chain-replication.conflict.earlier: { en: "an earlier response had", zh: "先前的响应依据" }
+chain-replication.conflict.history: { en: "one history", zh: "一个历史" }
+chain-replication.conflict.now: { en: "%{node} responds from", zh: "%{node} 的响应依据" }
+chain-replication.conflict.other_history: { en: "another history", zh: "另一个历史" }
+chain-replication.conflict.reflected: { en: "in an earlier response", zh: "先前的响应已反映" }
 
 # Scenario: Update propagation
 chain-replication.head-to-tail.title: { en: "Update propagation", zh: "更新传播" }

@@ -7,6 +7,7 @@ use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::labels::{named, named_list};
 use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::internal::conflict::{Contradiction, stated};
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Label, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::RangeInclusive;
@@ -207,5 +208,9 @@ pub(super) fn violation(world: &World<ChunkStore>, violation: &Violation) -> Opt
     let sentence = node_text("chunk-store.diagram.deleted", id).with("chunk", number(chunk + 1));
     let replicas = servers(world.node_count()).map(|server| replica_key(server, chunk));
     let sentence = sentence.with("count", number(count[0])).with("target", number(target));
-    Some(Alert::new(sentence).marking(replicas.chain([chunk_key(chunk)])))
+    Some(Alert::new(sentence).marking(replicas.chain([chunk_key(chunk)])).between(
+        "chunk-store.conflict.deleted",
+        stated("chunk-store.conflict.needed", "target"),
+        stated("chunk-store.conflict.left", "count"),
+    ))
 }

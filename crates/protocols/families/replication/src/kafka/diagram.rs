@@ -9,7 +9,9 @@ use consistory_kernel::{MS, ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::why::number;
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::log_diagram::{self, LogSource, entry_alert, entry_key};
+use consistory_protocol_api::internal::conflict::{Contradiction, worded};
+use consistory_protocol_api::internal::log_diagram::{self, LogSource, entry_key};
+use consistory_protocol_api::internal::log_evidence;
 use consistory_scene::diagram::{Alert, Boundary, Bracket, Diagram, Entry, Remark};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -108,10 +110,27 @@ pub(super) fn violation(world: &World<Kafka>, violation: &Violation) -> Option<A
     };
     let has_record = |id| world.disk(id).is_some_and(|disk| disk.log.get(offset) == Some(record));
     let holders = servers(world.node_count()).filter(|other| has_record(*other) && !has_record(id));
-    let alert = entry_alert(key, id, offset).contrasting(holders.map(|holder| entry_key(holder, offset)));
     // A retried write may be at the same offset in two logs, with different epochs.
     let text = Text::key("kafka.violation.record")
         .with("record", Arg::Text(Box::new(record_text(record))))
         .with("epoch", number(record.epoch));
-    Some(alert.reworded(|sentence| sentence.with("record", Arg::Text(Box::new(text)))))
+    let alert = SOURCE.alert(Text::key(key).with("record", Arg::Text(Box::new(text))), id, offset);
+    let alert = alert.contrasting(holders.map(|holder| entry_key(holder, offset)));
+    let shown = |heading| log_evidence::entry_fact(heading, &entry(offset, record));
+    Some(match violation.property {
+        properties::NO_DUPLICATES => alert.between(
+            "kafka.conflict.duplicate",
+            worded("kafka.conflict.produced", "conflict.once"),
+            worded(log_evidence::COMMITTED, "conflict.twice"),
+        ),
+        properties::COMMITTED_READS => alert.between(
+            "kafka.conflict.uncommitted",
+            worded("kafka.conflict.offset", "figure.uncommitted"),
+            shown("kafka.conflict.read"),
+        ),
+        properties::ACKNOWLEDGED_WRITES_SURVIVE => {
+            alert.between(log_evidence::LACKING, shown(log_evidence::ACKNOWLEDGED), SOURCE.fact(world, id, offset))
+        }
+        _ => alert.between(log_evidence::LACKING, shown(log_evidence::COMMITTED), SOURCE.fact(world, id, offset)),
+    })
 }

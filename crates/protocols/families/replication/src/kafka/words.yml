@@ -188,6 +188,11 @@ kafka.diagram.alter: { en: "new ISR: %{nodes}", zh: "新 ISR：%{nodes}" }
 kafka.diagram.caught_up: { en: "caught up", zh: "已追上" }
 kafka.diagram.time_left_briefly: { en: "%{time} ms left", zh: "剩 %{time} 毫秒" }
 kafka.diagram.lagged_briefly: { en: "%{time} ms behind", zh: "已落后 %{time} 毫秒" }
+kafka.conflict.duplicate: { en: "%{record} is duplicated", zh: "%{record} 重复了" }
+kafka.conflict.produced: { en: "produced", zh: "生产了" }
+kafka.conflict.uncommitted: { en: "A consumer reads beyond the high watermark", zh: "消费者读到了高水位之后的记录" }
+kafka.conflict.offset: { en: "offset %{index} is", zh: "偏移量 %{index}" }
+kafka.conflict.read: { en: "read from %{node}", zh: "从 %{node} 读到" }
 kafka.violation.record: { en: "%{record} (epoch %{epoch})", zh: "%{record}（纪元 %{epoch}）" }
 kafka.violation.lost: { en: "the leader %{node} lacks %{record}, which was acknowledged at offset %{index}.", zh: "领导者 %{node} 缺少已在偏移量 %{index} 确认的 %{record}。" }
 kafka.violation.incomplete: { en: "%{node} is in the ISR, but lacks %{record}, which was committed at offset %{index}.", zh: "%{node} 在 ISR 中，却缺少已在偏移量 %{index} 提交的 %{record}。" }

@@ -11,7 +11,8 @@ use consistory_protocol_api::blocks::kv;
 use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, entries_alert, pair_text};
+use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, pair_text};
+use consistory_protocol_api::internal::log_evidence;
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
@@ -129,7 +130,8 @@ fn lease(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark> {
         return None;
     }
     if node.is_primary() {
-        return Some(log_diagram::lease(now < node.lease_until(config)?));
+        let until = node.lease_until(config)?;
+        return Some(log_diagram::lease_bar(world, id, (now < until).then_some(until), config.lease_length()));
     }
     (now < node.promised_until && leader(world).is_none()).then(|| detail(Text::key("diagram.log.promised")))
 }
@@ -210,28 +212,28 @@ pub(super) fn violation(world: &World<PrimaryBackup>, violation: &Violation) -> 
     let digest = |id: ProcessId, index: u32| world.disk(id).map(|disk| disk.log.prefix_digest(index));
     Some(match (violation.property, &violation.nodes[..]) {
         (properties::ONE_PRIMARY_PER_EPOCH, &[one, other]) => {
-            Alert::new(pair_text("primary-backup.diagram.same_epoch", one, other))
+            let epoch = world.disk(one)?.epoch.round.min(world.disk(other)?.epoch.round);
+            log_evidence::two_leaders("primary-backup.diagram.same_epoch", [one, other], EPOCH.of(epoch.into()))
         }
         (properties::ACKNOWLEDGED_WRITES_SURVIVE | properties::PREFIX, &[id]) => {
             let (index, chain) = world.monitor().first_lacking(&world.disk(id)?.log)?;
-            let holders = || nodes(world).filter(|other| digest(*other, index) == Some(chain));
+            let holders: Vec<_> = nodes(world).filter(|other| digest(*other, index) == Some(chain)).collect();
             // The entry can be described only while some log has it.
-            let described = holders().find_map(|holder| {
-                let log = &world.disk(holder)?.log;
+            let described = holders.iter().find_map(|holder| {
+                let log = &world.disk(*holder)?.log;
                 let sentence = pair_text("primary-backup.diagram.lacks_command", id, log.epoch(index)?.node);
                 Some(sentence.with("command", Arg::Text(Box::new(entry_title(log, index)))))
             });
             let sentence = described.unwrap_or_else(|| node_text("primary-backup.diagram.lacks", id));
-            Alert::new(sentence.with("index", number(index)))
-                .marking(holders().chain([id]).map(|id| log_diagram::entry_key(id, index)))
+            SOURCE.lacking(world, sentence, log_evidence::ACKNOWLEDGED, (id, index), &holders)
         }
         (properties::PREFIX, &[one, other]) => {
             let last = world.disk(one)?.log.last_index().max(world.disk(other)?.log.last_index());
             let index = (1..=last).find(|index| digest(one, *index) != digest(other, *index))?;
-            entries_alert("primary-backup.diagram.logs_differ", one, other, index)
+            SOURCE.differing(world, "primary-backup.diagram.logs_differ", [one, other], index)
         }
         (properties::FRESH_READS, &[id]) => {
-            log_diagram::stale_read_alert(world, id, world.node(id)?.applied, world.monitor().missed.0?)
+            log_evidence::stale_read(world, id, world.node(id)?.applied, world.monitor().missed.0?)
         }
         _ => return None,
     })

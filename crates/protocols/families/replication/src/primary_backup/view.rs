@@ -14,6 +14,7 @@ use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::log_diagram::LEASE_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
@@ -28,6 +29,8 @@ const TIME: &str = "primary-backup.time";
 pub(super) const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };
 
 impl Render for PrimaryBackup {
+    const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = LEASE_INTERVAL;
+
     const EPOCHS: Option<EpochName> = Some(EPOCH);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -73,6 +73,14 @@ struct KeySnapshot {
 /// The largest number of missed writes that the histogram distinguishes.
 const BEHIND_MAX: usize = 15;
 
+/// The versions of a key that a replica or a read should have had, and the number of nodes that store them.
+#[derive(Clone, Debug)]
+pub(super) struct Evidence {
+    pub(super) key: Key,
+    pub(super) expected: VersionSet,
+    pub(super) holders: usize,
+}
+
 /// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
@@ -93,6 +101,8 @@ pub struct Monitor {
     written_at: Unhashed<Map<Key, Time>>,
     pub(super) ages: Unhashed<AgeHistogram>,
     pub(super) predictions: Predictions,
+    /// What each property's last violation was about.
+    pub(super) evidence: Unhashed<Map<u8, Evidence>>,
     /// The number of reads that returned a value older than a write acknowledged before they began.
     pub stale_reads: u64,
     /// A histogram of reads by the number of writes that they were behind. The last bucket includes larger numbers.
@@ -141,6 +151,28 @@ impl Monitor {
         keys.sort_unstable();
         keys.dedup();
         keys.into_iter()
+    }
+
+    /// Checks a property at the node that has taken the step, which must have the versions of a key.
+    fn require(
+        &mut self,
+        world: &View<'_>,
+        property: u8,
+        holds: bool,
+        (key, expected): (Key, &VersionSet),
+        report: &mut MonitorReport,
+    ) {
+        report.check(property, holds, &[world.changed]);
+        if !holds {
+            self.keep_evidence(world, property, key, expected);
+        }
+    }
+
+    fn keep_evidence(&mut self, world: &View<'_>, property: u8, key: Key, expected: &VersionSet) {
+        let held =
+            stored(&self.copies, &self.hints, key).filter(|(_, held)| world.config.versions.knows(held, expected));
+        let holders = held.map(|(node, _)| node).collect::<Set<_>>().len();
+        self.evidence.0.insert(property, Evidence { key, expected: expected.clone(), holders });
     }
 
     /// Records the acknowledgements that have reached their clients since the last step.
@@ -198,7 +230,7 @@ impl Monitor {
         log.replace(&before, after);
         self.count_lost(world, key, report);
         if !before.versions.is_empty() {
-            report.check(COPIES_GROW, versioning.covers(after, &before), &[me]);
+            self.require(world, COPIES_GROW, versioning.covers(after, &before), (key, &before), report);
         }
         if let Some(purged) = self.purged.get(&key) {
             let is_deleted = |version: &Version| match versioning {
@@ -221,7 +253,9 @@ impl Monitor {
             match versioning {
                 Versioning::LastWriterWins => {}
                 Versioning::Server => report.excuse(TRUE_SIBLINGS),
-                Versioning::Client | Versioning::Dotted => report.check(TRUE_SIBLINGS, !is_false, &[me]),
+                Versioning::Client | Versioning::Dotted => {
+                    self.require(world, TRUE_SIBLINGS, !is_false, (key, after), report)
+                }
             }
         }
     }
@@ -244,7 +278,7 @@ impl Monitor {
             if !is_delivered && self.is_purged(versioning, key, &copy, &hint) {
                 report.excuse(HINTS_ARRIVE);
             } else {
-                report.check(HINTS_ARRIVE, is_delivered, &[me]);
+                self.require(world, HINTS_ARRIVE, is_delivered, (key, &hint), report);
             }
         }
         self.count_lost(world, key, report);
@@ -264,7 +298,7 @@ impl Monitor {
         let missed: Vec<&VersionSet> = due.iter().copied().filter(|written| !is_returned(written)).collect();
         let is_expired = |written: &&VersionSet| self.is_purged(versioning, key, &done.kept, written);
         if !due.is_empty() && (missed.is_empty() || !missed.iter().all(is_expired)) {
-            report.check(QUORUMS_MEET, missed.is_empty(), &[world.changed]);
+            self.require(world, QUORUMS_MEET, missed.is_empty(), (key, missed.first().unwrap_or(&due[0])), report);
         } else if !before.acknowledged.is_empty() {
             report.excuse(QUORUMS_MEET);
         }
@@ -297,6 +331,7 @@ impl Monitor {
         // Only reads count as evaluations of the property, since only they test the intersection.
         if !is_quorum && !self.is_purged(versioning, key, &VersionSet::default(), &done.kept) {
             report.violate(QUORUMS_MEET, &[world.changed]);
+            self.keep_evidence(world, QUORUMS_MEET, key, &done.kept);
         }
 
         let is_latest = self.replies.get(&client).is_none_or(|(last, _)| *last < serial);

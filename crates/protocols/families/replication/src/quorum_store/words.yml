@@ -57,6 +57,15 @@ quorum-store.diagram.too_few: { en: "%{node} acknowledged a write of %{key} that
 quorum-store.diagram.went_back: { en: "%{node} replaced its version of %{key} by one that does not supersede it.", zh: "%{node} 用一个不能取代原版本的版本替换了 %{key}。" }
 quorum-store.diagram.dropped_hint: { en: "%{node} dropped its hint for %{key} before %{owner} had stored it.", zh: "%{owner} 尚未存储，%{node} 就丢弃了 %{key} 的提示。" }
 quorum-store.diagram.false_sibling: { en: "%{node} keeps %{key} = %{value} beside a sibling whose writer had seen it.", zh: "%{node} 仍保留 %{key} = %{value}，而另一并发版本的写者已见过它。" }
+quorum-store.diagram.early_then_written: { en: "%{client} got %{value} from a write that had no quorum when the read began. That write has its quorum now.", zh: "%{client} 得到 %{value}，而读取开始时该写入尚未达到法定人数。现在该写入已达到法定人数。" }
+quorum-store.conflict.read: { en: "read via %{node}", zh: "经 %{node} 读到" }
+quorum-store.conflict.too_few: { en: "%{node} acknowledges a write of %{key} too early", zh: "%{node} 过早确认了 %{key} 的写入" }
+quorum-store.conflict.needed: { en: "replicas needed (W)", zh: "需要的副本数（W）" }
+quorum-store.conflict.holders: { en: "replicas that store it", zh: "已存储的副本数" }
+quorum-store.conflict.dropped_hint: { en: "%{node} drops its hint for %{owner} too early", zh: "%{node} 过早丢弃了给 %{owner} 的提示" }
+quorum-store.conflict.hint: { en: "the dropped hint", zh: "被丢弃的提示" }
+quorum-store.conflict.false_sibling: { en: "%{node} keeps an overwritten value of %{key}", zh: "%{node} 保留了 %{key} 已被覆盖的值" }
+quorum-store.conflict.current: { en: "current", zh: "当前的值" }
 
 # Message descriptions
 quorum-store.says.write: { en: "Asks a replica to store a value.", zh: "协调者请求副本存储一个值。" }

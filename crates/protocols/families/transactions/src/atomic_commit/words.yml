@@ -43,11 +43,11 @@ transaction.diagram.waits: { en: "%{client} waits for the lock on %{key}", zh: "
 transaction.diagram.response: { en: "%{node} %{response}", zh: "%{node} %{response}" }
 transaction.diagram.note.empty: { en: "No transaction has started yet.", zh: "尚未开始任何事务。" }
 transaction.diagram.note.working: { en: "No participant is blocked: until it votes yes, each may still abort %{txn} on its own.", zh: "没有参与者阻塞：投赞成票之前，每个参与者都可以单方面中止 %{txn}。" }
-transaction.diagram.note.lock: { en: "%{txn} waits at %{node} for the lock on %{key}, behind %{on}.", zh: "%{txn} 在 %{node} 上等待 %{key} 的锁，排在 %{on} 之后。" }
-transaction.diagram.note.in_doubt: { en: "In doubt about %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 对 %{txn} 存疑。%{cause}" }
-transaction.diagram.note.blocked: { en: "Blocked on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 阻塞在 %{txn} 上。%{cause}" }
-transaction.diagram.note.crashed: { en: "No running participant is blocked. After a restart, %{nodes} must request the decision on %{txn}.", zh: "运行中的参与者都没有阻塞。%{nodes} 重启后必须查询 %{txn} 的决定。" }
-transaction.diagram.note.decided: { en: "%{txn} has ended in %{outcome} at its participants. Its locks are released, and none of them is blocked.", zh: "%{txn} 已在各参与者上%{outcome}。它的锁已释放，没有参与者阻塞。" }
+transaction.diagram.note.lock: { en: "%{txn} waits at %{node} for the lock on %{key}, behind %{on}.", zh: "%{txn}在 %{node} 上等待 %{key} 的锁，排在 %{on}之后。" }
+transaction.diagram.note.in_doubt: { en: "In doubt about %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 对 %{txn}存疑。%{cause}" }
+transaction.diagram.note.blocked: { en: "Blocked on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 阻塞在 %{txn}上。%{cause}" }
+transaction.diagram.note.crashed: { en: "No running participant is blocked. After a restart, %{nodes} must request the decision on %{txn}.", zh: "运行中的参与者都没有阻塞。%{nodes} 重启后必须查询 %{txn}的决定。" }
+transaction.diagram.note.decided: { en: "%{txn} has ended in %{outcome} at its participants. Its locks are released, and none of them is blocked.", zh: "%{txn}已在各参与者上%{outcome}。它的锁已释放，没有参与者阻塞。" }
 transaction.diagram.note.undecided: { en: "Undecided on %{txn}: %{nodes}. %{cause}", zh: "%{nodes} 尚未决定 %{txn}。%{cause}" }
 transaction.diagram.missing_votes: { en: "To decide, %{node} needs the vote of %{missing}.", zh: "%{node} 还需要 %{missing} 的投票才能决定。" }
 transaction.diagram.uninformed: { en: "%{node} knows the decision, %{outcome}, but it has not arrived yet.", zh: "%{node} 已知决定是%{outcome}，但决定尚未送达。" }
@@ -55,7 +55,7 @@ transaction.diagram.split: { en: "%{committed} committed %{txn}, but %{aborted} 
 transaction.diagram.invalid: { en: "%{committed} committed %{txn} without a yes vote from %{missing}.", zh: "%{missing} 没有投赞成票，%{committed} 却提交了 %{txn}。" }
 transaction.diagram.reversed: { en: "%{node} decided to commit %{txn}, and later to abort it.", zh: "%{node} 先决定提交 %{txn}，后来又决定中止。" }
 transaction.diagram.reversed_to_commit: { en: "%{node} decided to abort %{txn}, and later to commit it.", zh: "%{node} 先决定中止 %{txn}，后来又决定提交。" }
-transaction.diagram.dirty: { en: "%{txn} accessed %{key}, which the undecided %{writer} had written.", zh: "%{txn} 访问了 %{key}，而写入它的 %{writer} 尚未决定。" }
+transaction.diagram.dirty: { en: "%{txn} accessed %{key}, which %{writer} had written and not yet decided.", zh: "%{txn}访问了 %{key}，而写入它的 %{writer}尚未决定。" }
 transaction.diagram.waiting: { en: "waiting", zh: "等待" }
 transaction.diagram.collecting: { en: "waiting for votes", zh: "等待投票" }
 transaction.diagram.ballot: { en: "ballot %{count}", zh: "提案 %{count}" }
@@ -63,7 +63,7 @@ transaction.diagram.promised_ballot: { en: "promised ballot %{round}", zh: "已�
 transaction.diagram.accepted_ballot: { en: "accepted in ballot %{round}", zh: "已接受提案 %{round}" }
 transaction.diagram.blocked: { en: "blocked", zh: "阻塞" }
 transaction.diagram.blocked_on: { en: "blocked: needs %{awaited}", zh: "阻塞：等待 %{awaited}" }
-transaction.diagram.locked: { en: "locked by %{txn}", zh: "被 %{txn} 锁定" }
+transaction.diagram.locked: { en: "locked by %{txn}", zh: "被 %{txn}锁定" }
 transaction.diagram.wait: { en: "%{time} wait", zh: "等待 %{time}" }
 transaction.diagram.phase.execution: { en: "execute", zh: "执行" }
 transaction.diagram.phase.voting: { en: "prepare", zh: "准备" }
@@ -74,6 +74,15 @@ transaction.diagram.phase.inquiry: { en: "ask", zh: "查询" }
 transaction.diagram.phase.takeover: { en: "take over", zh: "接管" }
 transaction.diagram.coordinator: { en: "coordinator", zh: "协调者" }
 transaction.diagram.no_data: { en: "no data", zh: "无数据" }
+transaction.diagram.of_client: { en: "%{client}'s transaction", zh: "%{client} 的事务" }
+transaction.conflict.split: { en: "%{txn} has two outcomes", zh: "%{txn}有两个结果" }
+transaction.conflict.invalid: { en: "%{txn} commits without all votes", zh: "%{txn}未获全票却提交了" }
+transaction.conflict.no_vote: { en: "no yes vote", zh: "没有投赞成票" }
+transaction.conflict.reversed: { en: "%{node} decides %{txn} twice", zh: "%{node} 对 %{txn}作了两次决定" }
+transaction.conflict.dirty: { en: "Two open transactions use %{key}", zh: "两个未结束的事务都在使用 %{key}" }
+transaction.conflict.written: { en: "written, and undecided", zh: "已写入，尚未决定" }
+transaction.conflict.accessed: { en: "accesses it meanwhile", zh: "在此期间访问" }
+transaction.conflict.at: { en: "at %{nodes}", zh: "在 %{nodes} 上" }
 
 # The inspector
 transaction.field.txn: { en: "Transaction", zh: "事务" }

@@ -51,6 +51,15 @@ properties! { "isolation.property." {
     LOCKS_RELEASED = eventually "locks-released" from "§13.3.2";
 } }
 
+/// What a transaction has done wrong to a key.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Evidence {
+    pub(super) txn: TxnId,
+    pub(super) key: Key,
+    /// The value that the key had, and the one that the transaction has read or left.
+    pub(super) values: [Option<i64>; 2],
+}
+
 /// Checks the properties, from the statements that the database reports.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
@@ -61,8 +70,8 @@ pub struct Monitor {
     has_weaker_level: bool,
     /// The last committed writer and value of each key.
     committed: Map<Key, (TxnId, Option<i64>)>,
-    /// The transaction and key of the last violation of each property.
-    pub(super) evidence: Unhashed<Map<u8, (TxnId, Key)>>,
+    /// The last violation of each property.
+    pub(super) evidence: Unhashed<Map<u8, Evidence>>,
     /// The greatest number of rows so far, for which the diagram has room.
     pub(super) most_rows: Unhashed<usize>,
     pub(super) terminals: Unhashed<Terminals>,
@@ -93,7 +102,7 @@ impl Observer<Isolation> for Monitor {
 }
 
 impl Monitor {
-    fn check(&mut self, report: &mut MonitorReport, property: u8, holds: bool, evidence: (TxnId, Key)) {
+    fn check(&mut self, report: &mut MonitorReport, property: u8, holds: bool, evidence: Evidence) {
         report.check(property, holds, &[DATABASE]);
         if !holds {
             self.evidence.0.insert(property, evidence);
@@ -118,13 +127,15 @@ impl Monitor {
             self.observe_read(execution, &own, &read, report);
         }
         for change in &execution.changes {
+            let values = [change.old.and_then(|old| old.value), change.new.value];
+            let evidence = Evidence { txn, key: change.key, values };
             if let Some(old) = change.old {
-                self.check(report, NO_DIRTY_WRITE, !self.open.contains_key(&old.writer), (txn, change.key));
+                self.check(report, NO_DIRTY_WRITE, !self.open.contains_key(&old.writer), evidence);
             }
             let Some(is_lost) = anomalies::loses_update(&own, execution, change) else { continue };
             own.loses_update |= is_lost;
             if level == Level::Serializable || (engine, level) == (Engine::Postgres, Level::RepeatableRead) {
-                self.check(report, NO_LOST_UPDATE, !is_lost, (txn, change.key));
+                self.check(report, NO_LOST_UPDATE, !is_lost, evidence);
             }
         }
         own.add(execution);
@@ -143,13 +154,16 @@ impl Monitor {
     fn observe_read(&mut self, execution: &Execution, own: &Accesses, read: &Read, report: &mut MonitorReport) {
         let Execution { txn, level, .. } = *execution;
         for (key, version) in read.seen.iter().filter(|_| level >= Level::ReadCommitted) {
-            self.check(report, NO_DIRTY_READ, !self.open.contains_key(&version.writer), (txn, *key));
+            let values = [self.committed.get(key).and_then(|(_, value)| *value), version.value];
+            let evidence = Evidence { txn, key: *key, values };
+            self.check(report, NO_DIRTY_READ, !self.open.contains_key(&version.writer), evidence);
         }
         for earlier in &own.reads {
             if level >= Level::RepeatableRead && earlier.scan.action == Action::Read && read.scan.action == Action::Read
             {
                 for (key, is_same) in anomalies::repeated(own, earlier, read) {
-                    self.check(report, REPEATABLE_READS, is_same, (txn, key));
+                    let values = [earlier, read].map(|read| read.seen.get(&key).and_then(|version| version.value));
+                    self.check(report, REPEATABLE_READS, is_same, Evidence { txn, key, values });
                 }
             }
             if anomalies::has_phantom(own, earlier, read) {
@@ -194,7 +208,12 @@ impl Monitor {
         self.terminals.0.crash();
         for (key, (txn, value)) in self.committed.clone().iter() {
             let stored = disk.rows.get(key).and_then(|version| version.value);
-            self.check(report, DURABILITY, stored == *value, (*txn, *key));
+            self.check(
+                report,
+                DURABILITY,
+                stored == *value,
+                Evidence { txn: *txn, key: *key, values: [*value, stored] },
+            );
         }
     }
 

@@ -172,6 +172,14 @@ isolation.diagram.read_write: { en: "T%{txn} misses a write (rw)", zh: "T%{txn} 
 isolation.diagram.versions: { en: "Versions of %{key}", zh: "%{key} 的版本" }
 isolation.diagram.key: { en: "Key %{key}", zh: "键 %{key}" }
 isolation.diagram.initial: { en: "initial", zh: "初始值" }
+isolation.conflict.overwrites: { en: "%{name} overwrites it with", zh: "%{name} 将其覆盖为" }
+isolation.conflict.dirty_write: { en: "Two open transactions write %{key}", zh: "两个未提交的事务都写入了 %{key}" }
+isolation.conflict.dirty_read: { en: "%{name} reads an uncommitted %{key}", zh: "%{name} 读到了未提交的 %{key}" }
+isolation.conflict.reads: { en: "%{name} reads", zh: "%{name} 读到" }
+isolation.conflict.unrepeatable: { en: "%{name} reads two values of %{key}", zh: "%{name} 读到了 %{key} 的两个值" }
+isolation.conflict.lost_update: { en: "An update of %{key} is lost", zh: "%{key} 发生丢失更新" }
+isolation.conflict.unseen: { en: "not seen by %{name}", zh: "%{name} 未看到" }
+isolation.conflict.lost_commit: { en: "A committed write of %{key} is lost", zh: "%{key} 已提交的写入丢失了" }
 
 # Lost update
 isolation.lost-update.title: { en: "Lost update", zh: "丢失更新" }

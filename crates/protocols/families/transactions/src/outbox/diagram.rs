@@ -9,6 +9,7 @@ use super::view::{event_text, id_text, tone};
 use super::{BROKER, CONSUMER, DATABASE, Outbox, RELAY, SERVICE, properties, why};
 use consistory_kernel::{Body, Chunks, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::why::number;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, worded};
 use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Arrow, CardDetail, Chip, Diagram, Pipeline, PipelineLine, Stroke};
@@ -58,28 +59,47 @@ pub(super) fn diagram(world: &World<Outbox>) -> Diagram {
 }
 
 pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<Alert> {
+    const IN_DATABASE: &str = "outbox.conflict.database";
+    const AT_BROKER: &str = "outbox.conflict.broker";
+    const AT_CONSUMER: &str = "outbox.conflict.consumer";
     let findings = findings(world);
+    let shown = |heading, event: Event| fact(heading, Arg::Plain(event.to_string()));
     Some(match violation.property {
         properties::NO_LOST_EVENT => {
             let event = findings.last_lost?;
             let is_discarded = world.monitor().is_discarded(event);
-            let key = if is_discarded { "outbox.violation.discarded" } else { "outbox.violation.lost" };
-            Alert::new(event_text(key, event)).contrasting([anchor(DATABASE_ROWS, event, 0)])
+            let (key, lost) = if is_discarded {
+                ("outbox.violation.discarded", worded(AT_CONSUMER, "outbox.conflict.unapplied"))
+            } else {
+                ("outbox.violation.lost", worded(AT_BROKER, "outbox.conflict.unpublished"))
+            };
+            let alert = Alert::new(event_text(key, event)).contrasting([anchor(DATABASE_ROWS, event, 0)]);
+            alert.between("outbox.conflict.lost", shown(IN_DATABASE, event), lost)
         }
         properties::NO_PHANTOM_EVENT => {
             let event = findings.last_phantom?;
             Alert::new(event_text("outbox.violation.phantom", event))
                 .marking([LOG, APPLIED].map(|line| anchor(line, event, 0)))
+                .between(
+                    "outbox.conflict.phantom",
+                    worded(IN_DATABASE, "outbox.conflict.uncommitted"),
+                    shown(AT_BROKER, event),
+                )
         }
         properties::APPLIED_ONCE => {
             let event = findings.last_reapplied?;
-            Alert::new(event_text("outbox.violation.reapplied", event)).marking([anchor(APPLIED, event, 1)])
+            Alert::new(event_text("outbox.violation.reapplied", event)).marking([anchor(APPLIED, event, 1)]).between(
+                "outbox.conflict.reapplied",
+                shown("outbox.conflict.applied", event),
+                shown("outbox.conflict.applied_again", event),
+            )
         }
         _ => {
             let properties::Reversal { older, newer } = findings.last_reversal?;
             Alert::new(event_text("outbox.violation.reversed", older).with("newer", Arg::Plain(newer.to_string())))
                 .marking([anchor(CONSUMER_ROWS, older, 0)])
                 .contrasting([anchor(DATABASE_ROWS, newer, 0)])
+                .between("outbox.conflict.reversed", shown(IN_DATABASE, newer), shown(AT_CONSUMER, older))
         }
     })
 }

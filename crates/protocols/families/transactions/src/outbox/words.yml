@@ -194,3 +194,15 @@ outbox.order-per-key.hint: { en: "Under Rules, let the events of a key go to dif
 outbox.order-per-key.say.waits: { en: "The key chooses the log at the broker. The delivery of x=1 to the consumer was lost, and x=2 waits behind it.", zh: "键决定事件进入 broker 的哪份日志。x=1 在投递给 consumer 的途中丢失，x=2 排在它后面等待。" }
 outbox.order-per-key.say.overtakes: { en: "y=3 is in the other log of the broker, so the consumer applies it first, although db committed it last.", zh: "y=3 在 broker 的另一份日志中，所以 consumer 最先应用它，尽管 db 最后才提交它。" }
 outbox.order-per-key.say.end: { en: "The broker has repeated x=1 and then delivered x=2. For each key, the consumer has followed the order of db.", zh: "broker 重发了 x=1，随后投递 x=2。对每个键，consumer 都遵循了 db 的顺序。" }
+outbox.conflict.unapplied: { en: "never applied", zh: "永远不会应用" }
+outbox.conflict.unpublished: { en: "never published", zh: "永远不会发布" }
+outbox.conflict.lost: { en: "An event is lost", zh: "一个事件丢失了" }
+outbox.conflict.phantom: { en: "An event reports a change that never happens", zh: "事件报告了从未发生的变更" }
+outbox.conflict.uncommitted: { en: "never committed", zh: "永远不会提交" }
+outbox.conflict.reapplied: { en: "An event is applied twice", zh: "一个事件被应用了两次" }
+outbox.conflict.applied: { en: "applied", zh: "已应用" }
+outbox.conflict.applied_again: { en: "applied again", zh: "再次应用" }
+outbox.conflict.reversed: { en: "The consumer ends with an older value", zh: "消费者最终得到了较旧的值" }
+outbox.conflict.database: { en: "in the database", zh: "在数据库中" }
+outbox.conflict.broker: { en: "at the broker", zh: "在消息代理上" }
+outbox.conflict.consumer: { en: "at the consumer", zh: "在消费者处" }

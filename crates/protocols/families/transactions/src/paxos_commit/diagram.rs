@@ -7,16 +7,17 @@ use super::record::Record;
 use super::roles::Roles;
 use super::view::ballot_text;
 use super::{MANAGER, PaxosCommit, properties};
-use crate::atomic_commit::Outcome;
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, Phase, State, coordinator, decision_in, decision_label, evidence, seat, txn_label,
-    work_label, worked_label,
+    CommitDiagram, Doubt, Focus, Phase, State, coordinator, decision_in, decision_label, evidence, seat, work_label,
+    worked_label,
 };
+use crate::atomic_commit::{Outcome, TxnId};
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::cards::count_badge;
-use consistory_protocol_api::blocks::labels::{named, named_text};
+use consistory_protocol_api::blocks::labels::named_text;
 use consistory_protocol_api::blocks::why::{names, node_text, nodes, number};
 use consistory_protocol_api::diagram::PastNote;
+use consistory_protocol_api::internal::conflict::{Contradiction, broken_promise, worded};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Bracket, Chip};
 use consistory_scene::{Arg, Text, Tone};
@@ -49,6 +50,10 @@ impl CommitDiagram for PaxosCommit {
             notes::NEED_NOT_LEAD | notes::LEARNS_DIRECTLY => decision_in(note)?,
             _ => return None,
         })
+    }
+
+    fn txn_of(message: &Message) -> Option<TxnId> {
+        Some(message.txn())
     }
 
     fn phase(message: &str) -> Phase {
@@ -195,11 +200,11 @@ pub(super) fn message_label(world: &World<PaxosCommit>, message: &Message) -> Te
     let name = message.look().name;
     match message {
         Message::Work { actions, .. } => work_label(actions),
-        Message::Worked { txn, reads, .. } => worked_label(*txn, reads.as_deref()),
-        Message::Earlier { head, .. } | Message::BeginCommit { head, vote: None } | Message::Prepare { head } => {
-            txn_label(name, head.txn)
-        }
-        Message::DecisionReq { head } => named(name, head.txn.name()),
+        Message::Worked { reads, .. } => worked_label(reads.as_deref()),
+        Message::Earlier { .. }
+        | Message::BeginCommit { vote: None, .. }
+        | Message::Prepare { .. }
+        | Message::DecisionReq { .. } => Text::plain(name),
         Message::BeginCommit { vote: Some(vote), .. } => named_text(name, Text::key(vote.word())),
         Message::Phase1a { ballot, .. } | Message::Nack { promised: ballot, .. } => {
             named_text(name, count_badge("transaction.diagram.ballot", ballot.round))
@@ -226,19 +231,26 @@ fn votes_text(world: &World<PaxosCommit>, votes: &Votes) -> Text {
 
 pub(super) fn violation(world: &World<PaxosCommit>, violation: &Violation) -> Option<Alert> {
     let instances = &world.monitor().instances;
-    let sentence = match violation.property {
+    let alert = match violation.property {
         properties::INSTANCE_AGREEMENT => {
+            const CHOSEN: &str = "paxos-commit.conflict.chosen";
             let (rm, prepared, aborted) = instances.disagreement.0?;
+            let [prepared, aborted] = [prepared, aborted].map(|acceptors| names(world, &acceptors.to_vec()));
             let sentence = node_text("paxos-commit.diagram.two_values", rm);
-            sentence.with("prepared", names(world, &prepared.to_vec())).with("aborted", names(world, &aborted.to_vec()))
+            Alert::new(sentence.with("prepared", prepared.clone()).with("aborted", aborted.clone())).between(
+                "paxos-commit.conflict.two_values",
+                worded(CHOSEN, Value::Prepared.word()).with("nodes", prepared),
+                worded(CHOSEN, Value::Aborted.word()).with("nodes", aborted),
+            )
         }
         properties::PROMISE_KEPT => {
             let (ballot, promised) = instances.broken_promise.0?;
             let argument = |ballot| Arg::Text(Box::new(ballot_text(ballot)));
             let sentence = node_text("paxos-commit.diagram.broken_promise", *violation.nodes.first()?);
-            sentence.with("ballot", argument(ballot)).with("promised", argument(promised))
+            let sentence = sentence.with("ballot", argument(ballot)).with("promised", argument(promised));
+            broken_promise(Alert::new(sentence), "promised", "ballot")
         }
         _ => return evidence::violation(world, violation),
     };
-    Some(Alert::new(sentence).marking(violation.nodes.iter().map(|id| format!("data/{}", id.0))))
+    Some(alert.marking(violation.nodes.iter().map(|id| format!("data/{}", id.0))))
 }

@@ -55,6 +55,8 @@ paxos-commit.diagram.majority: { en: "a majority", zh: "多数派" }
 paxos-commit.diagram.no_votes: { en: "no votes", zh: "无投票" }
 paxos-commit.diagram.quorum: { en: "majority", zh: "多数派" }
 paxos-commit.diagram.acceptor: { en: "acceptor", zh: "接受者" }
+paxos-commit.conflict.chosen: { en: "chosen by %{nodes}", zh: "由 %{nodes} 选定" }
+paxos-commit.conflict.two_values: { en: "Two votes of %{node} are chosen", zh: "%{node} 的两张票都被选定" }
 
 # The inspector
 paxos-commit.field.earlier: { en: "Earlier execution", zh: "之前的执行" }
@@ -428,14 +430,14 @@ paxos-commit.majority-down.say.crash:
   en: "Both RMs are prepared. Two of the three acceptors crash before the votes reach them."
   zh: "两个 RM 都已准备。三个接受者中的两个在投票到达之前崩溃。"
 paxos-commit.majority-down.say.waits:
-  en: "c2 tries to read y, which T1.1 has written and locked."
-  zh: "c2 尝试读取 y，但 y 已被 T1.1 修改并锁定。"
+  en: "c2 tries to read y, which c1's transaction has written and locked."
+  zh: "c2 尝试读取 y，但 y 已被 c1 的事务修改并锁定。"
 paxos-commit.majority-down.say.blocked:
   en: "The RMs have asked every candidate leader, but tm and a1 cannot get a majority. They cannot decide, because the two crashed acceptors may have accepted a different value."
   zh: "RM 已查询所有候选领导者，但 tm 和 a1 得不到多数派。它们无法决定，因为崩溃的两个接受者可能接受过别的值。"
 paxos-commit.majority-down.say.back:
-  en: "a2 restarts, restoring a majority. T1.1 commits and releases its lock, and c2 receives its response."
-  zh: "a2 重启，多数派恢复。T1.1 提交并释放锁，c2 收到响应。"
+  en: "a2 restarts, restoring a majority. c1's transaction commits and releases its lock, and c2 receives its response."
+  zh: "a2 重启，多数派恢复。c1 的事务提交并释放锁，c2 收到响应。"
 
 # Scenario: Leader failover
 paxos-commit.next-leader.title: { en: "Leader failover", zh: "领导者故障转移" }
@@ -446,12 +448,12 @@ paxos-commit.next-leader.hint:
   en: "Restart tm: which node leads the next transaction, and why does it not matter?"
   zh: "重启 tm：下一个事务由谁担任领导者？为什么这无关紧要？"
 paxos-commit.next-leader.say.crash:
-  en: "Both RMs have prepared T1.1, and tm has crashed."
-  zh: "两个 RM 都已为 T1.1 做好准备，而 tm 已崩溃。"
-paxos-commit.next-leader.say.follows: { en: "After their timeouts the RMs reached a1, which completed T1.1. They now treat a1 as the leader.", zh: "超时之后，各 RM 联系上 a1，由它完成了 T1.1。它们现在把 a1 视为领导者。" }
+  en: "Both RMs have prepared the transaction, and tm has crashed."
+  zh: "两个 RM 都已为该事务做好准备，而 tm 已崩溃。"
+paxos-commit.next-leader.say.follows: { en: "After their timeouts the RMs reached a1, which completed the transaction. They now treat a1 as the leader.", zh: "超时之后，各 RM 联系上 a1，由它完成了该事务。它们现在把 a1 视为领导者。" }
 paxos-commit.next-leader.say.next:
-  en: "a1 led T1.2 from ballot 0. Because a1 is also an acceptor, the commit took 8 messages instead of 10."
-  zh: "T1.2 从提案编号 0 起就以 a1 为领导者。由于 a1 兼任接受者，提交只用了 8 条消息，而不是 10 条。"
+  en: "a1 led the next transaction from ballot 0. Because a1 is also an acceptor, the commit took 8 messages instead of 10."
+  zh: "下一个事务从提案编号 0 起就以 a1 为领导者。由于 a1 兼任接受者，提交只用了 8 条消息，而不是 10 条。"
 
 # Scenario: RM crash recovery
 paxos-commit.rm-recovers.title: { en: "RM crash recovery", zh: "RM 崩溃恢复" }
@@ -501,11 +503,11 @@ paxos-commit.asked-twice.say.forgot:
   en: "Both RMs have prepared to add 1. tm has crashed and restarted with no record of the transaction."
   zh: "两个 RM 都已准备好加 1。tm 崩溃后重启，没有该事务的任何记录。"
 paxos-commit.asked-twice.say.earlier:
-  en: "The client retries, and tm starts T1.1' for the same operation. The RMs reject it because T1.1 may commit, so tm completes T1.1 instead."
-  zh: "客户端重试，tm 为同一操作开始 T1.1'。由于 T1.1 可能提交，RM 拒绝执行，tm 转而完成 T1.1。"
+  en: "The client retries, and tm starts a second attempt. The RMs reject it because the first may commit, so tm completes the first instead."
+  zh: "客户端重试，tm 开始第二次尝试。由于第一次可能提交，RM 拒绝执行，tm 转而完成第一次尝试。"
 paxos-commit.asked-twice.say.once:
-  en: "T1.1 has committed, T1.1' never ran, and the client has one response. x and y are both 1."
-  zh: "T1.1 已提交，T1.1' 从未执行，客户端收到一个响应。x 和 y 都是 1。"
+  en: "The first attempt has committed, the second never ran, and the client has one response. x and y are both 1."
+  zh: "第一次尝试已提交，第二次从未执行，客户端收到一个响应。x 和 y 都是 1。"
 
 # Scenario: Concurrent transfers
 paxos-commit.concurrent-transfers.title: { en: "Concurrent transfers", zh: "并发转账" }

@@ -82,7 +82,8 @@ pub(super) struct Trace<'a> {
 }
 
 impl<'a> Trace<'a> {
-    /// Follows the oldest open transaction, or else the one that ended last. It prefers those that change a value.
+    /// Follows the selected client's last transaction, or else the one that has violated a property, or else the oldest open
+    /// one, or else the one that ended last. Of the last two kinds, it prefers those that change a value.
     pub(super) fn new(cx: &DiagramContext<'a, Saga>) -> Option<Self> {
         let (mut events, mut requests) = journal(cx);
         let open = &cx.world.disk(COORDINATOR)?.txns;
@@ -92,7 +93,10 @@ impl<'a> Trace<'a> {
         let is_end = |event: &&Event| matches!(event.kind, Kind::Completed | Kind::RolledBack);
         let candidates = open.keys().copied().chain(events.iter().rev().filter(is_end).map(|event| event.txn));
         let known = candidates.filter_map(|id| Some((id, requests.get(&id)?.op)));
-        let (id, op) = known.min_by_key(|(_, op)| !op.actions().iter().any(|action| action.changes()))?;
+        let usual = known.min_by_key(|(_, op)| !op.actions().iter().any(|action| action.changes()));
+        let selected = requests.iter().rfind(|(_, request)| Some(request.client) == cx.selected_client());
+        let violated = || requests.iter().find(|(id, _)| Some(**id) == violated_txn(cx));
+        let (id, op) = selected.or_else(violated).map(|(id, request)| (*id, request.op)).or(usual)?;
         let begin = events.iter().position(|event| event.txn == id && event.kind == Kind::Began);
         events.drain(..begin.unwrap_or(0));
         let is_rolled_back = events.iter().any(|event| event.txn == id && event.kind == Kind::RolledBack);
@@ -107,6 +111,11 @@ impl<'a> Trace<'a> {
             trace.steps.push(step);
         }
         Some(trace)
+    }
+
+    /// Returns the client that has sent the transaction.
+    pub(super) fn client(&self) -> Option<ProcessId> {
+        Some(self.requests.get(&self.id)?.client)
     }
 
     /// Determines the progress of the step that follows those in `self.steps`.
@@ -163,6 +172,11 @@ impl<'a> Trace<'a> {
         }
         found.into_iter().max_by_key(|bystander| bystander.is_dirty)
     }
+}
+
+/// Returns the transaction whose step has violated a property.
+fn violated_txn(cx: &DiagramContext<'_, Saga>) -> Option<u32> {
+    cx.step(cx.violation()?.step)?.notes().find_map(|note| u32::try_from(note.number("id")?).ok())
 }
 
 /// Returns the recent events, the oldest first, and the requests of the transactions that began in them.

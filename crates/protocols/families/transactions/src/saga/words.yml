@@ -64,6 +64,16 @@ saga.diagram.not_undone: { en: "T%{id} was rolled back, but its step at %{node} 
 saga.diagram.wrong_values: { en: "after a step of T%{id}, %{node}'s values are not those that the steps in effect produce.", zh: "执行 T%{id} 的步骤之后，%{node} 的值与已生效步骤应得的结果不符。" }
 saga.diagram.stray: { en: "%{node} executed a step of T%{id} after T%{id} had ended.", zh: "T%{id} 结束之后，%{node} 仍执行了它的步骤。" }
 saga.diagram.used: { en: "%{client}: %{actions}", zh: "%{client}：%{actions}" }
+saga.conflict.partial: { en: "T%{id} is neither all nor nothing", zh: "T%{id} 既非全部生效，也非全部撤销" }
+saga.conflict.txn: { en: "T%{id} is", zh: "T%{id}" }
+saga.conflict.step: { en: "its step at %{node} is", zh: "它在 %{node} 上的步骤" }
+saga.conflict.overdrawn: { en: "T%{id} overdraws an account", zh: "T%{id} 使账户透支" }
+saga.conflict.least: { en: "the least balance allowed", zh: "允许的最低余额" }
+saga.conflict.not_once: { en: "not applied once", zh: "未恰好生效一次" }
+saga.conflict.not_undone: { en: "still in effect", zh: "仍然生效" }
+saga.conflict.wrong_values: { en: "wrongly applied", zh: "被错误地应用" }
+saga.conflict.ended: { en: "over", zh: "已结束" }
+saga.conflict.stray: { en: "executed after that", zh: "在此之后被执行" }
 
 # What is explained
 saga.says.do: { en: "Runs a saga step, which commits immediately, or a TCC Try, which only reserves.", zh: "执行 Saga 步骤（立即提交）或 TCC 的 Try（仅预留资源）。" }

@@ -8,6 +8,7 @@ use super::{MASTER, Spanner, properties, why};
 use consistory_kernel::{MS, ProcessId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::why::{names, nodes};
 use consistory_protocol_api::diagram::{DiagramContext, PastOperation, PastStep};
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::internal::timeline_diagram::{
     Access, History, TimeAxis, aged, lanes_diagram, message_name, minor_messages,
 };
@@ -43,18 +44,42 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
 
 pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option<Alert> {
     let (subject, [first, second]) = *world.monitor().evidence.0.get(&violation.property)?;
-    let key = match violation.property {
-        properties::EXTERNAL_CONSISTENCY => "spanner.violation.order",
-        properties::ATOMICITY => "spanner.violation.atomicity",
-        properties::DISJOINT_LEASES => "spanner.violation.lease",
-        properties::TRUE_TIME => "spanner.violation.clock",
-        _ => "spanner.violation.read",
+    let alert = |key| {
+        let sentence = Text::key(key).with("subject", subject.into());
+        let sentence = sentence.with("first", Arg::Time(first)).with("second", Arg::Time(second));
+        Alert::new(sentence).marking(violation.nodes.iter().copied())
     };
-    let sentence = Text::key(key)
-        .with("subject", subject.into())
-        .with("first", Arg::Time(first))
-        .with("second", Arg::Time(second));
-    Some(Alert::new(sentence).marking(violation.nodes.iter().copied()))
+    Some(match violation.property {
+        properties::EXTERNAL_CONSISTENCY => alert("spanner.violation.order").between(
+            "spanner.conflict.order",
+            stated("spanner.conflict.committed", "second"),
+            stated("spanner.conflict.timestamp", "first"),
+        ),
+        properties::ATOMICITY => alert("spanner.violation.atomicity").between(
+            "spanner.conflict.atomicity",
+            worded("spanner.conflict.one_shard", "transaction.badge.committed"),
+            worded("spanner.conflict.other_shard", "transaction.badge.aborted"),
+        ),
+        properties::DISJOINT_LEASES => alert("spanner.violation.lease").between(
+            "spanner.conflict.lease",
+            stated("spanner.conflict.lease_ends", "second"),
+            stated("spanner.conflict.lease_begins", "first"),
+        ),
+        properties::TRUE_TIME => alert("spanner.violation.clock").between(
+            "spanner.conflict.clock",
+            fact("spanner.diagram.true_time", Arg::Time(violation.time)),
+            if violation.time < first {
+                stated("spanner.conflict.earliest", "first")
+            } else {
+                stated("spanner.conflict.latest", "second")
+            },
+        ),
+        _ => alert("spanner.violation.read").between(
+            "spanner.conflict.read",
+            stated("spanner.conflict.version", "second"),
+            stated("spanner.conflict.missed", "first"),
+        ),
+    })
 }
 
 /// Draws the first client above the servers, and the other clients and the time master below them.

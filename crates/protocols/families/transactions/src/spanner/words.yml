@@ -162,6 +162,21 @@ spanner.diagram.timestamp: { en: "s = %{time}", zh: "s = %{time}" }
 spanner.diagram.read_at: { en: "read at %{time}", zh: "读时间戳 %{time}" }
 spanner.diagram.clock: { en: "clock", zh: "时钟" }
 spanner.diagram.seconds: { en: "%{count} s", zh: "%{count} 秒" }
+spanner.conflict.order: { en: "A later transaction has an earlier timestamp", zh: "较晚的事务得到了较早的时间戳" }
+spanner.conflict.committed: { en: "an earlier commit has", zh: "先前的提交" }
+spanner.conflict.timestamp: { en: "then %{subject} gets", zh: "之后 %{subject} 得到" }
+spanner.conflict.atomicity: { en: "%{subject}'s transaction has two outcomes", zh: "%{subject} 的事务有两个结果" }
+spanner.conflict.one_shard: { en: "at one shard", zh: "在一个分片上" }
+spanner.conflict.other_shard: { en: "at another shard", zh: "在另一个分片上" }
+spanner.conflict.lease: { en: "Two leases overlap", zh: "两个租约重叠" }
+spanner.conflict.lease_ends: { en: "the old lease ends at", zh: "旧租约结束于" }
+spanner.conflict.lease_begins: { en: "%{subject} has a new one at", zh: "%{subject} 获得新租约于" }
+spanner.conflict.clock: { en: "The true time is outside %{subject}'s interval", zh: "真实时间不在 %{subject} 的区间内" }
+spanner.conflict.earliest: { en: "earliest, by %{subject}", zh: "%{subject} 认为最早是" }
+spanner.conflict.latest: { en: "latest, by %{subject}", zh: "%{subject} 认为最晚是" }
+spanner.conflict.read: { en: "A read of %{subject} misses a version", zh: "对 %{subject} 的读取错过了一个版本" }
+spanner.conflict.version: { en: "%{subject} has a version at", zh: "%{subject} 有一个版本位于" }
+spanner.conflict.missed: { en: "missed by the read at", zh: "错过它的读取位于" }
 
 # Commit wait
 spanner.commit-wait.title: { en: "Commit wait", zh: "提交等待" }

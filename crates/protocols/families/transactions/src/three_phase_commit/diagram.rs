@@ -7,9 +7,9 @@ use super::notes;
 use super::record::Record;
 use super::view::stage_key;
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, Phase, State, decision_label, seat, txn_label, work_label, worked_label,
+    CommitDiagram, Doubt, Focus, Phase, State, decision_label, seat, work_label, worked_label,
 };
-use crate::atomic_commit::{Outcome, Vote};
+use crate::atomic_commit::{Outcome, TxnId, Vote};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::blocks::labels::named_text;
 use consistory_protocol_api::blocks::why::{names, nodes};
@@ -53,6 +53,10 @@ impl CommitDiagram for ThreePhaseCommit {
             | notes::TOTAL_FAILURE_ABORT => State::Decided(Outcome::Abort),
             _ => return None,
         })
+    }
+
+    fn txn_of(message: &Message) -> Option<TxnId> {
+        Some(message.txn())
     }
 
     fn phase(message: &str) -> Phase {
@@ -135,16 +139,16 @@ pub(super) fn message_label(message: &Message) -> Text {
     let name = message.look().name;
     match message {
         Message::Work { actions, .. } => work_label(actions),
-        Message::Worked { txn, reads, .. } => worked_label(*txn, reads.as_deref()),
+        Message::Worked { reads, .. } => worked_label(reads.as_deref()),
         Message::Vote { vote, .. } => named_text(name, Text::key(vote.word())),
         Message::Decision { outcome, .. } => decision_label(*outcome),
         Message::State { state, .. } => Text::key(state.word()),
         Message::Recovering { report, .. } => named_text(name, Text::key(stage_key(report.stage))),
-        Message::VoteReq { txn, .. }
-        | Message::PreCommit { txn }
-        | Message::Ack { txn }
-        | Message::Elected { txn }
-        | Message::StateReq { txn }
-        | Message::DecisionReq { txn } => txn_label(name, *txn),
+        Message::VoteReq { .. }
+        | Message::PreCommit { .. }
+        | Message::Ack { .. }
+        | Message::Elected { .. }
+        | Message::StateReq { .. }
+        | Message::DecisionReq { .. } => Text::plain(name),
     }
 }

@@ -5,13 +5,13 @@ use super::notes;
 use super::record::Record;
 use super::{Begin, COORDINATOR, Presume, TwoPhaseCommit};
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, Phase, State, decision_in, decision_label, txn_label, work_label, worked_label,
+    CommitDiagram, Doubt, Focus, Phase, State, decision_in, decision_label, work_label, worked_label,
 };
 use crate::atomic_commit::notes::ASKS;
-use crate::atomic_commit::{Outcome, Vote};
+use crate::atomic_commit::{Outcome, TxnId, Vote};
 use consistory_kernel::{Fact, ProcessId, World};
 use consistory_protocol_api::blocks::cards::count_badge;
-use consistory_protocol_api::blocks::labels::{named, named_text};
+use consistory_protocol_api::blocks::labels::named_text;
 use consistory_protocol_api::diagram::PastNote;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::{Arg, Text};
@@ -38,6 +38,10 @@ impl CommitDiagram for TwoPhaseCommit {
             notes::LEARNS_PEER => decision_in(note)?,
             _ => return None,
         })
+    }
+
+    fn txn_of(message: &Message) -> Option<TxnId> {
+        message.txn()
     }
 
     fn phase(message: &str) -> Phase {
@@ -78,10 +82,6 @@ impl CommitDiagram for TwoPhaseCommit {
         })
     }
 
-    fn needs_manager(world: &World<Self>) -> bool {
-        !world.config().cooperative
-    }
-
     fn vote_noted(world: &World<Self>, note: &PastNote<'_>) -> Option<(ProcessId, Vote)> {
         let is_cast = |vote: &Vote| note.fact("vote") == Some(Fact::Word(vote.word()));
         match note.key {
@@ -116,16 +116,16 @@ pub(super) fn message_label(message: &Message) -> Text {
     let name = message.look().name;
     match message {
         Message::Work { actions, .. } => work_label(actions),
-        Message::Worked { txn, reads, .. } => worked_label(*txn, reads.as_deref()),
+        Message::Worked { reads, .. } => worked_label(reads.as_deref()),
         Message::BeginCommit { vote: Some(vote), .. } | Message::Vote { vote, .. } => {
             named_text(name, Text::key(vote.word()))
         }
         Message::Decision { outcome, .. } => decision_label(*outcome),
         Message::Hello { life } => count_badge("transaction.diagram.incarnation", *life),
-        Message::BeginCommit { txn, vote: None, .. }
-        | Message::VoteReq { txn, .. }
-        | Message::Ack { txn }
-        | Message::Uncertain { txn } => txn_label(name, *txn),
-        Message::DecisionReq { txn, .. } => named(name, txn.name()),
+        Message::BeginCommit { vote: None, .. }
+        | Message::VoteReq { .. }
+        | Message::Ack { .. }
+        | Message::Uncertain { .. }
+        | Message::DecisionReq { .. } => Text::plain(name),
     }
 }

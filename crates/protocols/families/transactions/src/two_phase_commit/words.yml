@@ -193,14 +193,14 @@ two-phase-commit.lock-timeout.summary:
 two-phase-commit.lock-timeout.hint:
   en: "In Parameters, make “Lock timeout” longer than “Execution timeout”. Which node aborts now?"
   zh: "在“参数”中让“锁等待超时”长于“执行超时”。这时由哪个节点中止事务？"
-two-phase-commit.lock-timeout.say.one: { en: "At rm1, c2's transaction T2.1 waits for a lock that c1's T1.1 holds.", zh: "在 rm1 上，c2 的事务 T2.1 等待 c1 的 T1.1 持有的锁。" }
+two-phase-commit.lock-timeout.say.one: { en: "At rm1, c2's transaction waits for a lock that c1's holds.", zh: "在 rm1 上，c2 的事务等待 c1 的事务持有的锁。" }
 two-phase-commit.lock-timeout.say.both:
-  en: "At rm2, T1.1 waits for T2.1. The deadlock spans two nodes."
-  zh: "在 rm2 上，T1.1 等待 T2.1。死锁跨越两个节点。"
-two-phase-commit.lock-timeout.say.gives-up: { en: "T2.1 times out after %{timeout} ms. rm1 assumes a deadlock and aborts it.", zh: "T2.1 在 %{timeout} 毫秒后超时。rm1 认为发生了死锁，将其中止。" }
+  en: "At rm2, c1's transaction waits for c2's. The deadlock spans two nodes."
+  zh: "在 rm2 上，c1 的事务等待 c2 的事务。死锁跨越两个节点。"
+two-phase-commit.lock-timeout.say.gives-up: { en: "c2's transaction times out after %{timeout} ms. rm1 assumes a deadlock and aborts it.", zh: "c2 的事务在 %{timeout} 毫秒后超时。rm1 认为发生了死锁，将其中止。" }
 two-phase-commit.lock-timeout.say.other:
-  en: "T1.1 acquires the lock and commits."
-  zh: "T1.1 取得了锁并已提交。"
+  en: "c1's transaction acquires the lock and commits."
+  zh: "c1 的事务取得了锁并已提交。"
 
 # Scenario: coordinator crash in phase 1
 two-phase-commit.crash-while-asking.title: { en: "Coordinator crash in phase 1", zh: "协调者在第一阶段崩溃" }
@@ -292,17 +292,17 @@ two-phase-commit.waits-for-in-doubt.hint:
   en: "Click rm2 to see why it is waiting. Then set “Lock timeout” to 100 ms: what response does c2 get?"
   zh: "点击 rm2，查看它为什么等待。然后把“锁等待超时”设为 100 毫秒：c2 会收到什么响应？"
 two-phase-commit.waits-for-in-doubt.say.crash:
-  en: "tm crashes before deciding. T1.1 is in doubt at rm1 and rm2."
-  zh: "tm 在决定之前崩溃。T1.1 在 rm1 和 rm2 上存疑。"
+  en: "tm crashes before deciding. c1's transaction is in doubt at rm1 and rm2."
+  zh: "tm 在决定之前崩溃。c1 的事务在 rm1 和 rm2 上存疑。"
 two-phase-commit.waits-for-in-doubt.say.waits:
-  en: "c2 tries to read y at rm2. It must wait, because the undecided T1.1 has written y."
-  zh: "c2 尝试在 rm2 上读 y。未决的 T1.1 写过 y，因此 c2 必须等待。"
+  en: "c2 tries to read y at rm2. It must wait, because c1's undecided transaction has written y."
+  zh: "c2 尝试在 rm2 上读 y。c1 未决的事务写过 y，因此 c2 必须等待。"
 two-phase-commit.waits-for-in-doubt.say.blocked:
-  en: "rm2 is blocked, and so is c2. A longer timeout does not help: only tm can resolve T1.1."
-  zh: "rm2 被阻塞，c2 也随之阻塞。延长超时没有用，只有 tm 能决定 T1.1 的结果。"
+  en: "rm2 is blocked, and so is c2. A longer timeout does not help: only tm can resolve c1's transaction."
+  zh: "rm2 被阻塞，c2 也随之阻塞。延长超时没有用，只有 tm 能决定 c1 的事务的结果。"
 two-phase-commit.waits-for-in-doubt.say.released:
-  en: "tm restarts and finds no decision, so T1.1 aborts and releases its lock. T2.1 then commits."
-  zh: "tm 重启后没有找到决定，T1.1 因此中止并释放锁。T2.1 随后提交。"
+  en: "tm restarts and finds no decision, so c1's transaction aborts and releases its lock. c2's then commits."
+  zh: "tm 重启后没有找到决定，c1 的事务因此中止并释放锁。c2 的事务随后提交。"
 
 # Scenario: cooperative termination
 two-phase-commit.cooperative-resolves.title: { en: "Cooperative termination", zh: "协作终止" }
@@ -483,9 +483,9 @@ two-phase-commit.dirty-read.hint:
   en: "Check the run in History. Then, in Rules, turn the rule back on from the start: what does c2 read, and when?"
   zh: "在“历史”中检查客户端的操作历史。然后在“规则”中从头恢复这条规则：c2 读到什么，何时读到？"
 two-phase-commit.dirty-read.say.unlocked:
-  en: "rm1 votes yes on T1.1 and releases its lock on x before the decision."
-  zh: "rm1 对 T1.1 投赞成票，并在决定之前释放了 x 的锁。"
-two-phase-commit.dirty-read.say.read: { en: "c2's transaction, shown here, reads x = 1 and commits. But T1.1, which wrote that value, has aborted, so rm1 no longer has it.", zh: "图中是 c2 的事务：它读到 x = 1 并提交。但写入该值的 T1.1 已经中止，rm1 上不再有这个值。" }
+  en: "rm1 votes yes on c1's transaction and releases its lock on x before the decision."
+  zh: "rm1 对 c1 的事务投赞成票，并在决定之前释放了 x 的锁。"
+two-phase-commit.dirty-read.say.read: { en: "c2's transaction, shown here, reads x = 1 and commits. But c1's, which wrote that value, has aborted, so rm1 no longer has it.", zh: "图中是 c2 的事务：它读到 x = 1 并提交。但写入该值的 c1 的事务已经中止，rm1 上不再有这个值。" }
 
 # Scenario: abort in doubt
 two-phase-commit.abort-in-doubt.title: { en: "Heuristic abort", zh: "启发式回滚" }

@@ -263,7 +263,7 @@ impl<'a> Ring<'a> {
         // All cards show the same indices, unless one would then show no entry.
         let last = log.entries.last().map_or(0, |entry| entry.index);
         let mut slots = Slots::new(logs, line, count, logs.end().min(last + count));
-        if slots.label == EntryLabel::CommandAndEpoch && !canvas.is_discussed("figure.words.last-entry") {
+        if slots.label == EntryLabel::CommandAndEpoch && !canvas.step.keeps("epochs") {
             slots.label = EntryLabel::Command;
         }
         slots.paint(canvas, logs, log, line);

@@ -12,7 +12,7 @@ use consistory_runs::Session;
 use consistory_scenario::rules::Rule;
 use consistory_scene::diagram::Diagram;
 use consistory_scene::figure::{
-    self, Figure, Focus, Layout, MessageContext, MessageLayer, Partition, Sprite, Viewport, Vocabulary,
+    self, Figure, Focus, Layout, MessageContext, MessageLayer, Partition, Sprite, Step, Viewport, Vocabulary,
 };
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Delivery, Message, Rect, Scene, Text, Tone};
@@ -38,6 +38,7 @@ pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours)
         selected: None,
         step: None,
         is_at_step: false,
+        is_at_violation: false,
         rules_off,
         now,
         is_moving: false,
@@ -56,6 +57,8 @@ pub struct Snapshot {
     step: Option<Text>,
     /// Whether the run is paused on that step, so that what it is not about is dimmed.
     is_at_step: bool,
+    /// Whether the run is paused at the time of its violation.
+    is_at_violation: bool,
     /// The warning about disabled rules.
     rules_off: Option<Text>,
     now: Time,
@@ -77,6 +80,7 @@ impl Snapshot {
             selected,
             step: session.current_step(),
             is_at_step: session.is_at_step(),
+            is_at_violation: session.is_at_violation(),
             rules_off: (!disabled.is_empty()).then(|| Rule::list_disabled(&disabled)),
             now: session.now(),
             is_moving: false,
@@ -97,7 +101,7 @@ impl Snapshot {
     /// Shows the messages as the page does during playback.
     pub(super) fn moving(mut self) -> Self {
         self.messages.retain(|message| message.delivery == Delivery::Pending);
-        Self { is_moving: true, is_at_step: false, ..self }
+        Self { is_moving: true, is_at_step: false, is_at_violation: false, ..self }
     }
 
     /// Returns whether the top of the picture is needed for a warning.
@@ -116,6 +120,8 @@ impl Snapshot {
     pub fn focus(&self, figure: &Figure, wording: &Wording<'_>) -> Focus {
         if self.is_at_step {
             Focus::of_caption(figure, &self.scene, &self.messages, wording.sentence)
+        } else if self.is_at_violation {
+            Focus::of_violation(figure)
         } else {
             Focus::default()
         }
@@ -127,15 +133,19 @@ impl Snapshot {
         lines.extend(figure.drawing.description.iter().cloned());
         let flights = Arg::Number(i64::try_from(self.scene.flights.len()).unwrap_or(i64::MAX));
         lines.push((wording.sentence)(&Text::key("picture.flights").with("count", flights)));
+        lines.extend(Message::describe_all(&self.messages).iter().map(wording.sentence));
         lines.extend(self.rules_off.as_ref().map(wording.sentence));
         lines.join("; ")
     }
 
     /// Lays out the snapshot exactly as the page does in a view of this size.
     pub fn figure(&self, viewport: Viewport, wording: &Wording<'_>) -> Figure {
-        let caption = self.step.as_ref().map(wording.sentence).unwrap_or_default();
-        let arrange = if viewport.is_shared() { Figure::compact } else { Figure::new };
-        arrange(&self.scene, self.diagram.as_deref(), viewport, &caption, wording.sentence)
+        let arrange = if viewport.is_shared() { Figure::compact_at_step } else { Figure::at_step };
+        arrange(&self.scene, self.diagram.as_deref(), viewport, &self.step(wording), wording.sentence)
+    }
+
+    fn step(&self, wording: &Wording<'_>) -> Step {
+        self.step.as_ref().map(|text| Step::of(text, wording.sentence)).unwrap_or_default()
     }
 
     /// Lays out the messages over the snapshot's figure, as the page does while it is paused.
@@ -150,9 +160,8 @@ impl Snapshot {
         figure: &Figure,
         wording: &Wording<'_>,
     ) -> MessageLayer {
-        let caption = self.step.as_ref().map(wording.sentence).unwrap_or_default();
-        let mut cx = MessageContext::new(&figure.layout, &figure.drawing, wording.sentence);
-        cx.caption = &caption;
+        let step = self.step(wording);
+        let mut cx = MessageContext::new(&figure.layout, &figure.drawing, wording.sentence).at_step(&step);
         cx.paused_at = (!self.is_moving).then_some(self.now);
         cx.partition = &partition.lines;
         cx.overlay = label;

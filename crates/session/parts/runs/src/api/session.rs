@@ -17,8 +17,8 @@ use consistory_scenario::parameters::ParameterInfo;
 use consistory_scenario::rules::Rule;
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{
-    Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix,
-    Message, Metric, Scene, Subject, Text, TimelineView,
+    BarChart, Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster,
+    Matrix, Message, Metric, Scene, Subject, Text, TimelineView,
 };
 use consistory_views::diff::{BranchDiff, Instant, NodeState};
 use consistory_views::events::Event;
@@ -107,6 +107,10 @@ pub trait Session {
     /// Returns whether the cursor is at the very time of [the current step](Self::current_step).
     fn is_at_step(&self) -> bool {
         self.current_step().is_some() && self.story().lines.iter().any(|line| line.time == self.now())
+    }
+    /// Returns whether the cursor is at the very time of the violation that the diagram shows.
+    fn is_at_violation(&self) -> bool {
+        false
     }
     /// Moves the cursor to a time, as [`Command::Seek`] does. If a step of a gallery scenario's walkthrough is at that
     /// time, the cursor stops before the statements that follow the step, whose effects it does not describe.
@@ -228,6 +232,10 @@ pub trait Session {
     /// Returns the route that the large-cluster view draws at the cursor, such as that of the current lookup.
     fn featured_path(&self) -> Option<FeaturedPath> {
         wrapped(self).featured_path()
+    }
+    /// Returns the chart that the large-cluster view draws at the cursor, such as that of the servers' queues.
+    fn bar_chart(&self) -> Option<BarChart> {
+        wrapped(self).bar_chart()
     }
     /// Returns the limit at which the run has stopped, if the cursor has reached it. A comparison lists one for each
     /// system that has stopped.

@@ -20,8 +20,8 @@ use consistory_scenario::lists::ListInfo;
 use consistory_scenario::parameters::ParameterInfo;
 use consistory_scenario::rules::Rule;
 use consistory_scene::{
-    Arg, Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster,
-    Matrix, Metric, Scene, Subject, Text, TimelineView,
+    Arg, BarChart, Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection,
+    LargeCluster, Matrix, Metric, Scene, Subject, Text, TimelineView,
 };
 use consistory_views::diff::{BranchDiff, Instant, NodeState};
 use consistory_views::events::Event;
@@ -376,6 +376,10 @@ impl Session for ComparisonRun {
     }
 
     fn featured_path(&self) -> Option<FeaturedPath> {
+        None
+    }
+
+    fn bar_chart(&self) -> Option<BarChart> {
         None
     }
 

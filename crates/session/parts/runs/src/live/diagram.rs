@@ -1,10 +1,11 @@
 //! Builds a run's diagram.
 
 use super::run::LiveRun;
-use consistory_kernel::{BranchId, ProcessId, StepId, Violation};
+use consistory_kernel::{AnyWorld, BranchId, ProcessId, StepId, Violation};
 use consistory_protocol_api::Recording;
+use consistory_protocol_api::diagram::is_acted_on_after;
 use consistory_resources::gallery::opens_as_ring;
-use consistory_scene::diagram::{Alert, Arrangement, Diagram};
+use consistory_scene::diagram::{Alert, Arrangement, ClientQueue, Diagram};
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
@@ -31,7 +32,10 @@ impl LiveRun {
         if cache.key == key {
             return cache.diagram.clone();
         }
-        let diagram = timeline.spec.diagram(timeline, selected).map(|diagram| diagram.alert(cache.alert(timeline)));
+        let diagram = timeline
+            .spec
+            .diagram(timeline, selected)
+            .map(|diagram| diagram.alert(cache.alert(timeline)).queues(queues(timeline.world())));
         let diagram = diagram.map(|diagram| {
             let arrangement = *cache.arrangement.get_or_insert_with(|| self.arrangement(&diagram));
             diagram.arranged(arrangement)
@@ -61,8 +65,18 @@ impl DiagramCache {
         if self.alert.as_ref().is_none_or(|(cached, _)| *cached != key) {
             self.alert = Some((key, alert(timeline, violation)));
         }
-        self.alert.as_ref()?.1.clone()
+        let alert = self.alert.as_ref()?.1.clone()?;
+        Some(if is_acted_on_after(timeline, violation.step) { alert.outdated() } else { alert })
     }
+}
+
+/// Returns what waits at each busy client.
+fn queues(world: &AnyWorld) -> Vec<ClientQueue> {
+    let queue = |id| {
+        let client = world.client(id)?;
+        ClientQueue::new(id, client.queue.len(), client.pending.as_ref().map_or(0, |pending| pending.attempts))
+    };
+    world.process_ids().skip(world.node_count().into()).filter_map(queue).collect()
 }
 
 /// Returns the first violation of a property that a disabled rule is needed for, which shows why it is needed. Without

@@ -15,7 +15,7 @@ use consistory_protocol_api::scene_builder;
 use consistory_protocol_api::{AnyInspector, AnySetup, Recording};
 use consistory_scenario::lists::{self, ListInfo};
 use consistory_scenario::parameters::{self, ParameterInfo};
-use consistory_scene::{Board, Curve, Explanation, FeaturedPath, Inspection, LargeCluster, Matrix};
+use consistory_scene::{BarChart, Board, Curve, Explanation, FeaturedPath, Inspection, LargeCluster, Matrix};
 use consistory_views::diff::{self, BranchDiff, Instant, NodeState};
 use consistory_views::events::Event;
 use consistory_views::history::{self, FaultEvent, OperationEvent};
@@ -26,6 +26,7 @@ use std::cell::Cell;
 pub(super) struct LazyQueries {
     pub(super) all_steps: fn(&LiveRun) -> Vec<WalkthroughLine>,
     pub(super) availability: fn(&Recording) -> Option<PartitionAvailability>,
+    pub(super) bar_chart: fn(&LiveRun) -> Option<BarChart>,
     pub(super) board: fn(&LiveRun) -> Option<Board>,
     pub(super) curve: fn(&LiveRun) -> Option<Curve>,
     pub(super) diff_branches: fn(&Recording, BranchId, BranchId) -> Option<BranchDiff>,
@@ -51,6 +52,7 @@ pub(super) struct LazyQueries {
 static LINKED: LazyQueries = LazyQueries {
     all_steps: LiveRun::steps_to_tip,
     availability: PartitionAvailability::measure,
+    bar_chart: LiveRun::cached_bar_chart,
     board: LiveRun::cached_board,
     curve: LiveRun::cached_curve,
     diff_branches: diff::diff_branches,

@@ -1,12 +1,14 @@
 //! Describes the messages that the main view shows: their labels, which are routine, and which have just arrived.
 
 use consistory_kernel::{
-    AnyWorld, Body, Flight, MessageId, Opaque, OperationStage, ProcessId, Response, StepId, StepKind, StepRecord,
+    AnyWorld, Body, Flight, MessageId, Opaque, OperationStage, ProcessId, ProcessStatus, Response, StepId, StepKind,
+    StepRecord, notes,
 };
 use consistory_protocol_api::Recording;
+use consistory_protocol_api::diagram::sides;
 use consistory_protocol_api::scene_builder::draw_flight;
 use consistory_scene::figure::LABELLED_MESSAGES_MAX;
-use consistory_scene::{Arg, Delivery, Fate, Message, Text};
+use consistory_scene::{Arg, Delivery, Fate, Loss, Message, Text, separates};
 
 /// The longest exchange that counts as routine, in steps from its timer.
 const ROUTINE_STEPS_MAX: usize = 4;
@@ -26,10 +28,19 @@ pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
     let mut messages: Vec<Message> =
         world.flights().map(|flight| describe(timeline, world, flight, flight.cause)).collect();
     // A message that was sent before a partition is lost when it is due, unless the partition has healed by then.
-    for Message { flight, .. } in &mut messages {
+    let sides = sides(world);
+    for (Message { flight, loss, .. }, own) in messages.iter_mut().zip(world.flights()) {
         if flight.fate == Fate::Travelling && !world.network().can_reach(flight.from, flight.to) {
             flight.fate = Fate::Doomed { at: flight.arrives_at };
         }
+        let is_dropped = matches!(own.fate, consistory_kernel::Fate::Doomed { wall: false, .. });
+        let is_down = world.process(flight.to).is_some_and(|receiver| receiver.status == ProcessStatus::Crashed);
+        *loss = match flight.fate {
+            Fate::Doomed { .. } if !is_dropped && separates(&sides, flight.from, flight.to) => Some(Loss::Partition),
+            Fate::Doomed { .. } => Some(Loss::Network),
+            Fate::Travelling if is_down => Some(Loss::Receiver),
+            Fate::Travelling | Fate::Held { .. } => None,
+        };
     }
     messages.sort_unstable_by_key(|message| message.flight.id);
     messages
@@ -57,6 +68,12 @@ pub(super) fn ended(timeline: &Recording, ends: &[(StepId, StepRecord)]) -> Vec<
         if record.kind == StepKind::Lose {
             message.delivery = Delivery::Lost;
             message.flight.fate = Fate::Doomed { at: record.time };
+            let reason = timeline.journal_of(*step).notes_of(*step).first().map(|note| note.key);
+            message.loss = Some(match reason {
+                Some(notes::LOST_UNREACHABLE) if separates(&sides(&before), flight.from, flight.to) => Loss::Partition,
+                Some(notes::LOST_DOWN | notes::LOST_ABSENT) => Loss::Receiver,
+                _ => Loss::Network,
+            });
         } else if !timeline.world().network().can_reach(flight.from, flight.to) {
             // It arrived before the partition, which its arrow would seem to pass.
             return None;

@@ -2,7 +2,7 @@
 
 use consistory_kernel::{BranchId, StepId, Time};
 use consistory_protocol_api::Recording;
-use consistory_scene::{Board, Check, Curve, FeaturedPath, Matrix};
+use consistory_scene::{BarChart, Board, Check, Curve, FeaturedPath, Matrix};
 use std::cell::RefCell;
 
 /// What identifies a world of a run: its branch, the number of its steps, and its time, which passes between steps.
@@ -20,6 +20,7 @@ pub(super) struct PanelCache {
     pub(super) matrix: Cached<Position, Option<Matrix>>,
     pub(super) board: Cached<Position, Option<Board>>,
     pub(super) featured_path: Cached<Position, Option<FeaturedPath>>,
+    pub(super) bar_chart: Cached<Position, Option<BarChart>>,
     /// A curve also depends on the steps and the time up to which its branch has been simulated.
     pub(super) curve: Cached<(Position, StepId, Time), Option<Curve>>,
 }

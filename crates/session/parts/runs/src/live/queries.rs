@@ -12,7 +12,7 @@ use consistory_links::payload::{RunV2, ViewState};
 use consistory_protocol_api::{AnyInspector, AnySetup, Recording};
 use consistory_scenario as scenario;
 use consistory_scenario::{Caption, Narration, SettingNotice};
-use consistory_scene::{Board, Curve, FeaturedPath, Matrix};
+use consistory_scene::{BarChart, Board, Curve, FeaturedPath, Matrix};
 use consistory_views::events::{self, Event};
 
 impl LiveRun {
@@ -89,6 +89,12 @@ impl LiveRun {
     pub(super) fn cached_featured_path(&self) -> Option<FeaturedPath> {
         let answers = self.answers()?;
         self.panel_cache.featured_path.get(cursor(&self.timeline), || answers.featured_path(self.timeline.world()))
+    }
+
+    /// Returns the chart that the large-cluster view draws at the cursor.
+    pub(super) fn cached_bar_chart(&self) -> Option<BarChart> {
+        let answers = self.answers()?;
+        self.panel_cache.bar_chart.get(cursor(&self.timeline), || answers.bar_chart(self.timeline.world()))
     }
 
     /// Returns the notices for the parameters at the cursor and the edits before it.

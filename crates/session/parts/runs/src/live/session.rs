@@ -20,8 +20,8 @@ use consistory_scenario::rules::{self, Rule};
 use consistory_scenario::{SettingNotice, edits};
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{
-    Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster, Matrix,
-    Message, Metric, Scene, Subject, Text, TimelineView,
+    BarChart, Board, Card, Check, ColourScheme, Curve, Explanation, FeaturedPath, FeedLine, Inspection, LargeCluster,
+    Matrix, Message, Metric, Scene, Subject, Text, TimelineView,
 };
 use consistory_views::diff::{BranchDiff, Instant, NodeState};
 use consistory_views::events::Event;
@@ -260,6 +260,10 @@ impl Session for LiveRun {
         (!self.is_interrupted()).then(|| walkthrough::text_of(self.setup.spec, caption))
     }
 
+    fn is_at_violation(&self) -> bool {
+        super::diagram::main_violation(&self.timeline).is_some_and(|violation| violation.time == self.now())
+    }
+
     fn seek_to_step(&mut self, time: Time) -> Result<Topics, SessionError> {
         let before = self.fingerprint();
         self.seek_stop(time);
@@ -368,6 +372,10 @@ impl Session for LiveRun {
 
     fn featured_path(&self) -> Option<FeaturedPath> {
         (lazy().featured_path)(self)
+    }
+
+    fn bar_chart(&self) -> Option<BarChart> {
+        (lazy().bar_chart)(self)
     }
 
     fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {

@@ -7,6 +7,7 @@ use crate::live::LiveRun;
 use consistory_kernel::{Choice, MS, ParameterKind, Time};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::notation::{duration_text, milliseconds_text, parse_duration, parse_ratio};
+use consistory_protocol_api::settings::SettingEffect;
 use consistory_resources::registry;
 use consistory_resources::words::args::plain;
 use consistory_scenario::parameters::{ParameterInfo, ParameterType};
@@ -60,9 +61,10 @@ pub struct ControlValue {
 }
 
 impl Control {
-    /// Returns the key settings of a run's protocol. If the run is a replay, the values of its `original` stay on offer.
+    /// Returns the key settings of a run's protocol, except those that no other setting can give an effect in this run. If
+    /// the run is a replay, the values of its `original` stay on offer.
     pub fn key_settings(run: &LiveRun, original: Option<&Actions>) -> Vec<Self> {
-        let shown = declared(run).iter().filter(|setting| !setting.is_lesson_only);
+        let shown = declared(run).iter().filter(|setting| !setting.is_lesson_only && !is_ignored(run, setting.name));
         shown.filter_map(|setting| Self::named(run, original, setting.name)).collect()
     }
 
@@ -123,6 +125,12 @@ impl Control {
 
 fn declared(run: &LiveRun) -> &'static [KeySetting] {
     registry::answers(run.protocol()).map_or(&[], |answers| answers.key_settings())
+}
+
+fn is_ignored(run: &LiveRun, name: &str) -> bool {
+    let setup = run.setup();
+    let notes = registry::answers(run.protocol()).map(|answers| answers.setting_notes(setup.nodes, &*setup.config));
+    notes.is_some_and(|notes| notes.get(name).is_some_and(|note| matches!(note.effect, SettingEffect::Ignored(_))))
 }
 
 /// Describes a run's rules as parameters.

@@ -228,7 +228,10 @@ fn every_protocol_has_key_settings_that_change_an_outcome() {
         let original = run(&introduction_address(protocol));
         let inspector = consistory_resources::registry::answers(protocol).expect("it is linked");
         let controls = Control::key_settings(&original, None);
-        let shown = inspector.key_settings().iter().filter(|setting| !setting.is_lesson_only);
+        // The introduction of placement gives each server its positions.
+        let is_ignored = |name| (*protocol, name) == ("placement", "points");
+        let shown =
+            inspector.key_settings().iter().filter(|setting| !setting.is_lesson_only && !is_ignored(setting.name));
         assert!((1..=3).contains(&controls.len()) && controls.len() == shown.count(), "{protocol}");
         for id in inspector.key_metrics().iter().filter(|id| **id != "bytes") {
             assert!(original.figures().iter().any(|metric| metric.id() == *id), "{protocol}: {id}");

@@ -3,6 +3,7 @@
 use super::settings::{self, Comma};
 use super::word::{EQUALS, Quotes, Word, continues_value, ends_with_number, merge, split, standard_values};
 use crate::keyword::{AT, Arguments, Keyword, NOT, UP, VIA, WITHIN};
+use consistory_scene::figure::Step;
 
 /// The conditions that take a name of the user's choice, with its position among their arguments. The arguments of the
 /// others are folded, because a protocol may take `leader N1` for a condition that does not hold.
@@ -54,8 +55,8 @@ pub(super) fn standard_words(line: &str) -> Vec<Word> {
         Some(Arguments::Settings) => pairs(start + 1, Comma::Optional),
         Some(Arguments::Systems) => pairs(start + 1, Comma::Separator),
         Some(Arguments::Texts) => match split_again(Quotes::Straight, start + 1) {
-            // The key of a built-in text, and its values.
-            key if key.iter().skip(1).all(is_caption_value) => key,
+            // The key of a built-in text, its values and its declaration.
+            key if key.iter().skip(1).take_while(|word| !starts_declaration(word)).all(is_caption_value) => key,
             _ => rest.iter().map(Word::folded).collect(),
         },
         Some(Arguments::Request) => request(rest),
@@ -68,6 +69,10 @@ pub(super) fn standard_words(line: &str) -> Vec<Word> {
     standard.push(keyword);
     standard.extend(arguments);
     standard
+}
+
+fn starts_declaration(word: &Word) -> bool {
+    Step::KEYWORDS.contains(&word.text.as_str())
 }
 
 /// Returns whether a word has the form `votes=3`.

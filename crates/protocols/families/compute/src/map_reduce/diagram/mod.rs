@@ -9,6 +9,7 @@ use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::labels::{named, named_list, plain_list};
 use consistory_protocol_api::blocks::why::{comma_list, node_text, number};
+use consistory_protocol_api::internal::conflict::{Contradiction, stated};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Stroke};
 use consistory_scene::{Arg, Text, Tone};
@@ -192,6 +193,10 @@ pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Opti
             .with("word", Arg::Plain(clipped(token, 16)))
             .with("expected", number(due));
         let reducer = world.monitor().reducers.0.get(part);
-        Some(Alert::new(sentence).marking(reducer.map(|id| flow::task_key(*id, config.maps + part))))
+        Some(Alert::new(sentence).marking(reducer.map(|id| flow::task_key(*id, config.maps + part))).between(
+            "map-reduce.conflict.miscounted",
+            stated("map-reduce.conflict.input", "expected"),
+            stated("map-reduce.conflict.output", "count"),
+        ))
     })
 }

@@ -5,14 +5,13 @@ use crate::pbft::Pbft;
 use crate::pbft::message::{Message, Phase};
 use crate::pbft::notes;
 use crate::pbft::view::{message_tone, request_tone};
-use consistory_kernel::notes::LOST_DOWN;
 use consistory_kernel::{Body, Flight, MessageId, Opaque, ProcessId, Set, StepKind};
 use consistory_protocol_api::blocks::kv::Reply;
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::{DiagramContext, PastStep};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Chip, LaneMessage, SpaceTime, Stroke};
-use consistory_scene::{Text, Tone};
+use consistory_scene::{Loss, Text, Tone};
 
 /// The number of steps that are searched for trails.
 const STEPS_MAX: usize = 600;
@@ -98,11 +97,12 @@ impl Focus<'_> {
             trails.extend(self.arrow(Column::of_phase(vote.phase), vote.from, vote.to, stroke));
         }
         let mut seen = Set::new();
+        let partitions = cx.partitions();
         for step in cx.steps().take(STEPS_MAX).take_while(|step| step.record.time >= self.since) {
             let record = step.record;
             let is_message = matches!(record.kind, StepKind::Deliver | StepKind::Lose);
             if is_message && seen.insert((record.detail, record.peer, record.actor)) {
-                trails.extend(self.trail_of_step(cx, step));
+                trails.extend(self.trail_of_step(cx, step, step.loss(&partitions)));
             }
         }
         self.add_view_change(&mut trails);
@@ -111,17 +111,22 @@ impl Focus<'_> {
     }
 
     /// Returns the trail of a lost vote, or of a message that the monitor does not keep.
-    fn trail_of_step(&self, cx: &DiagramContext<'_, Pbft>, step: PastStep<'_>) -> Option<LaneMessage> {
+    fn trail_of_step(
+        &self,
+        cx: &DiagramContext<'_, Pbft>,
+        step: PastStep<'_>,
+        loss: Option<Loss>,
+    ) -> Option<LaneMessage> {
         let record = step.record;
         let column = Column::of_kind(record.detail)?;
         let arrow = |stroke| self.arrow(column, record.peer, record.actor, stroke);
-        if record.kind == StepKind::Lose {
+        if let Some(loss) = loss {
             let mut votes = self.round?.delivered.iter();
             let is_sent = votes.any(|vote| vote.from == record.peer && Column::of_phase(vote.phase) == column);
             let sequence = self.sequence().map(i64::from);
             let is_noted = cx.step(record.cause)?.notes().any(|note| note.number("sequence") == sequence);
-            let is_shown = (is_sent || is_noted) && step.notes().all(|note| note.key != LOST_DOWN);
-            return is_shown.then_some(arrow(Stroke::FAINT)?.lost());
+            let is_shown = (is_sent || is_noted) && loss != Loss::Receiver;
+            return is_shown.then_some(arrow(Stroke::FAINT)?.lost_by(loss, MessageId(record.item)));
         }
         if step.notes().any(|note| notes::REJECTIONS.contains(&note.key)) {
             let label = Chip::new(Text::key("pbft.diagram.rejected")).tone(Tone::Bad);

@@ -5,11 +5,11 @@ mod certificates;
 mod messages;
 
 use super::log::Log;
-use super::message::{NewView, ViewChange};
+use super::message::{NewView, Proposal, ViewChange};
 use super::properties::Evidence;
 use super::spec::latest_view;
 use super::traffic::Round;
-use super::view::{VIEW, proposal_text, request_text};
+use super::view::{VIEW, proposal_text, request_text, request_tone};
 use super::why::votes_needed;
 use super::{Pbft, primary_of, quorum, tolerated};
 use consistory_kernel::{NodeSet, ProcessId, Time, World};
@@ -17,6 +17,7 @@ use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv::Reply;
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::internal::log_diagram::{self, LogSource};
 use consistory_protocol_api::internal::quorum_diagram::nested;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Entry, SpaceTime};
@@ -93,7 +94,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
         lanes.into()
     };
     let diagram = Diagram::new(root).cards(CardDetail::Heading).without_badges().receding(receding);
-    diagram.compared_as(LOGS.logs(cx, nodes(cx.world))).note(focus.note())
+    let followed = cx.operations().find(|operation| Some(operation.client) == focus.client);
+    cx.following(diagram, followed, &[]).compared_as(LOGS.logs(cx, nodes(cx.world))).note(focus.note())
 }
 
 fn log_entry(world: &World<Pbft>, id: ProcessId, sequence: u32) -> Option<Entry> {
@@ -109,7 +111,7 @@ fn log_entry(world: &World<Pbft>, id: ProcessId, sequence: u32) -> Option<Entry>
 
 impl<'a> Focus<'a> {
     /// Selects a view change, or else the oldest round of the latest view that a client waits for, or else a new request,
-    /// or else the last round.
+    /// or else the last round. A selected client that waits comes before the others.
     fn new(cx: &DiagramContext<'a, Pbft>) -> Self {
         let world = cx.world;
         let latest = latest_view(world);
@@ -117,7 +119,9 @@ impl<'a> Focus<'a> {
         // Up to f replicas can wait for a later view indefinitely, while the others go on.
         let is_changing = ahead().count() > tolerated(world.node_count()).into();
         let view = if is_changing { ahead().min().unwrap_or(latest) } else { latest };
-        let is_waiting = |id: &ProcessId| world.client(*id).is_some_and(|client| client.pending.is_some());
+        let is_pending = |id: &ProcessId| world.client(*id).is_some_and(|client| client.pending.is_some());
+        let selected = cx.selected_client().filter(is_pending);
+        let is_waiting = |id: &ProcessId| is_pending(id) && selected.is_none_or(|selected| selected == *id);
         let client_of = |round: &Round| {
             let request = round.proposal.request?.body;
             (world.client(request.client)?.serial == request.serial).then_some(request.client)
@@ -252,29 +256,56 @@ fn reply_text(reply: &Reply) -> Text {
 }
 
 pub(super) fn alert(evidence: &Evidence) -> Alert {
+    const CHECKPOINT: &str = "pbft.conflict.checkpoint";
+    const COMPUTED: &str = "pbft.conflict.computed";
+    const ONE_STATE: &str = "pbft.conflict.one_state";
+    const OTHER_STATE: &str = "pbft.conflict.other_state";
+    const ADOPTED: &str = "pbft.conflict.adopted";
+    let accepted = |id, proposal: Proposal| {
+        let side = fact("pbft.conflict.accepted", nested(request_text(proposal.request)));
+        side.at(id).with("view", number(proposal.view))
+    };
+    let wrong_state = |key, id, sequence| {
+        let alert = Alert::new(node_text(key, id).with("sequence", number(sequence)));
+        alert.between(CHECKPOINT, worded(COMPUTED, ONE_STATE), worded(ADOPTED, OTHER_STATE))
+    };
     match evidence {
         &Evidence::Conflict([(one, first), (other, second)]) => {
             let key = if first.view == second.view { "pbft.violation.conflict" } else { "pbft.violation.across_views" };
             let sentence = proposal_text(key, first).with("node", Arg::Process(one)).with("other", Arg::Process(other));
             Alert::new(sentence.with("second", nested(request_text(second.request))).with("later", number(second.view)))
                 .marking([one, other].map(|id| Entry::key(id, first.sequence)))
+                .between(
+                    "pbft.conflict.sequence",
+                    accepted(one, first).tone(request_tone(first.request)),
+                    accepted(other, second).tone(request_tone(second.request)),
+                )
         }
         &Evidence::Unrequested(id, proposal) => {
             Alert::new(proposal_text("pbft.violation.unrequested", proposal).with("node", Arg::Process(id)))
                 .marking([Entry::key(id, proposal.sequence)])
+                .between(
+                    "pbft.conflict.unrequested",
+                    worded("pbft.conflict.signed", "conflict.log.not_this"),
+                    accepted(id, proposal),
+                )
         }
-        &Evidence::WrongState(id, sequence) => {
-            Alert::new(node_text("pbft.violation.state", id).with("sequence", number(sequence)))
-        }
-        &Evidence::ForgedCheckpoint(id, sequence) => {
-            Alert::new(node_text("pbft.violation.checkpoint", id).with("sequence", number(sequence)))
-        }
+        &Evidence::WrongState(id, sequence) => wrong_state("pbft.violation.state", id, sequence),
+        &Evidence::ForgedCheckpoint(id, sequence) => wrong_state("pbft.violation.checkpoint", id, sequence),
         &Evidence::SecondNewView(id, view) => {
-            Alert::new(node_text("pbft.violation.new_view", id).with("view", number(view)))
+            Alert::new(node_text("pbft.violation.new_view", id).with("view", number(view))).between(
+                "pbft.conflict.new_view",
+                worded("conflict.first", "pbft.conflict.some_pre_prepares"),
+                worded("conflict.later", "pbft.conflict.other_pre_prepares"),
+            )
         }
         Evidence::WrongResult { client, accepted, executed } => {
             let sentence = node_text("pbft.violation.result", *client).with("accepted", nested(reply_text(accepted)));
-            Alert::new(sentence.with("executed", nested(reply_text(executed)))).marking([*client])
+            Alert::new(sentence.with("executed", nested(reply_text(executed)))).marking([*client]).between(
+                "pbft.conflict.result",
+                stated("pbft.conflict.executed", "executed"),
+                stated("pbft.conflict.believed", "accepted"),
+            )
         }
     }
 }

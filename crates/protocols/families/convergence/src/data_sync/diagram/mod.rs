@@ -15,6 +15,7 @@ use consistory_protocol_api::blocks::labels::{plain_list, shortened};
 use consistory_protocol_api::blocks::versions::{Version, Versions};
 use consistory_protocol_api::blocks::why::{node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
 use consistory_scene::diagram::{Alert, Amount, Block, CardDetail, Chip, Diagram, Frame, Label};
 use consistory_scene::{Arg, Text, Tone};
 use merkle::Comparison;
@@ -117,7 +118,10 @@ fn stored(table: &Table, index: u32) -> Option<&Entry> {
 /// Returns an entry's values, in red if they fail their checksum.
 fn content_tile(entry: &Entry, tone: Tone) -> Chip {
     let text = entry.versions.text();
-    let short = if text.len() <= SHORT_LENGTH { text.clone() } else { shortened(&text, SHORT_LENGTH - 2) };
+    // Replicas of an entry differ in its values, so a narrow tile leaves out the keys.
+    let values: Vec<&str> = text.split(' ').map(|key| key.rsplit('=').next().unwrap_or(key)).collect();
+    let values = values.join(" ");
+    let short = if values.len() <= SHORT_LENGTH { values } else { shortened(&values, SHORT_LENGTH - 1) };
     let tile = Chip::plain(&text).or_shorter(Text::plain(short));
     if entry.is_intact() {
         tile.tone(tone)
@@ -180,23 +184,31 @@ pub(super) fn message_label(message: &Message) -> Text {
 pub(super) fn violation(world: &World<DataSync>, violation: &Violation) -> Option<Alert> {
     let (id, monitor) = (*violation.nodes.first()?, world.monitor());
     let write = |version: &Version| Arg::Plain(format!("{}={}", version.key, version.value));
-    let (sentence, index) = match violation.property {
+    let alert = |sentence, index| Alert::new(sentence).marking([entry_key(id, index)]);
+    match violation.property {
         properties::NO_CORRUPTION => world.node(id)?.monitor_events.0.iter().find_map(|event| {
             let (MonitorEvent::Merged(entry) | MonitorEvent::Served(entry)) = event else { return None };
             entry.versions.0.iter().find_map(|version| {
                 let written = monitor.written.get(version.writer, version.number).filter(|other| *other != version)?;
                 let sentence = node_text("data-sync.diagram.never_written", id).with("stored", write(version));
-                Some((sentence.with("written", write(written)), entry.index))
+                Some(alert(sentence.with("written", write(written)), entry.index).between(
+                    "data-sync.conflict.corrupt",
+                    stated("data-sync.conflict.written", "written"),
+                    stated("conflict.log.at", "stored"),
+                ))
             })
-        })?,
+        }),
         properties::NO_LOST_UPDATE => {
             monitor.expected.iter().filter(|((_, holder), _)| *holder == id).find_map(|((index, _), expected)| {
                 let kept = world.disk(id)?.entry(*index).versions;
                 let lost = expected.0.iter().find(|version| !kept.covers(version))?;
-                Some((node_text("data-sync.diagram.overwritten", id).with("lost", write(lost)), *index))
-            })?
+                Some(alert(node_text("data-sync.diagram.overwritten", id).with("lost", write(lost)), *index).between(
+                    "data-sync.conflict.overwritten",
+                    stated("conflict.before", "lost"),
+                    fact("conflict.after", Arg::Plain(kept.text())),
+                ))
+            })
         }
-        _ => return None,
-    };
-    Some(Alert::new(sentence).marking([entry_key(id, index)]))
+        _ => None,
+    }
 }

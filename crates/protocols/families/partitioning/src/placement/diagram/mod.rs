@@ -17,6 +17,7 @@ use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::labels::{named_list, named_text};
 use consistory_protocol_api::blocks::why::{alive, node_text, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, worded};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Table};
@@ -269,5 +270,9 @@ pub(super) fn violation(world: &World<Placement>, violation: &Violation) -> Opti
     let is_unheld = |key: &u32| world.monitor().keys.get(*key as usize).is_some_and(|copies| copies.holders.is_empty());
     let key = deleted.chain(0..world.config().keys).find(is_unheld)?;
     let sentence = node_text("placement.diagram.dropped", id).with("key", Arg::Plain(world.config().key_name(key)));
-    Some(Alert::new(sentence).marking([chip_key(key)]))
+    Some(Alert::new(sentence).marking([chip_key(key)]).between(
+        "placement.conflict.dropped",
+        worded("placement.conflict.old_owner", "placement.conflict.gave_up"),
+        worded("placement.conflict.new_owner", "placement.conflict.lacks"),
+    ))
 }

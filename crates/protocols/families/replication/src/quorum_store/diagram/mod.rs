@@ -1,14 +1,17 @@
 //! The quorum store's diagram: one key's replicas and preference list, and the quorums of its last write and read.
 
 mod cards;
+mod evidence;
+
+pub(super) use evidence::violation;
 
 use super::coordinator::ReplicaRequest;
 use super::message::{Message, Round};
 use super::notes;
 use super::op::{Op, Reply, contents, values};
 use super::version::{Version, VersionSet};
-use super::{QuorumStore, Versioning, properties, ring, value, view};
-use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
+use super::{QuorumStore, Versioning, ring, value, view};
+use consistory_kernel::{NodeSet, Payload, ProcessId, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named, named_list, plain_label};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
@@ -16,7 +19,7 @@ use consistory_protocol_api::diagram::{DiagramContext, PastNote};
 use consistory_protocol_api::internal::quorum_diagram::{self, Exchange, Freshness, Operation, Phase, Trace, key_of};
 use consistory_protocol_api::internal::store_rows;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_scene::diagram::{Alert, Arrow, Bracket, Chip, Coordinator, Diagram, Replicas, Stroke};
+use consistory_scene::diagram::{Arrow, Bracket, Chip, Coordinator, Diagram, Replicas, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use std::rc::Rc;
 
@@ -29,7 +32,7 @@ const WRITING: Exchange = Exchange { requests: &["Write"], responses: &["Ack"] }
 const READING: Exchange = Exchange { requests: &["Read", "Repair"], responses: &["Response"] };
 const BOTH: Exchange = Exchange { requests: &["Write", "Read", "Repair"], responses: &["Ack", "Response"] };
 
-/// The key that was accessed last, and its operations.
+/// The key of the followed operation, and the last operations on it.
 struct Shown<'a> {
     key: Option<Key>,
     owners: Vec<ProcessId>,
@@ -41,11 +44,11 @@ struct Shown<'a> {
 }
 
 impl<'a> Shown<'a> {
-    fn new(cx: &DiagramContext<'a, QuorumStore>) -> Self {
+    fn new(cx: &DiagramContext<'a, QuorumStore>, followed: Option<&PastNote<'_>>) -> Self {
         let world = cx.world;
         let starts = || cx.notes().filter(is_start);
         let stored = || nodes(world).find_map(|id| world.disk(id)?.copies.keys().next().copied());
-        let Some(key) = starts().next().as_ref().and_then(key_of).or_else(stored) else {
+        let Some(key) = followed.and_then(key_of).or_else(stored) else {
             return Self { key: None, owners: Vec::new(), write: None, read: None, undeleted: Vec::new() };
         };
         let last = |is_read: bool| {
@@ -135,7 +138,11 @@ fn written(start: &PastNote<'_>) -> Arg {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let world = cx.world;
-    let shown = Shown::new(cx);
+    let busy = alive(world).filter(|(_, node)| node.running.values().any(|operation| !operation.is_answered));
+    let evidence = cx.violation().and_then(|violation| world.monitor().evidence.0.get(&violation.property));
+    let violated = evidence.map(|evidence| evidence.key);
+    let starts = quorum_diagram::current_of_one_key(cx, &is_start, violated, busy.map(|(id, _)| id).collect());
+    let shown = Shown::new(cx, starts.first());
     let [copies, readers, writers] = sizes(world);
     let bracket = |phase: &Phase<'_>, needed: usize, label, name, tone| {
         if usize::from(phase.members.count()) < needed {
@@ -161,15 +168,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
         .group((copies < world.node_count().into()).then_some(list))
         .quorums(write, read)
         .overlap(must_meet.then(|| quorum_diagram::overlap(world, shown.intersection())));
-    let busy = alive(world).filter(|(_, node)| node.running.values().any(|operation| !operation.is_answered));
-    let starts = quorum_diagram::current(cx.notes().filter(is_start), busy.map(|(id, _)| id).collect());
-    let (operations, trails): (Vec<_>, Vec<_>) = starts.into_iter().filter_map(|start| operation(cx, start)).unzip();
+    let (operations, trails): (Vec<_>, Vec<_>) = starts.iter().filter_map(|start| operation(cx, *start)).unzip();
     let (sentence, tone) = note(world, &shown);
     let mut sentence = with_sizes(sentence, world);
     if shown.read.as_ref().is_some_and(|read| is_followed(cx, read)) {
         sentence = Text::key("quorum-store.diagram.previous").with("text", quorum_diagram::nested(sentence));
     }
-    quorum_diagram::diagram(row, &operations, BOTH, quorum_diagram::messages(cx))
+    let diagram = quorum_diagram::diagram(row, &operations, BOTH, quorum_diagram::messages(cx));
+    quorum_diagram::following(cx, diagram, &starts)
         .arrows(trails.into_iter().flatten())
         .compared_as(rows)
         .toned_note(sentence, tone)
@@ -281,6 +287,7 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
         Freshness::Lost if is_overruled => "quorum-store.diagram.overruled",
         Freshness::Lost if wanted.is_none() => "quorum-store.diagram.resurrected",
         Freshness::Lost => "quorum-store.diagram.lost",
+        Freshness::Early if write.end.is_some() => "quorum-store.diagram.early_then_written",
         Freshness::Early => "quorum-store.diagram.early",
         Freshness::Concurrent => "quorum-store.diagram.concurrent",
     };
@@ -306,31 +313,4 @@ pub(super) fn message_label(world: &World<QuorumStore>, message: &Message) -> Te
         Message::Compare { hashes } => named_list(name, hashes.iter().map(|(_, hash)| format!("{:04x}", hash >> 48))),
         Message::Exchange { entries, .. } => named_list(name, entries.iter().map(|(key, kept)| entry(key, kept))),
     }
-}
-
-pub(super) fn violation(world: &World<QuorumStore>, violation: &Violation) -> Option<Alert> {
-    let id = *violation.nodes.first()?;
-    let node = world.node(id)?;
-    let about = |sentence, key: Key| node_text(sentence, id).with("key", Arg::Plain(key.to_string()));
-    Some(Alert::new(match violation.property {
-        properties::QUORUMS_MEET => {
-            let done = node.last.done.as_ref()?;
-            let sentence = match done.asked.op {
-                Op::Read(_) => "quorum-store.diagram.missed",
-                Op::Write(..) => "quorum-store.diagram.too_few",
-            };
-            with_sizes(about(sentence, done.asked.op.key()), world).with("value", Arg::Plain(values(&done.kept)))
-        }
-        properties::COPIES_GROW => about("quorum-store.diagram.went_back", *node.last.stored.first()?),
-        properties::HINTS_ARRIVE => {
-            let (key, owner) = node.last.hinted?;
-            about("quorum-store.diagram.dropped_hint", key).with("owner", Arg::Process(owner))
-        }
-        properties::TRUE_SIBLINGS => {
-            let old = |key: &Key| Some((*key, node.durable.replica(*key).false_sibling()?.clone()));
-            let (key, version) = node.last.stored.iter().find_map(old)?;
-            about("quorum-store.diagram.false_sibling", key).with("value", Arg::Plain(super::op::content(&version)))
-        }
-        _ => return None,
-    }))
 }

@@ -37,6 +37,11 @@ impl Axis {
             starts.entry(during.start).or_default();
             starts.entry(during.end).or_default().push((during.start, least));
         }
+        // A partition begins and ends between the messages that it does not stop and those that it does.
+        let ends = past.partitions.iter().flat_map(|partition| [Some(partition.start), partition.end]).flatten();
+        for moment in ends.map(|(step, _)| past.moment(step)).filter(|moment| *moment > Moment::default()) {
+            starts.entry(moment).or_default();
+        }
         let mut axis = Self { positions: Map::new(), delay };
         for (moment, starts) in starts {
             let position = starts.iter().map(|(start, least)| axis.at(*start) + least).fold(axis.at(moment), u64::max);

@@ -2,13 +2,13 @@
 
 use super::axis::{Axis, duration};
 use super::past::{Change, Kind, Moment, Past, Transfer};
-use super::{CommitDiagram, Focus, Phase, State};
+use super::{CommitDiagram, Focus, Phase, State, in_words};
 use crate::atomic_commit::view::outcome_tone;
 use crate::atomic_commit::{MANAGER, Outcome, Vote};
 use consistory_kernel::{MS, ProcessId, StepKind, Time};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::why::{node_text, nodes};
-use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::diagram::{DiagramContext, PastOperation};
 use consistory_protocol_api::internal::timeline_diagram::{self, TimeAxis, lanes_diagram, minor_messages};
 use consistory_scene::diagram::{Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
@@ -34,11 +34,17 @@ impl<P: CommitDiagram> Focus<'_, P> {
         let ballot = quorum.as_ref().and(past.takeover).map(|(_, at)| at);
         let axis = Axis::new(&past, ballot);
         let mut lanes = Lanes::rounds("commit", axis.end(past.now));
+        let is_other = |own: &&Transfer| !own.origin.is_followed;
+        let has_others = past.transfers.iter().filter(is_other).any(|own| own.kind.is_some());
         for id in self.order(cx) {
             let lane = lanes.card_lane(id);
             if id.0 < self.world.node_count() {
                 self.draw_states(&mut lanes, id, &past, &|moment| axis.at(moment));
                 self.draw_data(&mut lanes, lane, id, &past, &axis);
+                // A card's own border is about whichever transaction came last.
+                if has_others || cx.selected_client().is_some() {
+                    lanes.border(lane, past.state(id).map_or(Tone::Neutral, State::tone));
+                }
             }
             if let Some((_, at)) = past.takeover.filter(|(leader, _)| *leader == id) {
                 let label = |key| Chip::from(Text::key(key)).tone(Phase::Takeover.tone()).strong().key("takeover");
@@ -55,10 +61,13 @@ impl<P: CommitDiagram> Focus<'_, P> {
         if let Some(bracket) = quorum {
             lanes.quorum(bracket);
         }
+        for partition in &past.partitions {
+            lanes.partition(partition.on_axis(&|step, _| axis.at(past.moment(step))));
+        }
         lanes.follow(axis.at(past.now), Text::key("diagram.now"));
-        let others = past.transfers.iter().filter(|own| !own.origin.is_followed).map(|own| own.id);
-        let mut diagram =
-            lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(others.chain(minor_messages(cx, &|_| false)));
+        let diagram = lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(minor_messages(cx, &|_| false));
+        let others = past.transfers.iter().filter(is_other).map(|own| own.id);
+        let mut diagram = cx.following(diagram.unrelated(others), self.operation(cx), &[]);
         let is_old_crash = |change: &Change| {
             change.state == Some(State::Crashed)
                 && (OUTAGE_MIN..OUTAGE_WINDOW).contains(&duration(&(change.at..past.now)))
@@ -67,6 +76,12 @@ impl<P: CommitDiagram> Focus<'_, P> {
             diagram = diagram.compared_as_diagram(self.outage(cx, &past, crash.at.time));
         }
         self.noted(diagram, doubt)
+    }
+
+    /// Returns the client's operation that the transaction executes.
+    fn operation<'a>(&self, cx: &DiagramContext<'a, P>) -> Option<PastOperation<'a, P>> {
+        let txn = self.txn?;
+        cx.operations().find(|operation| (operation.client, operation.serial) == (txn.client, txn.serial))
     }
 
     /// Draws only the states after the manager's crash, on a linear axis, so that waits can be compared.
@@ -79,11 +94,14 @@ impl<P: CommitDiagram> Focus<'_, P> {
         }
         draw_requests(&mut axis.lanes, cx, past.now, &|moment| moment.time);
         axis.add_flights(self.world);
+        for partition in &past.partitions {
+            axis.lanes.partition(partition.on_axis(&|_, time| time));
+        }
         axis.lanes.follow(past.now.time, Text::key("diagram.now"));
         lanes_diagram(axis.lanes.into()).receding(minor_messages(cx, &|_| true))
     }
 
-    /// Lists the processes from the top, with the members of each side of a partition together.
+    /// Lists the processes from the top.
     fn order(&self, cx: &DiagramContext<'_, P>) -> Vec<ProcessId> {
         let mut order: Vec<ProcessId> = nodes(self.world).collect();
         // Between two participants, the manager reaches each without crossing the other's lane.
@@ -91,7 +109,6 @@ impl<P: CommitDiagram> Focus<'_, P> {
             order.swap(0, 1);
         }
         order.splice(..0, cx.clients().take(CLIENTS_MAX));
-        order.sort_by_key(|id| self.world.network().groups().iter().position(|group| group.contains(id)));
         order
     }
 
@@ -193,9 +210,10 @@ impl<P: CommitDiagram> Focus<'_, P> {
         let value = value.map_or("∅".to_owned(), |value| value.to_string().replace('-', "−"));
         let chip = Chip::plain(format!("{key} = {value}")).or_shorter(Text::plain(format!("{key}={value}")));
         vec![match lock.and_then(|lock| lock.holders().first()) {
-            Some((txn, _)) => {
-                chip.tone(Tone::Warning).dashed().title(Text::key("transaction.diagram.locked").with("txn", txn.arg()))
-            }
+            Some((txn, _)) => chip
+                .tone(Tone::Warning)
+                .dashed()
+                .title(Text::key("transaction.diagram.locked").with("txn", in_words(*txn))),
             None if P::site(node).store.works().is_empty() => chip.tone(Tone::Good).solid(),
             None => chip.dashed(),
         }]
@@ -241,8 +259,8 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot: Option<Mom
         if transfer.ending.is_none() || !transfer.origin.is_followed || is_old {
             continue;
         }
-        if transfer.ending == Some(StepKind::Lose) {
-            lanes.lost_message(sent, ended);
+        if let Some(loss) = transfer.loss {
+            lanes.lost_by(loss, transfer.id, sent, ended);
         } else {
             lanes.message(sent, ended, Stroke::thin(tone(transfer)), None);
             lanes.carry(transfer.id);

@@ -1,13 +1,20 @@
 //! The evidence of a violated atomic commit property.
 
-use super::State;
+use super::{State, in_words};
 use crate::atomic_commit::Outcome;
 use crate::atomic_commit::checker::{ATOMICITY, STABLE_DECISION, STRICTNESS, VALIDITY};
 use crate::atomic_commit::site::CommitProtocol;
+use crate::atomic_commit::view::outcome_tone;
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
-use consistory_protocol_api::blocks::why::names;
+use consistory_protocol_api::blocks::why::{names, node_text};
+use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
 use consistory_scene::diagram::Alert;
-use consistory_scene::{Arg, Text};
+use consistory_scene::{Arg, Text, Tone};
+
+/// The keys of where a fact holds, and of the two outcomes.
+const AT: &str = "transaction.conflict.at";
+const COMMITTED: &str = "transaction.badge.committed";
+const ABORTED: &str = "transaction.badge.aborted";
 
 /// Describes a violation of one of the properties that all commit protocols have.
 pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violation) -> Option<Alert> {
@@ -17,23 +24,36 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
     match violation.property {
         ATOMICITY => {
             let (txn, committed, aborted) = judge.split_decision()?;
-            let sentence = Text::key("transaction.diagram.split").with("txn", txn.arg());
+            let sentence = Text::key("transaction.diagram.split").with("txn", in_words(txn));
             let alert = Alert::new(sentence.with("committed", list(committed)).with("aborted", list(aborted)));
-            Some(alert.marking(states(committed, Outcome::Commit).chain(states(aborted, Outcome::Abort))))
+            Some(alert.marking(states(committed, Outcome::Commit).chain(states(aborted, Outcome::Abort))).between(
+                "transaction.conflict.split",
+                worded(AT, COMMITTED).with("nodes", list(committed)),
+                worded(AT, ABORTED).with("nodes", list(aborted)),
+            ))
         }
         VALIDITY => {
             let (txn, committed, missing) = judge.invalid_commit()?;
-            let sentence = Text::key("transaction.diagram.invalid").with("txn", txn.arg());
+            let sentence = Text::key("transaction.diagram.invalid").with("txn", in_words(txn));
             let alert = Alert::new(sentence.with("committed", list(committed)).with("missing", list(missing)));
-            Some(alert.marking(states(committed, Outcome::Commit)))
+            Some(alert.marking(states(committed, Outcome::Commit)).between(
+                "transaction.conflict.invalid",
+                worded(AT, "transaction.conflict.no_vote").with("nodes", list(missing)).tone(Tone::Bad),
+                worded(AT, COMMITTED).with("nodes", list(committed)).tone(Tone::Good),
+            ))
         }
         STABLE_DECISION => {
             let (txn, later) = judge.reversal.0?;
-            let sentence = Text::key(match later {
-                Outcome::Abort => "transaction.diagram.reversed",
-                Outcome::Commit => "transaction.diagram.reversed_to_commit",
-            });
-            Some(Alert::new(sentence.with("node", Arg::Process(*violation.nodes.first()?)).with("txn", txn.arg())))
+            let (key, earlier) = match later {
+                Outcome::Abort => ("transaction.diagram.reversed", Outcome::Commit),
+                Outcome::Commit => ("transaction.diagram.reversed_to_commit", Outcome::Abort),
+            };
+            let decided = |heading, outcome: Outcome| worded(heading, outcome.word()).tone(outcome_tone(outcome));
+            Some(Alert::new(node_text(key, *violation.nodes.first()?).with("txn", in_words(txn))).between(
+                "transaction.conflict.reversed",
+                decided("conflict.first", earlier),
+                decided("conflict.later", later),
+            ))
         }
         STRICTNESS => dirty_access(world, *violation.nodes.first()?),
         _ => None,
@@ -50,6 +70,10 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     // If both have written the key, the one that came second is the one that holds its lock.
     let locks = || store.entries().filter_map(|(.., lock)| lock).flat_map(|lock| lock.holders().iter());
     let (txn, writer, key) = accesses.max_by_key(|(txn, ..)| locks().any(|(holder, _)| holder == txn))?;
-    let sentence = Text::key("transaction.diagram.dirty").with("txn", txn.arg()).with("writer", writer.arg());
-    Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([format!("data/{}", id.0)]))
+    let sentence = Text::key("transaction.diagram.dirty").with("txn", in_words(txn)).with("writer", in_words(writer));
+    Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([format!("data/{}", id.0)]).between(
+        "transaction.conflict.dirty",
+        stated("transaction.conflict.written", "writer"),
+        stated("transaction.conflict.accessed", "txn"),
+    ))
 }

@@ -22,7 +22,7 @@ use super::view::{CommitView, log_of};
 use super::{Outcome, TxnId, Vote};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_protocol_api::Render;
-use consistory_protocol_api::blocks::labels::{named, named_list, named_text};
+use consistory_protocol_api::blocks::labels::{named_list, named_text};
 use consistory_protocol_api::blocks::why::{alive, nodes, obstacle};
 use consistory_protocol_api::diagram::{DiagramContext, PastNote};
 use consistory_scene::diagram::{Bracket, Chip};
@@ -42,17 +42,14 @@ pub(crate) trait CommitDiagram: CommitView + Render {
     fn state_after(record: &Self::Record) -> Option<State>;
     /// Returns the state that one of the protocol's own notes reports.
     fn state_noted(note: &PastNote<'_>) -> Option<State>;
+    /// Returns the transaction that a message is about, if any.
+    fn txn_of(message: &Self::Message) -> Option<TxnId>;
     /// Returns the phase of the messages with this name.
     fn phase(message: &str) -> Phase;
     /// Returns what a participant in doubt cannot decide without, if that is out of its reach.
     fn blocked_on(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Arg>;
     /// Describes what the participants in doubt are waiting for, if there are any.
     fn doubt(focus: &Focus<'_, Self>) -> Option<Doubt>;
-
-    /// Returns whether only the manager can end a participant's doubt.
-    fn needs_manager(_: &World<Self>) -> bool {
-        false
-    }
 
     /// Returns the participant and its vote, if a note reports that the manager has one.
     fn vote_noted(_: &World<Self>, _: &PastNote<'_>) -> Option<(ProcessId, Vote)> {
@@ -86,8 +83,11 @@ pub(crate) struct Focus<'a, P: CommitDiagram> {
 
 impl<'a, P: CommitDiagram> Focus<'a, P> {
     pub(crate) fn new(cx: &DiagramContext<'a, P>) -> Self {
-        let world = cx.world;
-        let txn = open_txn(cx).or_else(|| latest_txn(cx));
+        let txn = selected_txn(cx).or_else(|| violated_txn(cx)).or_else(|| open_txn(cx)).or_else(|| latest_txn(cx));
+        Self::on(cx.world, txn)
+    }
+
+    fn on(world: &'a World<P>, txn: Option<TxnId>) -> Self {
         let of_txn = |id| {
             let Some(log) = log_of(world, id) else { return Vec::new() };
             let recent = log.iter_from(log.len().saturating_sub(RECORDS_SEARCHED));
@@ -146,6 +146,34 @@ impl<'a, P: CommitDiagram> Focus<'a, P> {
     }
 }
 
+/// Returns the transactions of the recent records, and those that are executing.
+fn known_txns<P: CommitDiagram>(world: &World<P>) -> impl Iterator<Item = TxnId> {
+    let logs = nodes(world).filter_map(|id| log_of(world, id));
+    let records = logs.flat_map(|log| {
+        let recent = log.iter_from(log.len().saturating_sub(RECORDS_SEARCHED));
+        recent.map(|(record, _)| record.txn()).collect::<Vec<_>>()
+    });
+    let executing = alive(world).flat_map(|(_, node)| P::site(node).running.keys().chain(P::site(node).parts.keys()));
+    records.chain(executing.copied())
+}
+
+/// Returns the selected client's last transaction that has reached a node.
+fn selected_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
+    let client = cx.selected_client()?;
+    known_txns(cx.world).filter(|txn| txn.client == client).max()
+}
+
+/// Returns the transaction whose step has violated a property.
+fn violated_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
+    let name = cx.step(cx.violation()?.step)?.notes().find_map(|note| note.fact("txn"))?;
+    known_txns(cx.world).find(|txn| txn.fact() == name)
+}
+
+/// Names a transaction in a sentence.
+fn in_words(txn: TxnId) -> Arg {
+    Arg::Text(Box::new(Text::key("transaction.diagram.of_client").with("client", Arg::Process(txn.client))))
+}
+
 /// Returns the undecided transaction to follow: preferably one of the selected node, and one that is in doubt.
 fn open_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
     let ranked = alive(cx.world).flat_map(|(id, node)| {
@@ -187,22 +215,16 @@ fn state<P: CommitDiagram>(
     logged.or(part.map(|part| if part.is_in_doubt() { State::Prepared } else { State::Working }))
 }
 
-/// Labels a message that carries only its transaction. The first transaction needs no name to tell it from others.
-pub(crate) fn txn_label(name: &str, txn: TxnId) -> Text {
-    let is_first = txn.number == 1 && txn.order() == (1, 1);
-    if is_first { Text::plain(name) } else { named(name, txn.name()) }
-}
-
 /// Labels the request to execute a part of a transaction.
 pub(crate) fn work_label(actions: &[Action]) -> Text {
     named_text("Work", actions_label(actions, 17))
 }
 
 /// Labels the result of that request: the values read, or `None` if the participant has aborted.
-pub(crate) fn worked_label(txn: TxnId, reads: Option<&[Option<i64>]>) -> Text {
+pub(crate) fn worked_label(reads: Option<&[Option<i64>]>) -> Text {
     match reads {
         None => Text::key("transaction.diagram.work_aborted"),
-        Some([]) => txn_label("WorkDone", txn),
+        Some([]) => Text::plain("WorkDone"),
         Some(reads) => named_list("WorkDone:", reads.iter().map(|read| values_text(&[*read]))),
     }
 }

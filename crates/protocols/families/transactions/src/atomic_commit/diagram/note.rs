@@ -1,6 +1,6 @@
 //! The note below the diagram: who is blocked, and on what.
 
-use super::{CommitDiagram, Focus, State};
+use super::{CommitDiagram, Focus, State, in_words};
 use consistory_kernel::ProcessId;
 use consistory_protocol_api::blocks::why::{alive, names};
 use consistory_scene::diagram::Diagram;
@@ -42,7 +42,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
     /// Adds the note to a diagram. `doubt` is `None` if no running participant is in doubt.
     pub(super) fn noted(&self, diagram: Diagram, doubt: Option<Doubt>) -> Diagram {
         let Some(txn) = self.txn else { return diagram.note(Text::key("transaction.diagram.note.empty")) };
-        let about = |key| Text::key(key).with("txn", txn.arg());
+        let about = |key| Text::key(key).with("txn", in_words(txn));
         if let Some(Doubt { cause, is_blocked }) = doubt {
             let (key, tone) = if is_blocked {
                 ("transaction.diagram.note.blocked", Tone::Bad)
@@ -59,7 +59,8 @@ impl<P: CommitDiagram> Focus<'_, P> {
             alive(self.world).flat_map(|(id, node)| P::site(node).store.waits().map(move |wait| (id, wait)));
         if let Some((id, wait, ahead)) = waits.find_map(|(id, wait)| wait.on.first().copied().map(|on| (id, wait, on)))
         {
-            let note = Text::key("transaction.diagram.note.lock").with("txn", wait.txn.arg()).with("on", ahead.arg());
+            let note =
+                Text::key("transaction.diagram.note.lock").with("txn", in_words(wait.txn)).with("on", in_words(ahead));
             return diagram.note(note.with("node", Arg::Process(id)).with("key", Arg::Plain(wait.key.to_string())));
         }
         let having = |is_wanted: fn(State) -> bool| -> Vec<ProcessId> {

@@ -3,16 +3,21 @@
 use super::{CommitDiagram, Focus, Phase, State};
 use crate::atomic_commit::notes;
 use crate::atomic_commit::{MANAGER, Outcome, TxnId, Vote};
-use consistory_kernel::notes::{CUT, PARTITIONED, PAUSED, RESTARTED, RESUMED, is_crash};
-use consistory_kernel::{Body, Fact, Map, MessageId, ProcessId, StepId, StepKind, Time};
+use consistory_kernel::notes::{
+    CUT, CUT_ENDED, HEALED, PARTITION_ENDED, PARTITIONED, PAUSED, RESTARTED, RESUMED, is_crash,
+};
+use consistory_kernel::{Body, Fact, Map, MessageId, NodeSet, ProcessId, StepId, StepKind, Time};
 use consistory_protocol_api::blocks::why::nodes;
-use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastStep};
+use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastPartition, PastStep};
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_scene::Loss;
 
 /// The number of steps that are examined.
 const STEPS_MAX: usize = 1_500;
+/// The number of faults and repairs before which it is known who was blocked. Each takes a replay.
+const FAULTS_MAX: usize = 6;
 
-/// A time, at which what precedes a crash or a restart is distinct from what follows it.
+/// A time, at which what precedes a fault or a repair is distinct from what follows it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Moment {
     pub(super) time: Time,
@@ -71,6 +76,8 @@ pub(super) struct Transfer {
     pub(super) end: Moment,
     /// The kind of the step that delivered or lost it, unless it is in flight.
     pub(super) ending: Option<StepKind>,
+    /// Why it was lost.
+    pub(super) loss: Option<Loss>,
 }
 
 impl Transfer {
@@ -89,8 +96,9 @@ pub(super) struct Past {
     pub(super) now: Moment,
     /// The node that last took over from the manager, and when.
     pub(super) takeover: Option<(ProcessId, Moment)>,
-    /// When a node or a link last failed.
-    last_failure: Moment,
+    pub(super) partitions: Vec<PastPartition>,
+    /// The steps in which a node or a link failed or recovered, each with the moment that it began.
+    faults: Vec<(StepId, Moment)>,
     origins: Map<StepId, Origin>,
 }
 
@@ -100,23 +108,38 @@ impl Past {
         let is_start = |note: PastNote<'_>| note.key == notes::EXECUTES && note.fact("txn") == name;
         let request = cx.steps().take(STEPS_MAX).find(|step| step.notes().any(is_start)).map(|step| step.record.cause);
         let steps: Vec<_> = cx.steps().take(STEPS_MAX).take_while(|step| Some(step.id) >= request).collect();
-        let mut past = Self::default();
+        let mut past = Self { partitions: cx.partitions(), ..Self::default() };
         for step in steps.iter().rev() {
             past.add_step(focus, *step, name);
         }
         let start = past.origins.values().next().map(|origin| origin.at).unwrap_or_default();
         for id in nodes(cx.world) {
             past.reconcile(focus, id, start);
-            past.mark_blocking(focus, id);
+        }
+        let blocked = past.blocked_periods(cx, focus);
+        for id in nodes(cx.world) {
+            past.mark_blocking(id, &blocked);
         }
         past.now.time = cx.now();
         past.leave_out_side_messages();
         for flight in cx.world.flights() {
             let kind = if let Body::Peer { kind, .. } = flight.body { Kind::new::<P>(kind) } else { None };
             let origin = past.origins.get(&flight.cause).copied().unwrap_or(Origin { at: start, ..Origin::default() });
+            // The step that has sent it may have been about several transactions.
+            let txn = flight.body.message().and_then(|message| P::txn_of(message.get()));
+            let origin = Origin { is_followed: txn.map_or(origin.is_followed, |txn| Some(txn) == focus.txn), ..origin };
             let end = Moment { time: flight.arrives_at.max(past.now.time), ..past.now };
             let id = flight.id;
-            past.add_transfer(Transfer { id, kind, from: flight.from, to: flight.to, origin, end, ending: None });
+            past.add_transfer(Transfer {
+                id,
+                kind,
+                from: flight.from,
+                to: flight.to,
+                origin,
+                end,
+                ending: None,
+                loss: None,
+            });
         }
         past
     }
@@ -153,6 +176,7 @@ impl Past {
                 origin: Origin { is_followed: is_followed && (cause.is_followed || kind.is_none()), ..cause },
                 end: self.now,
                 ending: Some(record.kind),
+                loss: step.loss(&self.partitions),
             });
         }
     }
@@ -179,8 +203,9 @@ impl Past {
 
     fn add_fault<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, note: &PastNote<'_>) {
         let id = note.actor();
-        if matches!(note.key, PARTITIONED | CUT) {
-            self.last_failure = self.now;
+        if matches!(note.key, PARTITIONED | PARTITION_ENDED | CUT | CUT_ENDED | HEALED) {
+            self.now.faults += 1;
+            self.faults.push((note.step.id, self.now));
         }
         let mut earlier = self.changes_of(id).iter().rev().map(|change| change.state);
         let state = match note.key {
@@ -194,9 +219,7 @@ impl Past {
             self.votes.clear();
         }
         self.now.faults += 1;
-        if matches!(state, Some(State::Crashed | State::Paused)) {
-            self.last_failure = self.now;
-        }
+        self.faults.push((note.step.id, self.now));
         self.enter(id, self.now, state);
     }
 
@@ -240,24 +263,50 @@ impl Past {
         self.enter(id, at, actual);
     }
 
-    /// Splits off the times at which a participant in doubt is known to have been blocked: from the crash of a manager
-    /// that it needs, or from the last failure if it is blocked now.
-    fn mark_blocking<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, id: ProcessId) {
+    /// Returns the start of each recent period between two faults or repairs, with the participants that were blocked at its
+    /// end. A later fault so changes nothing about an earlier period.
+    fn blocked_periods<P: CommitDiagram>(
+        &self,
+        cx: &DiagramContext<'_, P>,
+        focus: &Focus<'_, P>,
+    ) -> Vec<(Moment, NodeSet)> {
+        let blocked = |focus: &Focus<'_, P>| -> NodeSet {
+            focus.in_doubt().into_iter().filter(|id| P::blocked_on(focus, *id).is_some()).collect()
+        };
+        let period = |start: Moment, end: Option<StepId>| {
+            let Some(end) = end else { return (start, blocked(focus)) };
+            let last = self.origins.get(&StepId(end.0.saturating_sub(1))).map_or(start, |origin| origin.at);
+            let has_doubt = self.changes.keys().any(|id| self.state_at(*id, last).is_some_and(State::is_in_doubt));
+            let before = if has_doubt { cx.world_before(end) } else { None };
+            (start, before.map_or(NodeSet::EMPTY, |world| blocked(&Focus::on(world.typed(), focus.txn))))
+        };
+        let starts = [Moment::default()].into_iter().chain(self.faults.iter().map(|(_, at)| *at));
+        let ends = self.faults.iter().map(|(step, _)| Some(*step)).chain([None]);
+        let older = self.faults.len().saturating_sub(FAULTS_MAX);
+        starts.zip(ends).skip(older).map(|(start, end)| period(start, end)).collect()
+    }
+
+    /// Splits off the times at which a participant in doubt was blocked.
+    fn mark_blocking(&mut self, id: ProcessId, periods: &[(Moment, NodeSet)]) {
         let Some(own) = self.changes.get(&id) else { return };
-        let since = own.last().zip(P::blocked_on(focus, id)).map(|(last, _)| last.at.max(self.last_failure));
-        let of_manager = self.changes_of(MANAGER).iter();
-        let mut moments: Vec<Moment> = own.iter().chain(of_manager).map(|change| change.at).chain(since).collect();
+        let starts = periods.iter().map(|(start, _)| *start);
+        let mut moments: Vec<Moment> = own.iter().map(|change| change.at).chain(starts).collect();
         moments.sort_unstable();
         let change = |at| {
             let state = self.state_at(id, at);
-            let lacks_manager = P::needs_manager(focus.world) && self.state_at(MANAGER, at) == Some(State::Crashed);
-            let is_cut_off = lacks_manager || since.is_some_and(|since| since <= at);
+            let period = periods.iter().rfind(|(start, _)| *start <= at);
+            let is_cut_off = period.is_some_and(|(_, blocked)| blocked.contains(id));
             Change { at, state, is_blocked: is_cut_off && state.is_some_and(State::is_in_doubt) }
         };
         let mut changes: Vec<Change> = moments.into_iter().map(change).skip_while(|own| own.state.is_none()).collect();
         // It stays blocked until the decision arrives.
         changes.dedup_by(|next, last| next.state == last.state && (last.is_blocked || !next.is_blocked));
         self.changes.insert(id, changes);
+    }
+
+    /// Returns the moment of a step. One before the transaction began has the first.
+    pub(super) fn moment(&self, step: StepId) -> Moment {
+        self.origins.get(&step).map_or(Moment::default(), |origin| origin.at)
     }
 
     pub(super) fn changes_of(&self, id: ProcessId) -> &[Change] {

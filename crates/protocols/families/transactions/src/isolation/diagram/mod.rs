@@ -4,13 +4,16 @@ mod schedule;
 mod versions;
 
 use super::locks::{Lock, Resource};
+use super::properties::Evidence;
 use super::statement::Mode;
+use super::view::value_text;
 use super::why::{summary, txn_text};
 use super::{Isolation, TxnId, properties};
 use crate::isolation::key::Key;
 use consistory_kernel::{Violation, World};
 use consistory_protocol_api::blocks::why::comma_list;
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact};
 use consistory_scene::diagram::{Alert, Block, CardDetail, Diagram};
 use consistory_scene::{Arg, Text, Tone};
 
@@ -46,24 +49,46 @@ fn with_database(cx: &DiagramContext<'_, Isolation>, schedule: Block) -> Diagram
 }
 
 pub(super) fn violation(world: &World<Isolation>, violation: &Violation) -> Option<Alert> {
-    let sentence = match violation.property {
-        properties::NO_DIRTY_WRITE => "isolation.violation.dirty_write",
-        properties::NO_DIRTY_READ => "isolation.violation.dirty_read",
-        properties::REPEATABLE_READS => "isolation.violation.unrepeatable",
-        properties::NO_LOST_UPDATE => "isolation.violation.lost_update",
-        properties::DURABILITY => "isolation.violation.lost_commit",
-        property => {
-            let sentence = if property == properties::NO_DEADLOCK {
-                "isolation.violation.deadlock"
-            } else {
-                "isolation.violation.cycle"
-            };
-            let names = || world.monitor().terminals.0.edges.iter().map(|edge| name(edge.from));
-            return Some(Alert::new(Text::key(sentence).with("transactions", comma_list(names()))).marking(names()));
+    const OVERWRITES: &str = "isolation.conflict.overwrites";
+    let [sentence, subject, earlier, later] = match violation.property {
+        properties::NO_DIRTY_WRITE => {
+            ["isolation.violation.dirty_write", "isolation.conflict.dirty_write", "figure.uncommitted", OVERWRITES]
         }
+        properties::NO_DIRTY_READ => [
+            "isolation.violation.dirty_read",
+            "isolation.conflict.dirty_read",
+            "figure.committed",
+            "isolation.conflict.reads",
+        ],
+        properties::REPEATABLE_READS => {
+            ["isolation.violation.unrepeatable", "isolation.conflict.unrepeatable", "conflict.first", "conflict.later"]
+        }
+        properties::NO_LOST_UPDATE => [
+            "isolation.violation.lost_update",
+            "isolation.conflict.lost_update",
+            "isolation.conflict.unseen",
+            OVERWRITES,
+        ],
+        properties::DURABILITY => [
+            "isolation.violation.lost_commit",
+            "isolation.conflict.lost_commit",
+            "figure.committed",
+            "conflict.after_crash",
+        ],
+        property => return Some(cycle(world, property)),
     };
-    let (txn, key) = *world.monitor().evidence.0.get(&violation.property)?;
-    Some(Alert::new(txn_text(sentence, txn).with("key", key.fact().into())).marking([format!("row/{key}")]))
+    let Evidence { txn, key, values } = *world.monitor().evidence.0.get(&violation.property)?;
+    let [old, new] = values.map(|value| Arg::Plain(value_text(value)));
+    let sentence = txn_text(sentence, txn).with("key", key.fact().into()).with("name", Arg::Plain(name(txn)));
+    Some(Alert::new(sentence).marking([format!("row/{key}")]).between(subject, fact(earlier, old), fact(later, new)))
+}
+
+/// Returns the alert of a cycle of waits or of dependencies, whose edges the schedule draws.
+fn cycle(world: &World<Isolation>, property: u8) -> Alert {
+    let key =
+        if property == properties::NO_DEADLOCK { "isolation.violation.deadlock" } else { "isolation.violation.cycle" };
+    let names = || world.monitor().terminals.0.edges.iter().map(|edge| name(edge.from));
+    Alert::new(Text::key(key).with("transactions", comma_list(names()))).marking(names())
 }
 
 pub(super) fn lock_text(Lock { owner, resource }: Lock) -> Text {

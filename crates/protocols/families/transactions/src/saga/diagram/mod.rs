@@ -14,6 +14,7 @@ use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::labels::{named, named_list, named_text};
 use consistory_protocol_api::blocks::why::{names, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, worded};
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Frame, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 
@@ -66,7 +67,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let Some(trace) = trace else { return diagram.note(Text::key("saga.diagram.note.empty")) };
     let arrows = if holders.len() <= CHAINED_MAX { chain(trace, &holders, world.config().style) } else { Vec::new() };
     let other = trace.steps.iter().find_map(|step| meanwhile(world, trace, step));
-    diagram.arrows(arrows).arrows(other).note(note(world, trace))
+    let followed =
+        cx.operations().find(|operation| Some(operation.client) == trace.client() && operation.op == trace.op);
+    cx.following(diagram, followed, &[]).arrows(arrows).arrows(other).note(note(world, trace))
 }
 
 /// Places the coordinator between its clients, or below them if there is no room for that.
@@ -201,15 +204,43 @@ pub(super) fn message_label(world: &World<Saga>, message: &Message) -> Text {
 pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Alert> {
     let id = *violation.nodes.first()?;
     let (txn, event) = world.node(id)?.event.0.as_ref()?;
-    let (key, node) = match (violation.property, event) {
-        (properties::COVERED, _) => ("saga.diagram.overdrawn", id),
-        (properties::ALL_OR_NOTHING, StepEvent::Ended { commits }) => {
-            (if *commits { "saga.diagram.not_once" } else { "saga.diagram.not_undone" }, world.monitor().mismatched.0?)
-        }
-        (properties::ALL_OR_NOTHING, _) if world.monitor().is_open(*txn) => ("saga.diagram.wrong_values", id),
-        (properties::ALL_OR_NOTHING, _) => ("saga.diagram.stray", id),
-        _ => return None,
+    let alert = |key, node| {
+        let sentence = Text::key(key).with("node", Arg::Process(node)).with("id", number(*txn));
+        Alert::new(sentence).marking([step_key(node)])
     };
-    let sentence = Text::key(key).with("node", Arg::Process(node)).with("id", number(*txn));
-    Some(Alert::new(sentence).marking([step_key(node)]))
+    let mismatch = |key, node, [whole, step]: [&'static str; 2]| {
+        alert(key, node).between(
+            "saga.conflict.partial",
+            worded("saga.conflict.txn", whole),
+            worded("saga.conflict.step", step),
+        )
+    };
+    Some(match (violation.property, event) {
+        (properties::COVERED, _) => {
+            let lowest = world.disk(id)?.participant.values.iter().min_by_key(|(_, value)| **value);
+            let balance = lowest.map_or(String::new(), |(key, value)| format!("{key} = {value}").replace('-', "−"));
+            alert("saga.diagram.overdrawn", id).between(
+                "saga.conflict.overdrawn",
+                fact("saga.conflict.least", number(0)),
+                fact("conflict.log.at", Arg::Plain(balance)),
+            )
+        }
+        (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: true }) => mismatch(
+            "saga.diagram.not_once",
+            world.monitor().mismatched.0?,
+            ["saga.diagram.complete", "saga.conflict.not_once"],
+        ),
+        (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: false }) => mismatch(
+            "saga.diagram.not_undone",
+            world.monitor().mismatched.0?,
+            ["saga.void", "saga.conflict.not_undone"],
+        ),
+        (properties::ALL_OR_NOTHING, _) if world.monitor().is_open(*txn) => {
+            mismatch("saga.diagram.wrong_values", id, ["saga.diagram.running", "saga.conflict.wrong_values"])
+        }
+        (properties::ALL_OR_NOTHING, _) => {
+            mismatch("saga.diagram.stray", id, ["saga.conflict.ended", "saga.conflict.stray"])
+        }
+        _ => return None,
+    })
 }

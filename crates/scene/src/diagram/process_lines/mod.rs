@@ -1,13 +1,18 @@
 //! [`ProcessLines`]: what [`super::Lanes`] and [`super::SpaceTime`] share: a line for each process, its gestures and its
-//! description, and the trails of messages.
+//! description, the partitions between the lines, and the trails of messages.
+
+mod partitions;
+mod trails;
+
+pub use partitions::{DrawnPartition, LanePartition};
+pub(super) use trails::Leg;
+pub use trails::{DrawnPast, DrawnTrail};
 
 use super::canvas::{Canvas, Layer};
-use super::{Chip, Gestures, Stroke};
-use crate::graphics::card_parts::cross;
+use super::{Chip, Gestures};
 use crate::graphics::scale::line;
 use crate::graphics::{Ink, Item, LaneGrid, Shape};
 use crate::layout::Point;
-use crate::{Rect, Tone};
 use consistory_kernel::ProcessId;
 
 /// The width of the area around a lane in which a gesture starts.
@@ -25,6 +30,7 @@ pub(super) enum Head {
 pub(super) struct ProcessLines {
     pub(super) heads: Vec<Head>,
     pub(super) gestures: Option<Gestures>,
+    pub(super) partitions: Vec<LanePartition>,
 }
 
 impl ProcessLines {
@@ -32,6 +38,11 @@ impl ProcessLines {
     pub(super) fn cards(&self) -> impl Iterator<Item = (usize, ProcessId)> {
         let card = |(lane, head): (usize, &Head)| if let Head::Card(id) = head { Some((lane, *id)) } else { None };
         self.heads.iter().enumerate().filter_map(card)
+    }
+
+    /// Returns the process that heads a lane.
+    pub(super) fn process(&self, lane: usize) -> Option<ProcessId> {
+        if let Head::Card(id) = self.heads.get(lane)? { Some(*id) } else { None }
     }
 
     pub(super) fn processes(&self) -> impl Iterator<Item = ProcessId> {
@@ -42,6 +53,7 @@ impl ProcessLines {
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, item: Item, start: &dyn Fn(usize) -> Point) {
         let lines = (0..self.heads.len()).map(|lane| [start(lane), grid.at(lane, grid.along.end)]);
         canvas.add(Layer::Frames, item.with(Shape::segments(lines).stroked(Ink::Line, line::REGULAR)));
+        canvas.routing.past.lanes.extend(self.processes());
         if let Some(gestures) = &self.gestures {
             let area = |lane| grid.strip(grid.across(lane), grid.along.clone(), CONTROL_WIDTH);
             gestures.add_controls(canvas, &self.cards().map(|(lane, id)| (id, area(lane))).collect::<Vec<_>>());
@@ -57,10 +69,4 @@ impl ProcessLines {
         entries.retain(|entry| !entry.is_empty());
         canvas.describe(format!("{name}: {}", entries.join(", ")));
     }
-}
-
-/// Draws the trail of a lost message, which ends in a cross.
-pub(super) fn lost_trail(key: &str, start: Point, end: Point) -> Item {
-    let line = Stroke::thin(Tone::Bad).apply(Shape::polyline(&[start, end]));
-    Item::new(key, Rect::around_points(&[start, end])).with(line).with(cross(end))
 }

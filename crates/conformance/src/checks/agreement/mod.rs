@@ -1,0 +1,119 @@
+//! Whatever a user does, the diagram agrees with the run: on a desktop and on a phone, it says nothing false about
+//! partitions, losses, majorities, commits or waiting requests.
+
+mod cards;
+mod messages;
+mod time_axis;
+
+use super::readability;
+use crate::figures::{LANGUAGES, SCREENS, with_wording};
+use crate::random_play::RandomPlay;
+use crate::scenarios::open_listed;
+use crate::suite::Suite;
+use consistory_kernel::Time;
+use consistory_sampling as sampling;
+use consistory_scene::figure::{Figure, MessageLayer, Viewport};
+use consistory_scene::{Scene, Text};
+use consistory_session::export::Wording;
+use consistory_session::export::svg::Snapshot;
+use consistory_session::words::Language;
+use consistory_session::{LiveRun, Session, scenarios_of};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The number of runs, unless `CONSISTORY_PLAY_SEEDS` has another, and the number of actions in each.
+const SEEDS: u64 = 20;
+const ACTIONS: usize = 8;
+/// A phone and a desktop.
+const SIZES: [(&str, Viewport); 2] = [SCREENS[1], SCREENS[4]];
+
+/// The defects of a frame: what is wrong, with an example.
+type Defects = BTreeMap<&'static str, String>;
+
+/// Each kind of defect is reported once, with the first run that has it.
+pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
+    let seeds = std::env::var("CONSISTORY_PLAY_SEEDS")
+        .map_or_else(|_| sampling::count(SEEDS), |count| count.parse().expect("CONSISTORY_PLAY_SEEDS is a number"));
+    let mut scenarios: Vec<_> = scenarios_of(suite.spec.id).collect();
+    // A large cluster has its own view.
+    scenarios.retain(|item| open_listed(item).session.scene().crowd.is_none());
+    let mut found: BTreeMap<&str, (usize, String)> = BTreeMap::new();
+    for seed in 1..=seeds {
+        let mut play = RandomPlay::new(&scenarios, seed);
+        let mut viewer = Viewer::new(suite, LANGUAGES[usize::from(seed % 2 == 0)]);
+        for frame in 0..=2 * ACTIONS {
+            let name = format!("{}.play-{seed}.{frame}", suite.spec.id);
+            for (defect, example) in viewer.look(&name, &play.session) {
+                found.entry(defect).or_insert((0, format!("{name}, {example}"))).0 += 1;
+            }
+            if frame % 2 == 0 {
+                play.act();
+            } else {
+                play.wait();
+            }
+        }
+    }
+    found.into_iter().map(|(defect, (count, example))| format!("{defect} in {count} frames ({example})")).collect()
+}
+
+/// Looks at successive frames of a run, and remembers what they have shown.
+pub(super) struct Viewer<'a> {
+    suite: &'a Suite,
+    language: Language,
+    previous: [Option<Frame>; SIZES.len()],
+}
+
+impl<'a> Viewer<'a> {
+    pub(super) fn new(suite: &'a Suite, language: Language) -> Self {
+        Self { suite, language, previous: Default::default() }
+    }
+
+    /// Returns the defects of the frame at the cursor. With a folder for pictures, it writes those that have any.
+    pub(super) fn look(&mut self, name: &str, run: &LiveRun) -> Defects {
+        let snapshot = Snapshot::of(run, None);
+        let mut all = Defects::new();
+        for ((size, viewport), previous) in SIZES.into_iter().zip(&mut self.previous) {
+            with_wording(run, self.language, |wording| {
+                let frame = Frame::new(run, &snapshot, viewport, wording);
+                let mut defects = readability::collisions(run, &frame.figure, &frame.layer);
+                defects.extend(time_axis::defects(run, &frame, previous.as_ref()));
+                defects.extend(messages::defects(run, &frame, wording));
+                defects.extend(cards::defects(run, &frame, previous.as_ref(), wording));
+                if let Some(pictures) = self.suite.pictures.as_ref().filter(|_| !defects.is_empty()) {
+                    pictures.write(&format!("{name}.{size}.svg"), &snapshot.svg(viewport, wording, &pictures.colours));
+                    pictures.write(&format!("{name}.scn"), &run.scenario_text());
+                }
+                all.extend(defects.into_iter().map(|(defect, example)| (defect, format!("{size}: {example}"))));
+                *previous = Some(frame);
+            });
+        }
+        all
+    }
+}
+
+/// What the page shows while it is paused.
+struct Frame {
+    now: Time,
+    scene: Rc<Scene>,
+    figure: Figure,
+    layer: MessageLayer,
+    /// The texts that the figure has translated.
+    texts: Vec<Text>,
+    /// What a screen reader gets.
+    description: String,
+}
+
+impl Frame {
+    fn new(run: &LiveRun, snapshot: &Snapshot, viewport: Viewport, wording: &Wording<'_>) -> Self {
+        let texts = RefCell::new(Vec::new());
+        let sentence = |text: &Text| {
+            texts.borrow_mut().push(text.clone());
+            (wording.sentence)(text)
+        };
+        let figure = snapshot.figure(viewport, &Wording { sentence: &sentence, name: wording.name });
+        let layer = snapshot.messages(&figure, wording);
+        let description = snapshot.description(&figure, wording);
+        Self { now: run.now(), scene: run.scene(), figure, layer, texts: texts.into_inner(), description }
+    }
+}

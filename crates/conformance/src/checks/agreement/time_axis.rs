@@ -1,0 +1,104 @@
+//! On a time axis, each partition and each loss stays where and when it happened.
+
+use super::{Defects, Frame};
+use consistory_kernel::{MessageId, StepId, StepKind, notes};
+use consistory_protocol_api::diagram::sides;
+use consistory_scene::diagram::{DrawnPartition, DrawnPast, DrawnTrail};
+use consistory_scene::{Loss, Rect, separates};
+use consistory_session::LiveRun;
+
+/// The distance within which a point is on a line.
+const TOLERANCE: f64 = 0.5;
+
+pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>) -> Defects {
+    let past = frame.figure.drawing.past();
+    let mut found = Defects::new();
+    for trail in &past.trails {
+        let defect = match trail.loss {
+            _ if separating(past, trail).any(|band| crosses(trail, band)) => "a trail passes a partition of its ends",
+            None => continue,
+            Some(loss) if trail.message.and_then(|id| recorded_loss(run, id)) != Some(loss) => {
+                "a lost message does not end at its recorded cause"
+            }
+            Some(Loss::Partition) if !is_on_partition(past, trail) => "a stopped message does not end at its partition",
+            Some(_) => continue,
+        };
+        found.insert(defect, format!("{trail:?}"));
+    }
+    if let Some(previous) = previous {
+        found.extend(changes(previous, frame));
+    }
+    found
+}
+
+/// Returns what a frame says differently about the past than the previous one.
+fn changes(previous: &Frame, frame: &Frame) -> Defects {
+    let [before, after] = [previous, frame].map(|frame| frame.figure.drawing.past());
+    let mut found = Defects::new();
+    for old in &before.trails {
+        let is_same =
+            |new: &&DrawnTrail| (&new.key, new.message, new.processes) == (&old.key, old.message, old.processes);
+        if let Some(new) = after.trails.iter().find(is_same)
+            && (old.loss, is_on_partition(before, old)) != (new.loss, is_on_partition(after, new))
+        {
+            found.insert("the end of an earlier message has moved", format!("{old:?} has become {new:?}"));
+        }
+    }
+    let is_repartitioned = previous.scene.groups != frame.scene.groups;
+    let has_same_lanes =
+        before.lanes.len() == after.lanes.len() && before.lanes.iter().all(|id| after.lanes.contains(id));
+    if is_repartitioned && has_same_lanes && before.lanes != after.lanes {
+        found.insert("a partition reorders the lanes", format!("{:?} have become {:?}", before.lanes, after.lanes));
+    }
+    // A partition that has lasted for a whole frame is still in view when it has just ended.
+    let is_kept = |old: &DrawnPartition| after.partitions.iter().any(|new| new.sides == old.sides);
+    if is_repartitioned
+        && has_same_lanes
+        && !after.has_phases
+        && previous.now == frame.now
+        && let Some(old) = before.partitions.iter().find(|old| old.is_current && !is_kept(old))
+    {
+        found.insert("a partition vanishes when it ends", format!("{:?}", old.sides));
+    }
+    found
+}
+
+fn separating<'a>(past: &'a DrawnPast, trail: &DrawnTrail) -> impl Iterator<Item = &'a DrawnPartition> {
+    let [from, to] = trail.processes;
+    past.partitions.iter().filter(move |band| separates(&band.sides, from, to))
+}
+
+fn is_on_partition(past: &DrawnPast, trail: &DrawnTrail) -> bool {
+    trail.loss.is_some() && separating(past, trail).any(|band| band.line.distance(trail.ends[1]) < TOLERANCE)
+}
+
+/// Returns whether a trail goes on beyond the line of a partition.
+fn crosses(trail: &DrawnTrail, band: &DrawnPartition) -> bool {
+    let line = band.line;
+    let is_level = line.height < line.width;
+    let [start, end] = trail.ends.map(|end| if is_level { end.y - line.centre.y } else { end.x - line.centre.x });
+    let crossing = trail.ends[0].toward(trail.ends[1], start / (start - end));
+    let inner = Rect {
+        width: (line.width - 2.0 * TOLERANCE).max(0.0),
+        height: (line.height - 2.0 * TOLERANCE).max(0.0),
+        ..line
+    };
+    start * end < 0.0 && end.abs() > TOLERANCE && inner.distance(crossing) < TOLERANCE / 2.0
+}
+
+/// Returns why the run has lost a message, from the worlds at its send and at its loss.
+fn recorded_loss(run: &LiveRun, id: MessageId) -> Option<Loss> {
+    let timeline = run.timeline();
+    let mut steps = (0..timeline.world().steps().0).rev().map(StepId);
+    let (step, record) = steps.find_map(|step| {
+        let record = timeline.record(step).filter(|record| record.kind == StepKind::Lose && record.item == id.0)?;
+        Some((step, record))
+    })?;
+    let is_separated_after =
+        |step| timeline.world_after(step).is_some_and(|world| separates(&sides(&world), record.peer, record.actor));
+    Some(match timeline.journal_of(step).notes_of(step).first()?.key {
+        notes::LOST_UNREACHABLE if is_separated_after(record.cause) || is_separated_after(step) => Loss::Partition,
+        notes::LOST_DOWN | notes::LOST_ABSENT => Loss::Receiver,
+        _ => Loss::Network,
+    })
+}

@@ -1,0 +1,101 @@
+//! Each step of a walkthrough declares what it is about, so that its wording and its language decide nothing.
+
+use crate::figures::{LANGUAGES, SCREENS, with_wording};
+use crate::scenarios::open_listed;
+use crate::suite::Suite;
+use consistory_kernel::ProcessId;
+use consistory_sampling as sampling;
+use consistory_scene::Text;
+use consistory_scene::figure::{Figure, Step, Viewport};
+use consistory_session::export::Wording;
+use consistory_session::export::svg::Snapshot;
+use consistory_session::{LiveRun, Session, scenarios_of};
+use std::collections::BTreeMap;
+
+const DESKTOP: Viewport = SCREENS[4].1;
+/// A caption that names processes and details, none of which may matter.
+const REWORDED: &str = "n1, n2 and c1 have learned of all conflicting timers, heartbeats, ballots and match indices.";
+
+/// A subject that names nothing is reported too, since it is probably misspelt.
+pub fn the_wording_of_a_step_does_not_change_its_diagram(suite: &Suite) -> Vec<String> {
+    let mut defects = Vec::new();
+    for item in sampling::of(scenarios_of(suite.spec.id)) {
+        let mut session = open_listed(item).session;
+        // A large cluster has its own view.
+        if session.scene().crowd.is_some() {
+            continue;
+        }
+        for line in session.story().lines {
+            session.seek_to_step(line.time).expect("the step is part of the run");
+            let Some(text) = session.current_step() else { continue };
+            defects.extend(defect(&session, &text).map(|defect| format!("{}, `{}`: {defect}", item.id, text.key)));
+        }
+    }
+    defects
+}
+
+fn defect(session: &LiveRun, text: &Text) -> Option<String> {
+    let step = Step::of(text, &|_| String::new());
+    let Some(subjects) = step.focus() else {
+        return Some("end its `say` with `focus` and what it is about, or with `focus all`".to_owned());
+    };
+    let snapshot = Snapshot::of(session, None);
+    let [english, chinese] = LANGUAGES.map(|language| {
+        with_wording(session, language, |wording| {
+            let figure = snapshot.figure(DESKTOP, wording);
+            let state = State::of(&snapshot, &figure, wording);
+            (figure, state)
+        })
+    });
+    if let Some(unknown) = subjects.iter().find(|subject| !is_known(session, &english.0, subject)) {
+        return Some(format!("`focus {unknown}` names no process, message or named element of the diagram"));
+    }
+    if english.1 != chinese.1 {
+        return Some(format!("the languages differ: {:?} and {:?}", english.1, chinese.1));
+    }
+    with_wording(session, LANGUAGES[0], |wording| {
+        let sentence = |own: &Text| if own == text { REWORDED.to_owned() } else { (wording.sentence)(own) };
+        let reworded = Wording { sentence: &sentence, name: wording.name };
+        let figure = snapshot.figure(DESKTOP, &reworded);
+        let is_same = figure.drawings().eq(english.0.drawings())
+            && snapshot.focus(&figure, &reworded) == snapshot.focus(&english.0, wording)
+            && snapshot.messages(&figure, &reworded).drawing == snapshot.messages(&english.0, wording).drawing;
+        (!is_same).then(|| "another wording changes the diagram".to_owned())
+    })
+}
+
+fn is_known(session: &LiveRun, figure: &Figure, subject: &str) -> bool {
+    let scene = session.scene();
+    ["all", "nodes"].contains(&subject)
+        || scene.cards.iter().any(|card| card.name == subject)
+        || scene.clients.iter().any(|client| client.name == subject)
+        || session.messages(true).iter().any(|message| message.flight.kind() == subject)
+        || figure.items().any(|item| item.key == subject)
+}
+
+/// What a figure shows apart from its texts.
+#[derive(Debug, PartialEq)]
+struct State {
+    dimmed: Vec<ProcessId>,
+    timers: Vec<ProcessId>,
+    /// For each element that can be selected, whether it is dashed and whether it is dimmed.
+    elements: BTreeMap<String, [bool; 2]>,
+    receding_messages: usize,
+}
+
+impl State {
+    fn of(snapshot: &Snapshot, figure: &Figure, wording: &Wording<'_>) -> Self {
+        let focus = snapshot.focus(figure, wording);
+        let selectable = figure.items().filter(|item| item.subject.is_some());
+        let elements = selectable.map(|item| {
+            (item.key.clone(), [item.shapes.iter().any(|shape| shape.dashes.is_some()), focus.dims_item(item)])
+        });
+        let tracks = snapshot.messages(figure, wording).tracks;
+        Self {
+            dimmed: figure.faces.iter().map(|face| face.id).filter(|id| focus.dims(*id)).collect(),
+            timers: figure.faces.iter().filter(|face| face.timer.is_some()).map(|face| face.id).collect(),
+            elements: elements.collect(),
+            receding_messages: tracks.iter().filter(|track| track.is_background).count(),
+        }
+    }
+}

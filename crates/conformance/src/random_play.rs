@@ -1,0 +1,146 @@
+//! What a user might do after opening a scenario: requests, faults, repairs and changed settings, drawn from a seed.
+
+use crate::scenarios::{open_listed, seek};
+use consistory_kernel::{Chooser, MS, ProcessId, Purpose, Time};
+use consistory_scene::{Card, Status};
+use consistory_session::scenario::parameters::ParameterType;
+use consistory_session::{Command, EditCommand, GalleryItem, LiveRun, Session};
+
+/// How long the user watches after an action, in milliseconds.
+const WAITS: [Time; 7] = [0, 2, 10, 40, 100, 250, 700];
+/// The settings of the network that the user changes.
+const SETTINGS: [&str; 5] = ["loss=20%", "loss=0%", "duplicate=20%", "latency=5ms..60ms", "latency=10ms"];
+/// The most events that pass while the user waits for a message to be in flight.
+const EVENTS_MAX: usize = 8;
+
+/// A scenario in which a user acts.
+pub(crate) struct RandomPlay {
+    pub(crate) session: LiveRun,
+    rng: Chooser,
+    requests: usize,
+}
+
+impl RandomPlay {
+    /// Opens one of the scenarios, at one of its steps or at its end.
+    pub(crate) fn new(scenarios: &[&GalleryItem], seed: u64) -> Self {
+        let mut rng = Chooser::seeded(seed);
+        let mut session = open_listed(*pick(&mut rng, scenarios)).session;
+        let steps = session.story().lines.into_iter().map(|line| line.time);
+        let times: Vec<Time> = steps.chain([session.timeline_outline().until]).collect();
+        seek(&mut session, *pick(&mut rng, &times));
+        Self { session, rng, requests: 0 }
+    }
+
+    /// Performs an action without letting time pass. One that the run rejects changes nothing.
+    pub(crate) fn act(&mut self) {
+        let edits = match self.rng.range(Purpose::Faults, 0, 15) {
+            0..6 => self.request(),
+            6..8 => vec![self.statement("crash ?")],
+            8..10 => vec![self.repair()],
+            10..13 => vec![self.partition()],
+            13 => vec![EditCommand::Heal],
+            14 => vec![self.statement("pause ?")],
+            _ => vec![self.setting()],
+        };
+        for edit in edits {
+            let _ = self.session.apply(Command::Edit(edit));
+        }
+    }
+
+    /// Lets time pass, and stops while a message is in flight if there soon is one.
+    pub(crate) fn wait(&mut self) {
+        let wait = *pick(&mut self.rng, &WAITS) * MS;
+        self.advance(self.session.now() + wait);
+        for _ in 0..EVENTS_MAX {
+            let Some(next) = self.session.next_event() else { return };
+            if !self.session.scene().flights.is_empty() {
+                return self.advance(self.session.now().midpoint(next));
+            }
+            self.advance(next);
+        }
+    }
+
+    fn advance(&mut self, to: Time) {
+        self.session.apply(Command::Advance { to }).expect("time passes");
+    }
+
+    fn nodes(&self) -> Vec<ProcessId> {
+        (0..self.session.setup().nodes).map(ProcessId).collect()
+    }
+
+    /// Returns a statement with a random node in place of `?`.
+    fn statement(&mut self, form: &str) -> EditCommand {
+        let nodes = self.nodes();
+        EditCommand::Statement(form.replace('?', &self.session.names().name(*pick(&mut self.rng, &nodes))))
+    }
+
+    /// Returns the operations of a client, or else one of the protocol's own statements.
+    fn request(&mut self) -> Vec<EditCommand> {
+        self.requests += 1;
+        let setup = self.session.setup();
+        let spec = setup.spec;
+        let orders = spec.orders.iter().map(|(form, _)| *form).chain(spec.random_commands().iter().copied());
+        let mut forms: Vec<String> = orders.map(str::to_owned).collect();
+        let scripts = if spec.random_scripts().is_empty() { self.session.forms() } else { spec.random_scripts() };
+        for client in 1..=setup.clients {
+            for script in scripts {
+                let script = script.replace('#', &self.requests.to_string());
+                let script = format!("client c{client} {}", script.replace("; ", &format!("\nclient c{client} ")));
+                forms.push(script.replace(" x", " y"));
+                forms.push(script);
+            }
+        }
+        if forms.is_empty() {
+            return vec![self.statement("timeout ?")];
+        }
+        pick(&mut self.rng, &forms).lines().map(|form| self.statement(form)).collect()
+    }
+
+    /// Restarts or resumes the first node that is not running.
+    fn repair(&mut self) -> EditCommand {
+        let scene = self.session.scene();
+        let repair = |card: &Card| match card.status {
+            Status::Crashed => Some(EditCommand::Restart(card.id)),
+            Status::Paused => Some(EditCommand::Resume(card.id)),
+            _ => None,
+        };
+        scene.cards.iter().find_map(repair).unwrap_or(EditCommand::Heal)
+    }
+
+    /// Divides the nodes in two: usually as one stroke would, and sometimes at random. The clients may be on no side.
+    fn partition(&mut self) -> EditCommand {
+        let nodes = self.nodes();
+        let first_of_other = *pick(&mut self.rng, &nodes);
+        let is_scattered = self.rng.range(Purpose::Faults, 0, 3) == 0;
+        let has_clients = self.rng.range(Purpose::Faults, 0, 1) == 0;
+        let mut sides = vec![Vec::new(), Vec::new()];
+        for id in nodes {
+            let side = if is_scattered { *pick(&mut self.rng, &[0, 1]) } else { usize::from(id > first_of_other) };
+            sides[side].push(id);
+        }
+        if sides[1].is_empty() {
+            sides[1] = Vec::from_iter(sides[0].pop());
+        }
+        for client in self.session.scene().clients.iter().filter(|_| has_clients) {
+            sides[*pick(&mut self.rng, &[0, 1])].push(client.id);
+        }
+        sides.retain(|side| !side.is_empty());
+        EditCommand::Partition(sides)
+    }
+
+    /// Changes a setting of the network, or one of the protocol's that has a few choices.
+    fn setting(&mut self) -> EditCommand {
+        let mut settings: Vec<String> = SETTINGS.map(str::to_owned).into();
+        for parameter in self.session.parameters().iter().filter(|parameter| parameter.live) {
+            if let ParameterType::Choice { choices } = parameter.kind {
+                settings.extend(choices.iter().map(|choice| format!("{}={}", parameter.name, choice.name)));
+            }
+        }
+        EditCommand::Statement(format!("set {}", pick(&mut self.rng, &settings)))
+    }
+}
+
+fn pick<'a, T>(rng: &mut Chooser, items: &'a [T]) -> &'a T {
+    let index = rng.range(Purpose::Faults, 1, items.len() as u64) - 1;
+    &items[usize::try_from(index).expect("it is small")]
+}

@@ -1,0 +1,111 @@
+//! Builds the [`Conflict`] of a violation from its sentence, whose arguments all texts of the conflict can use.
+
+use consistory_kernel::ProcessId;
+use consistory_scene::diagram::{Alert, Conflict, ConflictFact};
+use consistory_scene::{Arg, Text, Tone};
+
+/// One side of a conflict.
+pub struct Fact {
+    heading: &'static str,
+    value: Value,
+    detail: Option<&'static str>,
+    tone: Option<Tone>,
+    /// Its own arguments, which hide those of the sentence.
+    args: Vec<(&'static str, Arg)>,
+}
+
+enum Value {
+    Given(Arg),
+    /// The name of an argument of the sentence.
+    Stated(&'static str),
+    /// The key of a text.
+    Worded(&'static str),
+}
+
+/// Returns a fact with the key of its heading, and its value.
+pub fn fact(heading: &'static str, value: Arg) -> Fact {
+    Fact::new(heading, Value::Given(value))
+}
+
+/// Returns a fact whose value is an argument of the sentence.
+pub fn stated(heading: &'static str, argument: &'static str) -> Fact {
+    Fact::new(heading, Value::Stated(argument))
+}
+
+/// Returns a fact whose value is the text with a key.
+pub fn worded(heading: &'static str, key: &'static str) -> Fact {
+    Fact::new(heading, Value::Worded(key))
+}
+
+impl Fact {
+    fn new(heading: &'static str, value: Value) -> Self {
+        Self { heading, value, detail: None, tone: None, args: Vec::new() }
+    }
+
+    /// Sets an argument for its texts alone.
+    #[must_use]
+    pub fn with(mut self, name: &'static str, arg: Arg) -> Self {
+        self.args.push((name, arg));
+        self
+    }
+
+    /// Sets the argument `node`.
+    #[must_use]
+    pub fn at(self, node: ProcessId) -> Self {
+        self.with("node", Arg::Process(node))
+    }
+
+    /// Sets the key of the line below the value.
+    #[must_use]
+    pub fn detail(self, key: &'static str) -> Self {
+        Self { detail: Some(key), ..self }
+    }
+
+    /// Gives it the colour that its value has in the diagram.
+    #[must_use]
+    pub fn tone(self, tone: Tone) -> Self {
+        Self { tone: Some(tone), ..self }
+    }
+
+    fn build(mut self, sentence: &Text, usual_tone: Tone) -> ConflictFact {
+        self.args.extend(sentence.args.iter().cloned());
+        let text = |key| Text { key, args: self.args.clone() };
+        let value = match self.value {
+            Value::Given(value) => Text::key("plain").with("text", value),
+            Value::Stated(name) => Text {
+                key: "plain",
+                args: sentence.arg(name).map(|value| ("text", value.clone())).into_iter().collect(),
+            },
+            Value::Worded(key) => text(key),
+        };
+        let fact = ConflictFact::new(text(self.heading), value).tone(self.tone.unwrap_or(usual_tone));
+        self.detail.map(text).into_iter().fold(fact, ConflictFact::detail)
+    }
+}
+
+/// Adds a conflict to an alert whose sentence is complete.
+pub trait Contradiction {
+    /// `subject` is the key of the title. Unless they have their own colours, the `expected` or earlier fact is green, and
+    /// the `actual` one red.
+    #[must_use]
+    fn between(self, subject: &'static str, expected: Fact, actual: Fact) -> Self;
+}
+
+impl Contradiction for Alert {
+    fn between(self, subject: &'static str, expected: Fact, actual: Fact) -> Self {
+        let sentence = self.sentence();
+        let subject = Text { key: subject, ..sentence.clone() };
+        let conflict = Conflict::new(subject, expected.build(sentence, Tone::Good), actual.build(sentence, Tone::Bad));
+        self.conflict(conflict)
+    }
+}
+
+/// Adds the conflict of a node that took part in a `ballot` below the one that it had `promised`. Those are the names of
+/// the sentence's arguments, and `node` is another.
+pub fn broken_promise(alert: Alert, promised: &'static str, ballot: &'static str) -> Alert {
+    alert.between(
+        "conflict.broken_promise",
+        stated("conflict.promised", promised),
+        stated("conflict.took_part", ballot),
+    )
+}

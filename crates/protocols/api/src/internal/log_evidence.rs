@@ -1,0 +1,119 @@
+//! The alerts that the replicated logs share. Each marks the entries concerned, and shows the two that conflict.
+
+use super::conflict::{Contradiction, Fact, fact, worded};
+use super::log_diagram::{LogSource, entry_key, pair_text};
+use super::quorum_diagram::nested;
+use crate::blocks::applied_log::AppliedLog;
+use crate::blocks::why::{node_text, nodes, number};
+use crate::spec::Spec;
+use consistory_kernel::{AnyWorld, ProcessId, World};
+use consistory_scene::diagram::{Alert, Entry};
+use consistory_scene::{Arg, Text};
+
+impl<P: Spec> LogSource<P> {
+    fn stored(&self, world: &World<P>, id: ProcessId, index: u32) -> Option<Entry> {
+        (self.indices)(world, id).contains(&index).then(|| (self.entry)(world, id, index)).flatten()
+    }
+
+    /// Returns what a node's log has at an index.
+    pub fn fact(&self, world: &World<P>, id: ProcessId, index: u32) -> Fact {
+        const HEADING: &str = "conflict.log.at";
+        let missing = || worded(HEADING, "conflict.log.missing");
+        self.stored(world, id, index).map_or_else(missing, |entry| entry_fact(HEADING, &entry)).at(id)
+    }
+
+    /// Returns an alert that marks a node's entry. Its sentence gets the arguments `node`, `index` and `word`.
+    pub fn alert(&self, sentence: Text, id: ProcessId, index: u32) -> Alert {
+        let sentence = sentence.with("node", Arg::Process(id)).with("index", number(index));
+        Alert::new(sentence.with("word", Arg::Word(self.index_word))).marking([entry_key(id, index)])
+    }
+
+    /// Returns the alert of two nodes whose logs differ at an index. Its sentence also gets the argument `other`.
+    pub fn differing(&self, world: &World<P>, key: &'static str, [one, other]: [ProcessId; 2], index: u32) -> Alert {
+        let alert = self.alert(Text::key(key).with("other", Arg::Process(other)), one, index);
+        alert.marking([entry_key(other, index)]).between(
+            "conflict.log.differing",
+            self.fact(world, other, index),
+            self.fact(world, one, index),
+        )
+    }
+
+    /// Returns the alert of a node that lacks an entry which the `holders` have. `status` is the key of what has become of
+    /// that entry, such as "committed".
+    pub fn lacking(
+        &self,
+        world: &World<P>,
+        sentence: Text,
+        status: &'static str,
+        (id, index): (ProcessId, u32),
+        holders: &[ProcessId],
+    ) -> Alert {
+        let stored = holders.iter().find_map(|holder| self.stored(world, *holder, index));
+        let expected = stored.map_or_else(|| worded(status, "diagram.log.entry"), |entry| entry_fact(status, &entry));
+        let alert = self.alert(sentence, id, index).contrasting(holders.iter().map(|holder| entry_key(*holder, index)));
+        alert.between(LACKING, expected, self.fact(world, id, index))
+    }
+
+    /// Returns the alert of a node that has applied an entry at an index, and earlier another.
+    pub fn reapplied(&self, world: &World<P>, key: &'static str, id: ProcessId, index: u32) -> Alert {
+        self.alert(Text::key(key), id, index).between(
+            "conflict.log.reapplied",
+            worded("conflict.log.applied_earlier", "conflict.log.another"),
+            self.fact(world, id, index),
+        )
+    }
+
+    /// Returns the alert of two entries applied at one index: with the key `by_two` if two nodes applied them, and `by_one`
+    /// if the same node did.
+    pub fn applied(&self, world: &World<P>, log: &AppliedLog, [by_two, by_one]: [&'static str; 2]) -> Option<Alert> {
+        Some(match log.first_conflict()? {
+            (id, index, Some(other)) => self.differing(world, by_two, [id, other], index).marking([other]),
+            (id, index, None) => self.reapplied(world, by_one, id, index),
+        })
+    }
+
+    /// Returns the alert of an entry that its client never sent. The sentence has the arguments `client` and `serial`.
+    pub fn unrequested(&self, world: &World<P>, sentence: Text, id: ProcessId, index: u32) -> Alert {
+        self.alert(sentence, id, index).between(
+            "conflict.log.unrequested",
+            worded("conflict.log.request", "conflict.log.not_this"),
+            self.fact(world, id, index),
+        )
+    }
+}
+
+/// The subject of a conflict in which `node` lacks the entry at `index`, and two states of that entry.
+pub const LACKING: &str = "conflict.log.lacking";
+pub const COMMITTED: &str = "figure.committed";
+pub const ACKNOWLEDGED: &str = "conflict.acknowledged";
+
+/// Returns an entry in its colour. It has its epoch, because two entries may have the same command.
+pub fn entry_fact(heading: &'static str, entry: &Entry) -> Fact {
+    let command = entry.command().cloned().map_or(Arg::Plain(String::new()), nested);
+    let Some(epoch) = entry.epoch_name() else { return fact(heading, command).tone(entry.tone) };
+    let value = Text::key("conflict.log.entry").with("command", command).with("epoch", nested(epoch.clone()));
+    fact(heading, nested(value)).tone(entry.tone)
+}
+
+/// Returns the alert of two leaders in one epoch. Its sentence gets the arguments `node` and `other`.
+pub fn two_leaders(key: &'static str, [one, other]: [ProcessId; 2], epoch: Text) -> Alert {
+    Alert::new(pair_text(key, one, other).with("epoch", nested(epoch))).between(
+        "conflict.two_leaders",
+        fact("conflict.elected", Arg::Process(one)),
+        fact("conflict.also_elected", Arg::Process(other)),
+    )
+}
+
+/// Returns the alert of a read from a state with the entries up to `applied`, but without the write at `missing`.
+pub fn stale_read(world: &AnyWorld, node: ProcessId, applied: u32, missing: u32) -> Alert {
+    let sentence = node_text("diagram.log.stale_read", node).with("index", number(applied));
+    let alert = Alert::new(sentence.with("missing", number(missing)));
+    alert.marking(nodes(world).map(|id| entry_key(id, missing))).between(
+        STALE_READ,
+        worded("conflict.log.acknowledged_up_to", "diagram.log.entry").with("index", number(missing)),
+        worded("conflict.log.read_up_to", "diagram.log.entry"),
+    )
+}
+
+/// The subject of a conflict between a write and a later read.
+pub const STALE_READ: &str = "conflict.stale_read";

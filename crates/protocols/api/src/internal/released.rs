@@ -1,0 +1,39 @@
+//! Released functions that no built-in protocol calls. [`super::log_evidence`] has the alerts that show two facts.
+
+use super::log_diagram::{detail, entry_key, pair_text};
+use crate::blocks::applied_log::AppliedLog;
+use crate::blocks::why::{node_text, number};
+use consistory_kernel::ProcessId;
+use consistory_scene::diagram::{Alert, Remark};
+use consistory_scene::{Text, Tone};
+
+pub use super::log_evidence::stale_read as stale_read_alert;
+
+/// Says whether a leader's lease is valid.
+pub fn lease(is_valid: bool) -> Remark {
+    if is_valid {
+        detail(Text::key("diagram.log.lease"))
+    } else {
+        Remark::new(Text::key("diagram.log.no_lease"), Tone::Neutral)
+    }
+}
+
+/// Returns an alert about the entries of two nodes at an index. Its arguments are `node`, `other` and `index`.
+pub fn entries_alert(key: &'static str, node: ProcessId, other: ProcessId, index: u32) -> Alert {
+    let sentence = pair_text(key, node, other).with("index", number(index));
+    Alert::new(sentence).marking([entry_key(node, index), entry_key(other, index)])
+}
+
+/// Returns an alert about one node's entry. Its arguments are `node` and `index`.
+pub fn entry_alert(key: &'static str, node: ProcessId, index: u32) -> Alert {
+    Alert::new(node_text(key, node).with("index", number(index))).marking([entry_key(node, index)])
+}
+
+/// Returns the alert of two entries applied at one index: with the key `by_two` if two nodes applied them, and `by_one`
+/// if the same node did.
+pub fn applied_alert(applied: &AppliedLog, by_two: &'static str, by_one: &'static str) -> Option<Alert> {
+    Some(match applied.first_conflict()? {
+        (node, index, Some(other)) => entries_alert(by_two, node, other, index).marking([other]),
+        (node, index, None) => entry_alert(by_one, node, index),
+    })
+}

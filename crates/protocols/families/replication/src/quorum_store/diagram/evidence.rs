@@ -1,0 +1,67 @@
+//! The evidence of the quorum store's violations.
+
+use super::with_sizes;
+use crate::quorum_store::QuorumStore;
+use crate::quorum_store::op::{Op, content, contents, values};
+use crate::quorum_store::properties::{self, Evidence};
+use consistory_kernel::{ProcessId, Violation, World};
+use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
+use consistory_protocol_api::internal::log_evidence::{ACKNOWLEDGED, STALE_READ};
+use consistory_scene::Arg;
+use consistory_scene::diagram::{Alert, Replica};
+
+pub(in crate::quorum_store) fn violation(world: &World<QuorumStore>, violation: &Violation) -> Option<Alert> {
+    let id = *violation.nodes.first()?;
+    let node = world.node(id)?;
+    let Evidence { key, expected, holders } = world.monitor().evidence.0.get(&violation.property)?;
+    let about = |sentence| node_text(sentence, id).with("key", Arg::Plain(key.to_string()));
+    let assigned = |value: String| Arg::Plain(format!("{key} = {value}"));
+    let stored_at = |id: ProcessId| {
+        let copy = world.disk(id).and_then(|disk| disk.copies.get(key));
+        assigned(copy.map_or("∅".to_owned(), |copy| contents(copy)))
+    };
+    let due = assigned(contents(expected));
+    Some(match violation.property {
+        properties::QUORUMS_MEET => {
+            let done = node.last.done.as_ref()?;
+            let alert = |key| Alert::new(with_sizes(about(key), world).with("value", Arg::Plain(values(&done.kept))));
+            match done.asked.op {
+                Op::Read(_) => alert("quorum-store.diagram.missed").between(
+                    STALE_READ,
+                    fact(ACKNOWLEDGED, due),
+                    fact("quorum-store.conflict.read", assigned(values(&done.kept))),
+                ),
+                Op::Write(..) => alert("quorum-store.diagram.too_few").between(
+                    "quorum-store.conflict.too_few",
+                    stated("quorum-store.conflict.needed", "w"),
+                    fact("quorum-store.conflict.holders", number(*holders)),
+                ),
+            }
+        }
+        properties::COPIES_GROW => Alert::new(about("quorum-store.diagram.went_back"))
+            .marking([Replica::value_key(id)])
+            .between("conflict.went_back", fact("conflict.before", due), fact("conflict.after", stored_at(id))),
+        properties::HINTS_ARRIVE => {
+            let (_, owner) = node.last.hinted?;
+            let alert = Alert::new(about("quorum-store.diagram.dropped_hint").with("owner", Arg::Process(owner)));
+            alert.marking([owner]).between(
+                "quorum-store.conflict.dropped_hint",
+                fact("quorum-store.conflict.hint", due),
+                fact("conflict.log.at", stored_at(owner)).at(owner),
+            )
+        }
+        properties::TRUE_SIBLINGS => {
+            let old = expected.false_sibling()?;
+            let newer = expected.versions.iter().map(|(version, _)| version).filter(|version| *version != old);
+            let newer: Vec<String> = newer.map(content).collect();
+            let sentence = about("quorum-store.diagram.false_sibling").with("value", Arg::Plain(content(old)));
+            Alert::new(sentence).marking([Replica::value_key(id)]).between(
+                "quorum-store.conflict.false_sibling",
+                fact("quorum-store.conflict.current", assigned(newer.join("|"))),
+                fact("conflict.log.at", stored_at(id)),
+            )
+        }
+        _ => return None,
+    })
+}

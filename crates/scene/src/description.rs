@@ -1,0 +1,54 @@
+//! The text alternative of what lies between the cards: the sides of a partition, and the messages.
+
+use crate::{Arg, Delivery, Fate, Loss, Message, Scene, Text};
+use consistory_kernel::ProcessId;
+
+/// The greatest number of messages that are listed one by one.
+const LISTED_MAX: usize = 24;
+
+impl Scene {
+    /// Returns a line for each side of the partition, and one for the clients that are on no side.
+    pub(crate) fn describe_sides(&self) -> Vec<Text> {
+        let sides = self.sides();
+        let names = |ids: &[ProcessId]| {
+            Arg::Plain(ids.iter().filter_map(|id| self.name(*id).map(String::as_str)).collect::<Vec<_>>().join(", "))
+        };
+        let side = |(number, ids): (i64, &Vec<ProcessId>)| {
+            Text::key("figure.side").with("number", Arg::Number(number)).with("members", names(ids))
+        };
+        let mut lines: Vec<Text> = (1..).zip(&sides).map(side).collect();
+        let clients = self.clients.iter().map(|client| client.id);
+        let open: Vec<ProcessId> = clients.filter(|id| sides.iter().all(|side| !side.contains(id))).collect();
+        if !sides.is_empty() && !open.is_empty() {
+            lines.push(Text::key("figure.no-side").with("members", names(&open)));
+        }
+        lines
+    }
+}
+
+impl Message {
+    /// Returns a line for each message in flight that says what it is and what will become of it. Of many messages, the
+    /// routine ones are only counted.
+    pub fn describe_all(messages: &[Self]) -> Vec<Text> {
+        let mut pending: Vec<&Self> = messages.iter().filter(|message| message.delivery == Delivery::Pending).collect();
+        pending.sort_by_key(|message| message.is_routine);
+        let mut lines: Vec<Text> = pending.iter().take(LISTED_MAX).map(|message| message.describe()).collect();
+        if pending.len() > LISTED_MAX {
+            let count = i64::try_from(pending.len() - LISTED_MAX).unwrap_or(i64::MAX);
+            lines.push(Text::key("figure.more-messages").with("count", Arg::Number(count)));
+        }
+        lines
+    }
+
+    fn describe(&self) -> Text {
+        let key = match (self.loss, self.flight.fate) {
+            (Some(Loss::Partition), _) => "figure.message.partition",
+            (Some(Loss::Receiver), _) => "figure.message.down",
+            (Some(Loss::Network), _) | (None, Fate::Doomed { .. }) => "figure.message.dropped",
+            (None, Fate::Held { .. }) => "figure.message.held",
+            (None, Fate::Travelling) => "figure.message",
+        };
+        let text = Text::key(key).with("from", Arg::Process(self.flight.from)).with("to", Arg::Process(self.flight.to));
+        text.with("message", Arg::Text(Box::new(self.label.clone())))
+    }
+}

@@ -1,0 +1,178 @@
+//! Decides where a message on a time axis starts and ends, given the partitions at its time and the cause of its loss.
+
+use super::{DrawnPartition, ProcessLines};
+use crate::diagram::Stroke;
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::diagram::routing::TimedFlight;
+use crate::graphics::card_parts::cross;
+use crate::graphics::scale::{TOLERANCE, dashes, line, space, symbol};
+use crate::graphics::{Ink, Item, LaneGrid, Shape};
+use crate::layout::Point;
+use crate::{Loss, Rect, Tone, separates};
+use consistory_kernel::{MessageId, ProcessId};
+
+/// What a time axis shows of the past.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct DrawnPast {
+    /// The processes that have lanes, in their order.
+    pub lanes: Vec<ProcessId>,
+    /// Whether the axis has the phases of one operation instead of times, and so only the current partition.
+    pub has_phases: bool,
+    /// The bands of the partitions.
+    pub partitions: Vec<DrawnPartition>,
+    /// The trails of the messages between processes.
+    pub trails: Vec<DrawnTrail>,
+}
+
+/// The trail of a message on a time axis, in the units of its drawing.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct DrawnTrail {
+    /// The key of its item.
+    pub key: String,
+    /// The message, if the diagram knows its id.
+    pub message: Option<MessageId>,
+    /// Its sender and its receiver.
+    pub processes: [ProcessId; 2],
+    /// Its start, and its arrowhead or its cross.
+    pub ends: [Point; 2],
+    /// The cause at which it ends, if it is lost.
+    pub loss: Option<Loss>,
+}
+
+/// The straight line of a message from one lane to another.
+#[derive(Clone, Copy)]
+pub(in crate::diagram) struct Leg {
+    pub(in crate::diagram) message: Option<MessageId>,
+    pub(in crate::diagram) lanes: [usize; 2],
+    pub(in crate::diagram) ends: [Point; 2],
+}
+
+impl DrawnPartition {
+    /// Returns the part of a segment at which it crosses the band's line, if it goes on beyond that.
+    fn crossing(&self, grid: &LaneGrid, [start, end]: [Point; 2]) -> Option<f64> {
+        let part = (self.across - grid.across_of(start)) / (grid.across_of(end) - grid.across_of(start));
+        let is_crossing = (0.0..1.0 - TOLERANCE).contains(&part);
+        (is_crossing && self.along.contains(&grid.along_of(start.toward(end, part)))).then_some(part)
+    }
+
+    /// Returns the ends of a lost message's trail, which is changed if it would cross the band: it then ends before the
+    /// partition began, starts when that has ended, or else stops short of its line.
+    fn avoided(&self, grid: &LaneGrid, ends @ [start, end]: [Point; 2]) -> [Point; 2] {
+        let Some(part) = self.crossing(grid, ends) else { return ends };
+        if grid.along_of(start) < self.along.start {
+            [start, grid.point(self.along.start, grid.across_of(end))]
+        } else if grid.along_of(end) > self.along.end {
+            [grid.point(self.along.end, grid.across_of(start)), end]
+        } else {
+            [start, start.toward(end, part / 2.0)]
+        }
+    }
+}
+
+impl ProcessLines {
+    fn processes_of(&self, leg: Leg) -> Option<[ProcessId; 2]> {
+        Some([self.process(leg.lanes[0])?, self.process(leg.lanes[1])?])
+    }
+
+    /// Returns the bands between the ends of a message that separate them.
+    fn separating<'c>(
+        &self,
+        canvas: &'c Canvas<'_>,
+        grid: &LaneGrid,
+        leg: Leg,
+    ) -> impl Iterator<Item = &'c DrawnPartition> {
+        let processes = self.processes_of(leg);
+        let [from, to] = leg.lanes.map(|lane| grid.across(lane));
+        canvas.routing.past.partitions.iter().filter(move |band| {
+            (band.across - from) * (band.across - to) < 0.0
+                && processes.is_some_and(|[from, to]| separates(&band.sides, from, to))
+        })
+    }
+
+    /// Returns where a partition stops a message at the place `along`: on the band that is nearest in time, and of such bands
+    /// on the one that is nearest to the sender.
+    fn stop(&self, canvas: &Canvas<'_>, grid: &LaneGrid, leg: Leg, along: f64) -> Option<Point> {
+        let on_band = |band: &DrawnPartition| {
+            let margin = symbol::CROSS.min((band.along.end - band.along.start) / 2.0);
+            along.min(band.along.end - margin).max(band.along.start + margin)
+        };
+        let sender = grid.across(leg.lanes[0]);
+        let distances = |band: &DrawnPartition| [(on_band(band) - along).abs(), (band.across - sender).abs()];
+        let nearer = |one: &&DrawnPartition, other: &&DrawnPartition| distances(one).partial_cmp(&distances(other));
+        let band = self
+            .separating(canvas, grid, leg)
+            .min_by(|one, other| nearer(one, other).unwrap_or(core::cmp::Ordering::Equal))?;
+        Some(grid.point(on_band(band), band.across))
+    }
+
+    /// Makes a message in flight travel along the axis.
+    pub(in crate::diagram) fn add_flight(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, id: MessageId, leg: Leg) {
+        let [sent, due] = leg.ends.map(|end| grid.along_of(end));
+        let at_partition = self.stop(canvas, grid, leg, sent.midpoint(due));
+        canvas.routing.along_time.push(TimedFlight { id, ends: leg.ends, at_partition });
+    }
+
+    /// Draws the trail of a lost message up to its cause, and returns its ends.
+    pub(in crate::diagram) fn paint_lost(
+        &self,
+        canvas: &mut Canvas<'_>,
+        grid: &LaneGrid,
+        key: &str,
+        leg: Leg,
+        loss: Loss,
+    ) -> [Point; 2] {
+        let [start, toward] = leg.ends;
+        let end = match loss {
+            Loss::Partition => self.stop(canvas, grid, leg, grid.along_of(toward)),
+            Loss::Receiver => Some(grid.lost_end(start, toward)),
+            Loss::Network => None,
+        };
+        let mut ends = [start, end.unwrap_or_else(|| LaneGrid::lost_on_way(start, toward))];
+        for band in self.separating(canvas, grid, leg) {
+            ends = band.avoided(grid, ends);
+        }
+        let line = Stroke::thin(Tone::Bad).apply(Shape::polyline(&ends));
+        canvas.cover(Rect::square(ends[1], symbol::SMALL_DOT));
+        canvas.add(Layer::Lines, Item::new(key, Rect::around_points(&ends)).with(line).with(cross(ends[1])));
+        self.record(canvas, key, Leg { ends, ..leg }, Some(loss));
+        ends
+    }
+
+    /// Returns where the arrow of a delivered message starts, and draws what goes below it. One that outlasted a partition
+    /// between its ends, as by being sent again, waits on its sender's lane until that has ended. One that passes a partition
+    /// between other processes has a gap in that.
+    pub(in crate::diagram) fn delivered(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, leg: Leg) -> Point {
+        let [sent, received] = leg.ends;
+        let crosses = |band: &DrawnPartition, start: Point| band.crossing(grid, [start, received]).is_some();
+        let outlasted = self.separating(canvas, grid, leg).filter(|band| band.along.end <= grid.along_of(received));
+        let mut start = sent;
+        for band in outlasted {
+            if crosses(band, start) {
+                start = grid.point(band.along.end, grid.across_of(sent));
+            }
+        }
+        let mut item = Item::new(&format!("{key}/below"), Rect::around_points(&leg.ends));
+        if start != sent {
+            item.shapes.push(Shape::line(&[sent, start], Ink::Soft, line::REGULAR).patterned(dashes::DOTTED));
+        }
+        if canvas.routing.past.partitions.iter().any(|band| crosses(band, start)) {
+            item.shapes.push(Shape::line(&[start, received], Ink::Paper, space::L));
+        }
+        canvas.add(Layer::Regions, item);
+        self.record(canvas, key, Leg { ends: [start, received], ..leg }, None);
+        start
+    }
+
+    fn record(&self, canvas: &mut Canvas<'_>, key: &str, leg: Leg, loss: Option<Loss>) {
+        let trail = self.processes_of(leg).map(|processes| DrawnTrail {
+            key: key.to_owned(),
+            message: leg.message,
+            processes,
+            ends: leg.ends,
+            loss,
+        });
+        canvas.routing.past.trails.extend(trail);
+    }
+}

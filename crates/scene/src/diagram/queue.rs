@@ -1,0 +1,77 @@
+//! [`ClientQueue`]: what waits at a client besides its current operation.
+
+use super::canvas::Canvas;
+use crate::graphics::card_parts::tag;
+use crate::graphics::scale::space;
+use crate::graphics::{Item, pill};
+use crate::layout::Point;
+use crate::{Arg, Text, Tone};
+use consistory_kernel::ProcessId;
+
+/// The requests that a busy client has not sent yet, and how often it has sent the current one.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClientQueue {
+    client: ProcessId,
+    queued: u32,
+    attempts: u32,
+}
+
+impl ClientQueue {
+    /// Creates the queue of a client, or returns `None` if it has nothing to show.
+    pub fn new(client: ProcessId, queued: usize, attempts: u32) -> Option<Self> {
+        let queued = u32::try_from(queued).unwrap_or(u32::MAX);
+        (queued > 0 || attempts > 1).then_some(Self { client, queued, attempts })
+    }
+
+    /// Returns what it can say, the most first. The number of attempts gives way to that of the queued requests.
+    fn wordings(self) -> Vec<Text> {
+        let keys: &[&'static str] = match (self.queued > 0, self.attempts > 1) {
+            (true, true) => &["figure.attempt-queued", "figure.queued", "figure.queued-briefly"],
+            (true, false) => &["figure.queued", "figure.queued-briefly"],
+            (false, _) => &["figure.attempt"],
+        };
+        let text = |key| {
+            Text::key(key)
+                .with("count", Arg::Number(self.queued.into()))
+                .with("attempt", Arg::Number(self.attempts.into()))
+        };
+        keys.iter().copied().map(text).collect()
+    }
+
+    /// Draws it as a tag at the client's edge, where that covers nothing. If there is no such place, its shortest wording is
+    /// on the client's top right corner.
+    pub(crate) fn paint(self, canvas: &mut Canvas<'_>) {
+        let Some(client) = canvas.card(self.client) else { return };
+        let pill = pill::outline(client);
+        let wordings: Vec<String> = self.wordings().iter().map(|text| canvas.translate(text)).collect();
+        canvas.describe(format!("{}: {}", canvas.name_of(&self.client.into()), wordings[0]));
+        let placed = |text: &String| {
+            let size = tag(text.clone(), Tone::Client, 0.0, 0.0).bounds;
+            let inside = canvas.view().inset(size.width / 2.0, size.height / 2.0);
+            let above = pill.top() - size.height / 2.0 + space::XS;
+            let below = pill.bottom() + size.height / 2.0 - space::XS;
+            let right = pill.right() - (size.width / 2.0 + space::L).min(pill.width / 2.0);
+            let beside = size.width / 2.0 - space::XS;
+            let centres = [
+                (right, above),
+                (right, below),
+                (pill.right() + beside, pill.centre.y),
+                (pill.left() - beside, pill.centre.y),
+            ];
+            centres
+                .map(|(x, y)| inside.nearest(Point { x, y }))
+                .map(|centre| tag(text.clone(), Tone::Client, centre.x - size.width / 2.0, centre.y))
+        };
+        let is_free =
+            |item: &Item| item.bounds.gap(pill) >= -space::S && canvas.is_free_except(item.bounds, Some(self.client));
+        let fallback = || {
+            let [corner, ..] = placed(wordings.last().filter(|_| self.queued > 0)?);
+            Some(corner)
+        };
+        let Some(item) = wordings.iter().flat_map(placed).find(is_free).or_else(fallback) else { return };
+        let key = format!("queue/{}", self.client.0);
+        canvas.cover(item.bounds);
+        canvas.add_to_face(self.client, Item { key, title: wordings.into_iter().next(), ..item });
+    }
+}

@@ -1,0 +1,43 @@
+//! The chart beside a large cluster.
+
+use super::select;
+use crate::i18n::number;
+use crate::store::Store;
+use crate::ui::elements::tone_class;
+use consistory_scene::{Bar, BarChart};
+use yew::prelude::*;
+
+/// The greatest number of bars that each have their value and their node's name. Of more, only the first has its value.
+const LABELLED_MAX: usize = 16;
+/// The greatest number of bars that are drawn. Of more, a sample at equal distances is.
+const DRAWN_MAX: usize = 200;
+
+/// Renders the chart. A click on a bar selects its node.
+pub(super) fn bar_chart(store: &Store, chart: &BarChart) -> Html {
+    let is_labelled = chart.bars.len() <= LABELLED_MAX;
+    let bar = |(index, bar): (usize, &Bar)| {
+        let name = store.process_name(bar.node);
+        let value = number(i64::from(bar.value));
+        let height = format!("height:{:.1}%", 100.0 * f64::from(bar.value) / f64::from(chart.scale));
+        let node = bar.node;
+        let onclick = store.callback(move |store, _| select(store, Some(node)));
+        html! {
+            <li class={tone_class(bar.tone)} title={format!("{name}: {value}")} ~style={height} {onclick}>
+                if is_labelled {
+                    <span class="crowd-bar-name"><b>{ index }</b>{ " " }{ name }</span>
+                }
+                if is_labelled || index == 0 {
+                    <span class="crowd-bar-value">{ value }</span>
+                }
+            </li>
+        }
+    };
+    let bars = chart.bars.iter().step_by(chart.bars.len().div_ceil(DRAWN_MAX).max(1));
+    html! {
+        <figure class={classes!("crowd-chart", is_labelled.then_some("crowd-chart-labelled"))}>
+            <figcaption>{ store.text(&chart.title) }</figcaption>
+            <ol>{ for bars.enumerate().map(bar) }</ol>
+            <p>{ store.text(&chart.axis) }</p>
+        </figure>
+    }
+}

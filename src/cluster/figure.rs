@@ -30,7 +30,7 @@ pub(super) fn use_viewport(store: &Store, viewport: &NodeRef) -> (i32, i32) {
     let diagram = shown_diagram(store);
     // A caption, or the text of a comparison or the course, tells of a violation itself.
     let is_alone = !has_caption(store) && !store.is_follower() && store.read_view(|view| view.course.is_none());
-    let has_alert = size.0 > 0 && is_alone && diagram.is_some_and(|diagram| diagram.alert_sentence().is_some());
+    let has_alert = size.0 > 0 && is_alone && diagram.is_some_and(|diagram| diagram.recent_alert().is_some());
     use_effect_with((has_alert.then_some(size), store.run_id(), viewport.clone()), |(alert, _, viewport)| {
         let scroller = viewport.cast().and_then(|viewport: Element| viewport.first_element_child());
         if let Some(scroller) = scroller {

@@ -86,12 +86,14 @@ pub(super) fn use_partition_label(
     partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
     let is_healable = partition.is_healable(store);
-    let key = match (is_healable, layout.width >= LONG_LABEL_FROM * layout.font_scale()) {
+    let is_on_axis = partition.placed.0.is_on_time_axis();
+    let key = match (is_healable, !is_on_axis && layout.width >= LONG_LABEL_FROM * layout.font_scale()) {
         (true, true) => "stage.heal",
         (true, false) => "stage.heal-short",
         (false, _) => "stage.partition-short",
     };
-    let text = (!partition.groups.is_empty() && !partition.preview).then(|| store.word(key));
+    let is_needed = !partition.groups.is_empty() && !partition.preview && (is_healable || !is_on_axis);
+    let text = is_needed.then(|| store.word(key));
     let covered = &figure.drawing.covered;
     let (last, moves) = &*use_ref(<(Cell<Option<Rect>>, Cell<u32>)>::default);
     if last.take().is_some_and(|label| covered.iter().any(|text| label.gap(*text) < 0.0)) {

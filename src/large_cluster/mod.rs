@@ -258,12 +258,13 @@ pub(crate) fn LargeClusterView() -> Html {
     let cards = grid.and_then(|grid| layers::cards(store, &grid, scale));
     let has_cards = cards.is_some();
     let featured = routes::featured(store);
+    let chart = store.read(|session| session.bar_chart());
     let shows_flows = *flows;
     let switch = Callback::from(move |_| flows.set(!shows_flows));
     html! {
         <div class="crowd">
-            <div class="crowd-figures">
-                { store.read(|session| session.bar_chart()).map(|chart| bar_chart::bar_chart(store, &chart)) }
+            <div class={classes!("crowd-figures", chart.is_some().then_some("crowd-charted"))}>
+                { chart.as_ref().map(|chart| bar_chart::bar_chart(store, chart)) }
                 <div class="crowd-room" ref={&container}>
                     <div
                         ref={&viewport.square}
@@ -290,7 +291,7 @@ pub(crate) fn LargeClusterView() -> Html {
                                     { layers::flows(&scene.traffic, grid, scale) }
                                 }
                                 if !has_cards {
-                                    { featured.as_ref().map(|path| routes::numbered(store, path, grid, scale)) }
+                                    { featured.as_ref().map(|path| routes::numbered(path, grid, scale)) }
                                     { routes::selection(store, grid) }
                                 }
                             </svg>

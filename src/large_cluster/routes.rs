@@ -10,9 +10,8 @@ use yew::prelude::*;
 
 /// The maximum number of hops that are drawn of the selected node's path.
 const HOPS_MAX: usize = 40;
-/// The radius of a hop's number, and the distance from its centre to a node's name, in unscaled CSS pixels.
+/// The radius of a hop's number, in unscaled CSS pixels.
 const NUMBER_RADIUS: f64 = 9.0;
-const NAME_DISTANCE: f64 = 18.0;
 
 /// Returns the route that the protocol features, unless the selected node has one of its own.
 pub(super) fn featured(store: &Store) -> Option<FeaturedPath> {
@@ -21,23 +20,15 @@ pub(super) fn featured(store: &Store) -> Option<FeaturedPath> {
         .read(|session| session.featured_path().filter(|_| id.is_none_or(|id| session.propagation_path(id).is_empty())))
 }
 
-/// Renders the number of each hop of a route, and the names of its first and last nodes. No line joins them, because a
+/// Renders the number of each hop of a route. No line joins them, because a
 /// node's place in the grid says nothing about its distance from another.
-pub(super) fn numbered(store: &Store, path: &FeaturedPath, grid: &Grid, scale: f64) -> Html {
+pub(super) fn numbered(path: &FeaturedPath, grid: &Grid, scale: f64) -> Html {
     let stop = |(hop, id): (usize, &ProcessId)| {
         let Point { x, y } = grid.centre_of(*id);
-        // A name extends towards the middle of the grid, so that it stays inside.
-        let offset = if y < grid.length / 2.0 { NAME_DISTANCE } else { -NAME_DISTANCE };
-        let anchor = if x < grid.length / 2.0 { "start" } else { "end" };
         html! {
             <g transform={format!("translate({x:.1} {y:.1})")}>
                 <circle r={format!("{:.1}", NUMBER_RADIUS * scale)} />
                 <text text-anchor="middle">{ hop }</text>
-                if hop == 0 || hop + 1 == path.nodes.len() {
-                    <text class="crowd-route-name" y={format!("{:.1}", offset * scale)} text-anchor={anchor}>
-                        { store.process_name(*id) }
-                    </text>
-                }
             </g>
         }
     };

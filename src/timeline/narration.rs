@@ -188,7 +188,7 @@ fn introduction(store: &Store, walkthrough: &Walkthrough) -> String {
 fn conclusion(store: &Store) -> Option<Sentence> {
     let selected = store.read_view(View::selected_process);
     let diagram = store.read(|session| session.diagram(selected))?;
-    Some(Sentence { text: store.text(diagram.conclusion()?), is_alert: diagram.alert_sentence().is_some() })
+    Some(Sentence { text: store.text(diagram.conclusion()?), is_alert: diagram.recent_alert().is_some() })
 }
 
 /// Confirms an action or a new setting while paused, and says how to go on.

@@ -100,6 +100,9 @@ fn defects(suite: &Suite, name: &str, session: &LiveRun) -> Vec<String> {
                     found
                         .insert(format!("{view}: mark the two elements that conflict, or give the alert a `Conflict`"));
                 }
+                if let Some(value) = repeated_value(&figure) {
+                    found.insert(format!("both facts of the conflict have the value “{value}”"));
+                }
                 if let Some(pictures) = &suite.pictures {
                     let picture = snapshot.svg(viewport, wording, &pictures.colours);
                     pictures.write(&format!("{name}.{view}.{}.svg", language.tag()), &picture);
@@ -133,6 +136,14 @@ fn marks_evidence(figure: &Figure) -> bool {
 fn shows_two_facts(figure: &Figure) -> bool {
     let count = |prefix| figure.items().filter(|item| item.key.starts_with(prefix)).count();
     count("conflict/") == 2 || count("violation/") >= 2
+}
+
+/// Returns the value of a conflict whose two facts have the same, although "≠" stands between them.
+fn repeated_value(figure: &Figure) -> Option<&str> {
+    let value = |key: &str| Some(&*figure.items().find(|item| item.key == key)?.texts.get(1)?.text);
+    let is_unequal =
+        figure.items().any(|item| item.key == "conflict" && item.texts.iter().any(|line| line.text == "≠"));
+    value("conflict/0").filter(|first| is_unequal && Some(*first) == value("conflict/1"))
 }
 
 /// Returns the violated properties whose implications the protocol lists as not reached.

@@ -41,7 +41,7 @@ fn each_hop_of_a_lookup_leaves_fewer_closer_nodes() {
         assert_eq!(nodes, session.featured_path().expect("a path").nodes, "{protocol}");
         let values: Vec<u32> = chart.bars.iter().map(|bar| bar.value).collect();
         assert!(values.len() > 2 && values.is_sorted_by(|one, next| one > next), "{protocol}: {values:?}");
-        assert_eq!((values.last(), chart.scale), (Some(&0), 1000), "{protocol}");
+        assert_eq!((values.last(), chart.scale), (Some(&0), values[0]), "{protocol}");
     }
 }
 

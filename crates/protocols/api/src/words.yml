@@ -317,13 +317,16 @@ figure.attempt: { en: "attempt %{attempt}", zh: "第 %{attempt} 次尝试" }
 figure.attempt-queued: { en: "attempt %{attempt}, +%{count} queued", zh: "第 %{attempt} 次尝试，+%{count} 排队中" }
 figure.following: { en: "shown: %{operation}", zh: "图中所示：%{operation}" }
 figure.followed: { en: "shown", zh: "图中所示" }
-figure.untold: { en: "not told yet", zh: "尚未得知" }
-figure.untold-briefly: { en: "not told", zh: "未得知" }
+figure.untold: { en: "unaware of commit", zh: "尚不知已提交" }
 figure.discarded: { en: "discarded", zh: "已作废" }
 figure.conflicts: { en: "conflicts", zh: "冲突" }
 figure.lacks: { en: "lacks", zh: "缺少" }
 figure.replaced: { en: "will be replaced", zh: "将被替换" }
 figure.replaced-briefly: { en: "stale", zh: "过时" }
+figure.open-clients: { en: "clients reach both sides", zh: "客户端可访问两侧" }
+figure.earlier: { en: "Earlier: %{subject}", zh: "此前：%{subject}" }
+figure.partition-current: { en: "partition", zh: "分区" }
+figure.cut-off: { en: "%{members} cut off", zh: "%{members} 被隔开" }
 conflict.broken_promise: { en: "%{node} breaks its promise", zh: "%{node} 违背了承诺" }
 conflict.promised: { en: "promised nothing below", zh: "承诺的最低编号" }
 conflict.took_part: { en: "then took part in", zh: "之后却参与了" }

@@ -27,12 +27,18 @@ pub struct Callout {
     text: Text,
     short: Text,
     tone: Tone,
+    is_solid: bool,
 }
 
 impl Callout {
     /// Creates a callout of a few words, with a symbol or a `short` text for where they would be in the way.
     pub fn new(node: ProcessId, text: Text, short: Text, tone: Tone) -> Self {
-        Self { node, text, short, tone }
+        Self { node, text, short, tone, is_solid: true }
+    }
+
+    /// Makes it a text without a box, for a remark that is no event.
+    pub(super) fn bare(self) -> Self {
+        Self { is_solid: false, ..self }
     }
 
     /// Places the label at the nearest free place within `area`.
@@ -48,7 +54,8 @@ impl Callout {
             (&self.short, f64::INFINITY, LOW),
         ];
         for (text, cost_max, height) in forms {
-            let chip = Chip::new(text.clone()).title(self.text.clone()).tone(self.tone).solid();
+            let chip = Chip::new(text.clone()).title(self.text.clone()).tone(self.tone);
+            let chip = if self.is_solid { chip.solid() } else { chip.strong() };
             let size = Rect { height, ..chip.rect_at(canvas, card.centre, area.width) };
             if let Some(rect) = place(canvas, size, card, area, cost_max) {
                 return canvas.paint_label(&key, &chip, rect, Some(card.nearest(rect.centre)));

@@ -3,7 +3,7 @@
 use super::gestures::LaneControl;
 use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
-use super::{Anchor, Chip, Diagram};
+use super::{Alert, Anchor, Chip, Diagram};
 use crate::graphics::scale::{height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary};
 use crate::layout::Point;
@@ -223,9 +223,15 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// Returns the alert that is shown. An outdated one is shown only in a walkthrough, whose step may speak of it.
+    pub(crate) fn alert(&self) -> Option<&'a Alert> {
+        let diagram = self.diagram?;
+        if self.step.caption().is_empty() { diagram.recent_alert() } else { diagram.alert.as_ref() }
+    }
+
     /// Returns the tone in which the alert marks a process.
     pub(crate) fn mark(&self, id: ProcessId) -> Option<Tone> {
-        let marked = &self.diagram?.alert.as_ref()?.marked;
+        let marked = &self.alert()?.marked;
         marked.iter().find(|(anchor, _)| *anchor == id.into()).map(|(_, tone)| *tone)
     }
 
@@ -394,6 +400,7 @@ impl<'a> Canvas<'a> {
         for queue in self.diagram.into_iter().flat_map(|diagram| &diagram.queues) {
             queue.paint(&mut self);
         }
+        self.explain_open_clients();
         let mut floating = core::mem::take(&mut self.floating);
         floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
         for label in &floating {
@@ -435,9 +442,30 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// Says that the clients on no side of a partition reach every node, if there is room beside them.
+    fn explain_open_clients(&mut self) {
+        let scene = self.sizing.scene;
+        let is_open = |id: &ProcessId| scene.groups.iter().all(|group| !group.contains(id));
+        let open: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).filter(is_open).collect();
+        let has_line = !scene.groups.is_empty() && self.routing.past.lanes.is_empty();
+        if !has_line || open.len() < scene.clients.len() || !self.step.caption().is_empty() {
+            return;
+        }
+        let label = Chip::from(Text::key("figure.open-clients")).tone(Tone::Muted);
+        let width = label.rect_at(self, Point::default(), self.view.width).width;
+        let beside = |client: Rect| {
+            [-1.0, 1.0].map(|side| client.centre.moved(side * (client.width.midpoint(width) + space::M), 0.0))
+        };
+        // The messages of a client that is close to a card go around its side.
+        let cards: Vec<Rect> = scene.cards.iter().filter_map(|card| self.card(card.id)).collect();
+        let clients = open.iter().filter_map(|id| self.card(*id));
+        let centres = clients.filter(|client| client.is_clear_of(&cards, height::LINE)).flat_map(beside).collect();
+        self.float("open-clients", label, centres, false);
+    }
+
     /// Outlines the items that the alert refers to. A process gets the colour on its own border instead.
     fn mark_items(&mut self) {
-        let marked = self.diagram.iter().filter_map(|diagram| diagram.alert.as_ref()).flat_map(|alert| &alert.marked);
+        let marked = self.alert().into_iter().flat_map(|alert| &alert.marked);
         for (index, (anchor, tone)) in marked.enumerate() {
             let Some(rect) = self.find(anchor).filter(|_| matches!(anchor, Anchor::Key(_))) else { continue };
             let thickness = if *tone == Tone::Bad { line::HEAVY } else { line::THICK };

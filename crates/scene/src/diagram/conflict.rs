@@ -4,10 +4,10 @@ use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
 use crate::graphics::scale::{breakpoint, font_size, height, line, radius, space};
 use crate::graphics::{Font, Ink, Item, Length, Shape, Stack};
-use crate::{Rect, Text, Tone};
+use crate::{Arg, Rect, Text, Tone};
 
 /// The greatest width of a fact, and the width of the sign between the two.
-const FACT_WIDTH_MAX: f64 = 300.0;
+const FACT_WIDTH_MAX: f64 = 260.0;
 const SIGN_WIDTH: f64 = height::ROW;
 
 /// Two facts that cannot both be right, and the key, slot or transaction that they are about. A phone has room for about 50
@@ -16,6 +16,7 @@ const SIGN_WIDTH: f64 = height::ROW;
 pub struct Conflict {
     subject: Text,
     facts: [ConflictFact; 2],
+    may_be_equal: bool,
 }
 
 /// One side of a [`Conflict`].
@@ -44,6 +45,21 @@ impl ConflictFact {
     #[must_use]
     pub fn tone(self, tone: Tone) -> Self {
         Self { tone, ..self }
+    }
+
+    /// Draws its value, after its heading if there is room.
+    fn paint_line(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) {
+        let value = canvas.translate(&self.value);
+        let whole = format!("{} {value}", canvas.translate(&self.heading));
+        let font = Font::bold(font_size::SMALL);
+        let room = rect.width - 2.0 * space::S;
+        let shown = if font.width(&whole) <= room { whole.clone() } else { font.truncate(&value, room) };
+        let border = Shape::rounded(rect, radius::CHIP).filled(Ink::Card).stroked(Ink::Tone(self.tone), line::REGULAR);
+        let mut item = Item::new(key, rect).with(border);
+        item.write_centred(shown, rect.centre, font, Ink::of_text(self.tone));
+        item.title = Some(whole.clone());
+        canvas.describe(whole);
+        canvas.add(Layer::Above, item);
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect, lines: Lines) {
@@ -82,16 +98,12 @@ struct Lines {
     padding: f64,
 }
 
-impl Lines {
-    fn new(sizing: &Sizing<'_>, view: Rect) -> Self {
-        if sizing.is_abridged || view.height < breakpoint::ROOMY {
-            Self { heights: [height::TEXT, height::LINE, 0.0], padding: space::XXS }
-        } else if view.width < breakpoint::WIDE {
-            Self { heights: [height::TEXT, height::CHIP, height::TEXT], padding: space::XS }
-        } else {
-            Self { heights: [height::LINE, height::TALL, height::LINE], padding: space::M }
-        }
-    }
+/// How much of a conflict a view has room for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ConflictForm {
+    Whole,
+    /// Each fact in one line, without the subject.
+    OneLine,
 }
 
 /// A horizontal strip of a conflict.
@@ -101,9 +113,36 @@ enum Part {
 }
 
 impl Conflict {
+    /// The height of its form in one line.
+    pub(crate) const LINE: f64 = height::LINE;
+
     /// Creates a conflict. `first` is the earlier fact, or the expected one.
     pub fn new(subject: Text, first: ConflictFact, second: ConflictFact) -> Self {
-        Self { subject, facts: [first, second] }
+        Self { subject, facts: [first, second], may_be_equal: false }
+    }
+
+    /// Puts "=" between its facts instead of "≠" if their values are the same, for values that should have differed.
+    #[must_use]
+    pub fn or_equal(self) -> Self {
+        Self { may_be_equal: true, ..self }
+    }
+
+    fn sign(&self, canvas: &Canvas<'_>) -> String {
+        let [first, second] = self.facts.each_ref().map(|fact| canvas.translate(&fact.value));
+        if self.may_be_equal && first == second { "=" } else { "≠" }.to_owned()
+    }
+
+    fn lines(&self, sizing: &Sizing<'_>, view: Rect) -> Lines {
+        let detail = |height| if self.facts.iter().any(|fact| fact.detail.is_some()) { height } else { 0.0 };
+        if sizing.is_abridged {
+            Lines { heights: [height::TEXT, height::LINE, 0.0], padding: space::XXS }
+        } else if view.height < breakpoint::ROOMY {
+            Lines { heights: [height::TEXT, height::CHIP, 0.0], padding: space::XXS }
+        } else if view.width < breakpoint::WIDE {
+            Lines { heights: [height::TEXT, height::CHIP, detail(height::TEXT)], padding: space::XS }
+        } else {
+            Lines { heights: [height::LINE, height::TALL, detail(height::LINE)], padding: space::M }
+        }
     }
 
     fn parts(lines: Lines) -> Stack<Part> {
@@ -115,32 +154,56 @@ impl Conflict {
         stack
     }
 
-    /// Returns the height that a conflict takes in a view.
-    pub(crate) fn height(sizing: &Sizing<'_>, view: Rect) -> f64 {
-        Self::parts(Lines::new(sizing, view)).least()
+    /// Returns its subject. That of an earlier state says so, if there is room.
+    fn subject(&self, canvas: &Canvas<'_>, is_current: bool, width: f64) -> String {
+        let earlier = Text::key("figure.earlier").with("subject", Arg::Text(Box::new(self.subject.clone())));
+        let earlier = canvas.translate(&earlier);
+        let fits = Font::HEADING.shrunk_to_fit(&earlier, width).width(&earlier) <= width;
+        if is_current || !fits { canvas.translate(&self.subject) } else { earlier }
+    }
+
+    /// Returns the height that it takes in a view.
+    pub(crate) fn height(&self, sizing: &Sizing<'_>, view: Rect) -> f64 {
+        Self::parts(self.lines(sizing, view)).least()
+    }
+
+    /// Draws its two facts in a line of [`Self::LINE`].
+    pub(crate) fn paint_line(&self, canvas: &mut Canvas<'_>, area: Rect) {
+        canvas.describe(canvas.translate(&self.subject));
+        let line = area.top_part(Self::LINE - space::XXS);
+        for (index, (fact, rect)) in self.facts_across(line, 0.0).into_iter().enumerate() {
+            fact.paint_line(canvas, &format!("conflict/{index}"), rect);
+        }
+        let mut item = Item::new("conflict", area);
+        item.write_centred(self.sign(canvas), line.centre, Font::HEADING, Ink::Tone(Tone::Bad));
+        canvas.add(Layer::Above, item);
+        canvas.cover(area);
+    }
+
+    fn facts_across(&self, rect: Rect, padding: f64) -> Vec<(&ConflictFact, Rect)> {
+        let width = Length::growing(0.0, 1.0).by_at_most(FACT_WIDTH_MAX);
+        let facts = Stack::with_gaps(self.facts.iter().map(|fact| (fact, width)), (SIGN_WIDTH + 2.0 * padding).into());
+        facts.across(rect.inset(1.0, 0.0))
     }
 
     /// Draws it in an area of [its height](Self::height) in `view`.
-    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, area: Rect, view: Rect) {
-        let lines = Lines::new(&canvas.sizing, view);
+    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, area: Rect, view: Rect, is_current: bool) {
+        let lines = self.lines(&canvas.sizing, view);
         let red = Ink::Tone(Tone::Bad);
         let mut item = Item::new("conflict", area);
         for (part, rect) in Self::parts(lines).down(area) {
             match part {
                 Part::Subject => {
-                    let subject = canvas.translate(&self.subject);
+                    let subject = self.subject(canvas, is_current, rect.width);
                     let font = Font::HEADING.shrunk_to_fit(&subject, rect.width);
                     item.write_centred(canvas.fitted(&subject, font, rect.width), rect.centre, font, red);
                     canvas.describe(subject);
                 }
                 Part::Facts => {
-                    let width = Length::growing(0.0, 1.0).by_at_most(FACT_WIDTH_MAX);
-                    let gap = SIGN_WIDTH + 2.0 * lines.padding;
-                    let facts = Stack::with_gaps(self.facts.iter().map(|fact| (fact, width)), gap.into());
-                    for (index, (fact, own)) in facts.across(rect.inset(1.0, 0.0)).into_iter().enumerate() {
+                    for (index, (fact, own)) in self.facts_across(rect, lines.padding).into_iter().enumerate() {
                         fact.paint(canvas, &format!("conflict/{index}"), own, lines);
                     }
-                    item.write_centred("≠".to_owned(), rect.centre, Font::bold(font_size::HEADLINE), red);
+                    item.write_centred(self.sign(canvas), rect.centre, Font::bold(font_size::HEADLINE), red);
                 }
             }
         }

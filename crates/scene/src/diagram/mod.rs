@@ -144,14 +144,27 @@ pub struct Alert {
     pub(crate) sentence: Text,
     pub(crate) marked: Vec<(Anchor, Tone)>,
     conflict: Option<Box<Conflict>>,
-    /// See [`Self::outdated`].
-    pub(crate) is_outdated: bool,
+    pub(crate) age: AlertAge,
+}
+
+/// What has happened since a violation.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AlertAge {
+    /// Nothing that concerns it. A paused figure leaves out the messages in flight.
+    Current,
+    /// No time has passed, but one of its nodes has taken another step.
+    Superseded,
+    /// Time has passed, so its conflict says that it is an earlier one.
+    Earlier,
+    /// The run has been acted on. Only a step of a walkthrough still has its marks.
+    Outdated,
 }
 
 impl Alert {
     /// Creates an alert that marks nothing.
     pub fn new(sentence: Text) -> Self {
-        Self { sentence, marked: Vec::new(), conflict: None, is_outdated: false }
+        Self { sentence, marked: Vec::new(), conflict: None, age: AlertAge::Earlier }
     }
 
     /// Also marks these processes or elements. Those that the diagram no longer has are ignored.
@@ -174,12 +187,11 @@ impl Alert {
         Self { conflict: Some(Box::new(conflict)), ..self }
     }
 
-    /// Declares that the run has been acted on since the violation, so that the figure is no longer about it. It then has no
-    /// conflict, and dims nothing.
+    /// Says what has happened since the violation. The simulator does so for every protocol.
     #[doc(hidden)]
     #[must_use]
-    pub fn outdated(self) -> Self {
-        Self { conflict: None, is_outdated: true, ..self }
+    pub fn aged(self, age: AlertAge) -> Self {
+        Self { conflict: self.conflict.filter(|_| age != AlertAge::Outdated), age, ..self }
     }
 
     /// Returns the sentence that names the evidence.
@@ -197,7 +209,13 @@ impl Alert {
 impl Diagram {
     /// Returns the sentence below the diagram.
     pub fn conclusion(&self) -> Option<&Text> {
-        self.alert.as_ref().map(|alert| &alert.sentence).or(self.note.as_ref().map(|(note, _)| note))
+        self.recent_alert().map(|alert| &alert.sentence).or(self.note.as_ref().map(|(note, _)| note))
+    }
+
+    /// Returns its alert, unless that is outdated.
+    #[doc(hidden)]
+    pub fn recent_alert(&self) -> Option<&Alert> {
+        self.alert.as_ref().filter(|alert| alert.age != AlertAge::Outdated)
     }
 
     /// Creates a diagram from its outermost block.
@@ -378,7 +396,7 @@ impl Diagram {
     #[must_use]
     pub fn following(self, client: ProcessId, operation: Text) -> Self {
         let text = Text::key("figure.following").with("operation", Arg::Text(Box::new(operation)));
-        Self { followed: Some(Callout::new(client, text, Text::key("figure.followed"), Tone::Client)), ..self }
+        Self { followed: Some(Callout::new(client, text, Text::key("figure.followed"), Tone::Client).bare()), ..self }
     }
 
     /// Makes the messages of other operations [recede](Self::receding), even while no other message is in flight.

@@ -187,7 +187,10 @@ impl Arrow {
         let (from, to) = (canvas.name_of(&self.from), canvas.name_of(&self.to));
         let key = format!("arrow/{:?}/{:?}", self.from, self.to);
         let mut item = Item::new(&key, Rect::around_points(&curve));
-        self.stroke.draw(&mut item, curve, self.has_head);
+        // A link that a partition interrupts leads nowhere.
+        let is_cut = matches!((&self.from, &self.to), (Anchor::Process(from), Anchor::Process(to)) if canvas.routing.separates(*from, *to));
+        let stroke = if is_cut { Stroke::thin(Tone::Bad).dashed() } else { self.stroke };
+        stroke.draw(&mut item, curve, self.has_head && !is_cut);
         canvas.add(Layer::Lines, item);
         let label = self.label.as_ref().map(|label| format!(": {}", label.describe(canvas)));
         // Faint arrows are structure, which would drown the state in the text alternative.

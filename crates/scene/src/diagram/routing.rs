@@ -31,6 +31,8 @@ pub(crate) struct Routing {
     pub(crate) receding: Vec<MessageId>,
     /// See [`crate::diagram::Diagram::unrelated`].
     pub(crate) unrelated: Vec<MessageId>,
+    /// Whether a property has just been violated.
+    pub(crate) is_at_violation: bool,
     /// The links that the diagram is about, by sender and receiver, each with the curve that its messages follow.
     pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
     /// The ways to draw the messages that have [payloads](crate::diagram::Diagram::payloads).
@@ -147,6 +149,8 @@ pub(crate) struct Reserved {
 /// The areas into which a diagram has moved the sides of a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Division {
+    /// Whether no message passes between the headings of the rows that it divides.
+    pub(crate) has_free_headings: bool,
     pub(crate) groups: Vec<Vec<ProcessId>>,
     /// From the left or from the top.
     pub(crate) areas: Vec<Rect>,
@@ -157,6 +161,6 @@ pub(crate) struct Division {
 
 impl Division {
     pub(crate) fn new(scene: &Scene, areas: Vec<Rect>, largest: usize) -> Self {
-        Self { groups: scene.groups.clone(), areas, largest, lines: Vec::new() }
+        Self { has_free_headings: false, groups: scene.groups.clone(), areas, largest, lines: Vec::new() }
     }
 }

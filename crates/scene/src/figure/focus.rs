@@ -14,6 +14,8 @@ pub struct Focus {
     items: Vec<String>,
     /// The only targets that are in focus, while a word is pointed at.
     pointed: Option<Vec<Target>>,
+    /// Whether messages stay in full colour, even if they are not among those.
+    keeps_messages: bool,
 }
 
 impl Focus {
@@ -44,12 +46,12 @@ impl Focus {
         Self::on(figure, messages, &targets)
     }
 
-    /// Returns the focus on what the figure's violation marks. It dims all messages, or nothing if there is no violation.
+    /// Returns the focus on what the figure's violation marks. It dims nothing if there is no violation.
     pub fn of_violation(figure: &Figure) -> Self {
         if figure.violated.is_empty() {
             return Self::default();
         }
-        let focus = Self::of_targets(figure, &[], &figure.violated);
+        let focus = Self { keeps_messages: true, ..Self::of_targets(figure, &[], &figure.violated) };
         let dims_everyone = focus.dimmed.len() == figure.layout.boxes().count();
         if dims_everyone { Self { dimmed: Vec::new(), ..focus } } else { focus }
     }
@@ -73,7 +75,7 @@ impl Focus {
 
     /// Returns whether a message is dimmed.
     pub fn dims_message(&self, id: MessageId) -> bool {
-        self.pointed.as_ref().is_some_and(|targets| !targets.contains(&Target::Message(id)))
+        !self.keeps_messages && self.pointed.as_ref().is_some_and(|targets| !targets.contains(&Target::Message(id)))
     }
 
     fn on(figure: &Figure, messages: &[Message], targets: &[Target]) -> Self {
@@ -89,7 +91,7 @@ impl Focus {
         }
         let everyone = figure.layout.boxes().map(|(id, _)| *id);
         let dimmed = everyone.filter(|id| !lit.contains(id) && !targets.contains(&Target::Process(*id))).collect();
-        Self { dimmed, items, pointed: None }
+        Self { dimmed, items, pointed: None, keeps_messages: false }
     }
 }
 

@@ -46,6 +46,7 @@ pub use partition::{Partition, PartitionLine, partition_lines, register_contours
 pub use transition::{Sprite, Transition};
 
 use crate::diagram::canvas::Canvas;
+use crate::diagram::conflict::ConflictForm;
 use crate::diagram::sizing::Sizing;
 use crate::diagram::{Anchor, Arrangement, Diagram};
 use crate::layout::Point;
@@ -79,6 +80,7 @@ pub struct Viewport {
     arrangement: Option<Arrangement>,
     /// The part of the scale that applies only to the figure, and not to the buttons.
     enlargement: f64,
+    conflict: ConflictForm,
 }
 
 impl Viewport {
@@ -94,6 +96,7 @@ impl Viewport {
             has_buttons: true,
             arrangement: None,
             enlargement: 1.0,
+            conflict: ConflictForm::Whole,
         }
     }
 
@@ -232,7 +235,7 @@ impl Figure {
         diagram: Option<&Diagram>,
         step: &Step,
     ) -> Self {
-        let alert = diagram.and_then(|diagram| diagram.alert.as_ref()).filter(|alert| !alert.is_outdated);
+        let alert = diagram.and_then(Diagram::recent_alert);
         let target = |(anchor, _): &(Anchor, Tone)| match anchor {
             Anchor::Process(id) => Target::Process(*id),
             Anchor::Key(key) => Target::Item(key.clone()),

@@ -5,6 +5,7 @@ use super::drawing::Drawing;
 use super::layout::{Layout, MARGIN_TOP};
 use super::partition::{Partition, PartitionLine, is_drawn_as_links};
 use crate::graphics::card_parts::{cross, tag};
+use crate::graphics::pill;
 use crate::graphics::scale::{dashes, line, opacity, radius, space, symbol};
 use crate::graphics::{Align, Font, Ink, Item, Shape};
 use crate::layout::Point;
@@ -139,12 +140,13 @@ impl Drawing {
         drawing
     }
 
-    /// Draws the word for a partition at a free place on its line. A page has a button there instead.
+    /// Draws the word for a partition at a free place on its line, unless a time axis has it. A page has a button there instead.
     pub fn of_partition_label(word: &str, partition: &Partition, figure: &Figure) -> Self {
         let layout = &figure.layout;
         let mut drawing = Self::over(layout);
         let mut item = tag(word.to_owned(), Tone::Bad, 0.0, 0.0);
-        if let Some(place) = partition.label_place(layout, &figure.drawing.covered, item.bounds.scaled(layout.scale)) {
+        let place = partition.label_place(layout, &figure.drawing.covered, item.bounds.scaled(layout.scale));
+        if let Some(place) = place.filter(|_| !partition.is_on_time_axis()) {
             item.bounds = place.scaled(1.0 / layout.scale);
             item.origin = item.bounds.centre;
             drawing.items.push(item);
@@ -168,6 +170,13 @@ impl Drawing {
             }
             drawing.add(&format!("side/{index}"), vec![side]);
         }
+        let hole = |client: &Rect| {
+            let around = pill::outline(client.scaled(1.0 / layout.scale)).expanded(space::L);
+            Shape::rounded(around, around.height / 2.0).filled(Ink::Paper)
+        };
+        let is_tinted =
+            |client: &&Rect| partition.sides.iter().skip(1).flatten().any(|side| client.centre.is_inside(side));
+        drawing.add("open", partition.open.iter().filter(is_tinted).map(hole).collect());
         drawing
     }
 

@@ -3,8 +3,9 @@
 use super::picture::Finisher;
 use super::{Figure, HINT_HEIGHT_MIN, Layout, MARGIN_TOP, Step, Viewport};
 use crate::diagram::canvas::{CHARACTER, Canvas};
+use crate::diagram::conflict::ConflictForm;
 use crate::diagram::sizing::Sizing;
-use crate::diagram::{Block, CardDetail, Conflict, Diagram, Label, Priority, bracket};
+use crate::diagram::{AlertAge, Block, CardDetail, Conflict, Diagram, Label, Priority, bracket};
 use crate::graphics::scale::{breakpoint, font_size};
 use crate::graphics::{Font, Variant};
 use crate::{Rect, Scene, Text, Tone};
@@ -48,8 +49,16 @@ pub(super) struct Plan<'a> {
 }
 
 impl<'a> Plan<'a> {
-    /// Returns the plan that shows the most and fits, or else the one with the least height.
+    /// Returns the plan that shows the most and fits, or else the one with the least height. A conflict shrinks last.
     pub(super) fn best(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
+        let plan = Self::largest(scene, diagram, viewport);
+        if plan.fits || plan.conflict.height == 0.0 {
+            return plan;
+        }
+        Self::largest(scene, diagram, Viewport { conflict: ConflictForm::OneLine, ..viewport })
+    }
+
+    fn largest(scene: &'a Scene, diagram: &Diagram, viewport: Viewport) -> Self {
         if let Some(own) = diagram.arrangement() {
             let arrangement = viewport.arrangement.unwrap_or(own);
             let is_tight = viewport.width < breakpoint::ROOMY * viewport.scale;
@@ -160,8 +169,12 @@ impl<'a> Plan<'a> {
         let top = if has_bar { MARGIN_TOP / viewport.enlargement } else { margin };
         let bar = top / sizing.zoom;
         // A view of a comparison is too small for a conflict.
-        let has_conflict = diagram.has_conflict() && !viewport.is_shared;
-        let conflict = if has_conflict { Conflict::height(&sizing, viewport.unscaled()) } else { 0.0 };
+        let conflict = diagram.conflict().filter(|_| !viewport.is_shared);
+        let conflict = conflict.map_or(0.0, |conflict| match viewport.conflict {
+            ConflictForm::Whole => conflict.height(&sizing, viewport.unscaled()),
+            ConflictForm::OneLine => Conflict::LINE,
+        });
+        let below = if viewport.conflict == ConflictForm::OneLine { 0.0 } else { margin };
         let top = bar + conflict;
         let width_max =
             if diagram.root.fills_view() { f64::INFINITY } else { WIDTH_MAX / sizing.zoom / viewport.enlargement };
@@ -169,14 +182,14 @@ impl<'a> Plan<'a> {
         let left = (width - inner_width) / 2.0;
         let root = with_remaining_processes(&diagram.root, &sizing);
         let note = if viewport.has_note { note_height(inner_width) } else { 0.0 };
-        let needed = top + root.least_height(&sizing, inner_width) + note + 2.0 * margin;
+        let needed = top + root.least_height(&sizing, inner_width) + note + 2.0 * below;
         let (spare, height) = (height - needed, height.max(needed));
         let unused = if root.is_flexible() || viewport.is_shared { 0.0 } else { (spare - GAPS_MAX).max(0.0) };
         let content =
-            Rect::from_top_left(left, top + unused / 2.0, inner_width, height - top - note - 2.0 * margin - unused);
+            Rect::from_top_left(left, top + unused / 2.0, inner_width, height - top - note - 2.0 * below - unused);
         Self {
             view: Rect::from_top_left(0.0, 0.0, width, height),
-            note: Rect::from_top_left(left, content.bottom() + margin, inner_width, note),
+            note: Rect::from_top_left(left, content.bottom() + below, inner_width, note),
             conflict: Rect::from_top_left(left, bar, inner_width, conflict),
             content,
             spare,
@@ -193,8 +206,14 @@ impl<'a> Plan<'a> {
         canvas.step = step.clone();
         canvas.routing.receding.clone_from(&diagram.receding);
         canvas.routing.unrelated.clone_from(&diagram.unrelated);
+        let age = diagram.alert.as_ref().map(|alert| alert.age);
+        let is_current = age == Some(AlertAge::Current);
+        canvas.routing.is_at_violation = is_current || age == Some(AlertAge::Superseded);
         if let Some(conflict) = diagram.conflict().filter(|_| self.conflict.height > 0.0) {
-            conflict.paint(&mut canvas, self.conflict, self.viewport.unscaled());
+            match self.viewport.conflict {
+                ConflictForm::Whole => conflict.paint(&mut canvas, self.conflict, self.viewport.unscaled(), is_current),
+                ConflictForm::OneLine => conflict.paint_line(&mut canvas, self.conflict),
+            }
         }
         self.root.paint(&mut canvas, self.content);
         write_note(&mut canvas, diagram, self.note);
@@ -229,7 +248,7 @@ pub(super) fn note_height(width: f64) -> f64 {
 
 /// Writes the sentence of a diagram's alert or else its note, unless `rect` is empty.
 pub(super) fn write_note(canvas: &mut Canvas<'_>, diagram: &Diagram, rect: Rect) {
-    let alert = diagram.alert.as_ref().map(|alert| (alert.sentence.clone(), Tone::Bad));
+    let alert = canvas.alert().map(|alert| (alert.sentence.clone(), Tone::Bad));
     if let Some((sentence, tone)) = alert.or_else(|| diagram.note.clone()).filter(|_| rect.height > 0.0) {
         Label::new(sentence).tone(tone).with_font(NOTE_FONT).write(canvas, "note", rect, true);
     }

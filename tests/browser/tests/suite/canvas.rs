@@ -1,4 +1,5 @@
-//! The canvas of the cluster view covers only the part of the view that is painted on.
+//! The canvas of the cluster view covers only the part of the view that is painted on, and keeps to the moment
+//! that the cards show.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
@@ -45,4 +46,39 @@ pub(crate) fn is_narrower_than_the_view_and_clips_nothing(engine: Engine) {
         assert_eq!([&found["painted"], &found["clipped"]], [true, false], "{arrangement}");
         page.assert_no_errors();
     }
+}
+
+/// Makes frames slow, so that the cards are rendered less often than the canvas is painted. Notes for each frame with
+/// the label of n1's vote whether n1's card has that vote.
+const WATCH_VOTES: &str = "
+    window.votes = [];
+    const cards = () => document.querySelector('.stage .cards').textContent;
+    const fillText = CanvasRenderingContext2D.prototype.fillText;
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
+      if (text.startsWith('Vote')) window.votes.push(/votes 7|voted 7/.test(cards()));
+      fillText.call(this, text, ...rest);
+    };
+    let frames = 0;
+    const delay = () => {
+      const until = performance.now() + (++frames % 3 ? 0 : 60);
+      while (performance.now() < until);
+      if (window.votes.length < 5) requestAnimationFrame(delay);
+    };
+    delay();";
+
+pub(crate) fn message_waits_for_the_card_of_its_sender(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    let address = format!("{}?lang=en&stops=0&autoplay=0#/p/majority-vote/decides?t=25ms", site.address());
+    let page = Page::open(&browser, &address);
+    page.position();
+    let described = || browser.execute("return document.querySelector('.messages-text')?.textContent ?? ''", &[]);
+    browser
+        .wait_until("the request in the text alternative", || described().as_str()?.contains("c1 → n1").then_some(()));
+    browser.execute(WATCH_VOTES, &[]);
+    page.play();
+    let votes = browser.wait_until("five frames with a vote", || {
+        browser.execute("return window.votes", &[]).as_array().filter(|votes| votes.len() >= 5).cloned()
+    });
+    assert!(votes.iter().all(|has_voted| has_voted == true), "{votes:?}");
+    page.assert_no_errors();
 }

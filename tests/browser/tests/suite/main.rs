@@ -256,6 +256,7 @@ scenarios! {
         violation_in_sight => side_panel::violation_is_scrolled_into_sight,
         linked_panels => side_panel::links_open_their_panel,
         disabled_rules => counterexamples::disabled_rules_are_named,
+        slow_frames => canvas::message_waits_for_the_card_of_its_sender,
         large_lookup => large_cluster::last_lookup_is_drawn_and_explained,
         diagram_sizes => diagrams::texts_are_legible_in_the_real_font,
         stage_size => responsive::stage_has_the_assumed_size,

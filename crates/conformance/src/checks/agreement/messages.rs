@@ -19,7 +19,6 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> De
     let partition = Partition::new(&frame.figure.layout, &frame.scene.groups);
     let line: Vec<Point> = partition.lines.into_iter().flat_map(|line| line.points).collect();
     let is_on_line = |cross: Point| line.iter().any(|point| distance(*point, cross) <= ON_LINE);
-    let bands = &frame.figure.drawing.past().partitions;
     let lanes = &frame.figure.drawing.past().lanes;
     let mut found = Defects::new();
     for track in &frame.layer.tracks {
@@ -39,16 +38,8 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> De
         // A message between processes of which one has no lane is not on the time axis.
         let has_line =
             !line.is_empty() && [flight.from, flight.to].iter().all(|id| lanes.is_empty() || lanes.contains(id));
-        // A message that was doomed when it was sent ends at the partition of that time, which may have ended since.
-        let is_on_earlier_band = |cross: Point| {
-            let scale = frame.figure.drawing.scale;
-            let mut earlier =
-                bands.iter().filter(|band| !band.is_current && separates(&band.sides, flight.from, flight.to));
-            earlier.any(|band| band.line.distance(Point { x: cross.x / scale, y: cross.y / scale }) <= ON_LINE)
-        };
         let defect = match (own.fate, track.cross()) {
             (Fate::Held { .. }, _) => continue,
-            (Fate::Doomed { .. }, Some(cross)) if is_on_earlier_band(cross) => continue,
             (Fate::Doomed { .. }, None) => "a message that will be lost has no cross",
             (Fate::Travelling, None) if is_separated => "a message passes the partition",
             (Fate::Doomed { wall: false, .. }, Some(_)) | (Fate::Travelling, None) => continue,

@@ -315,8 +315,13 @@ fn zab_shows_which_server_has_committed() {
     let (truncating, _) = step("zab/sync-and-broadcast", 2, DESKTOP);
     assert!(texts(&truncating, "boundary/").contains(&"← committed on n2".to_owned()));
     let (committing, _) = step("zab/sync-and-broadcast", 6, DESKTOP);
-    let slot = |node| texts(&committing, &Entry::key(ProcessId(node), 4));
-    assert_ne!(slot(0), slot(1), "the Commit has not reached n1");
+    let fill = |node| {
+        committing
+            .items()
+            .find(|item| item.key == Entry::key(ProcessId(node), 4))
+            .map(|item| item.shapes.iter().filter_map(|shape| shape.fill).collect::<Vec<_>>())
+    };
+    assert_ne!(fill(0).expect("an entry"), fill(1).expect("an entry"), "the Commit has not reached n1");
 }
 
 #[test]

@@ -89,15 +89,27 @@ pub trait Contradiction {
     /// the `actual` one red.
     #[must_use]
     fn between(self, subject: &'static str, expected: Fact, actual: Fact) -> Self;
+
+    /// Does the same for a `later` value that should have been greater than an `earlier` one, and may be the same.
+    #[must_use]
+    fn not_increasing(self, subject: &'static str, earlier: Fact, later: Fact) -> Self;
 }
 
 impl Contradiction for Alert {
     fn between(self, subject: &'static str, expected: Fact, actual: Fact) -> Self {
-        let sentence = self.sentence();
-        let subject = Text { key: subject, ..sentence.clone() };
-        let conflict = Conflict::new(subject, expected.build(sentence, Tone::Good), actual.build(sentence, Tone::Bad));
+        let conflict = conflict(self.sentence(), subject, expected, actual);
         self.conflict(conflict)
     }
+
+    fn not_increasing(self, subject: &'static str, earlier: Fact, later: Fact) -> Self {
+        let conflict = conflict(self.sentence(), subject, earlier, later).or_equal();
+        self.conflict(conflict)
+    }
+}
+
+fn conflict(sentence: &Text, subject: &'static str, expected: Fact, actual: Fact) -> Conflict {
+    let subject = Text { key: subject, ..sentence.clone() };
+    Conflict::new(subject, expected.build(sentence, Tone::Good), actual.build(sentence, Tone::Bad))
 }
 
 /// Adds the conflict of a node that took part in a `ballot` below the one that it had `promised`. Those are the names of

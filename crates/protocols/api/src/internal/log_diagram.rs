@@ -136,7 +136,7 @@ pub fn unrequested(index: u32, name: Text, symbol: &str, tone: Tone) -> Entry {
 
 /// Returns an entry that a snapshot has replaced.
 pub fn compacted(index: u32) -> Entry {
-    unrequested(index, Text::key("diagram.log.snapshot"), "S", Tone::Muted).committed(true)
+    unrequested(index, Text::key("diagram.log.snapshot"), "S", Tone::Muted).compacted()
 }
 
 /// Returns the seats of a quorum that a node collects.

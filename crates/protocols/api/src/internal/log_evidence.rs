@@ -22,6 +22,17 @@ impl<P: Spec> LogSource<P> {
         self.stored(world, id, index).map_or_else(missing, |entry| entry_fact(HEADING, &entry)).at(id)
     }
 
+    /// Returns what a node's log has at an index, where it conflicts with `other`. The two may have the same command and
+    /// epoch, and differ only in their origin or in what was applied.
+    fn fact_against(&self, world: &World<P>, id: ProcessId, index: u32, other: Option<&Entry>) -> Fact {
+        let own = self.stored(world, id, index);
+        let looks = |entry: &Entry| (entry.command().cloned(), entry.epoch_name().cloned());
+        if own.is_some() && own.as_ref().map(looks) == other.map(looks) {
+            return worded("conflict.log.at", "conflict.log.another").at(id);
+        }
+        self.fact(world, id, index)
+    }
+
     /// Returns an alert that marks a node's entry. Its sentence gets the arguments `node`, `index` and `word`.
     pub fn alert(&self, sentence: Text, id: ProcessId, index: u32) -> Alert {
         let sentence = sentence.with("node", Arg::Process(id)).with("index", number(index));
@@ -34,7 +45,7 @@ impl<P: Spec> LogSource<P> {
         alert.marking([entry_key(other, index)]).between(
             "conflict.log.differing",
             self.fact(world, other, index),
-            self.fact(world, one, index),
+            self.fact_against(world, one, index, self.stored(world, other, index).as_ref()),
         )
     }
 
@@ -49,9 +60,10 @@ impl<P: Spec> LogSource<P> {
         holders: &[ProcessId],
     ) -> Alert {
         let stored = holders.iter().find_map(|holder| self.stored(world, *holder, index));
+        let actual = self.fact_against(world, id, index, stored.as_ref());
         let expected = stored.map_or_else(|| worded(status, "diagram.log.entry"), |entry| entry_fact(status, &entry));
         let alert = self.alert(sentence, id, index).contrasting(holders.iter().map(|holder| entry_key(*holder, index)));
-        alert.between(LACKING, expected, self.fact(world, id, index))
+        alert.between(LACKING, expected, actual)
     }
 
     /// Returns the alert of a node that has applied an entry at an index, and earlier another.

@@ -19,6 +19,8 @@ use consistory_kernel::{MessageId, ProcessId};
 use core::ops::Range;
 use geometry::Geometry;
 
+/// The number of messages beyond which their labels would hide the arrows, which are close together at the present.
+const LABELS_MAX: usize = 2;
 /// The height of a timeline's axis labels.
 const AXIS: f64 = height::LINE;
 
@@ -176,6 +178,7 @@ impl Element for Lanes {
         let present = self.present.unwrap_or(geometry.range.start);
         self.lines.paint_partitions(canvas, &geometry.grid, &|time| geometry.x(time), present);
         canvas.reserved.timelines.push(geometry.plot);
+        canvas.routing.labels_max = Some(LABELS_MAX);
         self.paint_heads(canvas, &geometry, rect);
         self.paint_axis(canvas, &geometry, rect);
         self.paint_spans(canvas, &geometry);

@@ -34,6 +34,7 @@ pub struct Entry {
     pub is_committed: bool,
     /// Whether a client has requested it, unlike a no-op.
     pub is_requested: bool,
+    pub(super) is_compacted: bool,
     /// Whether it will never be committed. It is struck through.
     pub is_lost: bool,
     commands: Vec<Text>,
@@ -51,6 +52,7 @@ impl Entry {
             tone,
             is_committed: false,
             is_requested: true,
+            is_compacted: false,
             is_lost: false,
             commands: vec![command],
             epochs: Vec::new(),
@@ -80,6 +82,13 @@ impl Entry {
     /// Returns the key of the slot at an index of a node's log, by which an alert marks it.
     pub fn key(id: ProcessId, index: u32) -> String {
         format!("log/{}/{index}", id.0)
+    }
+
+    /// Declares that a snapshot has replaced it, so that it stands for whichever command was committed at its index.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn compacted(self) -> Self {
+        Self { is_committed: true, is_compacted: true, ..self }
     }
 
     /// Returns the longest wording of its command.

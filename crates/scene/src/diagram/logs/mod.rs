@@ -137,12 +137,14 @@ impl Logs {
         if self.is_store {
             return None;
         }
-        self.known_committed(index).or_else(|| self.forgotten.iter().find(|entry| entry.index == index))
+        let forgotten = self.forgotten.iter().filter(|entry| entry.index == index);
+        self.known_committed(index).into_iter().chain(forgotten).min_by_key(|entry| entry.is_compacted)
     }
 
     /// Returns the entry at an index of which a node knows that it is committed.
     fn known_committed(&self, index: u32) -> Option<&Entry> {
-        self.logs.iter().filter_map(|log| log.entry(index)).find(|entry| entry.is_committed && !self.is_store)
+        let copies = self.logs.iter().filter_map(|log| log.entry(index));
+        copies.filter(|entry| entry.is_committed && !self.is_store).min_by_key(|entry| entry.is_compacted)
     }
 
     /// Returns the boundaries. While no leader has one, the committed entries still have theirs.

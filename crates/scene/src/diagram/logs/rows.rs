@@ -194,8 +194,13 @@ impl<'a> Rows<'a> {
         add_pills(&mut stack, Band::OpenPills, self.sides.open.len());
         for (index, side) in self.sides.all.iter().enumerate() {
             stack.gap(if index > 0 { self.divider() } else { 0.0 });
-            add_pills(&mut stack, Band::Pills(index), side.others.len());
-            stack.add(Band::Title(index), if self.has_labels_below() { space::XXL } else { line });
+            if side.logs.is_empty() {
+                stack.add(Band::Pills(index), pills::height(side.others.len(), self.width, self.pill_height()));
+            } else {
+                add_pills(&mut stack, Band::Pills(index), side.others.len());
+            }
+            let title = if self.has_labels_below() { space::XXL } else { line };
+            stack.add(Band::Title(index), if side.logs.is_empty() { 0.0 } else { title });
             for (position, log) in side.logs.iter().enumerate() {
                 stack.gap(if position > 0 { self.gap } else { 0.0 });
                 stack.add(Band::Row(index, log), self.row);
@@ -273,8 +278,11 @@ impl<'a> Rows<'a> {
             height: 0.0,
             ..across
         };
+        // The messages of a controller travel between the headings.
+        let has_free_headings = canvas.sizing.scene.cards.len() == self.logs.logs.len();
         let division = Division::new(canvas.sizing.scene, areas, self.sides.largest());
-        canvas.reserved.division = Some(Division { lines: sides.windows(2).map(line).collect(), ..division });
+        canvas.reserved.division =
+            Some(Division { lines: sides.windows(2).map(line).collect(), has_free_headings, ..division });
     }
 
     fn paint_open_pills(&self, canvas: &mut Canvas<'_>, band: Rect) {

@@ -3,7 +3,7 @@
 use super::{Log, Logs};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::graphics::{Font, Ink, Item};
-use crate::{Arg, Rect, Scene, Status, Text};
+use crate::{Arg, Rect, Scene, Status, Text, Tone};
 use consistory_kernel::ProcessId;
 
 /// With more sides than this, the cards stay in place.
@@ -79,7 +79,8 @@ impl Side<'_> {
         let font = Font::sized(size);
         let shown = canvas.fitted(&title, font, line.width);
         let mut item = Item::new(&format!("side/{}", first.id.0), line);
-        let rest = item.write_from_left(shown, line, font, Ink::Soft);
+        let tone = if 2 * count > total { Tone::Good } else { Tone::Bad };
+        let rest = item.write_from_left(shown, line, font, Ink::Tone(tone));
         canvas.add(Layer::Content, item);
         canvas.describe(title);
         rest.left()

@@ -107,7 +107,7 @@ impl Slots {
             State::Untold if is_down => item = draw(&entry.clone().committed(true)),
             State::Untold => {
                 outline_solidly(&mut item);
-                remark_on(&mut item, self.label, &[word("figure.untold"), word("figure.untold-briefly")]);
+                remark_on(&mut item, self.label, &[word("figure.untold")]);
             }
             State::Replaced => {
                 remark_on(&mut item, self.label, &[word("figure.replaced"), word("figure.replaced-briefly")]);
@@ -156,7 +156,10 @@ impl State {
             Self::Committed
         } else if logs.committed(entry.index).is_some_and(|committed| entry.is_copy_of(committed)) {
             Self::Untold
-        } else if logs.known_committed(entry.index).is_some_and(|committed| !entry.has_command_of(committed)) {
+        } else if logs
+            .known_committed(entry.index)
+            .is_some_and(|other| !other.is_compacted && !entry.has_command_of(other))
+        {
             Self::Replaced
         } else {
             Self::Uncommitted

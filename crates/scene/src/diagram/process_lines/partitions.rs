@@ -10,6 +10,9 @@ use crate::{Arg, Rect, Text, Tone, separates};
 use consistory_kernel::ProcessId;
 use core::ops::Range;
 
+/// The greatest number of members of a side that its label names.
+const NAMED_MAX: usize = 2;
+
 /// A partition during a part of a time axis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LanePartition {
@@ -66,7 +69,7 @@ impl ProcessLines {
                 Some((end, _)) => start..grid.clipped(place(*end).max(start + space::S)),
                 None => start.min(grid.along.end - space::XL)..grid.along.end,
             };
-            for (lane, across) in self.borders(grid, &partition.sides) {
+            for (number, (lane, across)) in self.borders(grid, &partition.sides).into_iter().enumerate() {
                 let drawn = DrawnPartition {
                     sides: partition.sides.clone(),
                     line: grid.strip(across, along.clone(), 0.0),
@@ -75,7 +78,11 @@ impl ProcessLines {
                     across,
                 };
                 let thickness = ((grid.across(lane) - across) / 2.0).min(height::CHIP);
-                drawn.paint(canvas, grid, &format!("partition/{index}/{lane}"), thickness, partition);
+                let key = format!("partition/{index}/before-{lane}");
+                drawn.paint(canvas, grid, &key, thickness);
+                if number == 0 {
+                    drawn.label(canvas, grid, &key, thickness, partition);
+                }
                 canvas.routing.past.partitions.push(drawn);
             }
         }
@@ -94,10 +101,19 @@ impl ProcessLines {
     }
 }
 
+/// Names the smaller of two sides, if it has few members.
+fn cut_off(canvas: &Canvas<'_>, sides: &[Vec<ProcessId>]) -> Option<Text> {
+    let [one, other] = sides else { return None };
+    let smaller = if one.len() < other.len() { one } else { other };
+    let names: Vec<String> = smaller.iter().map(|id| canvas.name_of(&(*id).into())).collect();
+    let text = Text::key("figure.cut-off").with("members", Arg::Plain(names.join(", ")));
+    (one.len() != other.len() && smaller.len() <= NAMED_MAX).then_some(text)
+}
+
 impl DrawnPartition {
-    /// Draws the band with a bar at its start. One that has ended also has its line, a bar at its end and a label. The figure
+    /// Draws the band with a bar at its start. One that has ended also has its line and a bar at its end. The figure
     /// draws the line of the current partition, with the button that heals it.
-    fn paint(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, thickness: f64, partition: &LanePartition) {
+    fn paint(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, thickness: f64) {
         let red = Ink::Tone(Tone::Bad);
         let band = grid.strip(self.across, self.along.clone(), thickness);
         let bar = |along: f64| [-0.5, 0.5].map(|side| grid.point(along, self.across + side * (thickness + space::S)));
@@ -105,21 +121,37 @@ impl DrawnPartition {
         let bars = [has_start.then(|| bar(self.along.start)), (!self.is_current).then(|| bar(self.along.end))];
         let mut item = Item::new(key, band).with(Shape::rounded(band, 0.0).shaded(red, opacity::SHADE));
         item.shapes.push(Shape::segments(bars.into_iter().flatten()).stroked(red, line::THICK));
-        if let Some((_, duration)) = &partition.end {
+        if !self.is_current {
             let ends = [self.along.start, self.along.end].map(|along| grid.point(along, self.across));
             item.shapes.push(Shape::line(&ends, red, line::THICK).dashed());
-            let text = Text::key("figure.partition-lasted").with("duration", Arg::Text(Box::new(duration.clone())));
-            let label = Chip::from(text).tone(Tone::Bad);
-            let size = label.rect_at(canvas, band.centre, f64::MAX);
-            let beside = thickness.midpoint(if grid.is_downward { size.width } else { height::TEXT }) + space::XXS;
-            let behind = grid.length_of(band).midpoint(grid.length_of(size)) + space::S;
-            let offsets = [(0.0, -beside), (0.0, beside), (behind, 0.0), (-behind, 0.0)];
-            let centres = offsets.map(|(along, across)| band.translated(grid.point(along, across)).centre);
-            let words = canvas.translate(&Text::key("figure.words.partition"));
-            canvas.vocabulary.add_all(&words, Tone::Bad, &Target::Item(key.to_owned()));
-            canvas.describe(label.describe(canvas));
-            canvas.float(&format!("{key}/label"), label, centres.into(), false);
         }
         canvas.add(Layer::Regions, item);
+    }
+
+    /// Names the band, with the duration of a partition that has ended.
+    fn label(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, thickness: f64, partition: &LanePartition) {
+        let band = grid.strip(self.across, self.along.clone(), thickness);
+        let has_start = self.along.start > grid.along.start;
+        let mut text = cut_off(canvas, &partition.sides).unwrap_or(Text::key("figure.partition-current"));
+        if let Some((_, duration)) = &partition.end {
+            text = Text::key("figure.partition-lasted").with("duration", Arg::Text(Box::new(duration.clone())));
+            let words = canvas.translate(&Text::key("figure.words.partition"));
+            canvas.vocabulary.add_all(&words, Tone::Bad, &Target::Item(key.to_owned()));
+        }
+        let label = Chip::from(text).tone(Tone::Bad);
+        let size = label.rect_at(canvas, band.centre, f64::MAX);
+        let beside = thickness.midpoint(if grid.is_downward { size.width } else { height::TEXT }) + space::XXS;
+        let behind = grid.length_of(band).midpoint(grid.length_of(size)) + space::S;
+        // The messages of the present cross the end of the current band.
+        let offsets = if self.is_current {
+            let first = (grid.length_of(size) - grid.length_of(band)).min(0.0) / 2.0 + space::S;
+            let before = if grid.is_downward { (0.0, beside) } else { (-behind, 0.0) };
+            vec![if has_start { before } else { (first, -beside) }, (first, -beside), (first, beside)]
+        } else {
+            vec![(0.0, -beside), (0.0, beside), (behind, 0.0), (-behind, 0.0)]
+        };
+        let centre = |(along, across)| band.translated(grid.point(along, across)).centre;
+        canvas.describe(label.describe(canvas));
+        canvas.float(&format!("{key}/label"), label, offsets.into_iter().map(centre).collect(), false);
     }
 }

@@ -92,14 +92,16 @@ impl ProcessLines {
     }
 
     /// Returns where a partition stops a message at the place `along`: on the band that is nearest in time, and of such bands
-    /// on the one that is nearest to the sender.
-    fn stop(&self, canvas: &Canvas<'_>, grid: &LaneGrid, leg: Leg, along: f64) -> Option<Point> {
+    /// on the one that is nearest to the sender. The current partition stops a message in flight before any other.
+    fn stop(&self, canvas: &Canvas<'_>, grid: &LaneGrid, leg: Leg, along: f64, is_in_flight: bool) -> Option<Point> {
         let on_band = |band: &DrawnPartition| {
             let margin = symbol::CROSS.min((band.along.end - band.along.start) / 2.0);
             along.min(band.along.end - margin).max(band.along.start + margin)
         };
         let sender = grid.across(leg.lanes[0]);
-        let distances = |band: &DrawnPartition| [(on_band(band) - along).abs(), (band.across - sender).abs()];
+        let distances = |band: &DrawnPartition| {
+            (is_in_flight && !band.is_current, (on_band(band) - along).abs(), (band.across - sender).abs())
+        };
         let nearer = |one: &&DrawnPartition, other: &&DrawnPartition| distances(one).partial_cmp(&distances(other));
         let band = self
             .separating(canvas, grid, leg)
@@ -110,7 +112,7 @@ impl ProcessLines {
     /// Makes a message in flight travel along the axis.
     pub(in crate::diagram) fn add_flight(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, id: MessageId, leg: Leg) {
         let [sent, due] = leg.ends.map(|end| grid.along_of(end));
-        let at_partition = self.stop(canvas, grid, leg, sent.midpoint(due));
+        let at_partition = self.stop(canvas, grid, leg, sent.midpoint(due), true);
         canvas.routing.along_time.push(TimedFlight { id, ends: leg.ends, at_partition });
     }
 
@@ -125,7 +127,7 @@ impl ProcessLines {
     ) -> [Point; 2] {
         let [start, toward] = leg.ends;
         let end = match loss {
-            Loss::Partition => self.stop(canvas, grid, leg, grid.along_of(toward)),
+            Loss::Partition => self.stop(canvas, grid, leg, grid.along_of(toward), false),
             Loss::Receiver => Some(grid.lost_end(start, toward)),
             Loss::Network => None,
         };

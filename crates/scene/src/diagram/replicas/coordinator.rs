@@ -57,6 +57,10 @@ impl Coordinator {
         let chip = if is_down { self.chip.clone().tone(Tone::Muted).faint() } else { self.chip.clone().tinted() };
         canvas.owner = Some(self.node);
         Values { key: self.key(), chips: vec![chip] }.paint(canvas, rect);
+        let start = Point { y: rect.bottom(), ..rect.inset(HEIGHT / 2.0, 0.0).nearest(card.centre) };
+        let ends = [start, Point { y: card.top(), ..card.centre }];
+        let link = Shape::line(&ends, Ink::LineStrong, line::REGULAR).patterned(dashes::DOTTED);
+        canvas.add(Layer::Lines, Item::new(&format!("{}/node", self.key()), Rect::around_points(&ends)).with(link));
         canvas.owner = None;
         // No partition line may pass between the operation and its node.
         let between = Rect::around_points(&[rect.expanded(-HEIGHT / 2.0).nearest(card.centre), card.centre]);

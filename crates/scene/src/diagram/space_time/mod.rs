@@ -29,7 +29,7 @@ const ROW_MIN: (f64, f64) = (58.0, 30.0);
 const LENGTH_MIN: f64 = 200.0;
 /// The height of a message's label, and the number of messages beyond which their labels would hide the arrows.
 const TOKEN_HEIGHT: f64 = 20.0;
-const LABELS_MAX: usize = 4;
+const LABELS_MAX: usize = 3;
 
 /// A space-time diagram that fills its block. Time runs to the right, or downward in a narrow view.
 ///

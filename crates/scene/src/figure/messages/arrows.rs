@@ -18,8 +18,10 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
     let is_busy = tracks.iter().filter(|track| !track.is_background).count() > THICK_MAX;
     let mut item = Item::new("arrows", Rect::default());
     for (index, track) in tracks.iter().enumerate().rev().filter(|(_, track)| !track.is_carried()) {
-        let is_receding = track.is_background && cx.diagram.routing.receding.contains(&track.message.flight.id);
-        if !is_receding && tracks[..index].iter().all(|other| other.route != track.route) {
+        // A dot that stands still needs an arrow to mean anything.
+        let is_moving = track.is_background && cx.paused_at.is_none();
+        let is_receding = is_moving && cx.diagram.routing.receding.contains(&track.message.flight.id);
+        if !is_receding && !track.is_hidden && tracks[..index].iter().all(|other| other.route != track.route) {
             let is_thick = track.is_pending() && !track.is_background && !is_busy;
             for path in paths(track, cx) {
                 add_arrow(&mut item.shapes, track, &path, texts, is_thick, cx.layout.scale);

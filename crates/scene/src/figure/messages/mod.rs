@@ -54,6 +54,11 @@ impl<'a> MessageContext<'a> {
         }
     }
 
+    /// Returns whether the picture is about a violation, which the messages in flight have not caused.
+    fn shows_violation(&self) -> bool {
+        self.diagram.routing.is_at_violation && self.paused_at.is_some() && self.caption.is_empty()
+    }
+
     /// Sets the step in place of [its caption](Self::caption), so that it can declare the messages that it is about.
     #[must_use]
     pub fn at_step(self, step: &'a Step) -> Self {

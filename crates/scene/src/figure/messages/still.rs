@@ -191,7 +191,7 @@ impl Still<'_> {
         let layout = self.cx.layout;
         let anchor = nearby(track, self.time, 1.0)
             .find(|point| Rect::square(*point, symbol::SMALL_DOT).is_clear_of(&self.taken, 0.0));
-        let anchor = anchor.unwrap_or(track.motion.path.at(0.5));
+        let anchor = anchor.unwrap_or(track.motion.path.at(track.loss.unwrap_or(1.0) / 2.0));
         let steps = |first: f64, step: f64, end: f64| {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
         };

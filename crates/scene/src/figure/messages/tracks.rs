@@ -195,16 +195,20 @@ impl Track {
         let is_left_out = carrier.is_none()
             && along_time.is_none()
             && [flight.from, flight.to].iter().all(|id| routing.lanes.contains(id));
-        if is_left_out && message.delivery != Delivery::Pending {
+        let has_trail = is_left_out || timed.is_some() && cx.shows_violation();
+        if has_trail && message.delivery != Delivery::Pending {
             return None;
         }
         let is_held = matches!(flight.fate, Fate::Held { .. });
         let shows_routine = shows_routine && !routing.unrelated.contains(&flight.id);
         let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held && !shows_routine;
         let is_receding = routing.receding.contains(&flight.id) && !is_held && !shows_routine;
+        let is_after_violation = cx.shows_violation() && message.delivery == Delivery::Pending && !is_held;
         let featured = routing.featured.iter().find(|(ends, _)| *ends == [flight.from, flight.to]);
         let featured = featured.map(|(_, curve)| Route::along(*curve).scaled(cx.diagram.scale));
-        let is_background = is_receding || is_routine && featured.is_none() && !step.is_about_routine(flight, &label);
+        let is_background = is_receding
+            || is_after_violation
+            || is_routine && featured.is_none() && !step.is_about_routine(flight, &label);
         let along_route = || {
             let route = carrier
                 .map(route_of)
@@ -238,7 +242,7 @@ impl Track {
             route: motion.path.route(),
             is_background,
             is_dot: true,
-            is_hidden: is_receding && cx.paused_at.is_some() && !cx.caption.is_empty(),
+            is_hidden: is_after_violation || is_receding && cx.paused_at.is_some() && !cx.caption.is_empty(),
             // The diagram's arrow would go on beyond the cross.
             carrier: carrier.filter(|carrier| carrier.is_labelled || loss.is_none()).cloned(),
             name,

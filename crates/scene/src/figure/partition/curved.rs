@@ -11,9 +11,7 @@ use consistory_kernel::ProcessId;
 
 pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition {
     let area = area(layout).expanded(-1.0);
-    if let [first, second] = &boxes_with_parts(layout, groups)[..]
-        && let Some(partition) = straight::partition([first, second], &open_clients(layout, groups), area, layout.scale)
-    {
+    if let Some(partition) = straight_partition(layout, groups) {
         return partition;
     }
     let (groups, lines) = divide(layout, groups);
@@ -28,6 +26,33 @@ pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition
         lines,
         ..Partition::default()
     }
+}
+
+/// Returns the partition by one straight line, if there are two sides and room for it.
+fn straight_partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Option<Partition> {
+    let content = &layout.reserved.content;
+    let [mut first, mut second] = <[Vec<Rect>; 2]>::try_from(boxes_with_parts(layout, groups)).ok()?;
+    // A frame that holds or is headed by the members of only one side belongs to that.
+    let is_on = |member: Rect, frame: Rect| {
+        member.gap(frame) < space::L * layout.scale && (frame.left()..frame.right()).contains(&member.centre.x)
+    };
+    for frame in content {
+        match [&first, &second].map(|side| side.iter().any(|member| is_on(*member, *frame))) {
+            [true, false] => first.push(*frame),
+            [false, true] => second.push(*frame),
+            _ => {}
+        }
+    }
+    let open = open_clients(layout, groups);
+    let members = boxes(layout, groups).concat().into_iter().reduce(Rect::union)?;
+    let divide =
+        |area| straight::partition([&first, &second], &open, straight::without(area, members, &open), layout.scale);
+    let near = area(layout).expanded(-1.0);
+    let partition = divide(near)?;
+    // A level line also passes what is drawn beside the cards.
+    let ends = Rect::around_points(&partition.lines.first()?.points);
+    let whole = Rect::from_edges(space::M, near.top(), layout.width - space::M, near.bottom());
+    if ends.height < 1.0 { divide(whole.union(near)) } else { Some(partition) }
 }
 
 /// Returns the lines between groups of cards and clients.
@@ -75,7 +100,11 @@ fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<Pa
 
 /// Returns the area that is divided. In a diagram, it keeps clear of the top margin and of the note.
 fn area(layout: &Layout) -> Rect {
-    let (area, half) = (layout.network_area(), PARTITION_WIDTH / 2.0 * layout.scale);
+    let near = layout.network_area();
+    let touching = layout.reserved.content.iter().filter(|rect| rect.gap(near) < 0.0);
+    let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
+    let area = touching.map(|rect| rect.expanded(space::M).clipped(view)).fold(near, Rect::union);
+    let half = PARTITION_WIDTH / 2.0 * layout.scale;
     if layout.note_top >= layout.height {
         return area;
     }

@@ -13,7 +13,7 @@ pub use curved::partition_lines;
 use super::layout::Layout;
 use crate::Rect;
 use crate::diagram::routing::Division;
-use crate::graphics::scale::space;
+use crate::graphics::scale::{breakpoint, space};
 use crate::graphics::{as_length, whole};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
@@ -25,6 +25,11 @@ const LINKED_NODES_MAX: usize = 9;
 const POINT_DISTANCE: f64 = 4.0;
 /// The least extent of what remains of a line between two frames or texts, in unscaled CSS pixels.
 const PIECE_MIN: f64 = 16.0;
+
+/// How far a label moves along a line before it goes to the other end, in CSS pixels.
+const LABEL_END_COST: f64 = 60.0;
+/// The part of a line between rows of logs at which their headings are.
+const HEADINGS: f64 = 0.16;
 
 type Divide = fn(&Layout, &[Vec<ProcessId>]) -> Partition;
 
@@ -58,6 +63,23 @@ pub struct Partition {
     pub(super) has_rectangles: bool,
     /// Whether the lines are straight. They then pass behind the cards and the diagram's content.
     is_straight: bool,
+    label_end: LabelEnd,
+    /// The clients on no side, which the tint of a side leaves out.
+    pub(super) open: Vec<Rect>,
+}
+
+/// The part of a partition's line that messages seldom cross, where its label goes.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+enum LabelEnd {
+    /// The start of a curve.
+    #[default]
+    Start,
+    /// Either end of a straight line between cards: preferably the top of an upright one, or else the right.
+    Either,
+    /// The column of the headings of logs.
+    Headings,
+    /// The future on a time axis.
+    Future,
 }
 
 impl Division {
@@ -65,8 +87,9 @@ impl Division {
         let line = |line: &Rect| PartitionLine::straight(line.corner(), Point { x: line.right(), y: line.bottom() });
         let mut lines: Vec<PartitionLine> = self.lines.iter().map(line).collect();
         if self.areas.is_empty() {
-            return Partition { lines, is_straight: true, ..Partition::default() };
+            return Partition { lines, is_straight: true, label_end: LabelEnd::Future, ..Partition::default() };
         }
+        let label_end = if self.has_free_headings { LabelEnd::Headings } else { LabelEnd::Either };
         if lines.is_empty() {
             lines.extend(self.areas.windows(2).map(|pair| line_between(pair[0], pair[1])));
         }
@@ -80,7 +103,14 @@ impl Division {
                     .to_vec(),
             ]
         };
-        Partition { sides: areas.into_iter().map(corners).collect(), lines, has_rectangles: true, is_straight: true }
+        Partition {
+            sides: areas.into_iter().map(corners).collect(),
+            lines,
+            has_rectangles: true,
+            is_straight: true,
+            label_end,
+            open: Vec::new(),
+        }
     }
 }
 
@@ -114,6 +144,27 @@ impl Partition {
         }
     }
 
+    /// Returns whether it is on a time axis. The diagram then names it, and there is room only for a short label.
+    #[doc(hidden)]
+    pub fn is_on_time_axis(&self) -> bool {
+        self.label_end == LabelEnd::Future
+    }
+
+    /// Returns the points of its lines, the best place for a label first.
+    fn label_points(&self) -> Vec<Point> {
+        let mut points: Vec<Point> = self.lines.iter().flat_map(|line| &line.points).copied().collect();
+        let (Some(&start), Some(&end)) = (points.first(), points.last()) else { return points };
+        let [best, other] = if end.x - start.x > (end.y - start.y).abs() { [end, start] } else { [start, end] };
+        let cost = |point: &Point| match self.label_end {
+            LabelEnd::Start => 0.0,
+            LabelEnd::Either => point.distance(best).min(point.distance(other) + LABEL_END_COST),
+            LabelEnd::Headings => point.distance(start.toward(end, HEADINGS)),
+            LabelEnd::Future => point.distance(end),
+        };
+        points.sort_by(|one, other| cost(one).total_cmp(&cost(other)));
+        points
+    }
+
     /// Returns whether each side is one region: one outline, and perhaps others inside it.
     pub fn is_contiguous(&self) -> bool {
         self.sides.iter().all(|outlines| {
@@ -134,15 +185,7 @@ impl Partition {
     pub fn label_place(&self, layout: &Layout, texts: &[Rect], size: Rect) -> Option<Rect> {
         let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.note_top);
         let inside = view.inset(size.width / 2.0 + space::S, size.height / 2.0 + space::XXS);
-        let mut on_lines: Vec<&Point> = self.lines.iter().flat_map(|line| line.points.iter().skip(4)).collect();
-        // The titles of the sides are at the start of a straight line.
-        if self.is_straight {
-            let end = on_lines.last().map_or_else(Point::default, |end| **end);
-            let is_at_end =
-                |point: &&Point| (end.x - point.x).abs() < 0.6 * size.width && (end.y - point.y).abs() < size.height;
-            on_lines.reverse();
-            on_lines.sort_by_key(is_at_end);
-        }
+        let on_lines = self.label_points();
         let corners =
             [(0.0, view.height), (view.width, view.height), (0.0, 0.0), (view.width, 0.0)].map(|(x, y)| Point { x, y });
         let is_free = |rect: &Rect| {
@@ -154,7 +197,12 @@ impl Partition {
         let near = offsets
             .into_iter()
             .flat_map(|(x, y)| on_lines.iter().map(move |point| point.moved(x * size.width, y * size.height)));
-        near.chain(corners).map(|point| Rect { centre: inside.nearest(point), ..size }).find(is_free)
+        // A narrow axis ends just after the present, where the crosses are.
+        let is_level = |pair: &[Point]| (pair[0].x - pair[1].x).abs() > (pair[0].y - pair[1].y).abs();
+        let is_short = self.is_on_time_axis() && layout.width < breakpoint::WIDE * layout.font_scale();
+        let end = on_lines.get(..2).filter(|pair| is_short && is_level(pair)).map(|pair| pair[0]);
+        let beside = end.into_iter().flat_map(|end| [-1.0, 1.0].map(|side| end.moved(0.0, side * size.height)));
+        beside.chain(near).chain(corners).map(|point| Rect { centre: inside.nearest(point), ..size }).find(is_free)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Divides a figure whose cards stay in place by one straight line, if there is room for one.
 
-use super::{Partition, PartitionLine};
+use super::{LabelEnd, Partition, PartitionLine};
 use crate::Rect;
 use crate::graphics::scale::{TOLERANCE, space};
 use crate::layout::{Point, on_circle};
@@ -37,9 +37,8 @@ impl Line {
 }
 
 /// Returns the partition of an area by the line with the widest gap between two sides, or by a level or upright one that has
-/// enough. The area leaves out the clients on no side as far as it can.
+/// enough. It avoids the `open` clients, which are on no side.
 pub(super) fn partition(sides: [&[Rect]; 2], open: &[Rect], area: Rect, scale: f64) -> Option<Partition> {
-    let area = without(area, sides.concat().into_iter().reduce(Rect::union)?, open);
     let candidate = |direction: u32| {
         let axis = Line { normal: on_circle(f64::from(direction) / f64::from(DIRECTIONS)), offset: 0.0 };
         let first = sides[0].iter().map(|rect| axis.heights(*rect)[1]).reduce(f64::max)?;
@@ -77,11 +76,13 @@ pub(super) fn partition(sides: [&[Rect]; 2], open: &[Rect], area: Rect, scale: f
         lines: vec![PartitionLine::straight(start, end)],
         has_rectangles: false,
         is_straight: true,
+        label_end: LabelEnd::Either,
+        open: open.to_vec(),
     })
 }
 
 /// Returns the part of an area that has the `members` of all sides, but none of the `open` clients beyond their edges.
-fn without(mut area: Rect, members: Rect, open: &[Rect]) -> Rect {
+pub(super) fn without(mut area: Rect, members: Rect, open: &[Rect]) -> Rect {
     for client in open {
         if client.gap(area) >= 0.0 {
             continue;

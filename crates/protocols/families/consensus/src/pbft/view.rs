@@ -68,7 +68,8 @@ impl Render for Pbft {
             }
             Message::Checkpoint(checkpoint) => named(name, checkpoint.sequence),
             Message::ViewChange(change) => {
-                change.prepared.last().map_or(VIEW.of(change.view.into()), |last| request_text(last.subject.request))
+                let view = VIEW.of(change.view.into());
+                change.prepared.last().map_or(view, |last| named_text(name, request_text(last.subject.request)))
             }
             Message::NewView(start) => named(name, start.view),
             Message::Status(status) => named(name, status.executed),

@@ -13,7 +13,7 @@ use super::{Zab, properties};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::why::{node_text, nodes};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::conflict::{Contradiction, stated};
+use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, pair_text};
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, EntryLabel, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
@@ -198,7 +198,7 @@ pub(super) fn violation(world: &World<Zab>, violation: &Violation) -> Option<Ale
             ["zab.violation.integrity", "zab.conflict.integrity", DELIVERED, "zab.conflict.last"]
         }
         properties::NO_DUPLICATES => {
-            ["zab.violation.duplicate", "zab.conflict.duplicate", "zab.conflict.applied", "zab.conflict.reapplied"]
+            ["zab.violation.duplicate", "zab.conflict.duplicate", "zab.conflict.requested", "zab.conflict.applied"]
         }
         _ => ["zab.violation.read", "zab.conflict.read", "zab.conflict.seen", "zab.conflict.served"],
     };
@@ -207,8 +207,15 @@ pub(super) fn violation(world: &World<Zab>, violation: &Violation) -> Option<Ale
     let holders = nodes(world).filter(|other| {
         *other != id && world.disk(*other).and_then(|disk| disk.get(position)).is_some_and(|own| own.zxid == expected)
     });
+    let is_original =
+        |index: &u32| world.disk(id).and_then(|disk| disk.get(*index)).is_some_and(|own| own.zxid == expected);
+    let original = (1..position).rfind(is_original).map(|index| log_diagram::entry_key(id, index));
     let [actual, expected] = [actual, expected].map(|zxid| Arg::Plain(zxid.to_string()));
     let alert = SOURCE.alert(Text::key(key).with("actual", actual).with("expected", expected), id, position);
     let alert = alert.contrasting(holders.map(|holder| log_diagram::entry_key(holder, position)));
+    if violation.property == properties::NO_DUPLICATES {
+        let once = worded(expected_heading, "conflict.once");
+        return Some(alert.marking(original).between(subject, once, worded(actual_heading, "conflict.twice")));
+    }
     Some(alert.between(subject, stated(expected_heading, "expected"), stated(actual_heading, "actual")))
 }

@@ -199,13 +199,13 @@ zab.conflict.next: { en: "next in order", zh: "按顺序应交付" }
 zab.conflict.integrity: { en: "The new leader lacks a transaction", zh: "新领导者缺少一个事务" }
 zab.conflict.last: { en: "the last at %{node}", zh: "%{node} 的最后一个" }
 zab.conflict.duplicate: { en: "One request is applied twice", zh: "一个请求被应用了两次" }
-zab.conflict.applied: { en: "applied as", zh: "应用为" }
-zab.conflict.reapplied: { en: "applied again as", zh: "再次应用为" }
+zab.conflict.applied: { en: "applied as %{expected} and %{actual}", zh: "应用为 %{expected} 和 %{actual}" }
 zab.conflict.read: { en: "A read goes back in time", zh: "读操作回到了过去" }
 zab.conflict.seen: { en: "the client has seen", zh: "客户端已见过" }
 zab.conflict.served: { en: "%{node} serves the read at", zh: "%{node} 响应读取时位于" }
 zab.conflict.delivered: { en: "delivered earlier", zh: "先前已交付" }
 zab.conflict.delivers: { en: "%{node} delivers", zh: "%{node} 交付了" }
+zab.conflict.requested: { en: "requested", zh: "请求" }
 zab.violation.total_order: { en: "%{node} delivered %{actual} at position %{index}, where %{expected} had been delivered.", zh: "%{node} 在位置 %{index} 交付了 %{actual}，而那里已交付过 %{expected}。" }
 zab.violation.primary_order: { en: "%{node} delivered %{actual}, but the next in order is %{expected}.", zh: "%{node} 交付了 %{actual}，但按顺序下一个应是 %{expected}。" }
 zab.violation.integrity: { en: "the new leader %{node} lacks %{expected}, which has been delivered.", zh: "新领导者 %{node} 缺少已交付的 %{expected}。" }

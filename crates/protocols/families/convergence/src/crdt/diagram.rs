@@ -50,7 +50,7 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
         .narrowest(WIDTH_MIN)
         .payloads(labelled.map(|(flight, message)| (flight.id, payload(world, flight, message, &notation))))
         .receding(routine.into_iter().map(|(flight, _)| flight.id))
-        .callouts(nodes(world).filter_map(|id| buffered(world, id)))
+        .callouts(nodes(world).filter_map(|id| buffered(world, id).or_else(|| withheld(world, id))))
         .note(note(world));
     match D::rows(cx) {
         Some(rows) => diagram.compared_as(rows),
@@ -160,6 +160,21 @@ fn buffered<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Callou
     let count = text(number(buffered.len()));
     let full = if buffered.len() == 1 { text(operation(&first.op, 16)) } else { count.clone() };
     Some(Callout::new(id, full, count, author_tone(first.source)))
+}
+
+/// Points out the number of updates that a partition keeps from a replica: those that no replica on its side has.
+fn withheld<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Callout> {
+    let network = world.network();
+    world.node(id).filter(|_| !network.groups().is_empty())?;
+    let known = |source| {
+        let reachable = nodes(world).filter(|other| *other == id || network.can_reach(*other, id));
+        reachable.filter_map(|other| Some(world.disk(other)?.state.clock.get(source))).max().unwrap_or(0)
+    };
+    let lacking = world.monitor().updates.counts().counts().map(|(source, count)| count.saturating_sub(known(source)));
+    let count = lacking.sum::<u32>();
+    let text = |key| Text::key(key).with("count", number(count));
+    let full = if count == 1 { "crdt.diagram.lacks_one" } else { "crdt.diagram.lacks" };
+    (count > 0).then(|| Callout::new(id, text(full), text("crdt.diagram.lacks_briefly"), Tone::Bad))
 }
 
 /// Says who is behind, followed by the data type's rule.

@@ -11,7 +11,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named_list, plain_list};
 use consistory_protocol_api::blocks::why::{node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::internal::timeline_diagram::{duration, round_up};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -113,9 +113,16 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
     let world = cx.world;
     let states = nodes(world).filter_map(|id| Some((id, State::of(world, id)?))).collect();
     let population = Population { world, states };
+    // An older value matters after a deletion, which it may undo.
+    let is_followed = |item: &Item| {
+        let newest = world.monitor().newest();
+        newest.is_some_and(|((key, stamp), update)| item.key == key && (item.stamp == stamp || update.value.is_none()))
+    };
+    let is_other = |message: &Message| !message.items().is_empty() && !message.items().iter().any(is_followed);
+    let others = in_flight(world).filter(|(_, message)| is_other(message)).map(|(flight, _)| flight.id);
     let traffic = Traffic::new(cx, |_, message| match message {
         Message::Feedback { heard } => heard.iter().all(|(.., was_new)| !was_new),
-        _ => !message.items().is_empty(),
+        _ => !message.items().is_empty() && !is_other(message),
     });
     let is_small = world.node_count() <= FEW_NODES;
     let mesh = Mesh::new(nodes(world).map(|id| peer(world, id)), infections(world).into_iter().chain(traffic.live));
@@ -135,6 +142,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
         .cards(CardDetail::Name)
         .with_progress_curve()
         .receding(traffic.receding)
+        .unrelated(others)
         .toned_note(note, tone)
 }
 
@@ -311,12 +319,17 @@ pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Opti
             let time = Arg::Time(update.written_at);
             fact(heading, Arg::Plain(assignment(item.key, update.value))).with("time", time)
         };
+        let dated = |heading, update: &Update| {
+            let value = Arg::Plain(assignment(item.key, update.value));
+            let dated = worded(heading, "epidemics.conflict.dated");
+            dated.with("value", value).with("time", Arg::Time(update.written_at))
+        };
         match violation.property {
             properties::NEVER_OLDER if *before > Some(item.stamp) => {
                 Some(alert("epidemics.diagram.violation.older").between(
                     "conflict.went_back",
-                    shown("epidemics.conflict.before", written((*before)?)?),
-                    shown("epidemics.conflict.after", written(item.stamp)?),
+                    dated("epidemics.conflict.before", written((*before)?)?),
+                    dated("epidemics.conflict.after", written(item.stamp)?),
                 ))
             }
             properties::ONLY_WRITTEN if written(item.stamp).map(|update| update.value) != Some(item.value) => {

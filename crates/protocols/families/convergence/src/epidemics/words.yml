@@ -135,11 +135,12 @@ epidemics.diagram.note.done: { en: "Every node has received %{update}, and no no
 epidemics.diagram.violation.older: { en: "%{node} replaced a newer version with the older update “%{update}”.", zh: "%{node} 用较旧的更新“%{update}”替换了较新的版本。" }
 epidemics.diagram.violation.unwritten: { en: "%{node} stored %{update} with the timestamp of a different value.", zh: "%{node} 存储了 %{update}，时间戳却属于另一个值。" }
 epidemics.diagram.redundant: { en: "redundant", zh: "无效" }
-epidemics.conflict.before: { en: "before, from %{time}", zh: "之前：写于 %{time}" }
-epidemics.conflict.after: { en: "after, from %{time}", zh: "之后：写于 %{time}" }
+epidemics.conflict.before: { en: "%{node} had", zh: "%{node} 原有" }
+epidemics.conflict.after: { en: "and now has", zh: "现在却是" }
 epidemics.conflict.unwritten: { en: "One timestamp of %{key} has two values", zh: "%{key} 的一个时间戳有两个值" }
 epidemics.conflict.written: { en: "written at %{time}", zh: "写于 %{time}" }
 epidemics.conflict.stored: { en: "stored by %{node}", zh: "%{node} 存储的" }
+epidemics.conflict.dated: { en: "%{value} of %{time}", zh: "%{time}的 %{value}" }
 
 # Rumour mongering
 epidemics.rumour.title: { en: "Rumour mongering", zh: "谣言传播" }

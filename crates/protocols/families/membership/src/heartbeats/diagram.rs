@@ -40,7 +40,8 @@ struct Observer<'a> {
 pub(super) fn diagram(cx: &DiagramContext<'_, Heartbeats>) -> Diagram {
     let (world, history) = (cx.world, History::new(cx));
     let config = world.config();
-    let id = cx.selected.unwrap_or_else(|| default_observer(world, &history));
+    let violator = cx.violation().and_then(|violation| violation.nodes.first().copied());
+    let id = cx.selected.or(violator).unwrap_or_else(|| default_observer(world, &history));
     let crashed = Node::default();
     let observer = Observer { world, history: &history, id, node: world.node(id).unwrap_or(&crashed) };
     let timeout = match config.detector {

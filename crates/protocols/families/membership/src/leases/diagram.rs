@@ -361,7 +361,7 @@ pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<
     let alert = |key| Alert::new(node_text(key, holder).with("token", number(lock.durable.token))).marking([holder]);
     let granted = worded("leases.conflict.granted", "leases.token");
     match violation.property {
-        properties::TOKENS_RISE => Some(alert("leases.diagram.violation.token").between(
+        properties::TOKENS_RISE => Some(alert("leases.diagram.violation.token").not_increasing(
             "leases.conflict.token",
             worded("leases.conflict.earlier", "leases.token").with("token", number(previous)),
             granted,

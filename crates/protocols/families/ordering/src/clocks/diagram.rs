@@ -201,7 +201,7 @@ pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<
             };
             let sentence = about(key).with("cause", Arg::Plain(name(cause)));
             let sentence = sentence.with("before", Arg::Plain(before)).with("after", Arg::Plain(after));
-            Some(Alert::new(sentence).marking([cause.key(), event.key()]).between(
+            Some(Alert::new(sentence).marking([cause.key(), event.key()]).not_increasing(
                 "clocks.conflict.not_later",
                 stated("clocks.conflict.cause", "before"),
                 stated("clocks.conflict.event", "after"),

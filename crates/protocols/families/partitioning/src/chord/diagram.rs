@@ -25,7 +25,9 @@ const KEYS_MAX: usize = 12;
 pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     let view = View::new(cx.world);
     let unsettled = view.unsettled();
-    let trace = Trace::pending(cx.world, cx.selected).or_else(|| Trace::last(cx.world).filter(|_| unsettled.is_none()));
+    let is_wrong = cx.violation().is_some_and(|violation| violation.property == properties::RIGHT_LOOKUPS);
+    let pending = Trace::pending(cx.world, cx.selected).filter(|_| !is_wrong);
+    let trace = pending.or_else(|| Trace::last(cx.world).filter(|_| is_wrong || unsettled.is_none()));
     let default = trace.as_ref().map(Trace::router).or(unsettled).or_else(|| nodes(cx.world).find(|id| view.has(*id)));
     let focus = cx.selected.or(default).unwrap_or(ProcessId(0));
     let key = trace.as_ref().and_then(|trace| key_at(cx, trace.position));
@@ -196,7 +198,15 @@ impl<'a> View<'a> {
         }
         let word = Text::key("chord.diagram.words.successor");
         let successor = Chip::new(word.clone()).tone(TARGET).named(word);
+        let is_outdated = |owner| self.around(trace.position).is_some_and(|(_, actual)| actual != owner);
         match trace.progress {
+            Progress::Concluded(owner) | Progress::Found(owner) if is_outdated(owner) => {
+                let text = node_text("chord.diagram.believed", trace.last_node());
+                ring.tag(
+                    owner,
+                    Chip::new(text).or_shorter(Text::key("chord.diagram.believed_briefly")).tone(Tone::Bad),
+                );
+            }
             Progress::Concluded(owner) => ring.tag(owner, successor),
             Progress::Found(owner) => ring.ties([Tie::trail(trace.last_node(), owner, TARGET).label(successor.bare())]),
             Progress::Forwarded(_) | Progress::Lost => {}

@@ -109,6 +109,8 @@ chord.diagram.hop: { en: "hop %{count}", zh: "第 %{count} 跳" }
 chord.diagram.successor: { en: "successor %{node}", zh: "后继 %{node}" }
 chord.diagram.words.finger: { en: "finger", zh: "指针" }
 chord.diagram.words.successor: { en: "successor", zh: "后继" }
+chord.diagram.believed: { en: "%{node}'s outdated successor", zh: "%{node} 过时的后继" }
+chord.diagram.believed_briefly: { en: "outdated", zh: "已过时" }
 chord.conflict.split: { en: "The ring has split", zh: "环已分裂" }
 chord.conflict.due: { en: "the successors must form", zh: "后继指针应构成" }
 chord.conflict.one_ring: { en: "one ring", zh: "一个环" }

@@ -207,7 +207,7 @@ pub(crate) fn closer_nodes<P: Protocol>(
     };
     let title = Text::key("dht.chart.closer");
     let axis = Text::key("dht.chart.hops");
-    BarChart::new(title, axis, path.iter().map(bar).collect(), world.members().into())
+    BarChart::new(title, axis, path.iter().map(bar).collect(), 1)
 }
 
 /// Returns a lookup's route for the large-cluster view. `note` gets the arguments `from`, `to`, `hops` and `nodes`, and

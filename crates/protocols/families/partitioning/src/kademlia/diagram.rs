@@ -40,7 +40,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         Message::Ping | Message::Pong => false,
         _ => flight.from == view.focus || flight.to == view.focus,
     });
-    let leaves = nodes(cx.world).map(|id| view.leaf(id)).collect();
+    let eviction = cx.violation().filter(|violation| violation.property == properties::KEEPS_THE_LIVING);
+    let evicted = eviction.and_then(|violation| violation.nodes.get(1)).filter(|id| !view.contacts().contains(id));
+    let leaf = |id| {
+        let label = Chip::new(Text::key("kademlia.conflict.gone")).tone(Tone::Bad).strong();
+        if evicted == Some(&id) && view.lookup.is_none() { view.leaf(id).distance(0, label) } else { view.leaf(id) }
+    };
+    let leaves = nodes(cx.world).map(leaf).collect();
     let mut ties: Vec<Tie> = view.trails().chain(traffic.live).collect();
     if view.lookup.is_none() {
         ties.extend(view.contacts().iter().map(|contact| Tie::pointer(view.focus, *contact, Tone::Muted)));

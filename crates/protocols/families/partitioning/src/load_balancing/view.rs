@@ -24,7 +24,7 @@ use core::cmp::Reverse;
 /// The greatest length of a queue that is not drawn as a warning.
 const QUEUE_SHORT: usize = 3;
 /// The step in which the scale of the queues' chart grows, so that it seldom changes.
-const QUEUE_SCALE: u32 = 40;
+const QUEUE_SCALE: u32 = 30;
 
 impl Render for LoadBalancing {
     const BOARD_TITLE: Option<&'static str> = Some("load-balancing.held");

@@ -102,7 +102,8 @@ impl Timeline<'_> {
         axis.add_operations(cx, &|operation| self.access(operation));
         let tone = |step: &PastStep<'_>| {
             let age = self.history.now.saturating_sub(step.record.time);
-            self.trail_tone(step).filter(|tone| age < if *tone == Tone::Muted { LOOKUP_TIME } else { TRAIL_TIME })
+            let is_recent = |tone: &Tone| age < if *tone == Tone::Muted { LOOKUP_TIME } else { TRAIL_TIME };
+            self.trail_tone(step).filter(|tone| is_recent(tone) || step.record.kind == StepKind::Lose)
         };
         axis.add_trails(&self.history, &|step| tone(step).map(Stroke::thin));
         axis.name_trails::<Message>(&self.history, &tone);
@@ -156,7 +157,15 @@ impl Timeline<'_> {
         if id == REPLICA && self.world.config().source() != REPLICA {
             return axis.lanes.state((lane, 0), Chip::from(Text::key("cache.diagram.unread")).tone(Tone::Muted));
         }
-        for (during, value) in self.changes.values[id.index()].periods(now) {
+        let values = &self.changes.values[id.index()];
+        if id == CACHE
+            && self.world.node(id).is_some()
+            && values.periods(now).all(|(during, _)| during.end < axis.window.start)
+        {
+            let text = Text::key("cache.diagram.uncached").with("key", self.key.fact().into());
+            axis.lanes.state((lane, 0), Chip::from(text).tone(Tone::Muted));
+        }
+        for (during, value) in values.periods(now) {
             let chip = self.value_chip(value);
             if during.end < now {
                 axis.lanes.span(lane, during, chip.pale());

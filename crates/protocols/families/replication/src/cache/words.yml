@@ -142,6 +142,7 @@ cache.diagram.waits: { en: "waits", zh: "等待" }
 cache.diagram.stale_words: { en: "stale", zh: "旧值" }
 cache.diagram.unread: { en: "not used for reads", zh: "不用于读取" }
 cache.diagram.nothing: { en: "nothing to remove", zh: "没有条目可删" }
+cache.diagram.uncached: { en: "%{key} is not cached", zh: "%{key} 不在缓存中" }
 cache.conflict.lost: { en: "A write of %{key} is lost", zh: "%{key} 的一次写入丢失了" }
 cache.conflict.stale: { en: "The cached %{key} stays stale", zh: "缓存中的 %{key} 一直是旧值" }
 cache.conflict.stored: { en: "%{key} in the database", zh: "数据库中的 %{key}" }

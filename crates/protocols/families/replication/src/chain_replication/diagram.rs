@@ -30,7 +30,7 @@ const SOURCE: LogSource<ChainReplication> = LogSource {
 };
 
 pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
-    let chain = chain(cx.world);
+    let chain = chain_in_use(cx.world);
     let view = View { world: cx.world, resend: resend(cx, &chain), chain };
     let mut logs = SOURCE.logs(cx, servers(cx.world.node_count()));
     logs.has_facts = true;
@@ -49,6 +49,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     );
     let (note, tone) = view.note();
     Diagram::new(logs).toned_note(note, tone)
+}
+
+/// Returns the master's chain. If the master can tell no server of it, returns the latest one that the servers have.
+fn chain_in_use(world: &World<ChainReplication>) -> Chain {
+    let running = || servers(world.node_count()).filter_map(|id| Some((id, server(world, id)?)));
+    let is_cut_off = running().all(|(id, _)| !world.network().can_reach(MASTER, id));
+    let known = running().map(|(_, server)| &server.chain).max_by_key(|chain| chain.epoch);
+    known.filter(|_| is_cut_off).cloned().unwrap_or_else(|| chain(world))
 }
 
 fn entry(world: &World<ChainReplication>, index: u32, update: &Update) -> Entry {
@@ -102,7 +110,7 @@ fn span(updates: &Range<u32>) -> String {
     }
 }
 
-/// The world, with the chain according to the master.
+/// The world, with the chain that is in use.
 struct View<'a> {
     world: &'a World<ChainReplication>,
     chain: Chain,

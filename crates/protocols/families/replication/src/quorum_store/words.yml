@@ -66,6 +66,7 @@ quorum-store.conflict.dropped_hint: { en: "%{node} drops its hint for %{owner} t
 quorum-store.conflict.hint: { en: "the dropped hint", zh: "被丢弃的提示" }
 quorum-store.conflict.false_sibling: { en: "%{node} keeps an overwritten value of %{key}", zh: "%{node} 保留了 %{key} 已被覆盖的值" }
 quorum-store.conflict.current: { en: "current", zh: "当前的值" }
+quorum-store.conflict.older: { en: "an older %{version}", zh: "更旧的 %{version}" }
 
 # Message descriptions
 quorum-store.says.write: { en: "Asks a replica to store a value.", zh: "协调者请求副本存储一个值。" }

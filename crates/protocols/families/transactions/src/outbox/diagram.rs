@@ -88,11 +88,14 @@ pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<
         }
         properties::APPLIED_ONCE => {
             let event = findings.last_reapplied?;
-            Alert::new(event_text("outbox.violation.reapplied", event)).marking([anchor(APPLIED, event, 1)]).between(
-                "outbox.conflict.reapplied",
-                shown("outbox.conflict.applied", event),
-                shown("outbox.conflict.applied_again", event),
-            )
+            Alert::new(event_text("outbox.violation.reapplied", event))
+                .marking([0, 1].map(|copy| anchor(APPLIED, event, copy)))
+                .contrasting([anchor(DATABASE_ROWS, event, 0)])
+                .between(
+                    "outbox.conflict.reapplied",
+                    worded("outbox.conflict.committed", "conflict.once"),
+                    worded("outbox.conflict.applied", "conflict.twice"),
+                )
         }
         _ => {
             let properties::Reversal { older, newer } = findings.last_reversal?;

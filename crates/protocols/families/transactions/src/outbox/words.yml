@@ -199,10 +199,10 @@ outbox.conflict.unpublished: { en: "never published", zh: "永远不会发布" }
 outbox.conflict.lost: { en: "An event is lost", zh: "一个事件丢失了" }
 outbox.conflict.phantom: { en: "An event reports a change that never happens", zh: "事件报告了从未发生的变更" }
 outbox.conflict.uncommitted: { en: "never committed", zh: "永远不会提交" }
-outbox.conflict.reapplied: { en: "An event is applied twice", zh: "一个事件被应用了两次" }
-outbox.conflict.applied: { en: "applied", zh: "已应用" }
-outbox.conflict.applied_again: { en: "applied again", zh: "再次应用" }
+outbox.conflict.reapplied: { en: "The event %{event} is applied twice", zh: "事件 %{event} 被应用了两次" }
+outbox.conflict.applied: { en: "applied by the consumer", zh: "被消费者应用" }
 outbox.conflict.reversed: { en: "The consumer ends with an older value", zh: "消费者最终得到了较旧的值" }
 outbox.conflict.database: { en: "in the database", zh: "在数据库中" }
 outbox.conflict.broker: { en: "at the broker", zh: "在消息代理上" }
 outbox.conflict.consumer: { en: "at the consumer", zh: "在消费者处" }
+outbox.conflict.committed: { en: "committed in db", zh: "在数据库中提交" }

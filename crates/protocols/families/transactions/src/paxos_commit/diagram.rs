@@ -8,8 +8,8 @@ use super::roles::Roles;
 use super::view::ballot_text;
 use super::{MANAGER, PaxosCommit, properties};
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, Phase, State, coordinator, decision_in, decision_label, evidence, seat, work_label,
-    worked_label,
+    CommitDiagram, Doubt, Focus, Phase, State, bare_label, coordinator, decision_in, decision_label, evidence, seat,
+    work_label, worked_label,
 };
 use crate::atomic_commit::{Outcome, TxnId};
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
@@ -204,7 +204,7 @@ pub(super) fn message_label(world: &World<PaxosCommit>, message: &Message) -> Te
         Message::Earlier { .. }
         | Message::BeginCommit { vote: None, .. }
         | Message::Prepare { .. }
-        | Message::DecisionReq { .. } => Text::plain(name),
+        | Message::DecisionReq { .. } => bare_label(world, name, PaxosCommit::txn_of(message)),
         Message::BeginCommit { vote: Some(vote), .. } => named_text(name, Text::key(vote.word())),
         Message::Phase1a { ballot, .. } | Message::Nack { promised: ballot, .. } => {
             named_text(name, count_badge("transaction.diagram.ballot", ballot.round))

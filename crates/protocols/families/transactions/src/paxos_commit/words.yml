@@ -396,9 +396,7 @@ paxos-commit.partition.say.takes-over:
 paxos-commit.partition.say.decided:
   en: "a2 and a3 form a majority, so the transaction commits and a2 responds to the client. tm still does not know the outcome."
   zh: "a2 和 a3 构成多数派，事务提交，由 a2 响应客户端。tm 仍不知道结果。"
-paxos-commit.partition.say.healed:
-  en: "After the partition heals, tm requests promises again and receives the outcome instead."
-  zh: "分区恢复后，tm 再次请求承诺，直接收到了事务结果。"
+paxos-commit.partition.say.healed: { en: "Reconnected, tm requests promises again and receives the outcome instead.", zh: "恢复连接后，tm 再次请求承诺，直接收到了事务结果。" }
 
 # Scenario: Tolerating two failures (F = 2)
 paxos-commit.two-faults.title: { en: "Tolerating two failures (F = 2)", zh: "容忍两个故障（F = 2）" }

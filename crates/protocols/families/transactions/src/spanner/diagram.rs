@@ -8,7 +8,7 @@ use super::{MASTER, Spanner, properties, why};
 use consistory_kernel::{MS, ProcessId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::why::{names, nodes};
 use consistory_protocol_api::diagram::{DiagramContext, PastOperation, PastStep};
-use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
+use consistory_protocol_api::internal::conflict::{Contradiction, Fact, fact, stated, worded};
 use consistory_protocol_api::internal::timeline_diagram::{
     Access, History, TimeAxis, aged, lanes_diagram, message_name, minor_messages,
 };
@@ -50,7 +50,7 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
         Alert::new(sentence).marking(violation.nodes.iter().copied())
     };
     Some(match violation.property {
-        properties::EXTERNAL_CONSISTENCY => alert("spanner.violation.order").between(
+        properties::EXTERNAL_CONSISTENCY => alert("spanner.violation.order").not_increasing(
             "spanner.conflict.order",
             stated("spanner.conflict.committed", "second"),
             stated("spanner.conflict.timestamp", "first"),
@@ -68,18 +68,24 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
         properties::TRUE_TIME => alert("spanner.violation.clock").between(
             "spanner.conflict.clock",
             fact("spanner.diagram.true_time", Arg::Time(violation.time)),
-            if violation.time < first {
-                stated("spanner.conflict.earliest", "first")
-            } else {
-                stated("spanner.conflict.latest", "second")
-            },
+            missed_bound(violation.time, first..second),
         ),
-        _ => alert("spanner.violation.read").between(
+        _ => alert("spanner.violation.read").not_increasing(
             "spanner.conflict.read",
             stated("spanner.conflict.version", "second"),
             stated("spanner.conflict.missed", "first"),
         ),
     })
+}
+
+/// Returns the end of a clock's interval that the true `time` has passed. A difference that no time shows is put in words.
+fn missed_bound(time: Time, interval: Range<Time>) -> Fact {
+    let (heading, bound, nearly) = if time < interval.start {
+        ("spanner.conflict.earliest", interval.start, "spanner.conflict.later")
+    } else {
+        ("spanner.conflict.latest", interval.end, "spanner.conflict.earlier")
+    };
+    if bound.abs_diff(time) < MS / 10 { worded(heading, nearly) } else { fact(heading, Arg::Time(bound)) }
 }
 
 /// Draws the first client above the servers, and the other clients and the time master below them.
@@ -182,7 +188,12 @@ fn is_waiting(node: &Node) -> bool {
 /// Returns what a server makes others wait for.
 fn state(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     if !node.reads.waiting.is_empty() {
-        return Some(Chip::new(stamped("spanner.diagram.safe", node.store.safe_time())).strong());
+        let time = node.store.safe_time();
+        return Some(
+            Chip::new(stamped("spanner.diagram.unsafe", time))
+                .or_shorter(stamped("spanner.diagram.safe", time))
+                .strong(),
+        );
     }
     let locks = node.leader.iter().flat_map(|leader| leader.locks.iter());
     let holders: Vec<ProcessId> =
@@ -232,7 +243,9 @@ fn draw_phases(axis: &mut TimeAxis, world: &World<Spanner>, now: Time, client: P
     let Some(changes) = world.monitor().statistics.0.phases.get(&client) else { return };
     for (change, end) in changes.iter().zip(changes.iter().skip(1).map(|next| next.time).chain([now])) {
         if let Some((lane, chip)) = axis.lanes.lane_of(change.server).zip(phase_chip(change.phase)) {
-            axis.span(lane, change.time..end, aged(chip, end, now));
+            // Solid grey is the colour of a crash.
+            let chip = if matches!(change.phase, Phase::CommitWait(_)) { aged(chip, end, now) } else { chip.pale() };
+            axis.span(lane, change.time..end, chip);
         }
     }
 }

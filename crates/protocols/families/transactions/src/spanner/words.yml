@@ -162,6 +162,7 @@ spanner.diagram.timestamp: { en: "s = %{time}", zh: "s = %{time}" }
 spanner.diagram.read_at: { en: "read at %{time}", zh: "读时间戳 %{time}" }
 spanner.diagram.clock: { en: "clock", zh: "时钟" }
 spanner.diagram.seconds: { en: "%{count} s", zh: "%{count} 秒" }
+spanner.diagram.unsafe: { en: "read waits: safe only up to %{time}", zh: "读在等待：安全时间只到 %{time}" }
 spanner.conflict.order: { en: "A later transaction has an earlier timestamp", zh: "较晚的事务得到了较早的时间戳" }
 spanner.conflict.committed: { en: "an earlier commit has", zh: "先前的提交" }
 spanner.conflict.timestamp: { en: "then %{subject} gets", zh: "之后 %{subject} 得到" }
@@ -177,6 +178,8 @@ spanner.conflict.latest: { en: "latest, by %{subject}", zh: "%{subject} 认为�
 spanner.conflict.read: { en: "A read of %{subject} misses a version", zh: "对 %{subject} 的读取错过了一个版本" }
 spanner.conflict.version: { en: "%{subject} has a version at", zh: "%{subject} 有一个版本位于" }
 spanner.conflict.missed: { en: "missed by the read at", zh: "错过它的读取位于" }
+spanner.conflict.later: { en: "slightly later", zh: "稍晚" }
+spanner.conflict.earlier: { en: "slightly earlier", zh: "稍早" }
 
 # Commit wait
 spanner.commit-wait.title: { en: "Commit wait", zh: "提交等待" }

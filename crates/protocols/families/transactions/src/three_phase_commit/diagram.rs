@@ -7,7 +7,7 @@ use super::notes;
 use super::record::Record;
 use super::view::stage_key;
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, Phase, State, decision_label, seat, work_label, worked_label,
+    CommitDiagram, Doubt, Focus, Phase, State, bare_label, decision_label, seat, work_label, worked_label,
 };
 use crate::atomic_commit::{Outcome, TxnId, Vote};
 use consistory_kernel::{NodeSet, ProcessId, World};
@@ -135,7 +135,7 @@ fn last_to_fail(focus: &Focus<'_, ThreePhaseCommit>, id: ProcessId) -> Option<No
     Some(ups.fold(focus.part(id)?.up, |common, up| common & up) - reachable)
 }
 
-pub(super) fn message_label(message: &Message) -> Text {
+pub(super) fn message_label(world: &World<ThreePhaseCommit>, message: &Message) -> Text {
     let name = message.look().name;
     match message {
         Message::Work { actions, .. } => work_label(actions),
@@ -149,6 +149,6 @@ pub(super) fn message_label(message: &Message) -> Text {
         | Message::Ack { .. }
         | Message::Elected { .. }
         | Message::StateReq { .. }
-        | Message::DecisionReq { .. } => Text::plain(name),
+        | Message::DecisionReq { .. } => bare_label(world, name, Some(message.txn())),
     }
 }

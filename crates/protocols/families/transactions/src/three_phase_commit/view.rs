@@ -25,8 +25,8 @@ impl Render for ThreePhaseCommit {
         view::card(world, id, node, role(id, node), dots(id, node))
     }
 
-    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        Some(diagram::message_label(message))
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(world, message))
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

@@ -5,7 +5,7 @@ use super::notes;
 use super::record::Record;
 use super::{Begin, COORDINATOR, Presume, TwoPhaseCommit};
 use crate::atomic_commit::diagram::{
-    CommitDiagram, Doubt, Focus, Phase, State, decision_in, decision_label, work_label, worked_label,
+    CommitDiagram, Doubt, Focus, Phase, State, bare_label, decision_in, decision_label, work_label, worked_label,
 };
 use crate::atomic_commit::notes::ASKS;
 use crate::atomic_commit::{Outcome, TxnId, Vote};
@@ -112,7 +112,7 @@ fn help(focus: &Focus<'_, TwoPhaseCommit>, id: ProcessId) -> Option<Doubt> {
     Some(Doubt::passing(Text::key("two-phase-commit.diagram.unvoted_peer").with("node", Arg::Process(peer))))
 }
 
-pub(super) fn message_label(message: &Message) -> Text {
+pub(super) fn message_label(world: &World<TwoPhaseCommit>, message: &Message) -> Text {
     let name = message.look().name;
     match message {
         Message::Work { actions, .. } => work_label(actions),
@@ -126,6 +126,6 @@ pub(super) fn message_label(message: &Message) -> Text {
         | Message::VoteReq { .. }
         | Message::Ack { .. }
         | Message::Uncertain { .. }
-        | Message::DecisionReq { .. } => Text::plain(name),
+        | Message::DecisionReq { .. } => bare_label(world, name, message.txn()),
     }
 }

@@ -26,8 +26,8 @@ impl Render for TwoPhaseCommit {
         view::card(world, id, node, role(world, id, node), dots(node))
     }
 
-    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        Some(diagram::message_label(message))
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(world, message))
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

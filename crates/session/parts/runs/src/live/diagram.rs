@@ -5,7 +5,7 @@ use consistory_kernel::{AnyWorld, BranchId, ProcessId, StepId, Violation};
 use consistory_protocol_api::Recording;
 use consistory_protocol_api::diagram::is_acted_on_after;
 use consistory_resources::gallery::opens_as_ring;
-use consistory_scene::diagram::{Alert, Arrangement, ClientQueue, Diagram};
+use consistory_scene::diagram::{Alert, AlertAge, Arrangement, ClientQueue, Diagram};
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
@@ -66,8 +66,25 @@ impl DiagramCache {
             self.alert = Some((key, alert(timeline, violation)));
         }
         let alert = self.alert.as_ref()?.1.clone()?;
-        Some(if is_acted_on_after(timeline, violation.step) { alert.outdated() } else { alert })
+        Some(alert.aged(age(timeline, violation)))
     }
+}
+
+fn age(timeline: &Recording, violation: &Violation) -> AlertAge {
+    if is_acted_on_after(timeline, violation.step) {
+        return AlertAge::Outdated;
+    }
+    let later = (violation.step.0 + 1..timeline.world().steps().0).filter_map(|step| timeline.record(StepId(step)));
+    let mut age = AlertAge::Current;
+    for record in later {
+        if record.time > violation.time {
+            return AlertAge::Earlier;
+        }
+        if violation.nodes.contains(&record.actor) {
+            age = AlertAge::Superseded;
+        }
+    }
+    age
 }
 
 /// Returns what waits at each busy client.

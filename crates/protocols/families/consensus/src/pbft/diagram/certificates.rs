@@ -39,6 +39,10 @@ impl Focus<'_> {
     }
 
     fn seats(&self, id: ProcessId, column: Column, signers: NodeSet, tone: Tone) -> Option<LaneEvent> {
+        // A crashed replica collects nothing.
+        if id.0 < self.world.node_count() && self.world.node(id).is_none() {
+            return None;
+        }
         let [prepares, commits] = votes_needed(self.world);
         let quorum = quorum(self.world.node_count());
         let (needed, complete) = match column {

@@ -118,10 +118,12 @@ fn stored(table: &Table, index: u32) -> Option<&Entry> {
 /// Returns an entry's values, in red if they fail their checksum.
 fn content_tile(entry: &Entry, tone: Tone) -> Chip {
     let text = entry.versions.text();
-    // Replicas of an entry differ in its values, so a narrow tile leaves out the keys.
-    let values: Vec<&str> = text.split(' ').map(|key| key.rsplit('=').next().unwrap_or(key)).collect();
-    let values = values.join(" ");
-    let short = if values.len() <= SHORT_LENGTH { values } else { shortened(&values, SHORT_LENGTH - 1) };
+    // Replicas of an entry differ in its latest write, so a narrow tile keeps that.
+    let more = if entry.versions.assignments().count() > 1 { "+" } else { "" };
+    let latest = entry.versions.0.iter().max_by_key(|version| version.time);
+    let forms = latest.map(|latest| [format!("{more}{}={}", latest.key, latest.value), latest.value.to_string()]);
+    let short = forms.into_iter().flatten().find(|form| form.len() <= SHORT_LENGTH);
+    let short = short.unwrap_or_else(|| shortened(&text, SHORT_LENGTH - 2));
     let tile = Chip::plain(&text).or_shorter(Text::plain(short));
     if entry.is_intact() {
         tile.tone(tone)

@@ -6,7 +6,7 @@ use crate::quorum_store::op::{Op, content, contents, values};
 use crate::quorum_store::properties::{self, Evidence};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::why::{node_text, number};
-use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
+use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::internal::log_evidence::{ACKNOWLEDGED, STALE_READ};
 use consistory_scene::Arg;
 use consistory_scene::diagram::{Alert, Replica};
@@ -39,9 +39,11 @@ pub(in crate::quorum_store) fn violation(world: &World<QuorumStore>, violation: 
                 ),
             }
         }
-        properties::COPIES_GROW => Alert::new(about("quorum-store.diagram.went_back"))
-            .marking([Replica::value_key(id)])
-            .between("conflict.went_back", fact("conflict.before", due), fact("conflict.after", stored_at(id))),
+        properties::COPIES_GROW => {
+            let older = worded("conflict.after", "quorum-store.conflict.older").with("version", stored_at(id));
+            let alert = Alert::new(about("quorum-store.diagram.went_back")).marking([Replica::value_key(id)]);
+            alert.between("conflict.went_back", fact("conflict.before", due), older)
+        }
         properties::HINTS_ARRIVE => {
             let (_, owner) = node.last.hinted?;
             let alert = Alert::new(about("quorum-store.diagram.dropped_hint").with("owner", Arg::Process(owner)));

@@ -55,7 +55,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
                 }
             }
         }
-        draw_requests(&mut lanes, cx, past.now, &|moment| axis.at(moment));
+        draw_requests(&mut lanes, cx, self.operation(cx).as_ref(), past.now, &|moment| axis.at(moment));
         draw_messages(&mut lanes, &past, &axis, ballot);
         name_periods(&mut lanes, &past, &axis, if doubt.is_some() { past.now } else { Moment::default() });
         if let Some(bracket) = quorum {
@@ -67,7 +67,10 @@ impl<P: CommitDiagram> Focus<'_, P> {
         lanes.follow(axis.at(past.now), Text::key("diagram.now"));
         let diagram = lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(minor_messages(cx, &|_| false));
         let others = past.transfers.iter().filter(is_other).map(|own| own.id);
-        let mut diagram = cx.following(diagram.unrelated(others), self.operation(cx), &[]);
+        // The requests of one client follow each other on its lane, where they need no further label.
+        let is_waiting = |id| self.world.client(id).is_some_and(|client| client.pending.is_some());
+        let has_rival = |own: &PastOperation<'_, P>| cx.clients().any(|id| id != own.client && is_waiting(id));
+        let mut diagram = cx.following(diagram.unrelated(others), self.operation(cx).filter(has_rival), &[]);
         let is_old_crash = |change: &Change| {
             change.state == Some(State::Crashed)
                 && (OUTAGE_MIN..OUTAGE_WINDOW).contains(&duration(&(change.at..past.now)))
@@ -92,7 +95,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             axis.lanes.close_up(lane);
             self.draw_states(&mut axis.lanes, id, past, &|moment| moment.time);
         }
-        draw_requests(&mut axis.lanes, cx, past.now, &|moment| moment.time);
+        draw_requests(&mut axis.lanes, cx, None, past.now, &|moment| moment.time);
         axis.add_flights(self.world);
         for partition in &past.partitions {
             axis.lanes.partition(partition.on_axis(&|_, time| time));
@@ -220,18 +223,27 @@ impl<P: CommitDiagram> Focus<'_, P> {
     }
 }
 
-/// Draws each client's last transaction, followed by its result.
-fn draw_requests<P: CommitDiagram>(lanes: &mut Lanes, cx: &DiagramContext<'_, P>, now: Moment, position: Scale<'_>) {
+/// Draws each client's last transaction with its result, and the `followed` one if that is an earlier one.
+fn draw_requests<P: CommitDiagram>(
+    lanes: &mut Lanes,
+    cx: &DiagramContext<'_, P>,
+    followed: Option<&PastOperation<'_, P>>,
+    now: Moment,
+    position: Scale<'_>,
+) {
     for client in cx.clients() {
         let Some(lane) = lanes.lane_of(client) else { continue };
         lanes.close_up(lane + 1);
         let Some(last) = cx.operations().find(|operation| operation.client == client) else { continue };
-        let end = position(last.ended_at.map_or(now, Moment::first));
-        let chip = Chip::new(last.op.caption()).or_shorter(last.op.label()).tone(Tone::Client);
-        let chip = if last.reply.is_some() { chip.pale() } else { chip.dashed() };
-        lanes.span(lane, position(Moment::first(last.invoked_at))..end, chip);
+        let end = |operation: &PastOperation<'_, P>| position(operation.ended_at.map_or(now, Moment::first));
+        let earlier = followed.into_iter().filter(|own| own.client == client && own.serial != last.serial);
+        for operation in earlier.chain([&last]) {
+            let chip = Chip::new(operation.op.caption()).or_shorter(operation.op.label()).tone(Tone::Client);
+            let chip = if operation.reply.is_some() { chip.pale() } else { chip.dashed() };
+            lanes.span(lane, position(Moment::first(operation.invoked_at))..end(operation), chip);
+        }
         if let Some(reply) = last.reply {
-            lanes.state((lane, end), Chip::from(last.op.response_label(reply)).tone(Tone::Client).strong());
+            lanes.state((lane, end(&last)), Chip::from(last.op.response_label(reply)).tone(Tone::Client).strong());
         }
     }
 }
@@ -256,7 +268,7 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot: Option<Mom
         let is_old = is_crowded && transfer.is_in(Phase::Execution)
             || transfer.is_in(Phase::Accepting) && crash.is_some_and(|crash| transfer.end < crash.at)
             || ballot.is_some_and(is_over);
-        if transfer.ending.is_none() || !transfer.origin.is_followed || is_old {
+        if transfer.ending.is_none() || !(transfer.origin.is_followed || transfer.fails_client()) || is_old {
             continue;
         }
         if let Some(loss) = transfer.loss {

@@ -20,7 +20,7 @@ use super::placement::Placement;
 use super::site::{LogRecord, UndecidedTxn};
 use super::view::{CommitView, log_of};
 use super::{Outcome, TxnId, Vote};
-use consistory_kernel::{NodeSet, ProcessId, World};
+use consistory_kernel::{AnyWorld, NodeSet, ProcessId, World};
 use consistory_protocol_api::Render;
 use consistory_protocol_api::blocks::labels::{named_list, named_text};
 use consistory_protocol_api::blocks::why::{alive, nodes, obstacle};
@@ -227,6 +227,14 @@ pub(crate) fn worked_label(reads: Option<&[Option<i64>]>) -> Text {
         Some([]) => Text::plain("WorkDone"),
         Some(reads) => named_list("WorkDone:", reads.iter().map(|read| values_text(&[*read]))),
     }
+}
+
+/// Labels a message that has only its name and its transaction. Of several clients, it names the one whose transaction that is.
+pub(crate) fn bare_label(world: &AnyWorld, name: &'static str, txn: Option<TxnId>) -> Text {
+    let has_several = world.process_ids().count() > usize::from(world.node_count()) + 1;
+    let Some(txn) = txn.filter(|_| has_several) else { return Text::plain(name) };
+    let label = Text::key("transaction.diagram.message_of");
+    label.with("name", Arg::Plain(name.to_owned())).with("client", Arg::Process(txn.client))
 }
 
 /// Labels the announcement of a decision.

@@ -81,12 +81,17 @@ pub(super) struct Transfer {
 }
 
 impl Transfer {
+    /// Returns whether it is a lost request or response, which explains why its client waits.
+    pub(super) fn fails_client(&self) -> bool {
+        self.kind.is_none() && self.ending == Some(StepKind::Lose)
+    }
+
     pub(super) fn is_in(&self, phase: Phase) -> bool {
         self.kind.is_some_and(|kind| kind.phase == phase)
     }
 }
 
-/// What has happened since the followed transaction began.
+/// What has happened since the followed transaction began, and the faults that it began under.
 #[derive(Default)]
 pub(super) struct Past {
     pub(super) changes: Map<ProcessId, Vec<Change>>,
@@ -107,12 +112,14 @@ impl Past {
         let name = focus.txn.map(TxnId::fact);
         let is_start = |note: PastNote<'_>| note.key == notes::EXECUTES && note.fact("txn") == name;
         let request = cx.steps().take(STEPS_MAX).find(|step| step.notes().any(is_start)).map(|step| step.record.cause);
-        let steps: Vec<_> = cx.steps().take(STEPS_MAX).take_while(|step| Some(step.id) >= request).collect();
         let mut past = Self { partitions: cx.partitions(), ..Self::default() };
+        let mut steps: Vec<_> = cx.steps().take(STEPS_MAX).take_while(|step| Some(step.id) >= request).collect();
+        steps.extend(request.into_iter().flat_map(|request| lasting_faults(cx, &past.partitions, request)));
         for step in steps.iter().rev() {
             past.add_step(focus, *step, name);
         }
-        let start = past.origins.values().next().map(|origin| origin.at).unwrap_or_default();
+        let start = request.and_then(|request| past.origins.get(&request)).or(past.origins.values().next());
+        let start = start.map(|origin| origin.at).unwrap_or_default();
         for id in nodes(cx.world) {
             past.reconcile(focus, id, start);
         }
@@ -247,7 +254,9 @@ impl Past {
                 && delivered.contains(&round(own))
                 && self.state_at(MANAGER, own.origin.at) == Some(State::Crashed)
         };
-        let is_kept = |own: &Transfer| own.end.time == self.now.time || own.origin.is_followed && !is_futile(own);
+        let is_kept = |own: &Transfer| {
+            own.end.time == self.now.time || own.fails_client() || own.origin.is_followed && !is_futile(own)
+        };
         self.transfers = self.transfers.iter().copied().filter(is_kept).collect();
     }
 
@@ -328,6 +337,27 @@ impl Past {
     pub(super) fn state(&self, id: ProcessId) -> Option<State> {
         self.changes.get(&id)?.last()?.state
     }
+}
+
+/// Returns the steps that began the crashes and the partition which lasted until a step, the latest first.
+fn lasting_faults<'a, P: CommitDiagram>(
+    cx: &DiagramContext<'a, P>,
+    partitions: &[PastPartition],
+    until: StepId,
+) -> Vec<PastStep<'a>> {
+    let mut seen = NodeSet::EMPTY;
+    let is_lasting = |note: &PastNote<'_>| {
+        let is_latest = (is_crash(note.key) || note.key == RESTARTED) && !seen.contains(note.actor());
+        if is_latest {
+            seen.insert(note.actor());
+        }
+        let began = |partition: &PastPartition| {
+            partition.start.0 == note.step.id && partition.end.is_none_or(|(end, _)| end > until)
+        };
+        is_latest && is_crash(note.key) || note.key == PARTITIONED && partitions.iter().any(began)
+    };
+    let earlier = cx.steps().take(STEPS_MAX).skip_while(|step| step.id >= until).flat_map(PastStep::notes);
+    earlier.filter(is_lasting).map(|note| note.step).collect()
 }
 
 /// Returns the decision that a note reports.

@@ -24,7 +24,8 @@ impl RandomPlay {
     /// Opens one of the scenarios, at one of its steps or at its end.
     pub(crate) fn new(scenarios: &[&GalleryItem], seed: u64) -> Self {
         let mut rng = Chooser::seeded(seed);
-        let mut session = open_listed(*pick(&mut rng, scenarios)).session;
+        let scenario = *pick(&mut rng, scenarios);
+        let mut session = open_listed(scenario).session;
         let steps = session.story().lines.into_iter().map(|line| line.time);
         let times: Vec<Time> = steps.chain([session.timeline_outline().until]).collect();
         seek(&mut session, *pick(&mut rng, &times));

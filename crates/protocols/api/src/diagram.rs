@@ -9,7 +9,7 @@ use consistory_kernel::{
 };
 use consistory_kernel::{ClientState, Violation};
 use consistory_scene::diagram::{Diagram, LanePartition};
-use consistory_scene::{Loss, separates};
+use consistory_scene::{Arg, Loss, Text, separates};
 
 /// How many steps and operation events a diagram can look back. This bounds its cost in a long run.
 const LOOK_BACK: usize = 4_000;
@@ -98,7 +98,11 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
             };
             self.world.client(id).is_some_and(|client| client.pending.is_some() && is_other(client))
         };
-        if self.clients().any(is_hidden) { diagram.following(followed.client, followed.op.caption()) } else { diagram }
+        let mut name = followed.op.caption();
+        if followed.ended_at.is_some() {
+            name = Text::key("figure.ended-request").with("operation", Arg::Text(Box::new(name)));
+        }
+        if self.clients().any(is_hidden) { diagram.following(followed.client, name) } else { diagram }
     }
 
     /// Returns the world just before a step. This takes a replay from a keyframe.

@@ -315,8 +315,8 @@ figure.queued: { en: "+%{count} queued", zh: "+%{count} 排队中" }
 figure.queued-briefly: { en: "+%{count}", zh: "+%{count}" }
 figure.attempt: { en: "attempt %{attempt}", zh: "第 %{attempt} 次尝试" }
 figure.attempt-queued: { en: "attempt %{attempt}, +%{count} queued", zh: "第 %{attempt} 次尝试，+%{count} 排队中" }
-figure.following: { en: "shown: %{operation}", zh: "图中所示：%{operation}" }
-figure.followed: { en: "shown", zh: "图中所示" }
+figure.following: { en: "figure follows %{operation}", zh: "图中跟踪：%{operation}" }
+figure.followed: { en: "followed", zh: "图中跟踪" }
 figure.untold: { en: "unaware of commit", zh: "尚不知已提交" }
 figure.discarded: { en: "discarded", zh: "已作废" }
 figure.conflicts: { en: "conflicts", zh: "冲突" }
@@ -327,6 +327,8 @@ figure.open-clients: { en: "clients reach both sides", zh: "客户端可访问�
 figure.earlier: { en: "Earlier: %{subject}", zh: "此前：%{subject}" }
 figure.partition-current: { en: "partition", zh: "分区" }
 figure.cut-off: { en: "%{members} cut off", zh: "%{members} 被隔开" }
+figure.at-time: { en: "At %{time}: %{subject}", zh: "%{time}时：%{subject}" }
+figure.ended-request: { en: "the earlier %{operation}", zh: "先前的 %{operation}" }
 conflict.broken_promise: { en: "%{node} breaks its promise", zh: "%{node} 违背了承诺" }
 conflict.promised: { en: "promised nothing below", zh: "承诺的最低编号" }
 conflict.took_part: { en: "then took part in", zh: "之后却参与了" }

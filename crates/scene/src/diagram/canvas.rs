@@ -4,7 +4,7 @@ use super::gestures::LaneControl;
 use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
 use super::{Alert, Anchor, Chip, Diagram};
-use crate::graphics::scale::{height, line, radius, space};
+use crate::graphics::scale::{breakpoint, height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary};
 use crate::layout::Point;
 use crate::step::Step;
@@ -448,7 +448,9 @@ impl<'a> Canvas<'a> {
         let is_open = |id: &ProcessId| scene.groups.iter().all(|group| !group.contains(id));
         let open: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).filter(is_open).collect();
         let has_line = !scene.groups.is_empty() && self.routing.past.lanes.is_empty();
-        if !has_line || open.len() < scene.clients.len() || !self.step.caption().is_empty() {
+        // In a narrow view, the messages of a client go around its side, unless they travel between rows.
+        let has_room = self.view.width >= breakpoint::WIDE || self.routing.columns.is_some();
+        if !has_line || !has_room || open.len() < scene.clients.len() || !self.step.caption().is_empty() {
             return;
         }
         let label = Chip::from(Text::key("figure.open-clients")).tone(Tone::Muted);
@@ -456,10 +458,7 @@ impl<'a> Canvas<'a> {
         let beside = |client: Rect| {
             [-1.0, 1.0].map(|side| client.centre.moved(side * (client.width.midpoint(width) + space::M), 0.0))
         };
-        // The messages of a client that is close to a card go around its side.
-        let cards: Vec<Rect> = scene.cards.iter().filter_map(|card| self.card(card.id)).collect();
-        let clients = open.iter().filter_map(|id| self.card(*id));
-        let centres = clients.filter(|client| client.is_clear_of(&cards, height::LINE)).flat_map(beside).collect();
+        let centres = open.iter().filter_map(|id| self.card(*id)).flat_map(beside).collect();
         self.float("open-clients", label, centres, false);
     }
 

@@ -1,5 +1,6 @@
 //! [`Conflict`]: the two facts of a violation, side by side above a diagram.
 
+use super::AlertAge;
 use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
 use crate::graphics::scale::{breakpoint, font_size, height, line, radius, space};
@@ -155,11 +156,15 @@ impl Conflict {
     }
 
     /// Returns its subject. That of an earlier state says so, if there is room.
-    fn subject(&self, canvas: &Canvas<'_>, is_current: bool, width: f64) -> String {
-        let earlier = Text::key("figure.earlier").with("subject", Arg::Text(Box::new(self.subject.clone())));
-        let earlier = canvas.translate(&earlier);
-        let fits = Font::HEADING.shrunk_to_fit(&earlier, width).width(&earlier) <= width;
-        if is_current || !fits { canvas.translate(&self.subject) } else { earlier }
+    fn subject(&self, canvas: &Canvas<'_>, width: f64) -> String {
+        let subject = canvas.translate(&self.subject);
+        let Some(alert) = canvas.alert().filter(|alert| alert.age != AlertAge::Current) else { return subject };
+        let dated = match alert.sentence().arg("time").filter(|_| alert.age == AlertAge::Earlier) {
+            Some(time) => Text::key("figure.at-time").with("time", time.clone()),
+            None => Text::key("figure.earlier"),
+        };
+        let dated = canvas.translate(&dated.with("subject", Arg::Plain(subject.clone())));
+        if Font::HEADING.shrunk_to_fit(&dated, width).width(&dated) <= width { dated } else { subject }
     }
 
     /// Returns the height that it takes in a view.
@@ -187,14 +192,14 @@ impl Conflict {
     }
 
     /// Draws it in an area of [its height](Self::height) in `view`.
-    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, area: Rect, view: Rect, is_current: bool) {
+    pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, area: Rect, view: Rect) {
         let lines = self.lines(&canvas.sizing, view);
         let red = Ink::Tone(Tone::Bad);
         let mut item = Item::new("conflict", area);
         for (part, rect) in Self::parts(lines).down(area) {
             match part {
                 Part::Subject => {
-                    let subject = self.subject(canvas, is_current, rect.width);
+                    let subject = self.subject(canvas, rect.width);
                     let font = Font::HEADING.shrunk_to_fit(&subject, rect.width);
                     item.write_centred(canvas.fitted(&subject, font, rect.width), rect.centre, font, red);
                     canvas.describe(subject);

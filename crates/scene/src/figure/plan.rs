@@ -207,11 +207,10 @@ impl<'a> Plan<'a> {
         canvas.routing.receding.clone_from(&diagram.receding);
         canvas.routing.unrelated.clone_from(&diagram.unrelated);
         let age = diagram.alert.as_ref().map(|alert| alert.age);
-        let is_current = age == Some(AlertAge::Current);
-        canvas.routing.is_at_violation = is_current || age == Some(AlertAge::Superseded);
+        canvas.routing.is_at_violation = matches!(age, Some(AlertAge::Current | AlertAge::Superseded));
         if let Some(conflict) = diagram.conflict().filter(|_| self.conflict.height > 0.0) {
             match self.viewport.conflict {
-                ConflictForm::Whole => conflict.paint(&mut canvas, self.conflict, self.viewport.unscaled(), is_current),
+                ConflictForm::Whole => conflict.paint(&mut canvas, self.conflict, self.viewport.unscaled()),
                 ConflictForm::OneLine => conflict.paint_line(&mut canvas, self.conflict),
             }
         }

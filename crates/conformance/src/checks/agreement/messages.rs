@@ -38,19 +38,20 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> De
         // A message between processes of which one has no lane is not on the time axis.
         let has_line =
             !line.is_empty() && [flight.from, flight.to].iter().all(|id| lanes.is_empty() || lanes.contains(id));
+        let ends_elsewhere = matches!(own.fate, Fate::Held { .. } | Fate::Doomed { wall: false, .. });
         let defect = match (own.fate, track.cross()) {
-            (Fate::Held { .. }, _) => continue,
             (Fate::Doomed { .. }, None) => "a message that will be lost has no cross",
             (Fate::Travelling, None) if is_separated => "a message passes the partition",
-            (Fate::Doomed { wall: false, .. }, Some(_)) | (Fate::Travelling, None) => continue,
-            (_, Some(cross)) if is_separated && has_line && !is_on_line(cross) => "a stopped message misses the line",
+            (_, Some(cross)) if !ends_elsewhere && is_separated && has_line && !is_on_line(cross) => {
+                "a stopped message misses the line"
+            }
             (Fate::Travelling, Some(_)) if !is_down && world.network().can_reach(flight.from, flight.to) => {
                 "a message that will arrive has a cross"
             }
             (Fate::Travelling, Some(cross)) if !is_separated && is_down && is_near_sender(track, cross) => {
                 "a message to a crashed node ends near its sender"
             }
-            (_, Some(_)) => continue,
+            _ => continue,
         };
         found.insert(defect, ends);
     }

@@ -16,12 +16,11 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>) ->
     for trail in &past.trails {
         let defect = match trail.loss {
             _ if separating(past, trail).any(|band| crosses(trail, band)) => "a trail passes a partition of its ends",
-            None => continue,
             Some(loss) if trail.message.and_then(|id| recorded_loss(run, id)) != Some(loss) => {
                 "a lost message does not end at its recorded cause"
             }
             Some(Loss::Partition) if !is_on_partition(past, trail) => "a stopped message does not end at its partition",
-            Some(_) => continue,
+            Some(_) | None => continue,
         };
         found.insert(defect, format!("{trail:?}"));
     }

@@ -224,7 +224,9 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         let mut lanes = SpaceTime::new(nodes(world), self.row, last);
         lanes.reserve(end.events().map(|event| (event.node.index(), event.row)));
         let partitions = cx.partitions();
-        partitions.iter().for_each(|partition| lanes.partition(self.on_rows(partition)));
+        for partition in &partitions {
+            lanes.partition(self.on_rows(partition));
+        }
         let losses = losses(cx, &partitions);
         let is_between_nodes = |flight: &&Flight| flight.from.0.max(flight.to.0) < world.node_count();
         let mut flights: Vec<&Flight> = world.flights().filter(is_between_nodes).collect();
@@ -234,14 +236,14 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             let arrow =
                 |row, stroke| LaneMessage::new((message.from.index(), message.sent), (message.to.index(), row), stroke);
             let is_own = |flight: &&Flight| message.is_sent_with(flight) && traced.contains(&flight.id);
-            let lost = losses.get(&(message.from, message.to, message.sent_at));
+            let failure = losses.get(&(message.from, message.to, message.sent_at));
             // A reliable channel sends its messages again, unless a partition still stops them.
-            let lost = lost.filter(|_| !is_reliable || separates(&sides(world), message.from, message.to));
+            let failure = failure.filter(|_| !is_reliable || separates(&sides(world), message.from, message.to));
             lanes.message(if let Some(row) = message.received {
                 arrow(row, stroke).label(label)
             } else if let Some(index) = flights.iter().position(is_own) {
                 arrow(self.arrival(end, message), stroke).in_flight(flights.remove(index).id)
-            } else if let Some((id, loss)) = lost {
+            } else if let Some((id, loss)) = failure {
                 arrow(message.sent + 1, stroke).lost_by(*loss, *id).label(label)
             } else if is_reliable {
                 arrow(self.arrival(end, message), stroke.dashed()).label(label)

@@ -25,6 +25,7 @@ pub enum EntryLabel {
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "three of them are released fields")]
 pub struct Entry {
     /// Its position.
     pub index: u32,

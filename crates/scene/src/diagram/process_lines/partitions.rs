@@ -146,7 +146,7 @@ impl DrawnPartition {
         let offsets = if self.is_current {
             let first = (grid.length_of(size) - grid.length_of(band)).min(0.0) / 2.0 + space::S;
             let before = if grid.is_downward { (0.0, beside) } else { (-behind, 0.0) };
-            vec![if has_start { before } else { (first, -beside) }, (first, -beside), (first, beside)]
+            vec![if has_start { before } else { (first, -beside) }, (first, -beside), (first, beside), (first, 0.0)]
         } else {
             vec![(0.0, -beside), (0.0, beside), (behind, 0.0), (-behind, 0.0)]
         };

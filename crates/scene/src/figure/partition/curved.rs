@@ -9,6 +9,9 @@ use crate::graphics::scale::space;
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
+/// The greatest distance of the line from the smaller of two sides, in unscaled CSS pixels.
+const REACH: f64 = 44.0;
+
 pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition {
     let area = area(layout).expanded(-1.0);
     if let Some(partition) = straight_partition(layout, groups) {
@@ -17,7 +20,8 @@ pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition
     let (groups, lines) = divide(layout, groups);
     let side = |(index, own): (usize, &Vec<Rect>)| {
         let foreign = corridors::others(&groups, index);
-        let depth = |point| (distance(&foreign, point) - distance(own, point)).min(-area.gap(Rect::square(point, 0.0)));
+        let reach = reach(layout, &groups[..groups.len() - 1], index);
+        let depth = |point| lead(own, &foreign, point, reach).min(-area.gap(Rect::square(point, 0.0)));
         Field::new(layout, &depth).contours(&|_| true)
     };
     // The last group is that of the clients on no side.
@@ -151,6 +155,25 @@ fn boxes(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     boxes
 }
 
+/// Returns how far a side extends around its members. The smaller of two keeps out of the way of the other's messages, unless
+/// it would then fall apart.
+fn reach(layout: &Layout, sides: &[Vec<Rect>], side: usize) -> f64 {
+    let ([_, smaller], 1) = (sides, side) else { return f64::INFINITY };
+    let reach = REACH * layout.scale;
+    let mut apart = smaller.clone();
+    let mut joined: Vec<Rect> = apart.pop().into_iter().collect();
+    while let Some(member) = joined.pop() {
+        joined.extend(apart.extract_if(.., |other| other.gap(member) < reach));
+    }
+    if apart.is_empty() { reach } else { f64::INFINITY }
+}
+
+/// Returns how deep a point is in the region of a side, which is negative outside it.
+fn lead(own: &[Rect], foreign: &[Rect], point: Point, reach: f64) -> f64 {
+    let away = distance(own, point);
+    (distance(foreign, point) - away).min(2.0 * (reach - away))
+}
+
 pub(super) fn distance(group: &[Rect], point: Point) -> f64 {
     group.iter().map(|rect| rect.distance(point)).fold(f64::INFINITY, f64::min)
 }
@@ -158,10 +181,11 @@ pub(super) fn distance(group: &[Rect], point: Point) -> f64 {
 /// Traces the boundary between two groups by marching squares over the difference of their distances, wherever no third
 /// group is nearer.
 fn between(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect], first: usize, second: usize) -> Vec<PartitionLine> {
-    let field = Field::new(layout, &|point| distance(&groups[second], point) - distance(&groups[first], point));
+    let reach = reach(layout, groups, second);
+    let field = Field::new(layout, &|point| -lead(&groups[second], &groups[first], point, reach));
     let area = area(layout).expanded(0.5);
     let is_boundary = |point: Point| {
-        let nearest = distance(&groups[first], point);
+        let nearest = distance(&groups[first], point).min(distance(&groups[second], point));
         let is_open = distance(open, point) < nearest;
         !is_open
             && area.contains(point)

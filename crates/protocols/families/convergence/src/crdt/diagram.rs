@@ -50,7 +50,7 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
         .narrowest(WIDTH_MIN)
         .payloads(labelled.map(|(flight, message)| (flight.id, payload(world, flight, message, &notation))))
         .receding(routine.into_iter().map(|(flight, _)| flight.id))
-        .callouts(nodes(world).filter_map(|id| buffered(world, id).or_else(|| withheld(world, id))))
+        .callouts(nodes(world).filter_map(|id| buffered(world, id)))
         .note(note(world));
     match D::rows(cx) {
         Some(rows) => diagram.compared_as(rows),
@@ -110,7 +110,11 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, scale: &[&D], not
     let is_merging = notation.nodes == 2
         && preview::messages(world)
             .any(|(flight, message)| flight.to == id && preview::will_join(world, flight, message));
-    let rule = Label::heading(if is_merging { Text::key(D::rules(notation.kind)[0]) } else { Text::plain("") });
+    let rule = match withheld(world, id) {
+        _ if is_merging => Label::heading(Text::key(D::rules(notation.kind)[0])),
+        Some(lacking) => Label::heading(lacking).tone(Tone::Bad),
+        None => Label::heading(Text::plain("")),
+    };
     let has_rule = notation.nodes == 2 && world.config().ship != ReplicationMode::Operations;
     let content =
         if has_rule { Block::column([content.clone(), rule.key("rule").into()]).or_abridged(content) } else { content };
@@ -162,19 +166,23 @@ fn buffered<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Callou
     Some(Callout::new(id, full, count, author_tone(first.source)))
 }
 
-/// Points out the number of updates that a partition keeps from a replica: those that no replica on its side has.
-fn withheld<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Callout> {
+/// Names the updates that a partition keeps from a replica: those that no replica on its side has.
+fn withheld<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Text> {
     let network = world.network();
     world.node(id).filter(|_| !network.groups().is_empty())?;
     let known = |source| {
         let reachable = nodes(world).filter(|other| *other == id || network.can_reach(*other, id));
         reachable.filter_map(|other| Some(world.disk(other)?.state.clock.get(source))).max().unwrap_or(0)
     };
-    let lacking = world.monitor().updates.counts().counts().map(|(source, count)| count.saturating_sub(known(source)));
-    let count = lacking.sum::<u32>();
-    let text = |key| Text::key(key).with("count", number(count));
-    let full = if count == 1 { "crdt.diagram.lacks_one" } else { "crdt.diagram.lacks" };
-    (count > 0).then(|| Callout::new(id, text(full), text("crdt.diagram.lacks_briefly"), Tone::Bad))
+    let updates = &world.monitor().updates;
+    let numbers = |(source, count)| (known(source) + 1..=count).map(move |number| (source, number));
+    let mut lacking = updates.counts().counts().flat_map(numbers);
+    let (source, first) = lacking.next()?;
+    let text = Text::key("crdt.diagram.lacks_one").with("update", operation(&updates.get(source, first)?.op, 16));
+    Some(match lacking.count() {
+        0 => text,
+        more => Text { key: "crdt.diagram.lacks", ..text }.with("count", number(more)),
+    })
 }
 
 /// Says who is behind, followed by the data type's rule.

@@ -26,9 +26,8 @@ crdt.diagram.operations: { en: "%{count} operations", zh: "%{count} 个操作" }
 crdt.diagram.diverged: { en: "%{node} and %{other} have the same updates, but %{node} reads %{value} while %{other} reads %{second}.", zh: "%{node} 与 %{other} 拥有相同的更新，但 %{node} 读到 %{value}，而 %{other} 读到 %{second}。" }
 crdt.diagram.wrong: { en: "%{node} reads %{value}, but the updates it has applied give %{second}.", zh: "%{node} 读到 %{value}，而它已应用的更新应得到 %{second}。" }
 crdt.diagram.empty: { en: "empty", zh: "空" }
-crdt.diagram.lacks_one: { en: "lacks 1 update", zh: "缺少 1 个更新" }
-crdt.diagram.lacks: { en: "lacks %{count} updates", zh: "缺少 %{count} 个更新" }
-crdt.diagram.lacks_briefly: { en: "lacks %{count}", zh: "缺少 %{count}" }
+crdt.diagram.lacks_one: { en: "lacks “%{update}”", zh: "缺少“%{update}”" }
+crdt.diagram.lacks: { en: "lacks “%{update}” and %{count} more", zh: "缺少“%{update}”及另外 %{count} 个" }
 crdt.conflict.reads: { en: "%{node} reads", zh: "%{node} 读到" }
 crdt.conflict.diverged: { en: "The same updates give two values", zh: "相同的更新得出了两个值" }
 crdt.conflict.wrong: { en: "The value at %{node} does not match its updates", zh: "%{node} 上的值与它的更新不符" }

@@ -177,7 +177,10 @@ impl Observer<'_> {
                 continue;
             }
             if let Some(time) = declared_at {
-                draw(&mut axis.lanes, lane, time..during.end, aged(self.verdict(peer, time), during.end, now));
+                for (period, is_right) in self.verdicts(peer, time..during.end) {
+                    let chip = aged(verdict(is_right), period.end, now);
+                    draw(&mut axis.lanes, lane, period, chip);
+                }
                 if is_pair {
                     axis.lanes.deadline(0..=lane, time, timeout(Tone::Neutral));
                 }
@@ -217,17 +220,18 @@ impl Observer<'_> {
         silences
     }
 
-    /// Says whether it was right to declare a peer dead at a time.
-    fn verdict(&self, peer: ProcessId, time: Time) -> Chip {
+    /// Divides the time for which a peer is held dead into that in which it is down, and that in which it is not.
+    fn verdicts(&self, peer: ProcessId, during: Range<Time>) -> Vec<(Range<Time>, bool)> {
         let mut crashes = self.history.outages(self.world, peer).into_iter().filter(|outage| !outage.is_pause);
-        if crashes.any(|crash| (crash.during.start..=crash.during.end).contains(&time)) {
-            Chip::new(Text::key("heartbeats.diagram.correct"))
-                .or_shorter(Text::key("heartbeats.diagram.right"))
-                .tone(Tone::Good)
-        } else {
-            let name = Text::key("heartbeats.diagram.false_positive");
-            Chip::new(name.clone()).or_shorter(Text::key("heartbeats.diagram.wrong")).named(name).tone(Tone::Bad)
+        let Some(crash) = crashes.find(|crash| (crash.during.start..=crash.during.end).contains(&during.start)) else {
+            return vec![(during, false)];
+        };
+        // After a restart, the first heartbeat takes up to an interval.
+        let restart = crash.during.end;
+        if restart + self.world.config().interval >= during.end {
+            return vec![(during, true)];
         }
+        vec![(during.start..restart, true), (restart..during.end, false)]
     }
 
     /// Draws φ of the most silent peer against the time since its last heartbeat.
@@ -281,6 +285,15 @@ impl Observer<'_> {
         };
         (note, Tone::Neutral)
     }
+}
+
+fn verdict(is_right: bool) -> Chip {
+    if is_right {
+        let chip = Chip::new(Text::key("heartbeats.diagram.correct"));
+        return chip.or_shorter(Text::key("heartbeats.diagram.right")).tone(Tone::Good);
+    }
+    let name = Text::key("heartbeats.diagram.false_positive");
+    Chip::new(name.clone()).or_shorter(Text::key("heartbeats.diagram.wrong")).named(name).tone(Tone::Bad)
 }
 
 /// Returns the points of φ, in thousandths, until it reaches either of `ends`.

@@ -63,7 +63,7 @@ kademlia.diagram.xor: { en: "XOR distance to the key", zh: "与键的异或距�
 kademlia.diagram.stores: { en: "%{distance} · stored", zh: "%{distance} · 已存" }
 kademlia.diagram.failed: { en: "%{distance} · timed out", zh: "%{distance} · 已超时" }
 kademlia.diagram.new: { en: "%{distance} · new", zh: "%{distance} · 新节点" }
-kademlia.diagram.closest: { en: "%{distance} · closest", zh: "%{distance} · 最近" }
+kademlia.diagram.closest: { en: "%{distance} · result", zh: "%{distance} · 结果" }
 kademlia.diagram.more: { en: "%{nodes} +%{count}", zh: "%{nodes} +%{count}" }
 kademlia.diagram.nodes_label: { en: "Nodes %{nodes}", zh: "Nodes %{nodes}" }
 kademlia.diagram.down: { en: "%{node} is down, and has no k-buckets until it joins.", zh: "%{node} 不在线，加入之前没有 k 桶。" }

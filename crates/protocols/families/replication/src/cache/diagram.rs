@@ -39,7 +39,7 @@ struct Timeline<'a> {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Cache>) -> Diagram {
     let world = cx.world;
-    let key = why::focus(world);
+    let key = followed_key(cx);
     let unused = KeyHistory::default();
     let changes = statistics(world).keys.get(&key).unwrap_or(&unused);
     let timeline = Timeline { world, history: History::new(cx), key, changes };
@@ -75,6 +75,14 @@ pub(super) fn violation(world: &World<Cache>, violation: &Violation) -> Option<A
         stated("cache.conflict.stored", "stored"),
         stated("cache.conflict.cached", "cached"),
     ))
+}
+
+/// Returns the key of the selected client's request. Otherwise it is a stale one, or else that of the newest waiting request.
+fn followed_key(cx: &DiagramContext<'_, Cache>) -> Key {
+    let selected = cx.selected_client().and_then(|id| cx.operations().find(|operation| operation.client == id));
+    let is_stale = statistics(cx.world).keys.values().any(|history| history.stale.current().is_some());
+    let waiting = || cx.operations().find(|operation| operation.ended_at.is_none()).filter(|_| !is_stale);
+    selected.or_else(waiting).map_or_else(|| why::focus(cx.world), |operation| operation.op.key())
 }
 
 fn anchor(node: ProcessId, key: Key) -> String {

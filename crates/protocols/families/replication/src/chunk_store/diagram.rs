@@ -8,6 +8,7 @@ use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::labels::{named, named_list};
 use consistory_protocol_api::blocks::why::{node_text, number};
 use consistory_protocol_api::internal::conflict::{Contradiction, stated};
+use consistory_protocol_api::internal::overlay_diagram::flight_of;
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Label, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::RangeInclusive;
@@ -186,9 +187,15 @@ impl State<'_> {
     }
 }
 
-pub(super) fn message_label(message: &Message) -> Text {
+pub(super) fn message_label(world: &World<ChunkStore>, message: &Message) -> Text {
     match message {
-        Message::Report(held) => Text::key("chunk-store.diagram.report").with("count", number(held.iter().count())),
+        Message::Report(held) => {
+            let report = match flight_of(world, message) {
+                Some(flight) => node_text("chunk-store.diagram.report_of", flight.from),
+                None => Text::key("chunk-store.diagram.report"),
+            };
+            report.with("count", number(held.iter().count()))
+        }
         Message::Repair { chunk, to } => {
             Text::key("chunk-store.diagram.repair").with("chunk", number(chunk + 1)).with("node", Arg::Process(*to))
         }

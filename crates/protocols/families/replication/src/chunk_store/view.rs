@@ -88,8 +88,8 @@ impl Render for ChunkStore {
         Some(diagram::diagram(cx.world))
     }
 
-    fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
-        Some(diagram::message_label(message))
+    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
+        Some(diagram::message_label(world, message))
     }
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {

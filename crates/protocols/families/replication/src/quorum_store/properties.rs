@@ -254,7 +254,7 @@ impl Monitor {
                 Versioning::LastWriterWins => {}
                 Versioning::Server => report.excuse(TRUE_SIBLINGS),
                 Versioning::Client | Versioning::Dotted => {
-                    self.require(world, TRUE_SIBLINGS, !is_false, (key, after), report)
+                    self.require(world, TRUE_SIBLINGS, !is_false, (key, after), report);
                 }
             }
         }

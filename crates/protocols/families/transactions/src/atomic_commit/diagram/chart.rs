@@ -124,6 +124,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             let is_before_takeover = past.takeover.is_some_and(|(_, at)| change.at < at);
             let bar = Self::bar(id, state, next.is_none());
             let bar = match state {
+                State::Decided(_) if self.has_successor() => bar.pale(),
                 _ if change.is_blocked => self.blocked_bar(id, state, next.is_none()),
                 State::Crashed | State::Prepared | State::Accepted(_) if is_before_takeover => bar.pale(),
                 State::Accepted(_) if self.in_doubt().is_empty() => bar.pale(),
@@ -156,6 +157,12 @@ impl<P: CommitDiagram> Focus<'_, P> {
             let chip = Chip::new(text.with("key", Arg::Plain(wait.key.to_string())));
             lanes.state((lane, u64::MAX), chip.tone(Tone::Client).solid());
         }
+    }
+
+    /// Returns whether the transaction's client has gone on to another.
+    fn has_successor(&self) -> bool {
+        let client = self.txn.and_then(|txn| Some((txn, self.world.client(txn.client)?)));
+        client.is_some_and(|(txn, client)| client.pending.is_some() && client.serial != txn.serial)
     }
 
     fn name(state: State) -> Text {

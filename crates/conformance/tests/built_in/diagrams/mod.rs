@@ -2,6 +2,7 @@
 
 mod amounts;
 mod commits;
+mod faults;
 mod labels;
 mod logs;
 mod merges;

@@ -31,10 +31,10 @@ impl Lanes {
                 let between = line.windows(2).map(|pair| pair[0].toward(pair[1], 0.5));
                 let offsets = [(half, 0.0), (-half, 0.0), (0.0, -space::XL), (0.0, space::XL)];
                 let around = |at: Point| offsets.map(|(x, y)| Point { x: at.x + x, y: at.y + y });
-                let mut centres: Vec<Point> = [first, last].into_iter().chain(between).flat_map(around).collect();
+                let centres = [first, last].into_iter().chain(between).flat_map(around);
                 // The view's buttons may be just above the lanes.
-                centres.sort_by_key(|centre| centre.y < rect.top());
-                canvas.float(&format!("{key}/label"), label.clone(), centres, true);
+                let (above, within): (Vec<Point>, Vec<Point>) = centres.partition(|centre| centre.y < rect.top());
+                canvas.float(&format!("{key}/label"), label.clone(), [within, above].concat(), true);
             }
         }
     }

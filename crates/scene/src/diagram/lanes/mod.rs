@@ -15,7 +15,7 @@ use crate::diagram::canvas::{CHARACTER, Canvas};
 use crate::diagram::sizing::Sizing;
 use crate::graphics::scale::height;
 use crate::{Rect, Text, Tone};
-use consistory_kernel::{MessageId, ProcessId};
+use consistory_kernel::{Map, MessageId, ProcessId};
 use core::ops::Range;
 use geometry::Geometry;
 
@@ -147,9 +147,10 @@ impl Lanes {
             let spans = self.spans.iter().filter(|span| start < span.during.end && span.during.start <= end);
             let spans = spans.map(|span| ((span.lane, span.during.start), &span.chip));
             let sent = self.trail_labels.iter().map(|([from, _], label)| (*from, label));
-            let mut entries: Vec<_> = marks.chain(spans).chain(sent).filter(|((own, _), _)| *own == lane).collect();
-            entries.sort_by_key(|(at, _)| *at);
-            let chips = entries.into_iter().map(|(_, chip)| chip).chain(held.iter().flatten());
+            let on_lane = marks.chain(spans).chain(sent).filter(|((own, _), _)| *own == lane);
+            let by_time: Map<_, _> =
+                on_lane.enumerate().map(|(order, ((_, time), chip))| ((time, order), chip)).collect();
+            let chips = by_time.values().copied().chain(held.iter().flatten());
             let entries: Vec<String> = chips.map(|chip| chip.describe(canvas)).collect();
             self.lines.describe(canvas, lane, entries);
         }

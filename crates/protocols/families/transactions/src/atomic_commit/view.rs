@@ -6,7 +6,7 @@ use super::op::{Action, values_text};
 use super::site::{CommitProtocol, LogRecord};
 use super::store::{Lock, Mode, Store, Wait};
 use super::{Outcome, TxnId};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{ProcessId, Set, World};
 use consistory_protocol_api::blocks::cards::{
     arc, data_field, field, plain_card, text_field, timer_fields, word_field,
 };
@@ -87,14 +87,11 @@ pub fn card<P: CommitView>(
     }
 }
 
-/// Returns the transactions that are open at a node, sorted.
-fn open<P: CommitProtocol>(node: &P::Node) -> Vec<TxnId> {
+/// Returns the transactions that are open at a node.
+fn open<P: CommitProtocol>(node: &P::Node) -> Set<TxnId> {
     let site = P::site(node);
     let coordinated = P::coordinated(node).into_iter().map(|(txn, _)| txn);
-    let mut open: Vec<TxnId> = site.parts.keys().chain(site.running.keys()).copied().chain(coordinated).collect();
-    open.sort_unstable();
-    open.dedup();
-    open
+    site.parts.keys().chain(site.running.keys()).copied().chain(coordinated).collect()
 }
 
 /// Returns the timeout that expires first.

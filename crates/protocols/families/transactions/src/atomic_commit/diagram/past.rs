@@ -6,7 +6,7 @@ use crate::atomic_commit::{MANAGER, Outcome, TxnId, Vote};
 use consistory_kernel::notes::{
     CUT, CUT_ENDED, HEALED, PARTITION_ENDED, PARTITIONED, PAUSED, RESTARTED, RESUMED, is_crash,
 };
-use consistory_kernel::{Body, Fact, Map, MessageId, NodeSet, ProcessId, StepId, StepKind, Time};
+use consistory_kernel::{Body, Fact, Map, MessageId, NodeSet, ProcessId, Set, StepId, StepKind, Time};
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastPartition, PastStep};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -299,8 +299,7 @@ impl Past {
     fn mark_blocking(&mut self, id: ProcessId, periods: &[(Moment, NodeSet)]) {
         let Some(own) = self.changes.get(&id) else { return };
         let starts = periods.iter().map(|(start, _)| *start);
-        let mut moments: Vec<Moment> = own.iter().map(|change| change.at).chain(starts).collect();
-        moments.sort_unstable();
+        let moments: Set<Moment> = own.iter().map(|change| change.at).chain(starts).collect();
         let change = |at| {
             let state = self.state_at(id, at);
             let period = periods.iter().rfind(|(start, _)| *start <= at);

@@ -52,7 +52,7 @@ pub(crate) fn is_narrower_than_the_view_and_clips_nothing(engine: Engine) {
 /// the label of n1's vote whether n1's card has that vote.
 const WATCH_VOTES: &str = "
     window.votes = [];
-    const cards = () => document.querySelector('.stage .cards').textContent;
+    const cards = () => [...document.querySelectorAll('.stage svg text')].map((text) => text.textContent).join();
     const fillText = CanvasRenderingContext2D.prototype.fillText;
     CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
       if (text.startsWith('Vote')) window.votes.push(/votes 7|voted 7/.test(cards()));

@@ -134,10 +134,10 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
         LaneGesture::of(&figure.drawing.controls, gesture).filter(|lane| lane.arrow.is_some() && !*is_drawing);
     let gesture = if on_lane.is_some() { Gesture::None } else { gesture };
     let partition = use_partition_overlay(store, &layout, &scene, gesture, &lasso.borrow());
-    let (label, label_rect) = use_partition_label(store, &scene, &figure, &layout, &partition).unzip();
+    let moment = use_moment(store, &scene);
+    let (label, label_rect) = use_partition_label(store, &moment, &figure, &layout, &partition).unzip();
 
     use_painting(store, &renderer, &canvas);
-    let moment = use_moment(store, &scene);
     let backdrop = (
         Shared(moment.clone()),
         Shared(figure.clone()),

@@ -1,11 +1,13 @@
 //! The partition in the cluster view: its sides and lines, a preview during a gesture, and the controls that heal it.
 
+use super::Shared;
 use super::gesture::{Gesture, Groups, Outcome};
 use super::lasso::Lasso;
+use super::renderer::Moment;
 use crate::store::Store;
 use crate::ui::elements::style_of;
 use consistory_kernel::ProcessId;
-use consistory_scene::figure::{Drawing, Figure, Font, Layout, Partition};
+use consistory_scene::figure::{Drawing, Figure, Font, Layout, MessageContext, MessageLayer, Partition};
 use consistory_scene::{Arg, Rect, Scene, Text};
 use consistory_session::EditCommand;
 use std::cell::Cell;
@@ -76,12 +78,12 @@ pub(super) fn use_partition_overlay(
 }
 
 /// Returns the label of the current partition and its box, if there is room for it. Where the user may heal the partition,
-/// it is the button that does so. It stays in place until the diagram draws a text there.
+/// it is the button that does so. It stays in place until the diagram draws a text there, or a paused message is there.
 #[hook]
 pub(super) fn use_partition_label(
     store: &Store,
-    scene: &Scene,
-    figure: &Figure,
+    moment: &Rc<Moment>,
+    figure: &Rc<Figure>,
     layout: &Rc<Layout>,
     partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
@@ -94,19 +96,30 @@ pub(super) fn use_partition_label(
     };
     let is_needed = !partition.groups.is_empty() && !partition.preview && (is_healable || !is_on_axis);
     let text = is_needed.then(|| store.word(key));
-    let covered = &figure.drawing.covered;
+    let inputs = (Shared(moment.clone()), Shared(figure.clone()), Shared(partition.placed.clone()));
+    let covered = &*use_memo(is_needed.then_some(inputs), |_| {
+        let mut covered = figure.drawing.covered.clone();
+        if is_needed && moment.paused_at.is_some() {
+            let lines = &partition.placed.0.lines;
+            let obstacles = |cx: MessageContext<'_>| MessageLayer::obstacles(&moment.messages, &cx);
+            covered.extend(moment.with_message_context(store, figure, layout, lines, obstacles));
+        }
+        covered
+    });
     let (last, moves) = &*use_ref(<(Cell<Option<Rect>>, Cell<u32>)>::default);
     if last.take().is_some_and(|label| covered.iter().any(|text| label.gap(*text) < 0.0)) {
         moves.set(moves.get().wrapping_add(1));
     }
-    let place = use_memo((super::Shared(partition.placed.clone()), text.clone(), moves.get()), |(placed, text, _)| {
+    let place = use_memo((Shared(partition.placed.clone()), text.clone(), moves.get()), |(placed, text, _)| {
         let size =
             Rect { width: LABEL_FONT.width(text.as_ref()?) + LABEL_PADDING, height: LABEL_HEIGHT, ..Rect::default() };
-        placed.0.0.label_place(layout, covered, size.scaled(layout.font_scale()))
+        let (partition, _) = &*placed.0;
+        let place = |avoided| partition.label_place(layout, avoided, size.scaled(layout.font_scale()));
+        place(covered).or_else(|| place(&figure.drawing.covered))
     });
     last.set(*place);
     let rect = (*place)?;
-    let title = description(store, scene);
+    let title = description(store, &moment.scene);
     let label = if is_healable {
         html! { <button key="wall-label" type="button" class="wall-label" ~style={style_of(rect)} {title} onclick={store.action(EditCommand::Heal)}>{ text }</button> }
     } else {

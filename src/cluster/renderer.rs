@@ -28,6 +28,26 @@ pub(super) struct Moment {
     pub(super) paused_at: Option<Time>,
 }
 
+impl Moment {
+    /// Calls `action` with what the moment's messages are laid out over.
+    pub(super) fn with_message_context<T>(
+        &self,
+        store: &Store,
+        figure: &Figure,
+        layout: &Layout,
+        partition: &[PartitionLine],
+        action: impl FnOnce(MessageContext<'_>) -> T,
+    ) -> T {
+        let translate = |text: &Text| store.text(text);
+        let step = store.read(|session| session.current_step());
+        let step = step.map(|step| Step::of(&step, &translate)).unwrap_or_default();
+        let mut cx = MessageContext::new(layout, &figure.drawing, &translate).at_step(&step);
+        cx.paused_at = self.paused_at;
+        cx.partition = partition;
+        action(cx)
+    }
+}
+
 /// What Yew has rendered below the canvas.
 pub(super) struct Backdrop {
     pub(super) moment: Rc<Moment>,
@@ -156,13 +176,11 @@ impl Renderer {
 }
 
 fn lay_out(store: &Store, backdrop: &Backdrop) -> MessageLayer {
-    let translate = |text: &Text| store.text(text);
-    let step = store.read(|session| session.current_step()).map(|step| Step::of(&step, &translate)).unwrap_or_default();
-    let mut cx = MessageContext::new(&backdrop.layout, &backdrop.figure.drawing, &translate).at_step(&step);
-    cx.paused_at = backdrop.moment.paused_at;
-    cx.overlay = backdrop.partition_label;
-    cx.partition = &backdrop.partition_lines;
-    MessageLayer::new(&backdrop.moment.messages, &cx)
+    let Backdrop { moment, figure, layout, partition_lines, .. } = backdrop;
+    moment.with_message_context(store, figure, layout, partition_lines, |mut cx| {
+        cx.overlay = backdrop.partition_label;
+        MessageLayer::new(&moment.messages, &cx)
+    })
 }
 
 fn real_ms() -> f64 {

@@ -97,6 +97,12 @@ impl Rect {
         Self::around_points(&corners.map(|corner| area.nearest(corner)))
     }
 
+    /// Returns the corners, clockwise from the top left.
+    pub(crate) fn corners(self) -> [Point; 4] {
+        let first = self.corner();
+        [first, first.moved(self.width, 0.0), first.moved(self.width, self.height), first.moved(0.0, self.height)]
+    }
+
     /// Returns the top left corner.
     pub fn corner(self) -> Point {
         Point { x: self.left(), y: self.top() }

@@ -106,9 +106,27 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
     }
 
     /// Returns the world just before a step. This takes a replay from a keyframe.
-    #[doc(hidden)]
     pub fn world_before(&self, step: StepId) -> Option<AnyWorld> {
         self.timeline.world_after(StepId(step.0.checked_sub(1)?))
+    }
+
+    /// Returns the world just after a step.
+    pub(crate) fn world_after(&self, step: StepId) -> Option<AnyWorld> {
+        self.timeline.world_after(step)
+    }
+
+    /// Finds by bisection the first world with a condition that holds from then on, and at the latest after the step `last`.
+    pub(crate) fn first_world(&self, last: StepId, holds: &dyn Fn(&World<P>) -> bool) -> Option<AnyWorld> {
+        let mut steps = 0..last.0;
+        while !steps.is_empty() {
+            let middle = steps.start.midpoint(steps.end);
+            if holds(self.world_after(StepId(middle))?.typed()) {
+                steps.end = middle;
+            } else {
+                steps.start = middle + 1;
+            }
+        }
+        self.world_after(StepId(steps.end))
     }
 
     /// Returns the client that the user has selected.

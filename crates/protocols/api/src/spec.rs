@@ -15,7 +15,7 @@ use consistory_kernel::{
     ClientPolicy, DirectiveOf, Fault, FaultSet, FaultsSeen, Limits, MS, MessageId, Network, ProcessId, Protocol,
     Recipients, Setup, Time, Violation, World,
 };
-use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Alert, ConflictFact, Diagram};
 use consistory_scene::{
     Arg, BarChart, Board, Card, ColourScheme, Curve, Explanation, FeaturedPath, Field, LogContent, Matrix, NodeStyle,
     Placement, Shape, Sign, Strip, Subject, Text, Tone,
@@ -65,6 +65,11 @@ pub trait Render: Protocol<Message: StyledMessage> {
     /// Says in one sentence what violated a property, and marks the evidence in the diagram. `world` is the one right
     /// after the violation. By default the diagram names the property; it always marks the violation's nodes.
     fn violation(_world: &World<Self>, _violation: &Violation) -> Option<Alert> {
+        None
+    }
+    /// Returns a fact that only an earlier world has, such as an entry that has been deleted. It replaces the first fact of
+    /// [the violation's](Self::violation) conflict.
+    fn earlier_fact(_cx: &DiagramContext<'_, Self>, _violation: &Violation) -> Option<ConflictFact> {
         None
     }
     /// Returns a message's contents for the inspector. The default is what the message [declares](crate::Message).

@@ -290,7 +290,7 @@ stage.drift: { en: "clock %{rate}", zh: "时钟 %{rate}" }
 figure.committed: { en: "committed", zh: "已提交" }
 figure.uncommitted: { en: "uncommitted", zh: "未提交" }
 figure.entry: { en: "%{word} %{index}|entry %{index}|update %{index}", zh: "%{word} %{index}|条目 %{index}|更新 %{index}" }
-figure.waits: { en: "waiting: %{operation} …", zh: "等待 %{operation} …" }
+figure.waits: { en: "waiting: %{operation}", zh: "等待 %{operation}" }
 figure.failed: { en: "%{operation} failed", zh: "%{operation} 失败" }
 figure.unknown: { en: "%{operation} unknown", zh: "%{operation} 结果未知" }
 figure.majority: { en: "%{count} of %{total}: a majority", zh: "%{count}/%{total}：多数派" }

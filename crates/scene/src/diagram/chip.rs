@@ -104,6 +104,11 @@ impl Chip {
         Self { style: Style::Pale, ..self }
     }
 
+    /// Makes a solid chip pale, as on the card of a crashed node.
+    pub(super) fn inactive(self) -> Self {
+        if self.style == Style::Solid { self.pale() } else { self }
+    }
+
     /// Dashes the border: uncommitted, pending or tentative.
     #[must_use]
     pub fn dashed(self) -> Self {

@@ -16,7 +16,7 @@ const SIGN_WIDTH: f64 = height::ROW;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Conflict {
     subject: Text,
-    facts: [ConflictFact; 2],
+    pub(super) facts: [ConflictFact; 2],
     may_be_equal: bool,
 }
 

@@ -121,6 +121,17 @@ impl Fan {
         self.rows.iter().any(|row| row.bar.is_some())
     }
 
+    /// Returns the rows from the top. Those that a partition cuts off from the source go last, unless they are adjacent anyway,
+    /// so that its line need not wind between the rows.
+    fn ordered_rows(&self, canvas: &Canvas<'_>) -> Vec<&FanRow> {
+        let is_cut_off = |row: &FanRow| canvas.routing.separates(self.source, row.id);
+        if self.rows.split(|row| !is_cut_off(row)).filter(|run| !run.is_empty()).count() <= 1 {
+            return self.rows.iter().collect();
+        }
+        let (cut_off, reached): (Vec<_>, Vec<_>) = self.rows.iter().partition(|row| is_cut_off(row));
+        [reached, cut_off].concat()
+    }
+
     fn least_pitch(&self, sizing: &Sizing<'_>) -> f64 {
         let heights = self.rows.iter().map(|row| row.content.least_height(sizing, WIDTH));
         heights.fold(0.0, f64::max) + 2.0 * INSET + GAP_MIN
@@ -249,7 +260,7 @@ impl Element for Fan {
             heading.paint(canvas, content_area(head));
         }
         let mut top = area.top() + gap / 2.0;
-        for (index, rows) in self.rows.chunk_by(|one, other| one.group == other.group).enumerate() {
+        for (index, rows) in self.ordered_rows(canvas).chunk_by(|one, other| one.group == other.group).enumerate() {
             if let Some(name) = &rows[0].group {
                 let cards = Rect::from_top_left(left, top, right - left, pitch * as_length(rows.len()) - gap);
                 let margin = gap / 4.0;
@@ -261,7 +272,9 @@ impl Element for Fan {
                 row.paint_card(canvas, Rect::from_top_left(left, top, width, pitch - gap));
                 if let Some(bar) = &row.bar {
                     let start = left + width + 2.0 * INSET;
-                    bar.paint(canvas, Rect::from_top_left(start, top, right - start, pitch - gap));
+                    let room = Rect::from_top_left(start, top, right - start, pitch - gap);
+                    canvas.reserved.parts.push((row.id, room));
+                    bar.paint(canvas, room);
                 }
                 top += pitch;
             }

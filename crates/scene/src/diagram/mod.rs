@@ -187,6 +187,16 @@ impl Alert {
         Self { conflict: Some(Box::new(conflict)), ..self }
     }
 
+    /// Replaces the first fact of its conflict. The simulator does so with a protocol's `Render::earlier_fact`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_first_fact(mut self, fact: ConflictFact) -> Self {
+        if let Some(conflict) = &mut self.conflict {
+            conflict.facts[0] = fact;
+        }
+        self
+    }
+
     /// Says what has happened since the violation. The simulator does so for every protocol.
     #[doc(hidden)]
     #[must_use]

@@ -33,6 +33,8 @@ pub(crate) struct Routing {
     pub(crate) unrelated: Vec<MessageId>,
     /// Whether a property has just been violated.
     pub(crate) is_at_violation: bool,
+    /// The processes that the violation marks.
+    pub(crate) violators: Vec<ProcessId>,
     /// The links that the diagram is about, by sender and receiver, each with the curve that its messages follow.
     pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
     /// The ways to draw the messages that have [payloads](crate::diagram::Diagram::payloads).

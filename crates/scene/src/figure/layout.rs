@@ -228,7 +228,7 @@ impl Layout {
             .ports
             .iter()
             .map(|(_, port)| port.rect)
-            .chain(self.boxes().map(|(_, rect)| *rect))
+            .chain(self.boxes().chain(&self.reserved.parts).map(|(_, rect)| *rect))
             .reduce(Rect::union)
             .filter(|_| self.is_diagram);
         let Some(near) = ports.map(|ports| ports.expanded(3.0 * self.glyph())) else { return view };

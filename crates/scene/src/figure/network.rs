@@ -161,8 +161,8 @@ impl Drawing {
             let mut side = Shape::polyline(&[]).shaded(Ink::Tone(Tone::Muted), opacity::SHADE);
             for outline in outlines {
                 let points: Vec<Point> = outline.iter().map(|point| shrunk(*point, layout)).collect();
-                let shape = if partition.has_rectangles {
-                    Shape::rounded(Rect::around_points(&points), radius::AREA)
+                let shape = if partition.is_straight {
+                    Shape::rounded_polygon(&points, radius::AREA)
                 } else {
                     Shape::polygon(&points)
                 };

@@ -208,6 +208,9 @@ impl<'a> Plan<'a> {
         canvas.routing.unrelated.clone_from(&diagram.unrelated);
         let age = diagram.alert.as_ref().map(|alert| alert.age);
         canvas.routing.is_at_violation = matches!(age, Some(AlertAge::Current | AlertAge::Superseded));
+        let scene = self.sizing.scene;
+        let processes = scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id));
+        canvas.routing.violators = processes.filter(|id| canvas.mark(*id).is_some()).collect();
         if let Some(conflict) = diagram.conflict().filter(|_| self.conflict.height > 0.0) {
             match self.viewport.conflict {
                 ConflictForm::Whole => conflict.paint(&mut canvas, self.conflict, self.viewport.unscaled()),

@@ -91,7 +91,7 @@ fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool,
         OperationState::Failed => ("✗", Tone::Bad, about("figure.failed"), label.clone()),
         OperationState::Unknown => ("?", Tone::Warning, about("figure.unknown"), label.clone()),
     };
-    let tight = full.trim_end_matches([' ', '…']).replace(" = ", "=");
+    let tight = full.replace(" = ", "=");
     let mut room = pill.room;
     if !symbol.is_empty() {
         let rest = pill.item.write_from_left(symbol.to_owned(), room, Font::bold(pill.font.size), Ink::Tone(tone));

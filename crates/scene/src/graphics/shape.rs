@@ -130,6 +130,12 @@ impl Shape {
         shape
     }
 
+    pub(crate) fn rounded_polygon(corners: &[Point], radius: f64) -> Self {
+        let [first, .., last] = corners else { return Self::polyline(&[]) };
+        let start = [last.toward(*first, 0.5)];
+        Self::rounded_polyline(&[&start, corners, &start].concat(), radius)
+    }
+
     pub(crate) fn polygon(points: &[Point]) -> Self {
         let mut shape = Self::polyline(points);
         shape.path.push('Z');

@@ -43,7 +43,7 @@ fn miscounted_side(frame: &Frame) -> Option<&Text> {
 /// Returns a client that shows no sign of waiting, or not the length of its queue.
 fn hidden_request(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> Option<ProcessId> {
     let waiting = (wording.sentence)(&Text::key("figure.waits").with("operation", Arg::Plain(String::new())));
-    let waiting = waiting.trim_end_matches([' ', '…']);
+    let waiting = waiting.trim_end();
     let world = run.timeline().world();
     let is_hidden = |id: &ProcessId| {
         let Some(client) = world.client(*id) else { return false };

@@ -11,7 +11,7 @@ use consistory_kernel::{
     AnyWorld, Body, Chooser, Journal, Opaque, OperationEvent, Parameter, ProcessId, Recipients, Setting, SetupError,
     Time, Timeline, Violation, World,
 };
-use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Alert, ConflictFact, Diagram};
 use consistory_scene::{Card, LogContent, Placement, Strip, Text};
 use core::any::Any;
 use std::rc::Rc;
@@ -102,6 +102,10 @@ pub trait DynSpec: Sync {
     }
     /// See [`crate::Render::violation`].
     fn violation(&self, _world: &AnyWorld, _violation: &Violation) -> Option<Alert> {
+        None
+    }
+    /// See [`crate::Render::earlier_fact`].
+    fn earlier_fact(&self, _timeline: &Timeline, _violation: &Violation) -> Option<ConflictFact> {
         None
     }
     /// See [`ClientOp::parse`].
@@ -261,6 +265,10 @@ impl<P: Spec> DynSpec for Erased<P> {
 
     fn violation(&self, world: &AnyWorld, violation: &Violation) -> Option<Alert> {
         P::violation(world.typed(), violation)
+    }
+
+    fn earlier_fact(&self, timeline: &Timeline, violation: &Violation) -> Option<ConflictFact> {
+        P::earlier_fact(&DiagramContext::new(timeline, None), violation)
     }
 
     fn parse_op(&self, text: &str) -> Option<Opaque> {

@@ -67,7 +67,7 @@ impl Fact {
         Self { tone: Some(tone), ..self }
     }
 
-    fn build(mut self, sentence: &Text, usual_tone: Tone) -> ConflictFact {
+    pub(super) fn build(mut self, sentence: &Text, usual_tone: Tone) -> ConflictFact {
         self.args.extend(sentence.args.iter().cloned());
         let text = |key| Text { key, args: self.args.clone() };
         let value = match self.value {

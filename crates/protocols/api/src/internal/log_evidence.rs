@@ -5,9 +5,10 @@ use super::log_diagram::{LogSource, entry_key, pair_text};
 use super::quorum_diagram::nested;
 use crate::blocks::applied_log::AppliedLog;
 use crate::blocks::why::{node_text, nodes, number};
+use crate::diagram::DiagramContext;
 use crate::spec::Spec;
-use consistory_kernel::{AnyWorld, ProcessId, World};
-use consistory_scene::diagram::{Alert, Entry};
+use consistory_kernel::{AnyWorld, ProcessId, Violation, World};
+use consistory_scene::diagram::{Alert, ConflictFact, Entry};
 use consistory_scene::{Arg, Text};
 
 impl<P: Spec> LogSource<P> {
@@ -26,7 +27,6 @@ impl<P: Spec> LogSource<P> {
     /// epoch, and differ only in their origin or in what was applied.
     fn fact_against(&self, world: &World<P>, id: ProcessId, index: u32, other: Option<&Entry>) -> Fact {
         let own = self.stored(world, id, index);
-        let looks = |entry: &Entry| (entry.command().cloned(), entry.epoch_name().cloned());
         if own.is_some() && own.as_ref().map(looks) == other.map(looks) {
             return worded("conflict.log.at", "conflict.log.another").at(id);
         }
@@ -75,6 +75,33 @@ impl<P: Spec> LogSource<P> {
         )
     }
 
+    /// Returns the entry that a node had at an index just before a violation. `heading` is a key with the argument `node`.
+    pub fn entry_before(
+        &self,
+        cx: &DiagramContext<'_, P>,
+        violation: &Violation,
+        heading: &'static str,
+        (id, index): (ProcessId, u32),
+    ) -> Option<ConflictFact> {
+        let entry = self.stored(cx.world_before(violation.step)?.typed(), id, index)?;
+        Some(entry_fact(heading, &entry).at(id).build(&Text::plain(""), entry.tone))
+    }
+
+    /// Returns the entry that a node applied first, in a violation by which it has [applied another](Self::reapplied).
+    pub fn first_applied(
+        &self,
+        cx: &DiagramContext<'_, P>,
+        violation: &Violation,
+        log: fn(&World<P>) -> &AppliedLog,
+    ) -> Option<ConflictFact> {
+        let after = cx.world_after(violation.step)?;
+        let (id, index) = log(after.typed()).first_change()?;
+        let then = cx.first_world(violation.step, &|world| log(world).was_applied_by(id, index))?;
+        let entry = self.stored(then.typed(), id, index)?;
+        let differs = self.stored(after.typed(), id, index).is_none_or(|later| looks(&later) != looks(&entry));
+        differs.then(|| entry_fact("conflict.log.applied_earlier", &entry).build(&Text::plain(""), entry.tone))
+    }
+
     /// Returns the alert of two entries applied at one index: with the key `by_two` if two nodes applied them, and `by_one`
     /// if the same node did.
     pub fn applied(&self, world: &World<P>, log: &AppliedLog, [by_two, by_one]: [&'static str; 2]) -> Option<Alert> {
@@ -92,6 +119,11 @@ impl<P: Spec> LogSource<P> {
             self.fact(world, id, index),
         )
     }
+}
+
+/// Returns what a conflict shows of an entry.
+fn looks(entry: &Entry) -> [Option<&Text>; 2] {
+    [entry.command(), entry.epoch_name()]
 }
 
 /// The subject of a conflict in which `node` lacks the entry at `index`, and two states of that entry.

@@ -71,13 +71,20 @@ impl From<Stroke> for Trail {
     }
 }
 
+/// A crash or a restart.
+#[derive(Clone, Copy, Debug)]
+struct StatusChange {
+    point: LanePoint,
+    is_up: bool,
+    time: Time,
+}
+
 /// The recent events and messages of a run.
 #[derive(Clone, Debug)]
 pub(super) struct Trace<E, M> {
     events: VecDeque<Rc<TraceEvent<E>>>,
     messages: VecDeque<TraceMessage<M>>,
-    /// Crashes (`false`) and restarts (`true`).
-    outages: VecDeque<(LanePoint, bool)>,
+    outages: VecDeque<StatusChange>,
     /// Each node's latest event, however old, and its first unused row.
     latest: Map<ProcessId, Rc<TraceEvent<E>>>,
     next_rows: Map<ProcessId, u64>,
@@ -108,7 +115,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         if is_up == self.down.contains(node) {
             self.down = if is_up { self.down.without(node) } else { self.down.with(node) };
             let row = self.take_row(node, 0);
-            retain(&mut self.outages, ((node.index(), row), is_up));
+            retain(&mut self.outages, StatusChange { point: (node.index(), row), is_up, time: self.now });
         }
     }
 
@@ -258,7 +265,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             let to = (flight.to.index(), self.present().min(last));
             lanes.message(LaneMessage::new((flight.from.index(), sent), to, Stroke::FAINT).in_flight(flight.id));
         }
-        for (point, is_up) in &self.outages {
+        for StatusChange { point, is_up, .. } in &self.outages {
             let tone = if *is_up { Tone::Muted } else { Tone::Bad };
             let chip = Chip::new(Text::key(outage_words[usize::from(*is_up)])).tone(tone);
             lanes.event(LaneEvent::new(event_key(*point), *point, chip));
@@ -272,13 +279,15 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         partition.on_axis(&|step, time| {
             // What happens at the very time of a partition precedes it, and what happens at the time of its end follows that.
             let row_after = |time| self.events().rfind(|event| event.time <= time).map_or(0, |event| event.row + 1);
+            let outage = self.outages.iter().rfind(|change| change.time <= start);
+            let first_row = row_after(start).max(outage.map_or(0, |change| change.point.1 + 1));
             if step == first_step {
-                return row_after(start);
+                return first_row;
             }
             let last = time.saturating_sub(1).max(start);
             // A later event may share its row with an earlier one, and may be the receipt of a message from the other side.
             let later = self.events().find(|event| event.time > last).map_or(u64::MAX, |event| event.row);
-            row_after(last).min(later).max(row_after(start))
+            row_after(last).min(later).max(first_row)
         })
     }
 }

@@ -9,7 +9,7 @@ use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::{LABEL_PARTS, Stroke, label_positions, straight};
 use crate::diagram::process_lines::Leg;
 use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
-use crate::graphics::scale::symbol;
+use crate::graphics::scale::{space, symbol};
 use crate::graphics::{Ink, Item, Shape, as_length};
 use crate::layout::Point;
 use crate::{Loss, Rect};
@@ -64,8 +64,18 @@ impl Lanes {
         self.trail_labels.push(([from, to], label));
     }
 
-    /// Returns the ends of an arrow. Where a lane has an interval, they are on the edge of that.
+    /// Returns the ends of an arrow. Where a lane has an interval, they are on the edge of that. An arrow along a lane
+    /// passes below its intervals.
     fn ends(&self, geometry: &Geometry, [from, to]: [LanePoint; 2]) -> [Point; 2] {
+        let is_passed = |span: &Span| {
+            span.lane == from.0
+                && span.kind != SpanKind::Bar
+                && span.during.start < from.1.max(to.1)
+                && from.1.min(to.1) < span.during.end
+        };
+        if from.0 == to.0 && self.spans.iter().any(is_passed) {
+            return [from, to].map(|end| geometry.at(end).moved(0.0, geometry.thickness / 2.0 + space::M));
+        }
         [[from, to], [to, from]].map(|[(lane, time), (other, _)]| {
             let is_there = |span: &Span| {
                 span.lane == lane && span.kind != SpanKind::Bar && (span.during.start..=span.during.end).contains(&time)
@@ -135,11 +145,19 @@ impl Lanes {
         }
         let is_labelled = label.is_some();
         canvas.routing.carriers.extend(carried.map(|id| Carrier { carries: Carried::One(id), curve, is_labelled }));
-        canvas.add(if self.has_rounds { Layer::Content } else { Layer::Lines }, item);
+        // Behind the interval of a lane that it only passes, an arrow would seem to start there.
+        let passes_lanes = from.0.abs_diff(to.0) > 1;
+        canvas.add(if self.has_rounds || passes_lanes { Layer::Content } else { Layer::Lines }, item);
         if let Some(label) = label {
             let width = label.natural_width(canvas);
-            let centres =
-                label_positions(canvas, curve, label).into_iter().map(|at| self.in_the_past(geometry, at, width));
+            let middle = start.toward(end, 0.5);
+            let below = geometry.label_offset();
+            let further =
+                [middle.moved(0.0, below), middle.moved(0.0, -below), start.moved(width / 2.0 + space::XL, 0.0)];
+            let centres = label_positions(canvas, curve, label)
+                .into_iter()
+                .chain(further)
+                .map(|at| self.in_the_past(geometry, at, width));
             canvas.float(&format!("{key}/label"), label.clone(), centres.collect(), true);
         }
     }

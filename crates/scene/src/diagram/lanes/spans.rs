@@ -46,13 +46,21 @@ impl Lanes {
 
     pub(super) fn paint_spans(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
         let mut drawn = Vec::new();
-        for span in &self.spans {
-            let rect = span.rect(geometry);
+        for (index, span) in self.spans.iter().enumerate() {
+            let mut rect = span.rect(geometry);
             let has_start = geometry.shows(span.during.start);
             if !has_start && rect.width < REST_WIDTH_MIN {
                 continue;
             }
             let key = format!("{}/span/{}/{}", self.key, span.lane, span.during.start);
+            // The text of an interval goes into the part before a later one, such as an outage, that hides its end.
+            let hiding = self.spans[index + 1..].iter().filter(|later| later.hides_end_of(span));
+            let visible = hiding.map(|later| later.rect(geometry).left() - rect.left()).fold(rect.width, f64::min);
+            if visible <= 0.0 {
+                span.chip.without_text().paint_from(canvas, &key, rect, Align::Middle, Point::default());
+                continue;
+            }
+            rect = rect.left_part(visible);
             if !span.paint(canvas, &key, rect) && span.kind != SpanKind::Plain && has_start {
                 span.label(canvas, geometry, &key, rect);
             }
@@ -67,6 +75,12 @@ impl Lanes {
 }
 
 impl Span {
+    fn hides_end_of(&self, earlier: &Self) -> bool {
+        let is_on_same_row =
+            self.lane == earlier.lane && (self.kind == SpanKind::Bar) == (earlier.kind == SpanKind::Bar);
+        is_on_same_row && self.during.start < earlier.during.end && earlier.during.end <= self.during.end
+    }
+
     fn rect(&self, geometry: &Geometry) -> Rect {
         let extent =
             Rect::around_points(&[self.during.start, self.during.end].map(|time| geometry.at((self.lane, time))));

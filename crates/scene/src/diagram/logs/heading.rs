@@ -89,7 +89,10 @@ impl<'c, 'a> Heading<'c, 'a> {
         } else if role_height == 0.0 && !has_one_line && self.card.has_notable_role() {
             let line = rest.with_right(rest.right() + space::XS);
             if Font::REGULAR.fits(&self.brief_role(), line.width) {
-                self.role(line, font_size::SMALL);
+                let after_role = line.with_left(self.role(line, font_size::SMALL) + space::XS);
+                if let Some(epoch) = self.epoch().filter(|epoch| Font::REGULAR.fits(epoch, after_role.width)) {
+                    self.item.write_from_left(epoch, after_role, Font::REGULAR, Ink::of_text(self.card.tone));
+                }
             } else {
                 self.badge(rest, Font::REGULAR);
                 self.role_tag();
@@ -135,9 +138,7 @@ impl<'c, 'a> Heading<'c, 'a> {
             return fact;
         }
         self.timer(dial);
-        // The first number of a badge is its epoch.
-        if let Some((_, Arg::Number(epoch))) = self.card.badge.args.first() {
-            let text = epoch.to_string();
+        if let Some(text) = self.epoch() {
             let font = Font::bold(if is_large && text.len() < 3 { font_size::NAME } else { font_size::SMALL });
             self.item.write_centred(text, dial.centre, font, Ink::of_text(self.card.tone));
             let word = self.canvas.translate(&Text::key(logs.epoch_word));
@@ -154,6 +155,12 @@ impl<'c, 'a> Heading<'c, 'a> {
         }
         self.finish();
         fact
+    }
+
+    /// Returns the number of the epoch, which is the first argument of the badge.
+    fn epoch(&self) -> Option<String> {
+        let (_, Arg::Number(epoch)) = self.card.badge.args.first()? else { return None };
+        Some(epoch.to_string())
     }
 
     /// Returns the role without what it has in parentheses, which is a detail.

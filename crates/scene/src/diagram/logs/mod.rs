@@ -141,6 +141,16 @@ impl Logs {
         self.known_committed(index).into_iter().chain(forgotten).min_by_key(|entry| entry.is_compacted)
     }
 
+    /// Returns whether a node knows, or knew until it crashed, that an entry is committed. Several may be at one index, as when
+    /// Paxos chooses a value again in a later round.
+    fn has_committed_copy(&self, entry: &Entry) -> bool {
+        let known = self.logs.iter().filter_map(|log| log.entry(entry.index)).filter(|other| other.is_committed);
+        let forgotten = self.forgotten.iter().filter(|other| other.index == entry.index);
+        let mut committed =
+            known.chain(forgotten).filter(|other| !other.is_compacted).chain(self.committed(entry.index));
+        !self.is_store && committed.any(|other| entry.is_copy_of(other))
+    }
+
     /// Returns the entry at an index of which a node knows that it is committed.
     fn known_committed(&self, index: u32) -> Option<&Entry> {
         let copies = self.logs.iter().filter_map(|log| log.entry(index));

@@ -154,7 +154,7 @@ impl State {
             Self::Lost
         } else if entry.is_committed {
             Self::Committed
-        } else if logs.committed(entry.index).is_some_and(|committed| entry.is_copy_of(committed)) {
+        } else if logs.has_committed_copy(entry) {
             Self::Untold
         } else if logs
             .known_committed(entry.index)

@@ -66,10 +66,18 @@ impl ProcessLines {
             let start = grid.clipped(place(partition.start));
             let along = match &partition.end {
                 Some((end, _)) if place(*end) <= grid.along.start => continue,
-                Some((end, _)) => start..grid.clipped(place(*end).max(start + space::S)),
+                Some((end, _)) if *end == partition.start => start..grid.clipped(start + space::S),
+                Some((end, _)) => start..grid.clipped(place(*end).max(start)),
                 None => start.min(grid.along.end - space::XL)..grid.along.end,
             };
-            for (number, (lane, across)) in self.borders(grid, &partition.sides).into_iter().enumerate() {
+            let borders = self.borders(grid, &partition.sides);
+            // Where sides alternate, lines alone would not tell which lanes belong together.
+            for &[(lane, from), (_, to)] in borders.as_chunks().0 {
+                let area = grid.strip(from.midpoint(to), along.clone(), to - from);
+                let tint = Shape::rounded(area, 0.0).shaded(Ink::Tone(Tone::Muted), opacity::SHADE);
+                canvas.add(Layer::Regions, Item::new(&format!("partition/{index}/side-{lane}"), area).with(tint));
+            }
+            for (number, (lane, across)) in borders.into_iter().enumerate() {
                 let drawn = DrawnPartition {
                     sides: partition.sides.clone(),
                     line: grid.strip(across, along.clone(), 0.0),
@@ -91,6 +99,13 @@ impl ProcessLines {
             let lines = current.map(|drawn| drawn.line).collect();
             canvas.reserved.division = Some(Division { lines, ..Division::new(scene, Vec::new(), 0) });
         }
+    }
+
+    /// Returns whether two lanes were separated, but only by partitions that ended before the part of the axis that is in view.
+    pub(in crate::diagram) fn were_separated_out_of_view(&self, canvas: &Canvas<'_>, lanes: [usize; 2]) -> bool {
+        let [Some(from), Some(to)] = lanes.map(|lane| self.process(lane)) else { return false };
+        self.partitions.iter().any(|partition| separates(&partition.sides, from, to))
+            && canvas.routing.past.partitions.iter().all(|drawn| !separates(&drawn.sides, from, to))
     }
 
     /// Returns each lane that is on another side than the previous lane with a side, and the place of the line before it.
@@ -146,7 +161,12 @@ impl DrawnPartition {
         let offsets = if self.is_current {
             let first = (grid.length_of(size) - grid.length_of(band)).min(0.0) / 2.0 + space::S;
             let before = if grid.is_downward { (0.0, beside) } else { (-behind, 0.0) };
-            vec![if has_start { before } else { (first, -beside) }, (first, -beside), (first, beside), (first, 0.0)]
+            let along_band =
+                [first, first / 2.0, 0.0].map(|along| [-beside, beside, 0.0].map(|across| (along, across)));
+            // There, the label would seem to name an earlier band.
+            let room = size.translated(grid.point(before.0, before.1));
+            let is_clear = canvas.routing.past.partitions.iter().all(|earlier| earlier.line.gap(room) > 0.0);
+            (has_start && is_clear).then_some(before).into_iter().chain(along_band.concat()).collect()
         } else {
             vec![(0.0, -beside), (0.0, beside), (behind, 0.0), (-behind, 0.0)]
         };

@@ -133,7 +133,10 @@ impl ProcessLines {
         };
         let mut ends = [start, end.unwrap_or_else(|| LaneGrid::lost_on_way(start, toward))];
         for band in self.separating(canvas, grid, leg) {
-            ends = band.avoided(grid, ends);
+            ends = match band.crossing(grid, ends) {
+                Some(part) if loss == Loss::Partition => [ends[0], ends[0].toward(ends[1], part)],
+                Some(_) | None => band.avoided(grid, ends),
+            };
         }
         let line = Stroke::thin(Tone::Bad).apply(Shape::polyline(&ends));
         canvas.cover(Rect::square(ends[1], symbol::SMALL_DOT));

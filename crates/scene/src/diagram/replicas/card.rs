@@ -105,7 +105,8 @@ impl Element for Values {
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         for (chip, own) in self.chips.iter().zip(rect.columns(self.chips.len(), GAP)) {
             let is_crowded = self.chips.len() > 1 && chip.least_width(canvas) > own.width;
-            let shown = if is_crowded { &chip.without_text() } else { chip };
+            let shown = if is_crowded { chip.without_text() } else { chip.clone() };
+            let shown = if canvas.owner.is_some_and(|id| canvas.is_down(id)) { shown.inactive() } else { shown };
             let item = shown.tile(canvas, &self.key, own, font_size::VALUE);
             canvas.describe(item.title.clone().unwrap_or_default());
             canvas.add(Layer::Content, item);

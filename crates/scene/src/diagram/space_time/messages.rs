@@ -64,15 +64,18 @@ impl LaneMessage {
         Self { loss: Some(loss), ended: Some(id), ..self }
     }
 
-    /// Returns the boxes of its events. If one is not shown, the message passes the edge of the plot.
+    /// Returns the boxes of its events. A send that is not shown is at the start of its lane, so that no other lane seems to
+    /// be the sender's. Toward a receipt that is not shown, the message passes the edge of the plot.
     fn ends(&self, grid: &Grid) -> [Rect; 2] {
-        let [sent, received] = [self.from, self.to].map(|(_, position)| grid.place(position));
-        let end = |at: LanePoint, along: f64| {
-            let part = (grid.clipped(along) - sent) / (received - sent).max(1.0);
-            let edge = grid.centre(self.from).toward(grid.centre(self.to), part.clamp(0.0, 1.0));
+        let start = grid.at(self.from.0, grid.clipped(grid.place(self.from.1)));
+        let sent = grid.along_of(start);
+        let received = grid.place(self.to.1);
+        let part = (grid.clipped(received) - sent) / (received - sent).max(1.0);
+        let exit = start.toward(grid.centre(self.to), part.clamp(0.0, 1.0));
+        let end = |at: LanePoint, edge: Point| {
             if grid.shows(at) { grid.event_box(at).expanded(space::XXS) } else { Rect::square(edge, 1.0) }
         };
-        [end(self.from, sent), end(self.to, received)]
+        [end(self.from, start), end(self.to, exit)]
     }
 
     /// Returns the line from behind its send to before its receipt, which stays within its phase.
@@ -146,8 +149,10 @@ impl SpaceTime {
 
     /// Returns whether the partition that has stopped a message is drawn where that was. Phases have only the current one.
     fn is_on_partition(&self, canvas: &Canvas<'_>, message: &LaneMessage) -> bool {
-        self.phases.is_empty()
-            || self.is_separated(canvas, message) && message.from.1 >= self.first_partitioned_phase(canvas)
+        if self.phases.is_empty() {
+            return !self.lines.were_separated_out_of_view(canvas, [message.from.0, message.to.0]);
+        }
+        self.is_separated(canvas, message) && message.from.1 >= self.first_partitioned_phase(canvas)
     }
 
     pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, grid: &mut Grid) {

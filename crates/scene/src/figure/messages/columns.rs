@@ -7,7 +7,7 @@ use crate::graphics::scale::{line, space};
 use crate::graphics::{Ink, Path, Shape, as_length};
 use crate::layout::Point;
 use crate::message::Extent;
-use crate::{LogContent, Message, Rect, Route, Tone};
+use crate::{Delivery, LogContent, Message, Rect, Route, Tone};
 use consistory_kernel::ProcessId;
 
 /// Half the distance between the two directions of a client's link, in unscaled CSS pixels.
@@ -31,9 +31,11 @@ impl Columns {
         let client = pill.filter(|id| layout.clients.iter().any(|(client, _)| client == id));
         let row = if pill == Some(flight.from) { flight.to } else { flight.from };
         let unscaled = |id| Some(layout.rect(id)?.scaled(1.0 / layout.scale));
+        // A response leaves the client's entry, and a request that has arrived has become that entry.
+        let has_entry = row == flight.from || message.delivery == Delivery::Arrived;
         let detour = |pill: ProcessId| match (client.is_some(), passes_rows) {
             (true, true) => self.detours.right(unscaled(row)?, unscaled(pill)?),
-            (true, false) if row == flight.from && unscaled(row)?.contains(self.detours.first.centre) => {
+            (true, false) if has_entry && unscaled(row)?.contains(self.detours.first.centre) => {
                 let (_, x) = self.requests.iter().find(|(client, _)| *client == pill)?;
                 self.detours.above(*x, unscaled(pill)?)
             }

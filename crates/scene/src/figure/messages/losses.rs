@@ -60,7 +60,8 @@ fn is_at_partition(message: &Message, cx: &MessageContext<'_>) -> bool {
     }
 }
 
-fn parts() -> impl Iterator<Item = f64> {
+/// Returns evenly spaced parts of a path, from 0 to 1.
+pub(super) fn parts() -> impl Iterator<Item = f64> {
     (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES))
 }
 

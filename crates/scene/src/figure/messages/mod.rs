@@ -135,6 +135,19 @@ impl MessageLayer {
         Self { tracks, labels, drawing: Drawing { items, scale: 1.0, ..Drawing::default() } }
     }
 
+    /// Returns the crosses and the prominent arrows of messages, as boxes that an [overlay](MessageContext::overlay) should avoid.
+    #[doc(hidden)]
+    pub fn obstacles(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Rect> {
+        if messages.len() > Message::DESCRIBED_MAX {
+            return Vec::new();
+        }
+        let tracks = tracks::of(messages, cx.step.unwrap_or(&Step::narrated(cx.caption)), cx);
+        let crosses = tracks.iter().filter(|track| !track.is_hidden).filter_map(Track::cross);
+        let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(Track::arrow_points);
+        let crosses = crosses.map(|cross| Rect::square(cross, still::CROSS_RADIUS * cx.layout.scale));
+        crosses.chain(arrows.map(|point| Rect::square(point, tracks::DOT))).collect()
+    }
+
     /// Lists the messages of a frame in `marks`, given how far each has come. Does not allocate once that has grown.
     pub fn marks(&self, progress: impl Fn(&Flight) -> f64, marks: &mut Vec<Mark>) {
         marks.clear();

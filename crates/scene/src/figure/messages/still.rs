@@ -12,7 +12,7 @@ use consistory_kernel::{MessageId, Time};
 
 /// With more prominent messages in flight than this, only one of each group has a label.
 const LABELS_MAX: usize = 10;
-/// The length of a level arrow that its label must leave visible, in CSS pixels.
+/// The length of an arrow that its label must leave visible, in CSS pixels.
 const VISIBLE_MIN: f64 = 20.0;
 /// The least distance between a label on its route and the sides of the view, in CSS pixels.
 const EDGE: f64 = space::M;
@@ -30,7 +30,7 @@ const DISTANCES: [f64; 2] = [260.0, 700.0];
 /// The distance that a label away from its route goes to keep off frames and tables.
 const CONTENT_COST: f64 = 45.0;
 /// The radius of the cross of a lost message, in unscaled CSS pixels.
-const CROSS_RADIUS: f64 = 10.0;
+pub(super) const CROSS_RADIUS: f64 = 10.0;
 /// How far from its route a dot may stand, in its radii.
 const ASIDE_MAX: u32 = 30;
 
@@ -52,6 +52,8 @@ struct Still<'a> {
     time: Time,
     /// What a label must not cover.
     taken: Vec<Rect>,
+    /// Points on the arrows of the messages that will arrive. The label of a lost message there would seem to be theirs.
+    arriving: Vec<Point>,
     labels: Vec<MessageLabel>,
     /// The lines to the labels that are away from their routes, and the names beside entries.
     remarks: Vec<Item>,
@@ -68,7 +70,9 @@ pub(super) fn settle(
     let crosses: Vec<Rect> = crosses.map(|at| Rect::square(at, CROSS_RADIUS * cx.layout.scale)).collect();
     let taken = [texts, &[cx.layout.buttons()], &crosses].concat();
     let fixed = taken.len();
-    let mut still = Still { cx, time, taken, labels: Vec::new(), remarks: Vec::new() };
+    let arriving = tracks.iter().filter(|track| track.is_pending() && track.loss.is_none() && !track.is_background);
+    let arriving = arriving.flat_map(Track::arrow_points).collect();
+    let mut still = Still { cx, time, taken, arriving, labels: Vec::new(), remarks: Vec::new() };
     let (pending, ended): (Vec<usize>, Vec<usize>) =
         (0..tracks.len()).filter(|index| tracks[*index].wants_label()).partition(|index| tracks[*index].is_pending());
 
@@ -168,7 +172,11 @@ impl Still<'_> {
             Point { x: x.min(view.right() - EDGE - bounds.right()).max(EDGE - bounds.left()), ..point }
         };
         let shifts = if token.is_aligned { &SHIFTS[..1] } else { shifts };
-        let is_free = |place: &Point| self.is_free(bounds.translated(*place)) && self.is_on_side(track, *place);
+        let avoided = if track.message.delivery == Delivery::Lost { &self.arriving[..] } else { &[] };
+        let is_free = |place: &Point| {
+            let rect = bounds.translated(*place);
+            self.is_free(rect) && self.is_on_side(track, *place) && avoided.iter().all(|point| !rect.contains(*point))
+        };
         let mut places =
             nearby(track, self.time, reach).flat_map(|point| shifts.iter().map(move |shift| moved(point, *shift)));
         let Some(place) = places.find(is_free) else { return false };
@@ -177,13 +185,27 @@ impl Still<'_> {
         let aside = aside.iter().map(|shift| moved(place, *shift));
         let is_better = |other: &Point| is_free(other) && self.is_off_boundaries(bounds.translated(*other));
         let place = [place].into_iter().chain(aside).find(is_better).unwrap_or(place);
-        let ends = Rect::around_points(&[0.0, 1.0].map(|part| track.motion.path.at(part)));
-        let hides_arrow =
-            ends.height < bounds.height && ends.width < bounds.width + VISIBLE_MIN && ends.width > bounds.height;
-        let above = Point { y: place.y - 0.5 * bounds.height - space::S, ..place };
-        let place = if hides_arrow && is_free(&above) { above } else { place };
+        let place = self.beside_short_arrow(track, bounds, place).into_iter().find(is_free).unwrap_or(place);
         self.put(track, token.clone(), place);
         true
+    }
+
+    /// Returns the places beside an arrow, if a label at `place` would hide most of it. Between rows, labels keep their columns.
+    fn beside_short_arrow(&self, track: &Track, label: Rect, place: Point) -> Vec<Point> {
+        let arrow = Rect::around_points(&[0.0, track.loss.unwrap_or(1.0)].map(|part| track.motion.path.at(part)));
+        let cross = track.loss.map_or(0.0, |_| CROSS_RADIUS * self.cx.layout.scale);
+        if arrow.width >= label.width + cross + VISIBLE_MIN || arrow.height >= label.height + cross + VISIBLE_MIN {
+            return Vec::new();
+        }
+        if arrow.height < label.height && arrow.width > label.height {
+            return vec![place.moved(0.0, -0.5 * label.height - space::S)];
+        }
+        if track.loss.is_none() || self.cx.diagram.routing.columns.is_some() {
+            return Vec::new();
+        }
+        let right = arrow.right() + space::S - label.left();
+        let left = arrow.left() - space::S - label.right();
+        vec![Point { x: right, ..place }, Point { x: left, ..place }]
     }
 
     /// Puts a token at the nearest free place within a distance of its route, with a line to that.
@@ -286,11 +308,7 @@ impl Still<'_> {
 
     /// Returns whether a box is clear of the partition's lines and of the prominent arrows.
     fn is_off_lines(&self, rect: Rect, tracks: &[Track]) -> bool {
-        let samples = |track: &Track| {
-            let path = track.motion.path;
-            (0..=2 * PLACES).map(move |step| path.at(f64::from(step) / f64::from(2 * PLACES)))
-        };
-        let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(samples);
+        let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(Track::arrow_points);
         arrows
             .chain(self.cx.partition.iter().flat_map(|line| line.points.iter().copied()))
             .all(|point| rect.distance(point) > space::XS)

@@ -2,6 +2,7 @@
 
 use super::MessageContext;
 use super::losses::{self, toward_partition};
+use super::still::CROSS_RADIUS;
 use super::tokens::{self, Token};
 use crate::diagram::Role;
 use crate::diagram::routing::ROUTE_LENGTH_MIN;
@@ -166,6 +167,11 @@ impl Track {
         Some(self.motion.path.at(self.loss?))
     }
 
+    /// Returns points along its path, up to the cross of a lost message.
+    pub(super) fn arrow_points(&self) -> impl Iterator<Item = Point> {
+        losses::parts().map(|part| self.motion.path.at(part * self.loss.unwrap_or(1.0)))
+    }
+
     pub(super) fn wants_label(&self) -> bool {
         !self.is_background && !self.is_labelled_by_diagram() && (self.is_pending() || !self.has_entries())
     }
@@ -199,11 +205,19 @@ impl Track {
         if has_trail && message.delivery != Delivery::Pending {
             return None;
         }
+        if cx.shows_violation() && message.delivery == Delivery::Arrived && !routing.violators.contains(&flight.to) {
+            return None;
+        }
         let is_held = matches!(flight.fate, Fate::Held { .. });
         let shows_routine = shows_routine && !routing.unrelated.contains(&flight.id);
         let is_routine = carrier.is_none() && (message.is_routine || is_left_out) && !is_held && !shows_routine;
         let is_receding = routing.receding.contains(&flight.id) && !is_held && !shows_routine;
-        let is_after_violation = cx.shows_violation() && message.delivery == Delivery::Pending && !is_held;
+        let is_named = !cx.caption.is_empty() && step.is_about(flight, &name, &label);
+        let is_after_violation = routing.is_at_violation
+            && cx.paused_at.is_some()
+            && !is_named
+            && message.delivery == Delivery::Pending
+            && !is_held;
         let featured = routing.featured.iter().find(|(ends, _)| *ends == [flight.from, flight.to]);
         let featured = featured.map(|(_, curve)| Route::along(*curve).scaled(cx.diagram.scale));
         let is_background = is_receding
@@ -221,7 +235,7 @@ impl Track {
                 path: Path::Curve(route),
                 arrow: Span::WHOLE,
                 travel: Span { start: START, end },
-                stop: 1.0,
+                stop: route.part_before_end(CROSS_RADIUS * layout.scale),
                 rest: None,
             })
         };

@@ -76,7 +76,11 @@ fn open_clients(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Rect> {
 /// Returns the boxes that belong to each side, the side with the most processes first.
 fn boxes_with_parts(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     let mut groups = boxes(layout, groups);
-    groups.sort_by_key(|group| core::cmp::Reverse(group.len()));
+    // Of two equal sides, one of clients alone is the one without a tint.
+    let has_node = |group: &[Rect]| {
+        layout.cards.iter().filter_map(|(id, _)| layout.outline(*id)).any(|card| group.contains(&card))
+    };
+    groups.sort_by_key(|group| (core::cmp::Reverse(group.len()), has_node(group)));
     for (id, part) in &layout.reserved.parts {
         if let Some(group) = layout.outline(*id).and_then(|card| groups.iter_mut().find(|group| group.contains(&card)))
         {

@@ -59,10 +59,8 @@ pub struct Partition {
     pub sides: Vec<Vec<Vec<Point>>>,
     /// See [`partition_lines`].
     pub lines: Vec<PartitionLine>,
-    /// Whether each side is a rectangle.
-    pub(super) has_rectangles: bool,
     /// Whether the lines are straight. They then pass behind the cards and the diagram's content.
-    is_straight: bool,
+    pub(super) is_straight: bool,
     label_end: LabelEnd,
     /// The clients on no side, which the tint of a side leaves out.
     pub(super) open: Vec<Rect>,
@@ -74,7 +72,7 @@ enum LabelEnd {
     /// The start of a curve.
     #[default]
     Start,
-    /// Either end of a straight line between cards: preferably the top of an upright one, or else the right.
+    /// Either end of a straight line between cards: preferably the bottom of an upright one, or else the right.
     Either,
     /// The column of the headings of logs.
     Headings,
@@ -95,18 +93,9 @@ impl Division {
         }
         let mut areas = self.areas.clone();
         areas.swap(0, self.largest);
-        let corners = |area: Rect| {
-            let (left, right) = (area.left(), area.right());
-            vec![
-                [(left, area.top()), (right, area.top()), (right, area.bottom()), (left, area.bottom())]
-                    .map(|(x, y)| Point { x, y })
-                    .to_vec(),
-            ]
-        };
         Partition {
-            sides: areas.into_iter().map(corners).collect(),
+            sides: areas.into_iter().map(|area| vec![area.corners().to_vec()]).collect(),
             lines,
-            has_rectangles: true,
             is_straight: true,
             label_end,
             open: Vec::new(),
@@ -154,10 +143,9 @@ impl Partition {
     fn label_points(&self) -> Vec<Point> {
         let mut points: Vec<Point> = self.lines.iter().flat_map(|line| &line.points).copied().collect();
         let (Some(&start), Some(&end)) = (points.first(), points.last()) else { return points };
-        let [best, other] = if end.x - start.x > (end.y - start.y).abs() { [end, start] } else { [start, end] };
         let cost = |point: &Point| match self.label_end {
             LabelEnd::Start => 0.0,
-            LabelEnd::Either => point.distance(best).min(point.distance(other) + LABEL_END_COST),
+            LabelEnd::Either => point.distance(end).min(point.distance(start) + LABEL_END_COST),
             LabelEnd::Headings => point.distance(start.toward(end, HEADINGS)),
             LabelEnd::Future => point.distance(end),
         };

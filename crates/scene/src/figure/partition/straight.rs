@@ -34,6 +34,18 @@ impl Line {
         let [before, after] = [from, to].map(|corner| self.height(corner));
         ((before < 0.0) != (after < 0.0)).then(|| from.toward(to, before / (before - after)))
     }
+
+    /// Returns the corners of the part of a box that is on side 0 or on side 1.
+    fn part_of(self, rect: Rect, side: usize) -> Vec<Point> {
+        let is_on_side = |corner: &Point| usize::from(self.height(*corner) >= 0.0) == side;
+        edges(rect).flat_map(|[from, to]| [Some(from).filter(is_on_side), self.cut(from, to)]).flatten().collect()
+    }
+}
+
+/// Returns the edges of a box, clockwise.
+fn edges(rect: Rect) -> impl Iterator<Item = [Point; 2]> {
+    let corners = rect.corners();
+    (0..corners.len()).map(move |index| [corners[index], corners[(index + 1) % corners.len()]])
 }
 
 /// Returns the partition of an area by the line with the widest gap between two sides, or by a level or upright one that has
@@ -51,30 +63,20 @@ pub(super) fn partition(sides: [&[Rect]; 2], open: &[Rect], area: Rect, scale: f
         (gap >= space::XS && !open.iter().any(is_cut)).then_some((line, score))
     };
     let (line, _) = (0..DIRECTIONS).filter_map(candidate).max_by(|(_, one), (_, other)| one.total_cmp(other))?;
-    let corners = [
-        area.corner(),
-        Point { x: area.right(), y: area.top() },
-        Point { x: area.right(), y: area.bottom() },
-        Point { x: area.left(), y: area.bottom() },
-    ];
-    let mut outlines = [Vec::new(), Vec::new()];
-    let mut ends = Vec::new();
-    for (index, corner) in corners.into_iter().enumerate() {
-        outlines[usize::from(line.height(corner) >= 0.0)].push(corner);
-        if let Some(end) = line.cut(corner, corners[(index + 1) % corners.len()]) {
-            for outline in &mut outlines {
-                outline.push(end);
-            }
-            ends.push(end);
-        }
+    let mut cuts = edges(area).filter_map(|[from, to]| line.cut(from, to));
+    let mut ends = [cuts.next()?, cuts.next()?];
+    if ends[0].x + ends[0].y > ends[1].x + ends[1].y {
+        ends.reverse();
     }
-    ends.sort_by(|one, other| (one.x + one.y).total_cmp(&(other.x + other.y)));
-    let [start, end] = ends[..] else { return None };
-    let sides = outlines.map(|outline| vec![outline]).into();
+    let [start, end] = ends;
+    let outline = |side: usize| {
+        let members = sides[side].iter().copied().reduce(Rect::union).unwrap_or_default();
+        vec![line.part_of(members.expanded(space::XXL * scale).clipped(area), side)]
+    };
+    let sides = vec![outline(0), outline(1)];
     Some(Partition {
         sides,
         lines: vec![PartitionLine::straight(start, end)],
-        has_rectangles: false,
         is_straight: true,
         label_end: LabelEnd::Either,
         open: open.to_vec(),

@@ -15,7 +15,7 @@ use consistory_protocol_api::internal::conflict::{Contradiction, broken_promise,
 use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, entry_key, pair_text};
 use consistory_protocol_api::internal::log_evidence;
 use consistory_protocol_api::internal::quorum_diagram::nested;
-use consistory_scene::diagram::{self, Alert, Boundary, Diagram, Log, Logs, Remark, Seats};
+use consistory_scene::diagram::{self, Alert, Boundary, ConflictFact, Diagram, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
 const SOURCE: LogSource<MultiPaxos> = LogSource {
@@ -221,6 +221,13 @@ pub(super) fn message_label(message: &Message) -> Text {
             slots("Chosen", slot(entries.first()), slot(entries.last()))
         }
     }
+}
+
+pub(super) fn earlier_fact(cx: &DiagramContext<'_, MultiPaxos>, violation: &Violation) -> Option<ConflictFact> {
+    if violation.property != properties::INTEGRITY {
+        return None;
+    }
+    SOURCE.first_applied(cx, violation, |world| &world.monitor().applied)
 }
 
 pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Option<Alert> {

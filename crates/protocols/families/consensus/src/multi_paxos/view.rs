@@ -17,7 +17,7 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::log_diagram::LEASE_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, names_of};
-use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Alert, ConflictFact, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, Gauge, LogContent, Matrix, QuorumProgress, Sign, Strip,
     Subject, Text, TimerArc, Tone,
@@ -88,6 +88,10 @@ impl Render for MultiPaxos {
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
         diagram::violation(world, violation)
+    }
+
+    fn earlier_fact(cx: &DiagramContext<'_, Self>, violation: &Violation) -> Option<ConflictFact> {
+        diagram::earlier_fact(cx, violation)
     }
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {

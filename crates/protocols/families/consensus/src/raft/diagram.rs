@@ -13,7 +13,7 @@ use consistory_protocol_api::internal::conflict::{Contradiction, worded};
 use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail};
 use consistory_protocol_api::internal::log_evidence;
 use consistory_protocol_api::{ClientOp, Render};
-use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Logs, Remark, Seats};
+use consistory_scene::diagram::{Alert, Boundary, ConflictFact, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
 const SOURCE: LogSource<Raft> = LogSource {
@@ -184,6 +184,16 @@ pub(crate) fn outcome_content(outcome: &Outcome) -> Option<LogContent> {
             Some(LogContent::at(*index))
         }
         Outcome::Stale => None,
+    }
+}
+
+pub(super) fn earlier_fact(cx: &DiagramContext<'_, Raft>, violation: &Violation) -> Option<ConflictFact> {
+    match (violation.property, &violation.nodes[..]) {
+        (properties::LEADER_APPEND_ONLY, &[leader]) => {
+            SOURCE.entry_before(cx, violation, "raft.conflict.had", (leader, cx.world.monitor().deleted.0?))
+        }
+        (properties::INTEGRITY, _) => SOURCE.first_applied(cx, violation, |world| &world.monitor().applied),
+        _ => None,
     }
 }
 

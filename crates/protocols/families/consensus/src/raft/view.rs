@@ -15,7 +15,7 @@ use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, process_name};
-use consistory_scene::diagram::{Alert, Diagram};
+use consistory_scene::diagram::{Alert, ConflictFact, Diagram};
 use consistory_scene::{
     Card, Cell, Emphasis, Explanation, Field, LogContent, Matrix, QuorumProgress, Sign, Strip, Subject, Text, TimerArc,
     Tone,
@@ -76,6 +76,10 @@ impl Render for Raft {
 
     fn violation(world: &World<Self>, violation: &Violation) -> Option<Alert> {
         diagram::violation(world, violation)
+    }
+
+    fn earlier_fact(cx: &DiagramContext<'_, Self>, violation: &Violation) -> Option<ConflictFact> {
+        diagram::earlier_fact(cx, violation)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

@@ -89,6 +89,8 @@ fn seats(world: &World<Zab>, logs: &Logs, log: &Log, situation: &Situation) -> O
     let members = situation.supporters.nodes();
     let tone = Tone::nth(world.disk(log.id)?.current_epoch.into());
     let key = match situation.phase {
+        // A crashed candidate counts no votes.
+        None if world.node(log.id).is_none() => return None,
         None => "zab.diagram.votes",
         Some(Phase::Connecting | Phase::Discovery) => "zab.diagram.joined",
         Some(Phase::Synchronisation) => "zab.diagram.synchronised",

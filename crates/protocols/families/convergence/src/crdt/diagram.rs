@@ -236,7 +236,8 @@ pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violati
             node_text("crdt.diagram.diverged", one).with("other", Arg::Process(other)),
             [value(one)?, value(other)?],
             "crdt.conflict.diverged",
-            [reads("value", one).tone(tone_of(one)), reads("second", other).tone(tone_of(other))],
+            // A hue stands for the author of an update, and neither value is the right one.
+            [reads("value", one).tone(Tone::Neutral), reads("second", other).tone(Tone::Neutral)],
         ),
         (properties::EVERY_UPDATE_COUNTS, &[id]) => (
             node_text("crdt.diagram.wrong", id),

@@ -96,9 +96,9 @@ fn round_text(round: u64) -> Text {
 }
 
 /// Names an update in a sentence.
-fn update_name(key: Key, update: &Update) -> Arg {
-    if update.value.is_some() {
-        return Arg::Plain(assignment(key, update.value));
+fn update_name(key: Key, value: Option<i64>) -> Arg {
+    if value.is_some() {
+        return Arg::Plain(assignment(key, value));
     }
     Arg::Text(Box::new(Text::key("epidemics.diagram.deletion").with("key", Arg::Plain(key.to_string()))))
 }
@@ -227,7 +227,7 @@ impl Population<'_> {
             (_, 0) if reachable == 0 && !is_anti_entropy => ("epidemics.diagram.note.residue", Tone::Bad),
             _ => ("epidemics.diagram.note.cut_off", Tone::Neutral),
         };
-        let text = Text::key(sentence).with("update", update_name(key, update));
+        let text = Text::key(sentence).with("update", update_name(key, update.value));
         let text = text.with("key", Arg::Plain(key.to_string())).with("count", number(unaware));
         (text.with("cut", number(unaware - reachable)).with("total", number(self.states.len())), tone)
     }
@@ -256,7 +256,7 @@ fn chart(world: &World<Epidemics>, now: Time) -> Chart {
         (round_up(last.max(config.every)), duration)
     };
     let title = newest.map_or(Text::key("epidemics.diagram.no_update"), |((key, _), update)| {
-        Text::key("epidemics.diagram.curve").with("update", update_name(key, update))
+        Text::key("epidemics.diagram.curve").with("update", update_name(key, update.value))
     });
     let ends = (end, u64::from(world.node_count()));
     let mut chart = Chart::new("curve", title, ends, [format, |count| Text::plain(count.to_string())]);
@@ -312,15 +312,15 @@ pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Opti
         let MonitorEvent::Heard(item, before) = event else { return None };
         let written = |stamp| world.monitor().updates.get(&(item.key, stamp));
         let alert = |key| {
-            let sentence = node_text(key, id).with("update", Arg::Plain(assignment(item.key, item.value)));
+            let sentence = node_text(key, id).with("update", update_name(item.key, item.value));
             Alert::new(sentence.with("key", Arg::Plain(item.key.to_string())))
         };
         let shown = |heading, update: &Update| {
             let time = Arg::Time(update.written_at);
-            fact(heading, Arg::Plain(assignment(item.key, update.value))).with("time", time)
+            fact(heading, update_name(item.key, update.value)).with("time", time)
         };
         let dated = |heading, update: &Update| {
-            let value = Arg::Plain(assignment(item.key, update.value));
+            let value = update_name(item.key, update.value);
             let dated = worded(heading, "epidemics.conflict.dated");
             dated.with("value", value).with("time", Arg::Time(update.written_at))
         };

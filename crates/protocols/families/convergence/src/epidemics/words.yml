@@ -132,7 +132,7 @@ epidemics.diagram.note.residue: { en: "No node is infective. Without anti-entrop
 epidemics.diagram.note.expired: { en: "No live node has the death certificate of %{key} any more, so nothing stops the old value from spreading.", zh: "在线节点都已没有 %{key} 的死亡证明，因此无法阻止旧值再次传播。" }
 epidemics.diagram.note.redundant: { en: "Every node has %{update}. The infective nodes cannot know that, so they keep spreading it.", zh: "所有节点都已收到 %{update}。已感染节点无从得知这一点，因此仍在传播。" }
 epidemics.diagram.note.done: { en: "Every node has received %{update}, and no node spreads it any more.", zh: "所有节点都已收到 %{update}，且都已停止传播。" }
-epidemics.diagram.violation.older: { en: "%{node} replaced a newer version with the older update “%{update}”.", zh: "%{node} 用较旧的更新“%{update}”替换了较新的版本。" }
+epidemics.diagram.violation.older: { en: "%{node} replaced a newer version with the older update %{update}.", zh: "%{node} 用较旧的更新 %{update} 替换了较新的版本。" }
 epidemics.diagram.violation.unwritten: { en: "%{node} stored %{update} with the timestamp of a different value.", zh: "%{node} 存储了 %{update}，时间戳却属于另一个值。" }
 epidemics.diagram.redundant: { en: "redundant", zh: "无效" }
 epidemics.conflict.before: { en: "%{node} had", zh: "%{node} 原有" }

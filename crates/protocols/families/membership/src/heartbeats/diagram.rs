@@ -125,7 +125,9 @@ impl Observer<'_> {
         let lane = axis.lanes.lane(node_text("heartbeats.diagram.belief", self.id));
         let alive = Chip::new(node_text("heartbeats.diagram.alive", peer))
             .or_shorter(Text::key("heartbeats.diagram.alive_briefly"));
-        let dead = Chip::new(node_text("heartbeats.diagram.dead", peer)).solid();
+        let dead = Chip::new(node_text("heartbeats.diagram.dead", peer))
+            .or_shorter(Text::key("heartbeats.diagram.dead_briefly"))
+            .solid();
         for silences in self.silences(peer).split_inclusive(|silence| silence.declared_at.is_some()) {
             let Some((first, last)) = silences.first().zip(silences.last()) else { continue };
             let end = last.declared_at.unwrap_or(last.during.end);

@@ -63,6 +63,7 @@ heartbeats.diagram.alive: { en: "%{node} alive", zh: "%{node} 在线" }
 heartbeats.diagram.dead: { en: "%{node} dead", zh: "%{node} 死亡" }
 heartbeats.diagram.right: { en: "right", zh: "正确" }
 heartbeats.diagram.wrong: { en: "wrong", zh: "误报" }
+heartbeats.diagram.dead_briefly: { en: "dead", zh: "死亡" }
 heartbeats.diagram.alive_briefly: { en: "alive", zh: "在线" }
 heartbeats.conflict.unforgiven: { en: "%{node} does not correct its mistake", zh: "%{node} 没有纠正自己的误判" }
 heartbeats.conflict.heard: { en: "its heartbeat shows", zh: "心跳表明" }

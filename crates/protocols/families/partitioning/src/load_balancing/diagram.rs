@@ -251,8 +251,8 @@ pub(super) fn violation(world: &World<LoadBalancing>, violation: &Violation) -> 
         }
         (properties::ONLY_HEALTHY, &[_, id]) => Alert::new(node_text("load-balancing.diagram.unhealthy", id)).between(
             "load-balancing.conflict.unhealthy",
-            worded("load-balancing.conflict.state", "load-balancing.conflict.out"),
-            stated("load-balancing.conflict.chosen", "node"),
+            worded(ALLOWED, "load-balancing.conflict.in_service"),
+            worded("load-balancing.conflict.chosen", "load-balancing.conflict.out"),
         ),
         (properties::BOUNDED_QUEUES, &[id]) => {
             let sentence = node_text("load-balancing.diagram.overfull", id).with("limit", number(world.config().queue));

@@ -160,8 +160,8 @@ load-balancing.conflict.ended: { en: "the request ended", zh: "请求结束了" 
 load-balancing.conflict.over_budget: { en: "The retries exceed their budget", zh: "重试次数超出了预算" }
 load-balancing.conflict.sent: { en: "sent", zh: "已发送" }
 load-balancing.conflict.unhealthy: { en: "A request goes to a server that is out of service", zh: "请求被发往已停用的服务器" }
-load-balancing.conflict.state: { en: "%{node} is", zh: "%{node}" }
-load-balancing.conflict.out: { en: "out of service", zh: "已停用" }
+load-balancing.conflict.in_service: { en: "a server in service", zh: "服务中的服务器" }
+load-balancing.conflict.out: { en: "%{node}, out of service", zh: "已停用的 %{node}" }
 load-balancing.conflict.chosen: { en: "the balancer chooses", zh: "均衡器选择了" }
 load-balancing.conflict.overfull: { en: "The queue of %{node} exceeds its limit", zh: "%{node} 的队列超出了上限" }
 load-balancing.conflict.queued: { en: "queued", zh: "排队中" }

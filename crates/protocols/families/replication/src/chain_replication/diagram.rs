@@ -147,12 +147,18 @@ impl View<'_> {
     /// Returns which requests a server takes from clients or that it is not part of the chain, and its `Sent` list.
     fn facts(&self, id: ProcessId) -> Vec<Remark> {
         let port = |key| detail(Text::key(key));
-        let mut facts = match (self.chain.links.first() == Some(&id), self.chain.tail() == Some(id)) {
+        // A server acts on the chain that it has been told.
+        let known = server(self.world, id).map(|server| &server.chain);
+        let is_head = known.is_some_and(|chain| chain.links.first() == Some(&id));
+        let is_tail = known.is_some_and(|chain| chain.tail() == Some(id));
+        let mut facts = match (is_head, is_tail) {
+            _ if !self.chain.links.contains(&id) => {
+                vec![Remark::new(Text::key("chain-replication.diagram.removed"), Tone::Neutral)]
+            }
             (true, true) => vec![port("chain-replication.diagram.all_requests")],
             (true, false) => vec![port("chain-replication.diagram.writes")],
             (false, true) => vec![port("chain-replication.diagram.reads")],
-            (false, false) if self.chain.links.contains(&id) => Vec::new(),
-            (false, false) => vec![Remark::new(Text::key("chain-replication.diagram.removed"), Tone::Neutral)],
+            (false, false) => Vec::new(),
         };
         let sent = self.sent(id);
         if !sent.is_empty() {

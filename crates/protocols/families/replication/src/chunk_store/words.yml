@@ -77,7 +77,7 @@ chunk-store.diagram.new: { en: "%{count} · new", zh: "%{count} · 新副本" }
 chunk-store.diagram.some: { en: "%{count} shown", zh: "显示 %{count} 块" }
 chunk-store.diagram.dead: { en: "%{node} is dead", zh: "%{node} 已故障" }
 chunk-store.diagram.several_dead: { en: "%{count} seem dead", zh: "%{count} 台似已故障" }
-chunk-store.diagram.report_of: { en: "Heartbeat: %{node} has %{count}", zh: "Heartbeat：%{node} 有 %{count} 块" }
+chunk-store.diagram.report_of: { en: "Heartbeat of %{node}, chunks: %{count}", zh: "Heartbeat：%{node} 有 %{count} 块" }
 chunk-store.conflict.deleted: { en: "%{node} deletes a needed replica of chunk %{chunk}", zh: "%{node} 删除了块 %{chunk} 仍需要的副本" }
 chunk-store.conflict.needed: { en: "replicas needed", zh: "需要的副本数" }
 chunk-store.conflict.left: { en: "replicas left", zh: "剩余的副本数" }

@@ -55,7 +55,7 @@ transaction.diagram.split: { en: "%{committed} committed %{txn}, but %{aborted} 
 transaction.diagram.invalid: { en: "%{committed} committed %{txn} without a yes vote from %{missing}.", zh: "%{missing} 没有投赞成票，%{committed} 却提交了 %{txn}。" }
 transaction.diagram.reversed: { en: "%{node} decided to commit %{txn}, and later to abort it.", zh: "%{node} 先决定提交 %{txn}，后来又决定中止。" }
 transaction.diagram.reversed_to_commit: { en: "%{node} decided to abort %{txn}, and later to commit it.", zh: "%{node} 先决定中止 %{txn}，后来又决定提交。" }
-transaction.diagram.dirty: { en: "%{txn} accessed %{key}, which %{writer} had written and not yet decided.", zh: "%{txn}访问了 %{key}，而写入它的 %{writer}尚未决定。" }
+transaction.diagram.dirty: { en: "%{client} accessed %{other}'s uncommitted write of %{key}.", zh: "%{client} 访问了 %{other} 尚未提交的对 %{key} 的写入。" }
 transaction.diagram.waiting: { en: "waiting", zh: "等待" }
 transaction.diagram.collecting: { en: "waiting for votes", zh: "等待投票" }
 transaction.diagram.ballot: { en: "ballot %{count}", zh: "提案 %{count}" }

@@ -52,7 +52,7 @@ saga.diagram.note.reserved: { en: "T%{id} has only reserved at %{nodes}. No valu
 saga.diagram.note.confirming: { en: "Every Try of T%{id} has succeeded, so each reservation must now be confirmed.", zh: "T%{id} 的所有 Try 都已成功，每个预留都必须确认。" }
 saga.diagram.note.complete: { en: "Every step of T%{id} has taken effect, and nothing was undone.", zh: "T%{id} 的所有步骤都已生效，没有任何回滚。" }
 saga.diagram.note.undoing: { en: "T%{id} has aborted, but its step at %{nodes} is not undone yet.", zh: "T%{id} 已中止，但它在 %{nodes} 上的步骤尚未撤销。" }
-saga.diagram.note.nothing: { en: "T%{id} aborted before any step took effect, so there is nothing to undo.", zh: "T%{id} 在任何步骤生效之前就已中止，无须撤销。" }
+saga.diagram.note.nothing: { en: "T%{id} aborted before any step took effect, so an undo changes nothing.", zh: "T%{id} 在任何步骤生效之前就已中止，撤销不会改变任何值。" }
 saga.diagram.note.compensated: { en: "T%{id} has aborted. Its step at %{nodes} is compensated, but was visible to others until then.", zh: "T%{id} 已中止。它在 %{nodes} 上的步骤已补偿，但此前一直对其他事务可见。" }
 saga.diagram.note.cancelled: { en: "T%{id} has aborted. Its reservation at %{nodes} is cancelled, and it never changed a value.", zh: "T%{id} 已中止。它在 %{nodes} 上的预留已取消，从未改变任何值。" }
 saga.diagram.succeeded: { en: "ok", zh: "成功" }

@@ -69,7 +69,8 @@ fn exchange(world: &World<Spanner>, history: &History<'_>, last: Option<&Synchro
     let local =
         finished.map_or(reading(world.config(), SERVER, local_time(world, SERVER)), |last| last.clock.exchange.0[3]);
     // This ignores the drift during the exchange.
-    let start = readings.first().map_or(end, |t1| (end + t1).saturating_sub(local).min(end));
+    let start =
+        readings.first().map_or(end.saturating_sub(WINDOW_MIN / 2), |t1| (end + t1).saturating_sub(local).min(end));
     let mut axis = TimeAxis::new("exchange", start..start + (2 * (end - start)).max(WINDOW_MIN), 0);
     let [master, server] = [MASTER, SERVER].map(|id| axis.lanes.card_lane(id));
     for (number, time) in (1..).zip(readings) {

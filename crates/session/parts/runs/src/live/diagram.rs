@@ -116,5 +116,9 @@ fn alert(timeline: &Recording, violation: &Violation) -> Option<Alert> {
         Some(alert) => alert.reworded(|detail| about("diagram.violated").with("detail", Arg::Text(Box::new(detail)))),
         None => Alert::new(about("diagram.violated_at")),
     };
+    let alert = match timeline.spec.earlier_fact(timeline, violation) {
+        Some(fact) => alert.with_first_fact(fact),
+        None => alert,
+    };
     Some(alert.marking(violation.nodes.iter().copied()))
 }

@@ -28,7 +28,7 @@ const BRIEF_LETTERS_MAX: usize = 4;
 /// The greatest number of combinations of a map and a reduce task for which the shuffle has arrows.
 const ARROWS_MAX: u32 = 32;
 
-pub(super) fn task_key(worker: ProcessId, task: u32) -> String {
+fn task_key(worker: ProcessId, task: u32) -> String {
     format!("task/{}/{task}", worker.0)
 }
 
@@ -144,12 +144,8 @@ impl Flow<'_> {
                 pairs.push((word, 0));
             }
         }
-        if pairs.len() <= LINES_MAX {
-            // A word with a line of its own keeps it while its count grows.
-            pairs.sort_unstable();
-        }
-        let lines = pairs.chunks(pairs.len().div_ceil(LINES_MAX).max(1));
-        let line_key = |index: usize| format!("{}/{index}", task_key(id, task));
+        let lines = output_lines(&mut pairs);
+        let line_key = |index| line_key(id, task, index);
         if has_started {
             for input in &inputs {
                 let line = lines.clone().position(|line| line.iter().any(|(word, _)| Some(*word) == input.word));
@@ -183,6 +179,25 @@ impl Flow<'_> {
         let chip = chip.title(text(TOOLTIP_PAIRS_MAX, SPLIT_LETTERS_MAX));
         chip.tone(reduce_tone(reduce)).mentioned_as(names.join("|"))
     }
+}
+
+/// Divides the words and counts of a reduce task's output into lines.
+fn output_lines<T: Ord>(pairs: &mut [T]) -> core::slice::Chunks<'_, T> {
+    if pairs.len() <= LINES_MAX {
+        // A word with a line of its own keeps it while its count grows.
+        pairs.sort_unstable();
+    }
+    pairs.chunks(pairs.len().div_ceil(LINES_MAX).max(1))
+}
+
+/// Returns the key of the line that has a word in a reduce task's output, or else the key of the task.
+pub(super) fn word_key(worker: ProcessId, task: u32, output: &Counts, word: &str) -> String {
+    let line = output_lines(&mut by_count(output)).position(|line| line.iter().any(|(own, _)| *own == word));
+    line.map_or_else(|| task_key(worker, task), |index| line_key(worker, task, index))
+}
+
+fn line_key(worker: ProcessId, task: u32, index: usize) -> String {
+    format!("{}/{index}", task_key(worker, task))
 }
 
 fn partition_key(worker: ProcessId, map: u32, reduce: u32) -> String {

@@ -193,7 +193,8 @@ pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Opti
             .with("word", Arg::Plain(clipped(token, 16)))
             .with("expected", number(due));
         let reducer = world.monitor().reducers.0.get(part);
-        Some(Alert::new(sentence).marking(reducer.map(|id| flow::task_key(*id, config.maps + part))).between(
+        let output = reducer.map(|id| flow::word_key(*id, config.maps + part, counts, token));
+        Some(Alert::new(sentence).marking(output).between(
             "map-reduce.conflict.miscounted",
             stated("map-reduce.conflict.input", "expected"),
             stated("map-reduce.conflict.output", "count"),

@@ -83,11 +83,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
     let is_shared = cx.clients().count() > CLIENT_LANES;
     let cards = focus.lanes.iter().skip(usize::from(is_shared)).flatten().copied();
     let mut lanes = SpaceTime::new(cards, focus.present(), focus.columns.len() as u64);
-    for (position, column) in (0..).zip(focus.columns) {
-        // A view change may last long, and the phases after it are empty until then.
-        let is_waiting = *column == Column::ViewChange && position == focus.present();
-        lanes.phase(focus.heading(*column), column.weight() * if is_waiting { 3 } else { 1 });
-    }
+    focus.columns.iter().for_each(|column| lanes.phase(focus.heading(*column), column.weight()));
     focus.events().into_iter().for_each(|event| lanes.event(event));
     focus.trails(cx).into_iter().for_each(|trail| lanes.message(trail));
     let receding = focus.add_flights(&mut lanes);

@@ -34,17 +34,13 @@ impl<P: CommitDiagram> Focus<'_, P> {
         let ballot = quorum.as_ref().and(past.takeover).map(|(_, at)| at);
         let axis = Axis::new(&past, ballot);
         let mut lanes = Lanes::rounds("commit", axis.end(past.now));
-        let is_other = |own: &&Transfer| !own.origin.is_followed;
-        let has_others = past.transfers.iter().filter(is_other).any(|own| own.kind.is_some());
         for id in self.order(cx) {
             let lane = lanes.card_lane(id);
             if id.0 < self.world.node_count() {
                 self.draw_states(&mut lanes, id, &past, &|moment| axis.at(moment));
                 self.draw_data(&mut lanes, lane, id, &past, &axis);
                 // A card's own border is about whichever transaction came last.
-                if has_others || cx.selected_client().is_some() {
-                    lanes.border(lane, past.state(id).map_or(Tone::Neutral, State::tone));
-                }
+                lanes.border(lane, past.state(id).map_or(Tone::Neutral, State::tone));
             }
             if let Some((_, at)) = past.takeover.filter(|(leader, _)| *leader == id) {
                 let label = |key| Chip::from(Text::key(key)).tone(Phase::Takeover.tone()).strong().key("takeover");
@@ -66,7 +62,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
         }
         lanes.follow(axis.at(past.now), Text::key("diagram.now"));
         let diagram = lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(minor_messages(cx, &|_| false));
-        let others = past.transfers.iter().filter(is_other).map(|own| own.id);
+        let others = past.transfers.iter().filter(|own| !own.origin.is_followed).map(|own| own.id);
         // The requests of one client follow each other on its lane, where they need no further label.
         let is_waiting = |id| self.world.client(id).is_some_and(|client| client.pending.is_some());
         let has_rival = |own: &PastOperation<'_, P>| cx.clients().any(|id| id != own.client && is_waiting(id));

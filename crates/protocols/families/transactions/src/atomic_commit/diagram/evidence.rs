@@ -70,9 +70,12 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     // If both have written the key, the one that came second is the one that holds its lock.
     let locks = || store.entries().filter_map(|(.., lock)| lock).flat_map(|lock| lock.holders().iter());
     let (txn, writer, key) = accesses.max_by_key(|(txn, ..)| locks().any(|(holder, _)| holder == txn))?;
+    let sentence = Text::key("transaction.diagram.dirty")
+        .with("client", Arg::Process(txn.client))
+        .with("other", Arg::Process(writer.client));
     let other = Text::key("transaction.diagram.other_of_client").with("client", Arg::Process(txn.client));
     let writer = if writer.client == txn.client { Arg::Text(Box::new(other)) } else { in_words(writer) };
-    let sentence = Text::key("transaction.diagram.dirty").with("txn", in_words(txn)).with("writer", writer);
+    let sentence = sentence.with("txn", in_words(txn)).with("writer", writer);
     Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([format!("data/{}", id.0)]).between(
         "transaction.conflict.dirty",
         stated("transaction.conflict.written", "writer"),

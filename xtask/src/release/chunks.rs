@@ -11,6 +11,11 @@ use super::{PROTOCOL_PREFIX, TOOLS};
 /// The cost of one more request, in uncompressed bytes. A larger value gives fewer and larger files.
 const REQUEST_COST_BYTES: usize = 42_000;
 
+/// The protocols that need at least this percentage of the largest one's code are near the download limit, so a byte that they
+/// do not need counts several times.
+const LARGE_PERCENT: usize = 90;
+const LARGE_WASTE_FACTOR: usize = 4;
+
 /// The split points of the course, and of its tools for lecturers.
 const COURSE: &str = "course";
 const TEACHING: &str = "teaching";
@@ -27,6 +32,7 @@ pub(super) struct Chunk<'a> {
 pub(super) fn group(chunks: Vec<Chunk<'_>>) -> BTreeMap<String, Vec<&str>> {
     let mut files: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     let mut shared = Vec::new();
+    let large = largest_protocols(&chunks);
     for mut chunk in chunks {
         // The page loads the tools before any other panel, so only a protocol can need their code without them.
         if chunk.users.contains(TOOLS) {
@@ -41,20 +47,34 @@ pub(super) fn group(chunks: Vec<Chunk<'_>>) -> BTreeMap<String, Vec<&str>> {
             _ => shared.push(chunk),
         }
     }
-    files.extend(merge_greedily(shared).enumerate().map(|(index, chunk)| (format!("shared_{index}"), chunk.modules)));
+    files.extend(
+        merge_greedily(shared, &large).enumerate().map(|(index, chunk)| (format!("shared_{index}"), chunk.modules)),
+    );
     files
 }
 
+fn largest_protocols<'a>(chunks: &[Chunk<'a>]) -> BTreeSet<&'a str> {
+    let mut sizes: BTreeMap<&str, usize> = BTreeMap::new();
+    for chunk in chunks {
+        for user in chunk.users.iter().filter(|user| user.starts_with(PROTOCOL_PREFIX)) {
+            *sizes.entry(user).or_default() += chunk.size;
+        }
+    }
+    let largest = sizes.values().copied().max().unwrap_or(0);
+    sizes.into_iter().filter(|(_, size)| 100 * size >= LARGE_PERCENT * largest).map(|(user, _)| user).collect()
+}
+
 /// Repeatedly merges the two chunks that save the most, until no pair saves anything.
-fn merge_greedily(mut pending: Vec<Chunk<'_>>) -> impl Iterator<Item = Chunk<'_>> {
+fn merge_greedily<'a>(mut pending: Vec<Chunk<'a>>, large: &BTreeSet<&str>) -> impl Iterator<Item = Chunk<'a>> {
     let mut chunks: BTreeMap<usize, Chunk<'_>> = BTreeMap::new();
     let mut candidates = BinaryHeap::new();
     let mut id = 0;
     loop {
         for chunk in pending.drain(..) {
             id += 1;
-            candidates
-                .extend(chunks.iter().filter_map(|(other_id, other)| Some((saving(&chunk, other)?, *other_id, id))));
+            candidates.extend(
+                chunks.iter().filter_map(|(other_id, other)| Some((saving(&chunk, other, large)?, *other_id, id))),
+            );
             chunks.insert(id, chunk);
         }
         let Some((_, first, second)) = candidates.pop() else { return chunks.into_values() };
@@ -73,9 +93,13 @@ fn merge_greedily(mut pending: Vec<Chunk<'_>>) -> impl Iterator<Item = Chunk<'_>
 }
 
 /// The bytes saved over all split points by merging two chunks, or `None` if merging saves nothing.
-fn saving(first: &Chunk<'_>, second: &Chunk<'_>) -> Option<usize> {
+fn saving(first: &Chunk<'_>, second: &Chunk<'_>, large: &BTreeSet<&str>) -> Option<usize> {
     let both = first.users.intersection(&second.users).count();
-    let wasted = first.size * (second.users.len() - both) + second.size * (first.users.len() - both);
+    let waste = |unneeded: &Chunk<'_>, needed: &Chunk<'_>| {
+        let large = large.iter().filter(|user| needed.users.contains(**user) && !unneeded.users.contains(**user));
+        unneeded.size * (needed.users.len() - both + (LARGE_WASTE_FACTOR - 1) * large.count())
+    };
+    let wasted = waste(first, second) + waste(second, first);
     (both * REQUEST_COST_BYTES).checked_sub(wasted).filter(|saved| *saved > 0)
 }
 
@@ -104,6 +128,16 @@ mod tests {
         let with = |size| grouped(&[("a", "why history", size), ("b", "why history guide", 500_000)]);
         assert_eq!(with(REQUEST_COST_BYTES), ["shared_0: a b"]);
         assert_eq!(with(2 * REQUEST_COST_BYTES), ["shared_0: a", "shared_1: b"]);
+    }
+
+    #[test]
+    fn the_largest_protocol_gets_less_code_that_it_does_not_need() {
+        let beside = |size| {
+            let shared = [("a", "why history", REQUEST_COST_BYTES), ("b", "why history protocol_abd", 500_000)];
+            grouped(&[shared[0], shared[1], ("c", "protocol_zab", size)])
+        };
+        assert_eq!(beside(900_000), ["protocol_zab: c", "shared_0: a b"]);
+        assert_eq!(beside(9), ["protocol_zab: c", "shared_0: a", "shared_1: b"]);
     }
 
     #[test]

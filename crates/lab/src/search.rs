@@ -2,9 +2,10 @@
 
 use crate::shrink::{Shrinker, is_violated, until_violation};
 use crate::{DiskFaults, FaultInjector, Run};
-use consistory_kernel::AnyWorld;
+use consistory_kernel::{AnyWorld, StepId};
 use consistory_protocol_api::AnySpec;
 use consistory_scene::Expectation;
+use consistory_session::scenario;
 use consistory_session::views::halt::Halt;
 
 /// What a search looks for.
@@ -54,13 +55,18 @@ pub struct Counterexample {
 }
 
 impl Counterexample {
-    /// Returns the run as a scenario that expects the violation.
+    /// Returns the run as a scenario that expects the violation, and opens at its step.
     pub fn text(&self) -> String {
         let property = self.run.setup.spec.properties[usize::from(self.property)].id;
+        let mut timeline = self.run.timeline();
+        // Later steps at the same time may already have overwritten the evidence.
+        if self.steps < timeline.world().steps().0 {
+            timeline.seek_before(StepId(self.steps));
+        }
         format!(
             "# Found by counterexample search, seed {}.\n{}expect {property} violated\n",
             self.seed,
-            self.run.text()
+            scenario::print(&self.run.setup, &timeline, None, &[])
         )
     }
 }

@@ -95,6 +95,7 @@ diagram.quorum.many_shared: { en: "%{count} are in both", zh: "交集有 %{count
 diagram.quorum.disjoint: { en: "no node is in both", zh: "没有交集" }
 diagram.quorum.reads: { en: "read %{key} via %{node}", zh: "经 %{node} 读取 %{key}" }
 diagram.quorum.writes: { en: "write %{value} via %{node}", zh: "经 %{node} 写入 %{value}" }
+diagram.quorum.ended_short: { en: "ended at %{count} of %{needed}", zh: "止于 %{count}/%{needed}" }
 diagram.redirect: { en: "try %{node}", zh: "重定向到 %{node}" }
 diagram.redirect.unknown: { en: "try another node", zh: "重定向到其他节点" }
 diagram.rejection: { en: "rejected", zh: "被拒绝" }
@@ -315,22 +316,23 @@ figure.queued: { en: "+%{count} queued", zh: "+%{count} 排队中" }
 figure.queued-briefly: { en: "+%{count}", zh: "+%{count}" }
 figure.attempt: { en: "attempt %{attempt}", zh: "第 %{attempt} 次尝试" }
 figure.attempt-queued: { en: "attempt %{attempt}, +%{count} queued", zh: "第 %{attempt} 次尝试，+%{count} 排队中" }
-figure.following: { en: "figure follows %{operation}", zh: "图中跟踪：%{operation}" }
-figure.followed: { en: "followed", zh: "图中跟踪" }
+figure.following: { en: "shown here: %{operation}", zh: "图中所示：%{operation}" }
+figure.followed: { en: "shown", zh: "图中所示" }
 figure.untold: { en: "unaware of commit", zh: "尚不知已提交" }
 figure.discarded: { en: "discarded", zh: "已作废" }
 figure.conflicts: { en: "conflicts", zh: "冲突" }
 figure.lacks: { en: "lacks", zh: "缺少" }
 figure.replaced: { en: "will be replaced", zh: "将被替换" }
-figure.replaced-briefly: { en: "stale", zh: "过时" }
+figure.but: { en: "but", zh: "但" }
 figure.open-clients: { en: "clients reach both sides", zh: "客户端可访问两侧" }
 figure.earlier: { en: "Earlier: %{subject}", zh: "此前：%{subject}" }
 figure.partition-current: { en: "partition", zh: "分区" }
+figure.cut-off-from-nodes: { en: "%{members} cut off, except from clients", zh: "%{members} 被隔开，客户端仍可访问" }
 figure.cut-off: { en: "%{members} cut off", zh: "%{members} 被隔开" }
 figure.at-time: { en: "At %{time}: %{subject}", zh: "%{time}时：%{subject}" }
 figure.ended-request: { en: "the earlier %{operation}", zh: "先前的 %{operation}" }
 conflict.broken_promise: { en: "%{node} breaks its promise", zh: "%{node} 违背了承诺" }
-conflict.promised: { en: "promised nothing below", zh: "承诺的最低编号" }
+conflict.promised: { en: "promised no ballot below", zh: "承诺的最低编号" }
 conflict.took_part: { en: "then took part in", zh: "之后却参与了" }
 conflict.log.at: { en: "at %{node}", zh: "在 %{node} 上" }
 conflict.log.missing: { en: "missing", zh: "缺失" }
@@ -338,13 +340,16 @@ conflict.log.differing: { en: "The logs differ at %{word} %{index}", zh: "两份
 conflict.log.reapplied: { en: "%{node} applies two entries at %{word} %{index}", zh: "%{node} 在%{word} %{index} 处应用了两个条目" }
 conflict.log.applied_earlier: { en: "applied earlier", zh: "先前应用的" }
 conflict.log.another: { en: "another entry", zh: "另一个条目" }
-conflict.log.unrequested: { en: "Nobody requested the entry at %{word} %{index}", zh: "没有人请求过%{word} %{index} 处的条目" }
+conflict.log.unrequested: { en: "%{client} never sent this as its request %{serial}", zh: "%{client} 从未将其作为第 %{serial} 个请求发出" }
 conflict.log.request: { en: "request %{serial} of %{client}", zh: "%{client} 的第 %{serial} 个请求" }
 conflict.log.not_this: { en: "not this command", zh: "不是该命令" }
 conflict.log.lacking: { en: "%{node} lacks the entry at %{word} %{index}", zh: "%{node} 缺少%{word} %{index} 处的条目" }
 conflict.log.entry: { en: "%{command} (%{epoch})", zh: "%{command}（%{epoch}）" }
 conflict.log.acknowledged_up_to: { en: "acknowledged up to", zh: "已确认到" }
 conflict.log.read_up_to: { en: "%{node} read only up to", zh: "%{node} 只读到" }
+conflict.log.last_request: { en: "the last that %{client} sent", zh: "%{client} 最后发出的" }
+conflict.log.numbered: { en: "request %{serial}", zh: "第 %{serial} 个请求" }
+conflict.log.stored_as: { en: "%{word} %{index} at %{node} has", zh: "%{node} 的%{word} %{index} 是" }
 conflict.acknowledged: { en: "acknowledged", zh: "已确认" }
 conflict.two_leaders: { en: "Two leaders in %{epoch}", zh: "%{epoch} 中有两个领导者" }
 conflict.elected: { en: "elected in %{epoch}", zh: "在%{epoch} 当选" }

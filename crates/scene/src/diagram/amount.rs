@@ -5,7 +5,7 @@ use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
 use super::sizing::Sizing;
 use crate::graphics::scale::{height, line, radius, space};
-use crate::graphics::{Align, Fill, Ink, Item, Shape};
+use crate::graphics::{Align, Fill, Font, Ink, Item, Shape};
 use crate::{Rect, Text, Tone};
 
 /// The greatest length of a unit, and the least at which units are drawn one by one.
@@ -31,6 +31,7 @@ pub struct Amount {
     is_upright: bool,
     parts: Vec<Part>,
     number: Option<Chip>,
+    missing: Option<Text>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +44,7 @@ struct Part {
 impl Amount {
     /// Creates an empty amount with room for `capacity` units. `title` is its tooltip and text alternative.
     pub fn new(key: impl Into<String>, title: Text, capacity: u32) -> Self {
-        Self { key: key.into(), title, capacity, is_upright: false, parts: Vec::new(), number: None }
+        Self { key: key.into(), title, capacity, is_upright: false, parts: Vec::new(), number: None, missing: None }
     }
 
     /// Stacks the units from the bottom, instead of lining them up from the left.
@@ -70,6 +71,13 @@ impl Amount {
     pub fn pending(mut self, count: u32, tone: Tone) -> Self {
         self.parts.push(Part { count, tone, fill: Fill::Pending });
         self
+    }
+
+    /// Appends the empty place of units that are lost, or that only other replicas have. It has a word if that fits.
+    #[must_use]
+    pub fn missing(mut self, count: u32, word: Text) -> Self {
+        self.parts.push(Part { count, tone: Tone::Bad, fill: Fill::Empty });
+        Self { missing: (count > 0).then_some(word), ..self }
     }
 
     /// Returns the box of a piece that starts at a distance from the base.
@@ -112,7 +120,8 @@ impl Element for Amount {
         let mut start = 0.0;
         for part in self.parts.iter().filter(|part| part.count > 0) {
             let is_dense = self.is_upright && part.fill == Fill::Pending && pitch < DASHED_PITCH_MIN;
-            let pieces = if is_dense || pitch < SEPARATE_PITCH_MIN { 1 } else { part.count };
+            let pieces =
+                if is_dense || part.fill == Fill::Empty || pitch < SEPARATE_PITCH_MIN { 1 } else { part.count };
             let length = pitch * f64::from(part.count / pieces);
             let mut shape = Shape::polyline(&[]);
             for _ in 0..pieces {
@@ -120,9 +129,18 @@ impl Element for Amount {
                 start += length;
             }
             let ink = Ink::Tone(part.tone);
+            if let Some(word) = self.missing.as_ref().filter(|_| part.fill == Fill::Empty) {
+                let word = canvas.translate(word);
+                let place = self.piece(rect, start - length, length - gap);
+                canvas.describe(format!("{word}: {}", part.count));
+                if Font::REGULAR.fits(&word, place.width - space::S) && place.height >= height::TEXT {
+                    item.write_centred(word, place.centre, Font::REGULAR, ink);
+                }
+            }
             item.shapes.push(match part.fill {
                 Fill::Settled => shape.filled(ink),
-                Fill::Pending | Fill::Empty => shape.tinted(part.tone).stroked(ink, line::THIN).dashed(),
+                Fill::Empty => shape.stroked(ink, line::THIN).dashed(),
+                Fill::Pending => shape.tinted(part.tone).stroked(ink, line::THIN).dashed(),
             });
         }
         let title = canvas.translate(&self.title);

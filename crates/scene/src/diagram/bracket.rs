@@ -76,13 +76,16 @@ impl Bracket {
         let key = format!("bracket/{level}");
         let mut item = Item::new(&key, Rect::around_points(&[point(*start, 0.0), point(*end, depth)]));
         item.shapes = self.lines(&runs, spine, &point);
+        canvas.routing.obstacles.add(&[point(*start, spine), point(*end, spine)]);
 
         let label = canvas.translate(&self.label);
         let [first, last] = extent(&all);
         let half = font.width(&label) / 2.0;
         let slack = if is_outward { ((end - start) / 2.0 - half).max(0.0) } else { 0.0 };
         let shift = if start - first > last - end + 1.0 { slack } else { -slack };
-        let middle = (f64::midpoint(*start, *end) + shift).min(last - half).max(first + half);
+        // Beside a gap, the label would seem to name the nodes that are no members.
+        let middle = if is_outward { start.midpoint(*end) + shift } else { start.midpoint(runs[0][1]) };
+        let middle = middle.min(last - half).max(first + half);
         let at = point(middle, depth - font.size / 2.0);
         if is_upright {
             item.write_upward(label, at, font, ink);

@@ -44,6 +44,9 @@ impl Callout {
     /// Places the label at the nearest free place within `area`.
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let Some(card) = canvas.card(self.node).map(|card| card.expanded(MARGIN)) else { return };
+        // Above a slot of a row, it would seem to be about that entry.
+        let slots = canvas.routing.columns.as_ref().filter(|columns| columns.rows.contains(&self.node));
+        let card = slots.map_or(card, |columns| card.with_right(columns.slots.left));
         let key = format!("callout/{}/{}", self.text.key, self.node.0);
         canvas.describe(format!("{}: {}", canvas.name_of(&self.node.into()), canvas.translate(&self.text)));
         // A partition line and its lost messages need the space more than routine progress does.

@@ -3,7 +3,7 @@
 use super::gestures::LaneControl;
 use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
-use super::{Alert, Anchor, Chip, Diagram};
+use super::{Alert, Anchor, Chip, Diagram, evidence};
 use crate::graphics::scale::{breakpoint, height, line, radius, space};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary};
 use crate::layout::Point;
@@ -69,7 +69,7 @@ pub(crate) struct Placed {
     pub(crate) reserved: Reserved,
 }
 
-/// A label that is placed after everything else, at the first of its positions that is free.
+/// A label that is placed after everything else, at the first of its positions that is free, and if possible off the arrows.
 struct Floating {
     key: String,
     chip: Chip,
@@ -197,6 +197,11 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// Adds an outline above everything else, which labels need not avoid.
+    pub(super) fn add_above(&mut self, item: Item) {
+        self.items.push((Layer::Above, item));
+    }
+
     /// Draws an item on a process's card, instead of the usual face. Its shapes must be relative to its origin.
     pub(crate) fn add_to_face(&mut self, id: ProcessId, item: Item) {
         self.anchor(&item.key, item.bounds);
@@ -229,10 +234,16 @@ impl<'a> Canvas<'a> {
         if self.step.caption().is_empty() { diagram.recent_alert() } else { diagram.alert.as_ref() }
     }
 
-    /// Returns the tone in which the alert marks a process.
-    pub(crate) fn mark(&self, id: ProcessId) -> Option<Tone> {
+    /// Returns the tone in which the alert marks a process or an element.
+    pub(crate) fn mark(&self, anchor: impl Into<Anchor>) -> Option<Tone> {
         let marked = &self.alert()?.marked;
-        marked.iter().find(|(anchor, _)| *anchor == id.into()).map(|(_, tone)| *tone)
+        let anchor = anchor.into();
+        marked.iter().find(|(own, _)| *own == anchor).map(|(_, tone)| *tone)
+    }
+
+    /// Returns the areas that labels keep off.
+    pub(super) fn covered(&self) -> &[Rect] {
+        &self.covered
     }
 
     /// Keeps labels off an area.
@@ -356,7 +367,11 @@ impl<'a> Canvas<'a> {
             let x = self.view.centre.x + (centre.x - self.view.centre.x).min(reach).max(-reach);
             Rect { centre: Point { x, ..*centre }, ..size }
         };
-        match label.centres.iter().map(inside).find(|rect| self.is_free(*rect)) {
+        let mut free = label.centres.iter().map(inside).filter(|rect| self.is_free(*rect)).peekable();
+        let first = free.peek().copied();
+        // A label with a box may be on its own line.
+        let is_clear = |rect: &Rect| self.routing.obstacles.crossing(*rect) <= usize::from(!label.chip.is_bare());
+        match free.find(is_clear).or(first) {
             Some(rect) => self.paint_label(&label.key, &label.chip, rect, label.leader),
             None if label.is_required => self.omit(&label.key),
             None => {}
@@ -411,10 +426,13 @@ impl<'a> Canvas<'a> {
         }
         if let Some(followed) = self.diagram.and_then(|diagram| diagram.followed.as_ref())
             && self.step.focus().is_none()
+            && !self.routing.is_at_violation
         {
             followed.paint(&mut self, area);
         }
-        self.mark_items();
+        if let Some(alert) = self.alert() {
+            evidence::paint(&mut self, alert);
+        }
         let sides = self.sizing.scene.describe_sides();
         self.description.splice(..0, sides.iter().map(self.translate));
         for (id, centre) in &self.ports {
@@ -458,20 +476,12 @@ impl<'a> Canvas<'a> {
         let beside = |client: Rect| {
             [-1.0, 1.0].map(|side| client.centre.moved(side * (client.width.midpoint(width) + space::M), 0.0))
         };
-        let centres = open.iter().filter_map(|id| self.card(*id)).flat_map(beside).collect();
+        // A client that is level with a node has its messages there.
+        let is_level = |client: &Rect, node: &Card| {
+            self.card(node.id).is_some_and(|card| (card.centre.y - client.centre.y).abs() < client.height)
+        };
+        let is_alone = |client: &Rect| scene.cards.iter().all(|node| !is_level(client, node));
+        let centres = open.iter().filter_map(|id| self.card(*id)).filter(is_alone).flat_map(beside).collect();
         self.float("open-clients", label, centres, false);
-    }
-
-    /// Outlines the items that the alert refers to. A process gets the colour on its own border instead.
-    fn mark_items(&mut self) {
-        let marked = self.alert().into_iter().flat_map(|alert| &alert.marked);
-        for (index, (anchor, tone)) in marked.enumerate() {
-            let Some(rect) = self.find(anchor).filter(|_| matches!(anchor, Anchor::Key(_))) else { continue };
-            let thickness = if *tone == Tone::Bad { line::HEAVY } else { line::THICK };
-            let bounds = rect.expanded(line::REGULAR).clipped(self.view.expanded(-thickness / 2.0));
-            let mut item = Item::new(&format!("violation/{index}"), bounds);
-            item.shapes.push(Shape::rounded(bounds, radius::CARD).stroked(Ink::Tone(*tone), thickness));
-            self.items.push((Layer::Above, item));
-        }
     }
 }

@@ -19,7 +19,7 @@ pub struct Chip {
     pub(super) text: Text,
     pub(super) shorter: Option<Text>,
     pub(crate) tone: Tone,
-    style: Style,
+    pub(super) style: Style,
     is_strong: bool,
     is_large: bool,
     pub(super) key: Option<String>,
@@ -30,7 +30,7 @@ pub struct Chip {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Style {
+pub(super) enum Style {
     Bare,
     Outlined,
     Tinted,
@@ -40,6 +40,7 @@ enum Style {
     Faint,
     Struck,
     Expiring,
+    Missing,
     /// Filled to this many thousandths of its width.
     Bar(u16),
 }
@@ -319,6 +320,7 @@ impl Chip {
                 vec![shape().filled(Ink::Card), shape().tinted(self.tone).stroked(tone, thickness).dashed()],
                 Ink::Text,
             ),
+            Style::Missing => (vec![shape().stroked(Ink::Tone(Tone::Bad), line::THIN).dashed()], Ink::Faint),
             Style::Faint => (vec![shape().filled(Ink::Card).stroked(Ink::Line, line::THIN)], Ink::Faint),
             Style::Bar(thousandths) => {
                 let width = rect.width * f64::from(thousandths) / 1_000.0;

@@ -1,8 +1,8 @@
 //! [`Conflict`]: the two facts of a violation, side by side above a diagram.
 
-use super::AlertAge;
 use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
+use super::{AlertAge, Anchor};
 use crate::graphics::scale::{breakpoint, font_size, height, line, radius, space};
 use crate::graphics::{Font, Ink, Item, Length, Shape, Stack};
 use crate::{Arg, Rect, Text, Tone};
@@ -17,7 +17,15 @@ const SIGN_WIDTH: f64 = height::ROW;
 pub struct Conflict {
     subject: Text,
     pub(super) facts: [ConflictFact; 2],
-    may_be_equal: bool,
+    relation: Relation,
+}
+
+/// How the facts of a [`Conflict`] contradict each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Relation {
+    Unequal,
+    PerhapsEqual,
+    Incompatible,
 }
 
 /// One side of a [`Conflict`].
@@ -26,13 +34,14 @@ pub struct ConflictFact {
     heading: Text,
     value: Text,
     detail: Option<Text>,
-    tone: Tone,
+    pub(super) tone: Tone,
+    pub(super) evidence: Vec<Anchor>,
 }
 
 impl ConflictFact {
     /// Creates a fact, such as the value `7` under the heading "chosen in ballot 1.n1".
     pub fn new(heading: Text, value: Text) -> Self {
-        Self { heading, value, detail: None, tone: Tone::Neutral }
+        Self { heading, value, detail: None, tone: Tone::Neutral, evidence: Vec::new() }
     }
 
     /// Adds a line below the value, such as "accepted by n1, n2". A low view leaves it out.
@@ -46,6 +55,14 @@ impl ConflictFact {
     #[must_use]
     pub fn tone(self, tone: Tone) -> Self {
         Self { tone, ..self }
+    }
+
+    /// Adds a line to a process or an element that shows it. By default, the lines of the first fact lead to what the alert
+    /// [contrasts](super::Alert::contrasting), and that of the second to the only thing that it [marks](super::Alert::marking).
+    #[must_use]
+    pub fn shown_by(mut self, anchor: Anchor) -> Self {
+        self.evidence.push(anchor);
+        self
     }
 
     /// Draws its value, after its heading if there is room.
@@ -97,6 +114,8 @@ impl ConflictFact {
 struct Lines {
     heights: [f64; 3],
     padding: f64,
+    /// The room below the facts, in which their lines start.
+    below: f64,
 }
 
 /// How much of a conflict a view has room for.
@@ -119,30 +138,44 @@ impl Conflict {
 
     /// Creates a conflict. `first` is the earlier fact, or the expected one.
     pub fn new(subject: Text, first: ConflictFact, second: ConflictFact) -> Self {
-        Self { subject, facts: [first, second], may_be_equal: false }
+        Self { subject, facts: [first, second], relation: Relation::Unequal }
     }
 
     /// Puts "=" between its facts instead of "≠" if their values are the same, for values that should have differed.
     #[must_use]
     pub fn or_equal(self) -> Self {
-        Self { may_be_equal: true, ..self }
+        Self { relation: Relation::PerhapsEqual, ..self }
+    }
+
+    /// Puts "but" between its facts instead of "≠", for facts that are not two values of one thing.
+    #[must_use]
+    pub fn incompatible(self) -> Self {
+        Self { relation: Relation::Incompatible, ..self }
     }
 
     fn sign(&self, canvas: &Canvas<'_>) -> String {
         let [first, second] = self.facts.each_ref().map(|fact| canvas.translate(&fact.value));
-        if self.may_be_equal && first == second { "=" } else { "≠" }.to_owned()
+        match self.relation {
+            Relation::Incompatible => canvas.translate(&Text::key("figure.but")),
+            Relation::PerhapsEqual if first == second => "=".to_owned(),
+            Relation::PerhapsEqual | Relation::Unequal => "≠".to_owned(),
+        }
     }
 
     fn lines(&self, sizing: &Sizing<'_>, view: Rect) -> Lines {
         let detail = |height| if self.facts.iter().any(|fact| fact.detail.is_some()) { height } else { 0.0 };
         if sizing.is_abridged {
-            Lines { heights: [height::TEXT, height::LINE, 0.0], padding: space::XXS }
+            Lines { heights: [height::TEXT, height::LINE, 0.0], padding: space::XXS, below: space::S }
         } else if view.height < breakpoint::ROOMY {
-            Lines { heights: [height::TEXT, height::CHIP, 0.0], padding: space::XXS }
+            Lines { heights: [height::TEXT, height::CHIP, 0.0], padding: space::XXS, below: space::S }
         } else if view.width < breakpoint::WIDE {
-            Lines { heights: [height::TEXT, height::CHIP, detail(height::TEXT)], padding: space::XS }
+            Lines { heights: [height::TEXT, height::CHIP, detail(height::TEXT)], padding: space::XS, below: space::M }
         } else {
-            Lines { heights: [height::LINE, height::TALL, detail(height::LINE)], padding: space::M }
+            Lines {
+                heights: [height::LINE, height::TALL, detail(height::LINE)],
+                padding: space::M,
+                below: height::CHIP,
+            }
         }
     }
 
@@ -151,7 +184,7 @@ impl Conflict {
         stack.add(Part::Subject, height::LINE);
         stack.gap(lines.padding);
         stack.add(Part::Facts, lines.heights.iter().sum::<f64>() + 2.0 * lines.padding);
-        stack.gap(2.0 * lines.padding);
+        stack.gap(lines.below);
         stack
     }
 
@@ -200,7 +233,8 @@ impl Conflict {
             match part {
                 Part::Subject => {
                     let subject = self.subject(canvas, rect.width);
-                    let font = Font::HEADING.shrunk_to_fit(&subject, rect.width);
+                    let font = if view.width < breakpoint::WIDE { Font::HEADING } else { Font::bold(font_size::NAME) };
+                    let font = font.shrunk_to_fit(&subject, rect.width);
                     item.write_centred(canvas.fitted(&subject, font, rect.width), rect.centre, font, red);
                     canvas.describe(subject);
                 }
@@ -208,11 +242,13 @@ impl Conflict {
                     for (index, (fact, own)) in self.facts_across(rect, lines.padding).into_iter().enumerate() {
                         fact.paint(canvas, &format!("conflict/{index}"), own, lines);
                     }
-                    item.write_centred(self.sign(canvas), rect.centre, Font::bold(font_size::HEADLINE), red);
+                    let is_word = self.relation == Relation::Incompatible;
+                    let font = if is_word { Font::HEADING } else { Font::bold(font_size::HEADLINE) };
+                    item.write_centred(self.sign(canvas), rect.centre, font, red);
                 }
             }
         }
         canvas.add(Layer::Above, item);
-        canvas.cover(area);
+        canvas.cover(area.with_bottom(area.bottom() - lines.below));
     }
 }

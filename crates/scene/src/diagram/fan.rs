@@ -222,6 +222,7 @@ fn paint_group(canvas: &mut Canvas<'_>, key: &str, name: &Text, cards: Rect, wid
     canvas.vocabulary.add(&name, Tone::Neutral, Target::Item(key.to_owned()));
     canvas.describe(name);
     canvas.add(Layer::Regions, item);
+    canvas.reserved.has_shaded_groups = true;
 }
 
 impl Element for Fan {

@@ -30,6 +30,7 @@ mod chip;
 mod client_names;
 pub(crate) mod conflict;
 mod containers;
+mod evidence;
 mod fan;
 mod frame;
 pub(crate) mod gestures;
@@ -202,6 +203,12 @@ impl Alert {
     #[must_use]
     pub fn aged(self, age: AlertAge) -> Self {
         Self { conflict: self.conflict.filter(|_| age != AlertAge::Outdated), age, ..self }
+    }
+
+    /// Returns what it marks, and what shows the facts of its conflict.
+    pub(crate) fn evidence(&self) -> impl Iterator<Item = &Anchor> {
+        let facts = self.conflict.iter().flat_map(|conflict| &conflict.facts);
+        self.marked.iter().map(|(anchor, _)| anchor).chain(facts.flat_map(|fact| &fact.evidence))
     }
 
     /// Returns the sentence that names the evidence.

@@ -95,6 +95,17 @@ pub(super) fn label_curve(canvas: &mut Canvas<'_>, key: &str, curve: [Point; 4],
     canvas.float(&format!("{key}/label"), label.clone(), label_positions(canvas, curve, label), true);
 }
 
+/// Adds a curve that ends in a cross at the line of the partition, with a label near its start if there is room.
+pub(super) fn stop(canvas: &mut Canvas<'_>, curve: [Point; 4], label: Option<&Chip>) {
+    canvas.routing.stopped.push(curve);
+    if let Some(label) = label {
+        let size = label.rect_at(canvas, curve[0], f64::MAX);
+        let centres = size.beside_line(on_curve(curve, 0.2), curve[3], space::XXS);
+        canvas.describe(label.describe(canvas));
+        canvas.float("stopped/label", label.clone(), centres.into(), false);
+    }
+}
+
 /// Returns the positions for the label of a curve, the best first.
 pub(super) fn label_positions(canvas: &Canvas<'_>, curve: [Point; 4], label: &Chip) -> Vec<Point> {
     let size = label.rect_at(canvas, Point::default(), f64::MAX);
@@ -176,6 +187,15 @@ impl Arrow {
             Curve::Bent(lines) => bent(from, to, f64::from(lines) * height::ROW),
             Curve::Flow => flowing(from, to, !canvas.is_narrow),
         };
+        // Unlike a link, one transfer ends at a partition.
+        let transfer = match (&self.from, &self.to, self.carries) {
+            (Anchor::Key(_), _, Some(Carried::Link(from, to))) if self.curve != Curve::Flow => Some([from, to]),
+            (Anchor::Process(from), Anchor::Process(to), None) if self.stroke.tone == Tone::Bad => Some([*from, *to]),
+            _ => None,
+        };
+        if transfer.is_some_and(|[from, to]| canvas.routing.separates(from, to)) {
+            return stop(canvas, curve, self.label.as_ref());
+        }
         // Content moves from its place to its new one. The gap between neighbours would be too short for it.
         let moves_content =
             matches!((&self.from, &self.to, self.curve), (Anchor::Key(_), Anchor::Key(_), Curve::Bent(0)));
@@ -191,6 +211,7 @@ impl Arrow {
         let is_cut = matches!((&self.from, &self.to), (Anchor::Process(from), Anchor::Process(to)) if canvas.routing.separates(*from, *to));
         let stroke = if is_cut { Stroke::thin(Tone::Bad).dashed() } else { self.stroke };
         stroke.draw(&mut item, curve, self.has_head && !is_cut);
+        canvas.routing.obstacles.add_curve(curve);
         canvas.add(Layer::Lines, item);
         let label = self.label.as_ref().map(|label| format!(": {}", label.describe(canvas)));
         // Faint arrows are structure, which would drown the state in the text alternative.

@@ -3,7 +3,7 @@
 use super::logs::Detours;
 use super::process_lines::DrawnPast;
 use super::{Entry, Role, Slots};
-use crate::graphics::Item;
+use crate::graphics::{Item, Obstacles};
 use crate::layout::Point;
 use crate::{Rect, Scene, Status};
 use consistory_kernel::{MessageId, ProcessId};
@@ -19,6 +19,8 @@ pub(crate) const UP: Point = Point { x: 0.0, y: -1.0 };
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Routing {
     pub(crate) carriers: Vec<Carrier>,
+    /// The arrows and brackets that the diagram has drawn.
+    pub(crate) obstacles: Obstacles,
     /// The messages in flight along a time axis.
     pub(crate) along_time: Vec<TimedFlight>,
     /// What a time axis shows of the past.
@@ -112,6 +114,8 @@ pub(crate) struct Columns {
     pub(crate) detours: Detours,
     /// Each waiting client whose request is in the first row, with the x coordinate of that entry.
     pub(crate) requests: Vec<(ProcessId, f64)>,
+    /// The index after the last entry of the first row.
+    pub(crate) next_index: u32,
 }
 
 /// Where the messages of a process start and end.
@@ -144,6 +148,8 @@ pub(crate) struct Reserved {
     pub(crate) parts: Vec<(ProcessId, Rect)>,
     /// The sides of the current partition, if the diagram has moved them apart.
     pub(crate) division: Option<Division>,
+    /// Whether the diagram shades groups of nodes, with which the tint of a side would be confused.
+    pub(crate) has_shaded_groups: bool,
     /// The distance between the links of cards that are rows, which run straight along their right ends.
     pub(crate) row_lanes: Option<f64>,
 }

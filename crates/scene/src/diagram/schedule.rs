@@ -14,7 +14,7 @@ use consistory_kernel::ProcessId;
 const WIDTH: f64 = 400.0;
 /// The height of the headings, the width of a client in them, and that of the numbers.
 const HEAD: f64 = 36.0;
-const CLIENT_WIDTH: f64 = 34.0;
+const CLIENT_WIDTH: f64 = 38.0;
 const NUMBER_WIDTH: f64 = 24.0;
 const PITCH_MIN: f64 = height::LINE;
 const PITCH_MAX: f64 = height::TALL;

@@ -105,6 +105,10 @@ impl Seats {
         (0..self.needed).map(seat).collect()
     }
 
+    pub(super) fn is_full(&self) -> bool {
+        self.members.len() >= self.needed
+    }
+
     fn seat(&self, index: usize, rect: Rect, name: Option<&String>) -> Item {
         let radius = rect.width / 2.0;
         let mut item = Item::at(&format!("{}/{index}", self.key), rect);

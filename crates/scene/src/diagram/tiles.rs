@@ -2,6 +2,7 @@
 
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, Canvas, Layer, ROW};
+use super::chip::Style;
 use super::sizing::Sizing;
 use super::{Chip, Stroke};
 use crate::graphics::scale::{font_size, height, line, space};
@@ -27,6 +28,13 @@ impl Chip {
     pub fn tag(mut self, tag: Text) -> Self {
         self.tag = Some(Box::new(tag));
         self
+    }
+
+    /// Makes it the empty place of a tile that other replicas have.
+    #[must_use]
+    pub fn missing(mut self) -> Self {
+        self.style = Style::Missing;
+        self.tone(Tone::Muted).title(Text::key("conflict.log.missing"))
     }
 
     /// Creates the count of the chips that are left out.
@@ -105,7 +113,11 @@ fn paint_link(canvas: &mut Canvas<'_>, keys: &[String; 2], rise: f64) {
     let [Some(from), Some(to)] = keys.each_ref().map(|key| canvas.find(&key.as_str().into())) else { return };
     let is_next = to.top() < from.bottom() && from.gap(to) < from.width;
     let [up, down] = [from, to].map(|end| Point { y: to.top() - rise, ..end.centre });
-    let points = if is_next { vec![from.centre, to.centre] } else { vec![from.centre, up, down, to.centre] };
+    let points = if is_next {
+        vec![from.right_middle(), to.left_middle()]
+    } else {
+        vec![from.nearest(up), up, down, to.nearest(down)]
+    };
     let mut item = Item::new(&format!("{}/edge", keys[1]), Rect::around_points(&points));
     item.shapes.push(Stroke::thick(Tone::Muted).apply(Shape::rounded_polyline(&points, rise)));
     canvas.add(Layer::Lines, item);

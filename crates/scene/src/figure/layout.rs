@@ -232,7 +232,7 @@ impl Layout {
             .reduce(Rect::union)
             .filter(|_| self.is_diagram);
         let Some(near) = ports.map(|ports| ports.expanded(3.0 * self.glyph())) else { return view };
-        let (left, top) = (near.left().max(0.0), near.top().max(0.0));
+        let (left, top) = (near.left().max(0.0), near.top().max(self.bar_height - MARGIN_TOP * self.scale).max(0.0));
         Rect::from_top_left(left, top, near.right().min(self.width) - left, near.bottom().min(self.height) - top)
     }
 

@@ -50,7 +50,7 @@ use crate::diagram::conflict::ConflictForm;
 use crate::diagram::sizing::Sizing;
 use crate::diagram::{Anchor, Arrangement, Diagram};
 use crate::layout::Point;
-use crate::{Rect, Scene, Text, Tone};
+use crate::{Rect, Scene, Text};
 use picture::{Finisher, Picture};
 use plan::Plan;
 
@@ -141,9 +141,9 @@ impl Viewport {
         self.is_shared
     }
 
-    /// Returns its box in unscaled CSS pixels.
+    /// Returns its box in unscaled CSS pixels, before any enlargement.
     fn unscaled(self) -> Rect {
-        Rect::from_top_left(0.0, 0.0, self.width, self.height).scaled(1.0 / self.scale)
+        Rect::from_top_left(0.0, 0.0, self.width, self.height).scaled(self.enlargement / self.scale)
     }
 
     /// Sets whether a diagram may scroll.
@@ -236,11 +236,11 @@ impl Figure {
         step: &Step,
     ) -> Self {
         let alert = diagram.and_then(Diagram::recent_alert);
-        let target = |(anchor, _): &(Anchor, Tone)| match anchor {
+        let target = |anchor: &Anchor| match anchor {
             Anchor::Process(id) => Target::Process(*id),
             Anchor::Key(key) => Target::Item(key.clone()),
         };
-        let violated = alert.iter().flat_map(|alert| &alert.marked).map(target).collect();
+        let violated = alert.iter().flat_map(|alert| alert.evidence()).map(target).collect();
         Self { layout, drawing, faces, overlay, vocabulary, step: step.clone(), violated }
     }
 

@@ -142,10 +142,18 @@ impl Drawing {
 
     /// Draws the word for a partition at a free place on its line, unless a time axis has it. A page has a button there instead.
     pub fn of_partition_label(word: &str, partition: &Partition, figure: &Figure) -> Self {
+        Self::of_partition_label_avoiding(word, partition, figure, &[])
+    }
+
+    /// Does the same, away from some [obstacles](super::MessageLayer::obstacles) if there is room.
+    #[doc(hidden)]
+    pub fn of_partition_label_avoiding(word: &str, partition: &Partition, figure: &Figure, obstacles: &[Rect]) -> Self {
         let layout = &figure.layout;
         let mut drawing = Self::over(layout);
         let mut item = tag(word.to_owned(), Tone::Bad, 0.0, 0.0);
-        let place = partition.label_place(layout, &figure.drawing.covered, item.bounds.scaled(layout.scale));
+        let texts = &figure.drawing.covered;
+        let place = |avoided: &[Rect]| partition.label_place(layout, avoided, item.bounds.scaled(layout.scale));
+        let place = place(&[texts, obstacles].concat()).or_else(|| place(texts));
         if let Some(place) = place.filter(|_| !partition.is_on_time_axis()) {
             item.bounds = place.scaled(1.0 / layout.scale);
             item.origin = item.bounds.centre;
@@ -157,6 +165,9 @@ impl Drawing {
     /// Tints the sides of a partition, except the largest. It goes below the diagram, and is filled by the even-odd rule.
     pub fn of_sides(partition: &Partition, layout: &Layout) -> Self {
         let mut drawing = Self::over(layout);
+        if layout.reserved.has_shaded_groups && partition.lines.len() == 1 {
+            return drawing;
+        }
         for (index, outlines) in partition.sides.iter().enumerate().skip(1) {
             let mut side = Shape::polyline(&[]).shaded(Ink::Tone(Tone::Muted), opacity::SHADE);
             for outline in outlines {

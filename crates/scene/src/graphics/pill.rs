@@ -1,7 +1,8 @@
 //! The face of a client: a pill with its name and its latest operation.
 
-use super::scale::{client, font_size, height, line, space};
+use super::scale::{client, font_size, height, line, opacity, space};
 use super::{Font, Ink, Item, Shape, as_length, whole};
+use crate::layout::Point;
 use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone};
 
 /// A pill of this height and width has larger text.
@@ -58,15 +59,21 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
     let has_text = rect.width >= TEXT_WIDTH_MIN && (last.is_some() || client.is_absent);
     let height = outline(rect).height;
     // A client that has no room for its operation still shows that it waits.
-    let name = if is_waiting && !has_text { format!("{}…", client.name) } else { client.name.clone() };
-    let name_width = Font::bold(font_size::NAME).width(&name) + height;
+    let has_hourglass = is_waiting && !has_text;
+    let name_width = Font::bold(font_size::NAME).width(&client.name) + height;
     // A client that has sent nothing yet does not fill its box.
     let width_max = if has_text { rect.width } else { name_width };
     let rect = Rect { width: rect.width.min(width_max), height, ..rect };
     let outline = Shape::rounded(rect.centred().expanded(-0.5), Pill::radius(rect)).filled(Ink::Card);
     let outline = Shape { is_border: true, ..outline.stroked(mark.map_or(ink, Ink::Tone), width) };
     let outline = if client.is_absent { outline.dashed() } else { outline };
-    let mut pill = Pill::new(rect, vec![outline], &name, ink, has_text);
+    let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_text);
+    if let Some(operation) = last.filter(|_| has_hourglass) {
+        let label = Arg::Text(Box::new(operation.label.clone()));
+        pill.item.title = Some(translate(&Text::key("figure.waits").with("operation", label)));
+        pill.item.texts.iter_mut().for_each(|line| line.baseline.x -= space::S);
+        pill.item.shapes.push(hourglass(pill.room.left_middle().moved(-space::S - 1.0, 0.0), ink));
+    }
     if has_text && client.is_absent {
         let status = translate(&Text::key("kernel.status.absent"));
         if pill.font.width(&status) <= pill.room.width {
@@ -78,6 +85,11 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
         write_operation(&mut pill, operation, mark == Some(Tone::Bad), translate);
     }
     pill.item
+}
+
+fn hourglass(centre: Point, ink: Ink) -> Shape {
+    let [first, second, third, fourth] = Rect { centre, width: space::M, height: space::L + 1.0 }.corners();
+    Shape::polygon(&[first, second, fourth, third]).shaded(ink, opacity::PALE).stroked(ink, line::THIN)
 }
 
 /// Writes the symbol of an operation's state, and the longest description of it that fits.

@@ -48,11 +48,14 @@ fn hidden_request(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> Option
     let is_hidden = |id: &ProcessId| {
         let Some(client) = world.client(*id) else { return false };
         let items = frame.figure.face(*id).into_iter().flat_map(|face| &face.drawing.items);
-        let texts: Vec<&str> = items.flat_map(|item| &item.texts).map(|line| &*line.text).collect();
+        // An hourglass follows the outline of a client that has room only for its name.
+        let has_hourglass = |item: &Item| item.shapes.len() > 1 && item.title.iter().any(|own| own.contains(waiting));
+        let texts: Vec<&str> = items.clone().flat_map(|item| &item.texts).map(|line| &*line.text).collect();
         let queued = format!("+{}", client.queue.len());
         let shows_queue = client.queue.is_empty() || texts.iter().any(|text| text.contains(&queued));
-        let shows_wait =
-            client.pending.is_none() || texts.iter().any(|text| text.contains('…') || text.contains(waiting));
+        let shows_wait = client.pending.is_none()
+            || items.clone().any(has_hourglass)
+            || texts.iter().any(|text| text.contains('…') || text.contains(waiting));
         let is_present = world.process(*id).is_some_and(|process| process.status != ProcessStatus::Absent);
         is_present && !(shows_queue && shows_wait)
     };

@@ -1,14 +1,11 @@
 //! What figures show after faults and violations that no scenario has.
 
-use super::{page, texts};
-use consistory_conformance::figures::{LANGUAGES, with_wording};
+use super::picture::{DESKTOP, PHONE, Picture};
+use super::{page, step, texts};
+use consistory_conformance::figures::LANGUAGES;
 use consistory_kernel::ProcessId;
-use consistory_scene::figure::{Figure, Ink, MessageLayer, Partition, Viewport};
+use consistory_scene::figure::{Figure, Ink, MessageContext, MessageLayer};
 use consistory_scene::{Rect, Tone};
-use consistory_session::export::svg::Snapshot;
-
-const DESKTOP: Viewport = page(1440.0, 646.0);
-const PHONE: Viewport = page(390.0, 540.0);
 
 /// A commit protocol's first message is on its way to a partition.
 const STOPPED_WORK: &str = "protocol three-phase-commit
@@ -16,41 +13,6 @@ const STOPPED_WORK: &str = "protocol three-phase-commit
     partition {rm2} {tm rm1}
     at 10ms client c1 via tm txn write y 8
     run 25ms";
-
-/// The paused picture at the end of a run.
-struct Picture {
-    figure: Figure,
-    layer: MessageLayer,
-    partition: Partition,
-}
-
-impl Picture {
-    fn after(text: &str, viewport: Viewport) -> Self {
-        let mut session = consistory_session::open_scenario(text).expect(text).session;
-        let until = session.timeline().until;
-        super::seek(&mut *session, until);
-        let snapshot = Snapshot::of(&*session, None);
-        with_wording(&*session, LANGUAGES[0], |wording| {
-            let figure = snapshot.figure(viewport, wording);
-            let layer = snapshot.messages(&figure, wording);
-            let partition = Partition::new(&figure.layout, &session.scene().groups);
-            Self { figure, layer, partition }
-        })
-    }
-
-    fn says(&self, words: &str) -> bool {
-        texts(&self.figure, "").iter().any(|text| text.contains(words))
-    }
-
-    fn card(&self, index: u16) -> Rect {
-        self.figure.layout.rect(ProcessId(index)).expect("the node has a card")
-    }
-
-    /// Returns the box of the smaller side's tint.
-    fn tint(&self) -> Rect {
-        Rect::around_points(&self.partition.sides[1].concat())
-    }
-}
 
 #[test]
 fn an_outage_keeps_its_name_over_the_interval_that_it_hides() {
@@ -67,7 +29,7 @@ fn a_crashed_tail_serves_no_reads() {
 
 #[test]
 fn a_new_head_takes_writes_only_once_it_has_the_new_chain() {
-    let (figure, _) = super::step("chain-replication/head", 1, DESKTOP);
+    let (figure, _) = step("chain-replication/head", 1, DESKTOP);
     let texts = texts(&figure, "");
     assert!(texts.iter().any(|text| text == "Middle"));
     assert!(texts.iter().all(|text| text != "takes writes"));
@@ -121,11 +83,13 @@ fn a_label_stands_beside_an_arrow_that_it_would_hide() {
 }
 
 #[test]
-fn the_tint_of_a_side_keeps_to_its_members() {
+fn the_tint_of_a_side_reaches_from_its_members_to_the_whole_line() {
     let picture = Picture::after("protocol swim\nset nodes=5\npartition {n1 n2} {n3 n4 n5}\nrun 1ms", DESKTOP);
     let members = picture.card(0).union(picture.card(1));
     assert!(picture.tint().encloses(members));
-    assert!(members.expanded(picture.card(0).height).encloses(picture.tint()));
+    let line = Rect::around_points(&picture.partition.lines[0].points);
+    assert!(picture.tint().expanded(1.0).encloses(line));
+    assert!(members.expanded(picture.card(0).height).union(line.expanded(1.0)).encloses(picture.tint()));
 }
 
 #[test]
@@ -209,4 +173,100 @@ fn a_conflict_shows_the_entry_that_a_replica_applied_before_it_restarted() {
         run 0ms";
     let fact = texts(&Picture::after(text, DESKTOP).figure, "conflict/0");
     assert_eq!(fact, ["applied earlier", "x = 1 (round 1)"]);
+}
+
+#[test]
+fn a_value_that_has_just_been_written_is_named() {
+    let (figure, _) = step("leases/fenced", 2, DESKTOP);
+    assert!(texts(&figure, "").contains(&"counter = 3".to_owned()));
+}
+
+#[test]
+fn the_labels_of_a_broadcast_cover_no_other_arrow() {
+    let (_, layer) = step("abd/write-and-read", 4, DESKTOP);
+    assert!(layer.labels.len() > 2);
+    for label in &layer.labels {
+        for track in layer.tracks.iter().filter(|track| track.message.flight.id != label.messages[0]) {
+            assert!((0..100).all(|part| !label.rect.contains(track.route.at(f64::from(part) / 100.0))), "{label:?}");
+        }
+    }
+}
+
+#[test]
+fn lost_writes_are_counted_beside_the_name_of_a_row() {
+    let (figure, _) = step("primary-backup/split-brain", 4, DESKTOP);
+    let centre = |key: &str| figure.items().find(|item| item.key.starts_with(key)).expect(key).bounds.centre;
+    assert!(centre("callout/diagram.callout.lost").x < centre("log/0/1").x);
+}
+
+#[test]
+fn a_replica_shows_the_place_of_what_a_partition_withholds() {
+    for (protocol, update) in [("crdt-set", "add tea"), ("crdt-register", "write x 5"), ("crdt-text", "type 0 \"a\"")] {
+        let text =
+            format!("protocol {protocol}\nset nodes=2\npartition {{n1}} {{n2}}\nclient c1 via n1 {update}\nrun 100ms");
+        assert!(texts(&Picture::after(&text, DESKTOP).figure, "state/1").contains(&"missing".to_owned()), "{protocol}");
+        let healed = Picture::after(&format!("{text}\nheal\nrun 2s"), DESKTOP);
+        assert!(!healed.says("missing"), "{protocol}");
+    }
+}
+
+#[test]
+fn a_schedule_has_real_sql_and_the_statement_that_gets_no_response() {
+    let text = "protocol isolation
+        set latency=const:5ms
+        client c1 begin
+        at 20ms client c1 write x 1
+        at 40ms client c1 write x 2
+        at 60ms partition {db} {c1}
+        at 70ms client c1 read x
+        run 20ms";
+    let picture = Picture::after(text, DESKTOP);
+    for words in ["INSERT INTO t VALUES ('x',1)", "UPDATE t SET v=2 WHERE k='x'", "no response"] {
+        assert!(picture.says(words), "{words}");
+    }
+}
+
+#[test]
+fn a_view_change_has_no_phases_of_a_view_that_has_not_begun() {
+    let (figure, _) = step("pbft/view-change", 2, DESKTOP);
+    let texts = texts(&figure, "");
+    assert!(texts.contains(&"view change".to_owned()) && !texts.contains(&"reply".to_owned()));
+}
+
+#[test]
+fn requests_to_a_crashed_server_are_counted() {
+    assert!(Picture::after("protocol load-balancing\ncrash n1\nburst 24\nrun 30ms", DESKTOP).says("unanswered"));
+}
+
+#[test]
+fn the_bracket_of_a_quorum_is_an_obstacle_for_the_label_of_a_partition() {
+    let text = "protocol paxos\nset nodes=3\nclient c1 via n1 propose 7\nat 200ms partition {n3} {n1 n2}\nrun 10ms";
+    let picture = Picture::after(text, DESKTOP);
+    let Figure { layout, drawing, .. } = &picture.figure;
+    let obstacles = MessageLayer::obstacles(&[], &MessageContext::new(layout, drawing, &|_| String::new()));
+    let bracket = picture.item("bracket/0");
+    let line = bracket.expanded(-bracket.height / 4.0);
+    assert!(obstacles.iter().filter(|obstacle| line.contains(obstacle.centre)).count() > 10);
+}
+
+#[test]
+fn a_belief_and_a_naive_total_are_not_drawn_as_more_than_they_are() {
+    let says =
+        |id, number, words: &str| texts(&step(id, number, DESKTOP).0, "").iter().filter(|text| *text == words).count();
+    assert_eq!(says("zab/expired-session", 3, "Holds lock"), 1);
+    assert_eq!(says("crdt-counter/naive", 1, "total: 11"), 1);
+}
+
+#[test]
+fn the_sides_of_a_row_and_of_a_ring_move_apart() {
+    for protocol in ["abd", "swim"] {
+        let whole = format!("protocol {protocol}\nset nodes=5\nrun 1ms");
+        let divided = format!("{whole}\npartition {{n1}} {{n2 n3 n4 n5}}\nrun 1ms");
+        let [before, after] = [whole, divided].map(|text| {
+            let picture = Picture::after(&text, DESKTOP);
+            let [one, other] = [0, 1].map(|node| picture.card(node).centre);
+            if protocol == "abd" { other.x - one.x } else { other.y - one.y }
+        });
+        assert!(after > 1.15 * before, "{protocol}: {before}, then {after}");
+    }
 }

@@ -283,7 +283,7 @@ fn a_response_goes_around_the_other_rows() {
 #[test]
 fn a_slot_names_the_committed_entry_that_it_lacks_or_that_will_replace_its_own() {
     let slot = |id, index| texts(&step(id, 1, DESKTOP).0, &Entry::key(ProcessId(2), index));
-    assert_eq!(slot("zab/sync-and-broadcast", 3), ["1.3", "x = 9 · stale"]);
+    assert_eq!(slot("zab/sync-and-broadcast", 3), ["1.3", "x = 9 · conflicts"]);
     assert_eq!(slot("raft/log-replication", 3), ["lacks", "y = 4"]);
     assert_eq!(slot("raft/log-replication", 4), [""; 0], "entry 4 is not committed");
 }

@@ -59,8 +59,10 @@ fn concurrent_inserts_fork_with_the_higher_id_first() {
     let merged = figure("crdt-text/milk-and-eggs", 3);
     let [milk, eggs] = ["state/0/5/1", "state/0/5/0"].map(|key| item(&merged, key).bounds);
     assert!(milk.bottom() < eggs.top());
-    let space = item(&merged, "state/0/4/0").bounds.centre;
-    assert!(["state/0/5/1/edge", "state/0/5/0/edge"].iter().all(|key| item(&merged, key).bounds.distance(space) < 0.1));
+    let space = item(&merged, "state/0/4/0").bounds;
+    assert!(
+        ["state/0/5/1/edge", "state/0/5/0/edge"].iter().all(|key| item(&merged, key).bounds.gap(space).abs() < 0.1)
+    );
     assert_eq!(texts(&merged, "state/0/5/"), ["m", "5.n2", "5.n2 > 5.n1", "e", "5.n1"]);
 }
 

@@ -7,10 +7,12 @@ mod labels;
 mod logs;
 mod merges;
 mod overlays;
+mod picture;
 mod quorums;
 mod readability;
 mod space_time;
 mod timelines;
+mod violations;
 
 use consistory_conformance::figures::{LANGUAGES, VIEWS, figure, page, with_wording};
 use consistory_kernel::{ProcessId, Time};

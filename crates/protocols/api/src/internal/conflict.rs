@@ -1,7 +1,7 @@
 //! Builds the [`Conflict`] of a violation from its sentence, whose arguments all texts of the conflict can use.
 
 use consistory_kernel::ProcessId;
-use consistory_scene::diagram::{Alert, Conflict, ConflictFact};
+use consistory_scene::diagram::{Alert, Anchor, Conflict, ConflictFact};
 use consistory_scene::{Arg, Text, Tone};
 
 /// One side of a conflict.
@@ -12,6 +12,7 @@ pub struct Fact {
     tone: Option<Tone>,
     /// Its own arguments, which hide those of the sentence.
     args: Vec<(&'static str, Arg)>,
+    evidence: Vec<Anchor>,
 }
 
 enum Value {
@@ -39,7 +40,7 @@ pub fn worded(heading: &'static str, key: &'static str) -> Fact {
 
 impl Fact {
     fn new(heading: &'static str, value: Value) -> Self {
-        Self { heading, value, detail: None, tone: None, args: Vec::new() }
+        Self { heading, value, detail: None, tone: None, args: Vec::new(), evidence: Vec::new() }
     }
 
     /// Sets an argument for its texts alone.
@@ -49,10 +50,17 @@ impl Fact {
         self
     }
 
-    /// Sets the argument `node`.
+    /// Sets the argument `node` to the process that shows it.
     #[must_use]
     pub fn at(self, node: ProcessId) -> Self {
-        self.with("node", Arg::Process(node))
+        self.with("node", Arg::Process(node)).shown_by(node)
+    }
+
+    /// Adds a process or an element that shows it. A value that is a process is shown by that.
+    #[must_use]
+    pub fn shown_by(mut self, anchor: impl Into<Anchor>) -> Self {
+        self.evidence.push(anchor.into());
+        self
     }
 
     /// Sets the key of the line below the value.
@@ -78,7 +86,11 @@ impl Fact {
             },
             Value::Worded(key) => text(key),
         };
+        if let ("plain", Some(Arg::Process(id))) = (value.key, value.arg("text")) {
+            self.evidence.push((*id).into());
+        }
         let fact = ConflictFact::new(text(self.heading), value).tone(self.tone.unwrap_or(usual_tone));
+        let fact = self.evidence.into_iter().fold(fact, ConflictFact::shown_by);
         self.detail.map(text).into_iter().fold(fact, ConflictFact::detail)
     }
 }
@@ -93,6 +105,10 @@ pub trait Contradiction {
     /// Does the same for a `later` value that should have been greater than an `earlier` one, and may be the same.
     #[must_use]
     fn not_increasing(self, subject: &'static str, earlier: Fact, later: Fact) -> Self;
+
+    /// Does the same for facts that are not two values of one thing, but must not both hold.
+    #[must_use]
+    fn despite(self, subject: &'static str, first: Fact, second: Fact) -> Self;
 }
 
 impl Contradiction for Alert {
@@ -105,6 +121,11 @@ impl Contradiction for Alert {
         let conflict = conflict(self.sentence(), subject, earlier, later).or_equal();
         self.conflict(conflict)
     }
+
+    fn despite(self, subject: &'static str, first: Fact, second: Fact) -> Self {
+        let conflict = conflict(self.sentence(), subject, first, second).incompatible();
+        self.conflict(conflict)
+    }
 }
 
 fn conflict(sentence: &Text, subject: &'static str, expected: Fact, actual: Fact) -> Conflict {
@@ -115,7 +136,7 @@ fn conflict(sentence: &Text, subject: &'static str, expected: Fact, actual: Fact
 /// Adds the conflict of a node that took part in a `ballot` below the one that it had `promised`. Those are the names of
 /// the sentence's arguments, and `node` is another.
 pub fn broken_promise(alert: Alert, promised: &'static str, ballot: &'static str) -> Alert {
-    alert.between(
+    alert.despite(
         "conflict.broken_promise",
         stated("conflict.promised", promised),
         stated("conflict.took_part", ballot),

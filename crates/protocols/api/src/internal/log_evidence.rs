@@ -9,7 +9,7 @@ use crate::diagram::DiagramContext;
 use crate::spec::Spec;
 use consistory_kernel::{AnyWorld, ProcessId, Violation, World};
 use consistory_scene::diagram::{Alert, ConflictFact, Entry};
-use consistory_scene::{Arg, Text};
+use consistory_scene::{Arg, Text, Tone};
 
 impl<P: Spec> LogSource<P> {
     fn stored(&self, world: &World<P>, id: ProcessId, index: u32) -> Option<Entry> {
@@ -20,7 +20,10 @@ impl<P: Spec> LogSource<P> {
     pub fn fact(&self, world: &World<P>, id: ProcessId, index: u32) -> Fact {
         const HEADING: &str = "conflict.log.at";
         let missing = || worded(HEADING, "conflict.log.missing");
-        self.stored(world, id, index).map_or_else(missing, |entry| entry_fact(HEADING, &entry)).at(id)
+        self.stored(world, id, index)
+            .map_or_else(missing, |entry| entry_fact(HEADING, &entry))
+            .at(id)
+            .shown_by(entry_key(id, index))
     }
 
     /// Returns what a node's log has at an index, where it conflicts with `other`. The two may have the same command and
@@ -111,13 +114,27 @@ impl<P: Spec> LogSource<P> {
         })
     }
 
-    /// Returns the alert of an entry that its client never sent. The sentence has the arguments `client` and `serial`.
-    pub fn unrequested(&self, world: &World<P>, sentence: Text, id: ProcessId, index: u32) -> Alert {
-        self.alert(sentence, id, index).between(
-            "conflict.log.unrequested",
-            worded("conflict.log.request", "conflict.log.not_this"),
-            self.fact(world, id, index),
-        )
+    /// Returns the alert of an entry that its client never sent. Its sentence also gets the arguments `client` and `serial`.
+    pub fn unrequested(
+        &self,
+        world: &World<P>,
+        key: &'static str,
+        (client, serial): (ProcessId, u32),
+        (id, index): (ProcessId, u32),
+    ) -> Alert {
+        let sent = world.client(client).map_or(0, |client| client.serial);
+        let expected = if sent < serial {
+            worded("conflict.log.last_request", "conflict.log.numbered").with("serial", number(sent))
+        } else {
+            worded("conflict.log.request", "conflict.log.not_this")
+        };
+        let actual = if sent < serial {
+            worded("conflict.log.stored_as", "conflict.log.numbered")
+        } else {
+            self.fact(world, id, index)
+        };
+        let sentence = Text::key(key).with("client", Arg::Process(client)).with("serial", number(serial));
+        self.alert(sentence, id, index).despite("conflict.log.unrequested", expected.shown_by(client), actual)
     }
 }
 
@@ -143,7 +160,7 @@ pub fn entry_fact(heading: &'static str, entry: &Entry) -> Fact {
 pub fn two_leaders(key: &'static str, [one, other]: [ProcessId; 2], epoch: Text) -> Alert {
     Alert::new(pair_text(key, one, other).with("epoch", nested(epoch))).between(
         "conflict.two_leaders",
-        fact("conflict.elected", Arg::Process(one)),
+        fact("conflict.elected", Arg::Process(one)).tone(Tone::Bad),
         fact("conflict.also_elected", Arg::Process(other)),
     )
 }

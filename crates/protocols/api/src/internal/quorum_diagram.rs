@@ -225,7 +225,10 @@ impl<'a> Phase<'a> {
 
     /// Counts the responses so far.
     pub fn progress(&self, needed: usize) -> Text {
-        Text::key("diagram.quorum.replies").with("count", number(self.members.count())).with("needed", number(needed))
+        let is_short = self.end.is_some() && usize::from(self.members.count()) < needed;
+        Text::key(if is_short { "diagram.quorum.ended_short" } else { "diagram.quorum.replies" })
+            .with("count", number(self.members.count()))
+            .with("needed", number(needed))
     }
 
     /// Returns the client of the operation, until the phase ends.
@@ -278,4 +281,9 @@ impl Freshness {
             Self::Early | Self::Concurrent => Tone::Neutral,
         }
     }
+}
+
+/// Returns the key of the operation that a node coordinates.
+pub fn operation_key(id: ProcessId) -> String {
+    Coordinator::new(id, Chip::plain(""), None).key()
 }

@@ -46,6 +46,7 @@ pub struct History<'a> {
     pub now: Time,
     /// The end of the scenario.
     end: Time,
+    ends_in_violation: bool,
 }
 
 /// A period in which a node took no steps.
@@ -61,7 +62,9 @@ impl<'a> History<'a> {
         steps.reverse();
         let notes = steps.iter().flat_map(|step| step.notes()).collect();
         let since = steps.first().map_or(0, |step| step.record.time);
-        Self { steps, notes, partitions: cx.partitions(), since, now: cx.now(), end: cx.end().time() }
+        let end = cx.end().time();
+        let ends_in_violation = cx.end().violations().last().is_some_and(|violation| violation.time == end);
+        Self { steps, notes, partitions: cx.partitions(), since, now: cx.now(), end, ends_in_violation }
     }
 
     /// Returns the step that sent the message, or armed the timer, of `step`.
@@ -81,7 +84,9 @@ impl<'a> History<'a> {
     /// Returns a period that ends at least `ahead` after the present. It has this length, or less if the whole scenario
     /// needs less, so its scale is the same at every step.
     pub fn window(&self, length: Time, ahead: Time) -> Range<Time> {
-        let length = (self.end + ahead).clamp(length / 2, length);
+        // A counterexample is often over long before any timeout.
+        let ahead = if self.ends_in_violation { ahead.min(self.end / 2) } else { ahead };
+        let length = (self.end + ahead).clamp(length / if self.ends_in_violation { 32 } else { 2 }, length);
         let start = (self.now + ahead).saturating_sub(length).max(self.since);
         start..start + length
     }

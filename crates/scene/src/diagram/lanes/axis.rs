@@ -78,7 +78,7 @@ impl Lanes {
         let top = Point { x: geometry.x(now), y: geometry.plot.top() - geometry.thickness / 2.0 - space::XS };
         let line = [top, Point { y: geometry.plot.bottom(), ..top }];
         let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&line));
-        item.shapes.push(Shape::line(&line, Ink::Soft, line::THIN));
+        item.shapes.push(Shape::line(&line, Ink::LineStrong, line::THIN));
         // The names of periods take the axis of rounds.
         let y = if self.has_rounds { top.y - AXIS / 2.0 } else { geometry.plot.bottom() + AXIS / 2.0 };
         if y - AXIS / 2.0 >= rect.top() {

@@ -23,6 +23,7 @@ impl Lanes {
             line.push(last);
             let mut item = Item::new(&key, Rect::around_points(&line));
             item.shapes.push(stroke.apply(Shape::polyline(&line)));
+            canvas.routing.obstacles.add(&line);
             // A line at one instant, such as the present, passes below the intervals and their texts.
             let is_instant = points.iter().all(|(_, time)| *time == points[0].1);
             canvas.add(if is_instant { Layer::Lines } else { Layer::Labels }, item);

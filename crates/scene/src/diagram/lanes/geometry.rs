@@ -76,11 +76,14 @@ impl Lanes {
         let gap = |least: f64, weight: f64| Length::growing(least, weight).by_at_most(weight * STRETCH_MAX);
         let close = sizing.card().1 + 1.0;
         let mut stack = Stack::new();
+        // The line of a partition takes more of the spare height, unless the cards need that for their chips.
+        let borders = if self.holds_chips() { Vec::new() } else { self.lines.border_lanes(&sizing.scene.sides()) };
         for (lane, row) in self.rows.iter().enumerate() {
+            let more = if borders.contains(&lane) { 1.0 } else { 0.0 };
             stack.gap(match lane {
                 0 => gap(sizing.abridge((TOP, close / 2.0)), self.close_weight()),
-                _ if row.is_close => gap(close, self.close_weight()),
-                _ => gap(self.least_pitch(sizing), 1.0),
+                _ if row.is_close => gap(close, self.close_weight() + more),
+                _ => gap(self.least_pitch(sizing), 1.0 + more),
             });
             stack.add((), 0.0);
         }

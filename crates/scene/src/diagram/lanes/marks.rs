@@ -151,6 +151,7 @@ impl Mark {
                 ];
                 let line = ends.map(|y| Point { y: y.min(geometry.plot.bottom()), ..at });
                 item.bounds = Rect::around_points(&line);
+                canvas.routing.obstacles.add(&line);
                 item.shapes.push(Stroke::thick(*tone).dashed().apply(Shape::polyline(&line)));
                 return canvas.add(Layer::Lines, item);
             }

@@ -9,10 +9,10 @@ use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::overlay::{LABEL_PARTS, Stroke, label_positions, straight};
 use crate::diagram::process_lines::Leg;
 use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
-use crate::graphics::scale::{space, symbol};
+use crate::graphics::scale::{height, opacity, space, symbol};
 use crate::graphics::{Ink, Item, Shape, as_length};
 use crate::layout::Point;
-use crate::{Loss, Rect};
+use crate::{Loss, Rect, Tone};
 use consistory_kernel::MessageId;
 
 /// The arrow of a message.
@@ -108,7 +108,9 @@ impl Lanes {
             self.lost.iter().filter(|lost| geometry.shows(lost.ends[0].1))
         {
             let key = format!("{}/lost/{from:?}/{}", self.key, toward.0);
-            lost_ends.push((ends, self.lines.paint_lost(canvas, &geometry.grid, &key, leg(*id, *ends), *loss)));
+            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, leg(*id, *ends), *loss);
+            canvas.routing.obstacles.add(&drawn);
+            lost_ends.push((ends, drawn));
         }
         for (ends @ [from, to], label) in self.trail_labels.iter().filter(|([from, _], _)| geometry.shows(from.1)) {
             // The label of a lost message stays on the part of its way that it has covered.
@@ -117,8 +119,13 @@ impl Lanes {
             // Near its sender, the label of a request is at another height than that of the response.
             let near = 1.0 / as_length(3 * from.0.abs_diff(to.0).max(1));
             let width = label.natural_width(canvas);
-            let parts = [near, 1.0 - near].into_iter().chain(LABEL_PARTS);
-            let centres = parts.map(|part| self.in_the_past(geometry, start.toward(end, part), width));
+            let size = Rect { width, height: height::TEXT, ..Rect::default() };
+            let on_line = [near, 1.0 - near].into_iter().chain(LABEL_PARTS).map(|part| start.toward(end, part));
+            let mut centres: Vec<Point> = on_line.collect();
+            for index in 0..if label.is_bare() { centres.len() } else { 0 } {
+                centres.extend(size.beside_line(centres[index], end, space::XXS));
+            }
+            let centres = centres.into_iter().map(|centre| self.in_the_past(geometry, centre, width));
             canvas.float(&format!("{}/trail/{from:?}/{}", self.key, to.0), label.clone(), centres.collect(), false);
         }
     }
@@ -137,6 +144,7 @@ impl Lanes {
         let leg = Leg { message: *carried, lanes: [from.0, to.0], ends: [start, end] };
         let start = self.lines.delivered(canvas, &geometry.grid, &key, leg);
         let curve = straight(start, end);
+        canvas.routing.obstacles.add(&[start, end]);
         let mut item = Item::new(&key, Rect::around_points(&curve));
         stroke.draw(&mut item, curve, true);
         if geometry.shows(from.1) {
@@ -147,6 +155,9 @@ impl Lanes {
         canvas.routing.carriers.extend(carried.map(|id| Carrier { carries: Carried::One(id), curve, is_labelled }));
         // Behind the interval of a lane that it only passes, an arrow would seem to start there.
         let passes_lanes = from.0.abs_diff(to.0) > 1;
+        if passes_lanes && !stroke.is_strong || stroke.tone == Tone::Muted {
+            item.shapes[0].stroke_opacity = opacity::HALF;
+        }
         canvas.add(if self.has_rounds || passes_lanes { Layer::Content } else { Layer::Lines }, item);
         if let Some(label) = label {
             let width = label.natural_width(canvas);

@@ -4,9 +4,9 @@ use super::Lanes;
 use super::geometry::Geometry;
 use crate::Rect;
 use crate::diagram::Chip;
-use crate::diagram::canvas::Canvas;
-use crate::graphics::Align;
-use crate::graphics::scale::space;
+use crate::diagram::canvas::{Canvas, Layer};
+use crate::graphics::scale::{radius, space};
+use crate::graphics::{Align, Ink, Item, Shape};
 use crate::layout::Point;
 use core::ops::Range;
 
@@ -78,7 +78,8 @@ impl Span {
     fn hides_end_of(&self, earlier: &Self) -> bool {
         let is_on_same_row =
             self.lane == earlier.lane && (self.kind == SpanKind::Bar) == (earlier.kind == SpanKind::Bar);
-        is_on_same_row && self.during.start < earlier.during.end && earlier.during.end <= self.during.end
+        let overlaps = self.during.start < earlier.during.end && earlier.during.start < self.during.end;
+        is_on_same_row && overlaps && earlier.during.end <= self.during.end
     }
 
     fn rect(&self, geometry: &Geometry) -> Rect {
@@ -96,6 +97,11 @@ impl Span {
             Rect { width: if full <= rect.width { full } else { least } - space::S, height: rect.height / 2.0, ..rect };
         let has_room = canvas.translate(&self.chip.text).is_empty() || least <= rect.width && canvas.is_free(middle);
         let chip = if has_room { &self.chip } else { &self.chip.without_text() };
+        if chip.mention.is_some() {
+            // Once it is dimmed, the line of its lane would strike its text through.
+            let background = Shape::rounded(rect, radius::CHIP).filled(Ink::Paper);
+            canvas.add(Layer::Frames, Item::new("span-background", rect).with(background));
+        }
         chip.paint_from(canvas, key, rect, Align::Middle, Point::default());
         has_room
     }
@@ -110,6 +116,7 @@ impl Span {
         let up = geometry.label_offset() - space::XS;
         let offsets = [(aside, 0.0), (-aside, 0.0), (0.0, -up), (0.0, up), (aside, -up), (-aside, -up)];
         let centres = offsets.map(|(x, y)| rect.translated(Point { x, y }).centre);
-        canvas.float(&format!("{key}/label"), label, centres.to_vec(), false);
+        let on_axis = centres.into_iter().filter(|centre| centre.x > geometry.plot.left());
+        canvas.float(&format!("{}/label", chip.key.as_deref().unwrap_or(key)), label, on_axis.collect(), false);
     }
 }

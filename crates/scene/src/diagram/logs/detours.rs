@@ -18,6 +18,8 @@ const LABELLED_MIN: f64 = 80.0;
 pub(crate) struct Detours {
     /// The box of the first row.
     pub(crate) first: Rect,
+    /// The top of the first node below the clients, which may be a pill.
+    pub(crate) top: f64,
     /// The left edge of the brackets, the right edge of the last pill, and that of the view.
     pub(crate) margin: f64,
     pub(crate) last_pill: f64,
@@ -60,7 +62,7 @@ impl Detours {
         } else {
             Point { x: pill.centre.x.min(out.x - LABELLED_MIN).max(pill.left() + pill.height), y: pill.bottom() + 1.0 }
         };
-        let y = if is_level { end.y } else { pill.bottom() + passage / 2.0 };
+        let y = if is_level { end.y } else { pill.bottom() + (self.top - pill.bottom()).max(0.0) / 2.0 };
         let points = [start, out, Point { y, ..out }, Point { y, ..end }, end];
         let to_corner = out.x - start.x + start.y - y;
         let level = out.x - end.x;

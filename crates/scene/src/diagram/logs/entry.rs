@@ -172,6 +172,7 @@ impl Entry {
         let rise = if name.is_some() { font.size / 2.0 + space::XXS } else { 0.0 };
         item.write(word, Point { x: 0.0, y: -rise }, font, Align::Middle, Ink::Soft);
         if let Some(name) = name {
+            let font = font.shrunk_to_fit(&name.text, rect.width - space::S);
             item.write(name.text, Point { x: 0.0, y: rise }, font, Align::Middle, Ink::Soft);
         }
         item
@@ -277,6 +278,16 @@ pub(super) fn empty_slot(key: &str, rect: Rect) -> Item {
     let mut item = Item::at(key, rect);
     item.fill = Some(Fill::Empty);
     item.shapes.push(outline(rect).shaded(Ink::Line, opacity::PALE));
+    item
+}
+
+/// Draws an empty slot that a violation marks, with a word if that fits.
+pub(super) fn violated_slot(key: &str, rect: Rect, word: String) -> Item {
+    let mut item = empty_slot(key, rect);
+    let font = Font::HEADING.shrunk_to_fit(&word, rect.width - space::S);
+    if font.fits(&word, rect.width - space::S) && font.size < rect.height {
+        item.write_centred(word, Point::default(), font, Ink::Tone(Tone::Bad));
+    }
     item
 }
 

@@ -128,6 +128,13 @@ impl Logs {
         }
     }
 
+    /// Leaves out the quorums that are still being collected, which would be taken for the cause of a violation.
+    fn without_open_quorums(&self) -> Self {
+        let mut logs = self.clone();
+        logs.logs.iter_mut().for_each(|log| log.seats.retain(Seats::is_full));
+        logs
+    }
+
     fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.logs.iter().flat_map(|log| &log.entries)
     }
@@ -312,8 +319,10 @@ impl Element for Logs {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        if canvas.sizing.arrangement != Arrangement::Ring || !ring::paint(self, canvas, rect) {
-            rows::paint(self, canvas, rect);
+        let settled = canvas.routing.is_at_violation.then(|| self.without_open_quorums());
+        let logs = settled.as_ref().filter(|_| canvas.step.caption().is_empty()).unwrap_or(self);
+        if canvas.sizing.arrangement != Arrangement::Ring || !ring::paint(logs, canvas, rect) {
+            rows::paint(logs, canvas, rect);
         }
         let last = self.end().saturating_sub(Self::WINDOW)..self.end();
         canvas.routing.committed = last.filter_map(|index| self.committed(index)).cloned().collect();

@@ -1,12 +1,12 @@
 //! [`Slots`]: the part of the logs that is shown, and where each index is.
 
-use super::entry::{empty_slot, outline_in_red, outline_solidly, remark_on};
+use super::entry::{empty_slot, outline_in_red, outline_solidly, remark_on, violated_slot};
 use super::{Entry, EntryLabel, Log, Logs};
 use crate::diagram::canvas::Canvas;
 use crate::graphics::scale::{opacity, radius, space};
 use crate::graphics::{Ink, Item, Shape, Target, whole};
 use crate::layout::Point;
-use crate::{Arg, Rect, Subject, Text};
+use crate::{Arg, Rect, Subject, Text, Tone};
 use core::ops::Range;
 
 /// The least number of slots that are shown, if they fit.
@@ -82,6 +82,9 @@ impl Slots {
                     ));
                     item
                 }
+                None if canvas.mark(key.as_str()) == Some(Tone::Bad) => {
+                    violated_slot(&key, rect, canvas.translate(&Text::key("conflict.log.missing")))
+                }
                 None => match logs.committed(index).filter(|_| !is_down) {
                     Some(committed) => committed.missing(&key, rect, self.label, canvas.translator()),
                     None => empty_slot(&key, rect),
@@ -110,7 +113,9 @@ impl Slots {
                 remark_on(&mut item, self.label, &[word("figure.untold")]);
             }
             State::Replaced => {
-                remark_on(&mut item, self.label, &[word("figure.replaced"), word("figure.replaced-briefly")]);
+                // A leader may well impose its entry, if a rule is disabled.
+                let wordings = [word("figure.replaced"), word("figure.conflicts")];
+                remark_on(&mut item, self.label, &wordings[usize::from(log.leads(canvas))..]);
                 outline_in_red(&mut item);
                 return item;
             }

@@ -24,6 +24,8 @@ const STRETCH_MAX: f64 = 1.8;
 const RING_HEIGHT: f64 = 290.0;
 const LINKED_HEIGHT: f64 = 356.0;
 const ABRIDGED_HEIGHT: f64 = 220.0;
+/// How far the sides of a partition move apart, in radii of their ring.
+const SIDE_SHIFT: f64 = 0.45;
 /// How far the two directions of a link bend apart.
 const LANE: f64 = 36.0;
 /// With more nodes than this on a ring, a straight line would touch those that it passes.
@@ -89,6 +91,23 @@ fn has_straight_links(scene: &Scene) -> bool {
     !scene.links.is_empty() && !scene.is_ring()
 }
 
+/// Moves the two sides of a partition apart, if each is an arc of a small ring. The stopped messages then have room.
+fn apart(scene: &Scene, mut points: Vec<Point>) -> Option<Vec<Point>> {
+    let [side, _] = &scene.sides()[..] else { return None };
+    let is_member = |index: usize| side.contains(&scene.cards[index % scene.cards.len()].id);
+    let borders = (0..points.len()).filter(|index| is_member(*index) != is_member(index + 1)).count();
+    if !scene.is_ring() || borders != 2 || points.len() > STRAIGHT_NODES_MAX {
+        return None;
+    }
+    let members = (0..points.len()).filter(|index| is_member(*index));
+    let outward = members.clone().fold(Point::default(), |sum, index| sum.moved(points[index].x, points[index].y));
+    let step = SIDE_SHIFT / outward.distance(Point::default()).max(TOLERANCE);
+    for index in members {
+        points[index] = points[index].moved(step * outward.x, step * outward.y);
+    }
+    Some(points)
+}
+
 /// Scales points so that boxes of a size around them fill an area.
 fn spread(points: &[Point], size: Rect, area: Rect) -> Vec<Rect> {
     let bounds = Rect::around_points(points);
@@ -127,8 +146,11 @@ impl Element for Mesh {
                 point.x = point.x.signum() * point.x.abs().sqrt().sqrt();
             }
         }
-        let boxes =
-            self.boxes(&points, rect.expanded(-space::XXS), if has_straight_links(scene) { LINK_LENGTH } else { GAP });
+        let gap = if has_straight_links(scene) { LINK_LENGTH } else { GAP };
+        let place = |points: &[Point]| self.boxes(points, rect.expanded(-space::XXS), gap);
+        let usual = place(&points);
+        let keeps_size = |boxes: &Vec<Rect>| boxes[0].centred() == usual[0].centred();
+        let boxes = apart(scene, points).map(|points| place(&points)).filter(keeps_size).unwrap_or(usual);
         let mut centre = Point::default();
         for (index, (card, own)) in scene.cards.iter().zip(&boxes).enumerate() {
             centre = centre.toward(own.centre, 1.0 / as_length(index + 1));

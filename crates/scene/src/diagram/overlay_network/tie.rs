@@ -2,7 +2,7 @@
 
 use super::peer::is_disc;
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::{LABEL_PARTS, label_positions};
+use crate::diagram::overlay::{LABEL_PARTS, label_positions, stop};
 use crate::diagram::{Chip, Stroke};
 use crate::graphics::card_parts::cross;
 use crate::graphics::scale::{TOLERANCE, line, opacity, space, symbol};
@@ -112,12 +112,17 @@ impl Tie {
             Kind::Trail(_) if is_separated => return,
             Kind::Lost if is_separated => {
                 if !canvas.is_down(self.to) {
-                    canvas.routing.stopped.push(curve);
+                    stop(canvas, curve, self.label.as_ref());
                 }
                 return;
             }
             Kind::Link => item.shapes.push(Shape::curve(curve).stroked(Ink::LineStrong, line::THIN)),
             Kind::Pointer(tone) => Stroke::thin(tone).draw(&mut item, curve, true),
+            // Many old trails would compete with the messages in flight.
+            Kind::Trail(Tone::Muted) if self.label.is_none() => {
+                Stroke::FAINT.draw(&mut item, curve, true);
+                item.fade();
+            }
             Kind::Trail(tone) => {
                 let neck = route.part_before_end(symbol::LARGE_ARROWHEAD);
                 let head = Shape::arrowhead(route.at(neck), curve[3], symbol::LARGE_ARROWHEAD);
@@ -127,6 +132,7 @@ impl Tie {
                 item.shapes = vec![pale(Tone::Bad, LOST_AT), cross(route.at(LOST_AT))];
             }
         }
+        canvas.routing.obstacles.add_curve(curve);
         canvas.add(Layer::Lines, item);
         if let Some(label) = &self.label {
             canvas.describe(format!("{from} → {to}: {}", label.describe(canvas)));
@@ -141,15 +147,8 @@ impl Tie {
 
 /// Returns the centres at which a label is clear of a route, first on its left, away from the opposite direction.
 fn beside(route: &Route, label: Rect) -> Vec<Point> {
-    let place = |part: f64, side: f64| {
-        let at = route.at(part);
-        let ahead = route.at(part + TOLERANCE);
-        let step = side * at.distance(ahead).max(f64::EPSILON);
-        let normal = Point { x: (ahead.y - at.y) / step, y: (at.x - ahead.x) / step };
-        let reach = f64::midpoint((normal.x * label.width).abs(), (normal.y * label.height).abs()) + GAP;
-        Point { x: at.x + normal.x * reach, y: at.y + normal.y * reach }
-    };
-    [1.0, -1.0].into_iter().flat_map(|side| LABEL_PARTS.map(|part| place(part, side))).collect()
+    let places = LABEL_PARTS.map(|part| label.beside_line(route.at(part), route.at(part + TOLERANCE), GAP));
+    [0, 1].map(|side| places.map(|both| both[side])).concat()
 }
 
 /// Returns the curve between the edges of two nodes, which bends toward a point that is `aside` to the left of `control`.

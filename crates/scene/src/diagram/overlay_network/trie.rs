@@ -131,6 +131,7 @@ fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: 
         let taken = rows.key.filter(|(key, _)| half[0].shared_bits(*key) > zeros[0].shared_bits(ones[0].position));
         let stroke = taken.map_or(Stroke::FAINT, |(_, tone)| Stroke::thick(tone));
         item.shapes.push(stroke.apply(Shape::rounded_polyline(&[root, Point { x, ..end }, end], radius::CHIP)));
+        canvas.routing.obstacles.add(&[root, Point { x, ..end }, end]);
         if rows.level >= 2.0 * CHARACTER {
             let above = Point { x: x + rows.level.min(ROW) / 2.0, y: end.y - space::L };
             item.write(bit.to_string(), above, Font::REGULAR, Align::Middle, Ink::of_text(stroke.tone));
@@ -157,6 +158,7 @@ fn shade(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, le
     let mut item = Item::new(&format!("subtree/{first}"), band);
     item.shapes.push(Shape::rounded(band, radius::CARD).shaded(Ink::Tone(label.tone), opacity::SHADE));
     canvas.add(Layer::Regions, item);
+    canvas.reserved.has_shaded_groups = true;
     // The last corner is clear of the ties even in a narrow view.
     let is_roomy = rows.first.width > CARD_WIDTH_MIN || first + leaves.len() == rows.count;
     let width = if is_roomy { label.natural_width(canvas) } else { label.short_width(canvas) };

@@ -4,14 +4,14 @@ use super::ProcessLines;
 use crate::diagram::Chip;
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::routing::Division;
-use crate::graphics::scale::{height, line, opacity, space};
+use crate::graphics::scale::{breakpoint, height, line, opacity, space};
 use crate::graphics::{Ink, Item, LaneGrid, Shape, Target};
 use crate::{Arg, Rect, Text, Tone, separates};
 use consistory_kernel::ProcessId;
 use core::ops::Range;
 
 /// The greatest number of members of a side that its label names.
-const NAMED_MAX: usize = 2;
+const NAMED_MAX: usize = 3;
 
 /// A partition during a part of a time axis.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct LanePartition {
     sides: Vec<Vec<ProcessId>>,
     start: u64,
     /// The position of its end, and how long it lasted.
-    end: Option<(u64, Text)>,
+    pub(in crate::diagram) end: Option<(u64, Text)>,
 }
 
 impl LanePartition {
@@ -74,9 +74,12 @@ impl ProcessLines {
             // Where sides alternate, lines alone would not tell which lanes belong together.
             for &[(lane, from), (_, to)] in borders.as_chunks().0 {
                 let area = grid.strip(from.midpoint(to), along.clone(), to - from);
-                let tint = Shape::rounded(area, 0.0).shaded(Ink::Tone(Tone::Muted), opacity::SHADE);
-                canvas.add(Layer::Regions, Item::new(&format!("partition/{index}/side-{lane}"), area).with(tint));
+                let mut item = Item::new(&format!("partition/{index}/side-{lane}"), area);
+                item.shapes.push(Shape::rounded(area, 0.0).shaded(Ink::Tone(Tone::Muted), opacity::SHADE));
+                item.shapes.push(bars(grid, &along, [from, to], partition.end.is_some()));
+                canvas.add(Layer::Regions, item);
             }
+            let paired = borders.len() / 2 * 2;
             for (number, (lane, across)) in borders.into_iter().enumerate() {
                 let drawn = DrawnPartition {
                     sides: partition.sides.clone(),
@@ -85,11 +88,14 @@ impl ProcessLines {
                     along: along.clone(),
                     across,
                 };
-                let thickness = ((grid.across(lane) - across) / 2.0).min(height::CHIP);
+                let thickness =
+                    if number < paired { space::XXS } else { ((grid.across(lane) - across) / 2.0).min(height::CHIP) };
                 let key = format!("partition/{index}/before-{lane}");
                 drawn.paint(canvas, grid, &key, thickness);
                 if number == 0 {
-                    drawn.label(canvas, grid, &key, thickness, partition);
+                    let enclosed = self.process(lane).filter(|_| paired > 0);
+                    let name = cut_off(canvas, &partition.sides, enclosed);
+                    drawn.label(canvas, grid, &key, thickness, name, partition);
                 }
                 canvas.routing.past.partitions.push(drawn);
             }
@@ -108,21 +114,38 @@ impl ProcessLines {
             && canvas.routing.past.partitions.iter().all(|drawn| !separates(&drawn.sides, from, to))
     }
 
-    /// Returns each lane that is on another side than the previous lane with a side, and the place of the line before it.
+    /// Returns each of the [lanes at a border](Self::border_lanes), and the place of the line before it.
     pub(in crate::diagram) fn borders(&self, grid: &LaneGrid, sides: &[Vec<ProcessId>]) -> Vec<(usize, f64)> {
+        let lanes = self.border_lanes(sides).into_iter();
+        lanes.map(|lane| (lane, grid.across(lane - 1).midpoint(grid.across(lane)))).collect()
+    }
+
+    /// Returns each lane that is on another side than the previous lane with a side.
+    pub(in crate::diagram) fn border_lanes(&self, sides: &[Vec<ProcessId>]) -> Vec<usize> {
         let members: Vec<_> = self.cards().filter(|(_, id)| sides.iter().any(|side| side.contains(id))).collect();
         let separated = members.windows(2).filter(|pair| separates(sides, pair[0].1, pair[1].1));
-        separated.map(|pair| pair[1].0).map(|lane| (lane, grid.across(lane - 1).midpoint(grid.across(lane)))).collect()
+        separated.map(|pair| pair[1].0).collect()
     }
 }
 
-/// Names the smaller of two sides, if it has few members.
-fn cut_off(canvas: &Canvas<'_>, sides: &[Vec<ProcessId>]) -> Option<Text> {
+/// Returns the bars between two `edges` at the start of a partition, if that is in view, and at its end.
+fn bars(grid: &LaneGrid, along: &Range<f64>, edges: [f64; 2], has_ended: bool) -> Shape {
+    let ends = [(along.start > grid.along.start).then_some(along.start), has_ended.then_some(along.end)];
+    let bars = ends.into_iter().flatten().map(|end| edges.map(|edge| grid.point(end, edge)));
+    Shape::segments(bars).stroked(Ink::Tone(Tone::Bad), line::THICK)
+}
+
+/// Names one of two sides, if it has few members: that of a process which is `enclosed` by two lines, or else the smaller.
+fn cut_off(canvas: &Canvas<'_>, sides: &[Vec<ProcessId>], enclosed: Option<ProcessId>) -> Option<Text> {
     let [one, other] = sides else { return None };
-    let smaller = if one.len() < other.len() { one } else { other };
-    let names: Vec<String> = smaller.iter().map(|id| canvas.name_of(&(*id).into())).collect();
-    let text = Text::key("figure.cut-off").with("members", Arg::Plain(names.join(", ")));
-    (one.len() != other.len() && smaller.len() <= NAMED_MAX).then_some(text)
+    let side = if enclosed.map_or(one.len() < other.len(), |id| one.contains(&id)) { one } else { other };
+    let names: Vec<String> = side.iter().map(|id| canvas.name_of(&(*id).into())).collect();
+    let clients = &canvas.sizing.scene.clients;
+    let is_open = !clients.is_empty() && clients.iter().all(|own| !one.contains(&own.id) && !other.contains(&own.id));
+    let has_room = canvas.view().width >= breakpoint::WIDE;
+    let text = Text::key(if is_open && has_room { "figure.cut-off-from-nodes" } else { "figure.cut-off" })
+        .with("members", Arg::Plain(names.join(", ")));
+    ((enclosed.is_some() || one.len() != other.len()) && side.len() <= NAMED_MAX).then_some(text)
 }
 
 impl DrawnPartition {
@@ -131,23 +154,30 @@ impl DrawnPartition {
     fn paint(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, thickness: f64) {
         let red = Ink::Tone(Tone::Bad);
         let band = grid.strip(self.across, self.along.clone(), thickness);
-        let bar = |along: f64| [-0.5, 0.5].map(|side| grid.point(along, self.across + side * (thickness + space::S)));
-        let has_start = self.along.start > grid.along.start;
-        let bars = [has_start.then(|| bar(self.along.start)), (!self.is_current).then(|| bar(self.along.end))];
+        let edges = [-0.5, 0.5].map(|side| self.across + side * (thickness + space::S));
         let mut item = Item::new(key, band).with(Shape::rounded(band, 0.0).shaded(red, opacity::SHADE));
-        item.shapes.push(Shape::segments(bars.into_iter().flatten()).stroked(red, line::THICK));
+        item.shapes.push(bars(grid, &self.along, edges, !self.is_current));
+        let ends = [self.along.start, self.along.end].map(|along| grid.point(along, self.across));
+        canvas.routing.obstacles.add(if self.is_current { &[] } else { &ends });
         if !self.is_current {
-            let ends = [self.along.start, self.along.end].map(|along| grid.point(along, self.across));
             item.shapes.push(Shape::line(&ends, red, line::THICK).dashed());
         }
         canvas.add(Layer::Regions, item);
     }
 
     /// Names the band, with the duration of a partition that has ended.
-    fn label(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, thickness: f64, partition: &LanePartition) {
+    fn label(
+        &self,
+        canvas: &mut Canvas<'_>,
+        grid: &LaneGrid,
+        key: &str,
+        thickness: f64,
+        name: Option<Text>,
+        partition: &LanePartition,
+    ) {
         let band = grid.strip(self.across, self.along.clone(), thickness);
         let has_start = self.along.start > grid.along.start;
-        let mut text = cut_off(canvas, &partition.sides).unwrap_or(Text::key("figure.partition-current"));
+        let mut text = name.unwrap_or(Text::key("figure.partition-current"));
         if let Some((_, duration)) = &partition.end {
             text = Text::key("figure.partition-lasted").with("duration", Arg::Text(Box::new(duration.clone())));
             let words = canvas.translate(&Text::key("figure.words.partition"));
@@ -155,7 +185,8 @@ impl DrawnPartition {
         }
         let label = Chip::from(text).tone(Tone::Bad);
         let size = label.rect_at(canvas, band.centre, f64::MAX);
-        let beside = thickness.midpoint(if grid.is_downward { size.width } else { height::TEXT }) + space::XXS;
+        let beside =
+            thickness.max(space::L).midpoint(if grid.is_downward { size.width } else { height::TEXT }) + space::XXS;
         let behind = grid.length_of(band).midpoint(grid.length_of(size)) + space::S;
         // The messages of the present cross the end of the current band.
         let offsets = if self.is_current {

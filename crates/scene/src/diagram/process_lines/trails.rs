@@ -53,7 +53,7 @@ impl DrawnPartition {
     /// Returns the part of a segment at which it crosses the band's line, if it goes on beyond that.
     fn crossing(&self, grid: &LaneGrid, [start, end]: [Point; 2]) -> Option<f64> {
         let part = (self.across - grid.across_of(start)) / (grid.across_of(end) - grid.across_of(start));
-        let is_crossing = (0.0..1.0 - TOLERANCE).contains(&part);
+        let is_crossing = (0.0..1.0).contains(&part) && (grid.across_of(end) - self.across).abs() > TOLERANCE;
         (is_crossing && self.along.contains(&grid.along_of(start.toward(end, part)))).then_some(part)
     }
 
@@ -135,6 +135,10 @@ impl ProcessLines {
         for band in self.separating(canvas, grid, leg) {
             ends = match band.crossing(grid, ends) {
                 Some(part) if loss == Loss::Partition => [ends[0], ends[0].toward(ends[1], part)],
+                // On the line, its cross would seem to be the partition's doing.
+                _ if loss == Loss::Network && band.line.distance(ends[1]) < symbol::CROSS => {
+                    [ends[0], LaneGrid::lost_on_way(ends[0], ends[1])]
+                }
                 Some(_) | None => band.avoided(grid, ends),
             };
         }
@@ -162,8 +166,11 @@ impl ProcessLines {
         if start != sent {
             item.shapes.push(Shape::line(&[sent, start], Ink::Soft, line::REGULAR).patterned(dashes::DOTTED));
         }
-        if canvas.routing.past.partitions.iter().any(|band| crosses(band, start)) {
-            item.shapes.push(Shape::line(&[start, received], Ink::Paper, space::L));
+        let bands = canvas.routing.past.partitions.iter();
+        let crossings: Vec<f64> = bands.filter_map(|band| band.crossing(grid, [start, received])).collect();
+        item.shapes.extend((!crossings.is_empty()).then(|| Shape::line(&[start, received], Ink::Paper, space::XXL)));
+        for part in crossings {
+            canvas.cover(Rect::square(start.toward(received, part), space::S));
         }
         canvas.add(Layer::Regions, item);
         self.record(canvas, key, Leg { ends: [start, received], ..leg }, None);

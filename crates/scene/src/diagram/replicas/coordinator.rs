@@ -13,6 +13,8 @@ use consistory_kernel::ProcessId;
 
 /// The height of an operation.
 pub(super) const HEIGHT: f64 = 46.0;
+/// The least width to which it shrinks in order to stay on its side of a partition.
+const WIDTH_MIN: f64 = 112.0;
 /// Its greatest share of the line, which leaves a way from the outermost card to the clients.
 const SHARE_MAX: f64 = 0.38;
 
@@ -46,7 +48,9 @@ impl Coordinator {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        if let Some(client) = self.client.and_then(|client| canvas.card(client)) {
+        if let Some(client) = self.client.and_then(|client| canvas.card(client))
+            && !canvas.routing.is_at_violation
+        {
             let ends = [Point { y: client.bottom(), ..client.centre }, Point { y: rect.top(), ..rect.centre }];
             let mut line = Item::new(&format!("{}/client", self.key()), Rect::around_points(&ends));
             line.shapes.push(Shape::line(&ends, Ink::Tone(Tone::Client), line::THIN).patterned(dashes::DOTTED));
@@ -69,17 +73,30 @@ impl Coordinator {
     }
 }
 
+/// Returns the part of a line around a node's card that is above no card on another side of the partition.
+fn own_side(canvas: &Canvas<'_>, node: ProcessId, card: Rect, mut line: Rect) -> Rect {
+    let others = canvas.sizing.scene.cards.iter().filter(|other| canvas.routing.separates(node, other.id));
+    for other in others.filter_map(|other| canvas.card(other.id)) {
+        line = if other.centre.x < card.centre.x {
+            line.with_left(line.left().max(card.left().min(other.right() + 2.0 * GAP)))
+        } else {
+            line.with_right(line.right().min(card.right().max(other.left() - 2.0 * GAP)))
+        };
+    }
+    line
+}
+
 /// Draws coordinators in a line, each as near to its card as the others allow. Those without a card are evenly spaced.
 pub(super) fn paint_all(canvas: &mut Canvas<'_>, coordinators: &[Coordinator], line: Rect) {
     let grid = Grid::new(coordinators.len(), line.width, GAP, 2.0 * PITCH_MAX);
     let wanted = |(index, coordinator): (usize, &Coordinator)| {
         let card = canvas.card(coordinator.node);
         let x = card.map_or(line.centre.x + grid.offset(index), |card| card.centre.x);
-        Rect {
-            centre: Point { x, ..line.centre },
-            width: client::WIDTH.min(SHARE_MAX * line.width).min(grid.pitch - GAP),
-            ..line
-        }
+        let width = client::WIDTH.min(SHARE_MAX * line.width).min(grid.pitch - GAP);
+        let side = card.map_or(line, |card| own_side(canvas, coordinator.node, card, line));
+        let side = if side.width >= width.min(WIDTH_MIN) { side } else { line };
+        let width = width.min(side.width);
+        Rect { centre: side.inset(width / 2.0, 0.0).nearest(Point { x, ..line.centre }), width, ..line }
     };
     let boxes = coordinators.iter().enumerate().map(wanted).zip(coordinators).collect();
     for (rect, coordinator) in separated(boxes, line) {

@@ -22,6 +22,8 @@ use consistory_kernel::ProcessId;
 const PITCH_MIN: f64 = 48.0;
 const PITCH: f64 = 110.0;
 const PITCH_MAX: f64 = 200.0;
+/// The least distance to which cards move together to make room for a partition.
+const PITCH_ROOMY: f64 = 160.0;
 /// The least width of the figure, which holds two clients or two coordinators.
 const WIDTH_MIN: f64 = 2.0 * (client::WIDTH + space::L);
 /// The least gap between two boxes.
@@ -177,13 +179,19 @@ impl Replicas {
 
     /// Draws a row of cards and their quorums.
     fn paint_row(&self, canvas: &mut Canvas<'_>, cards: &[Replica], area: Rect) {
-        let grid = self.grid(area.width);
+        let mut grid = self.grid(area.width);
         let line = area.top_part(area.height - self.brackets_height());
+        // The sides of a partition move apart, as far as their cards keep their width or stay roomy.
+        let borders: Vec<bool> =
+            cards.windows(2).map(|pair| canvas.routing.separates(pair[0].id, pair[1].id)).collect();
+        let before = |column: usize| as_length(borders.iter().take(column).filter(|is_border| **is_border).count());
+        let count = before(cards.len());
+        let spare = area.width - as_length(grid.columns) * grid.pitch.min(PITCH_ROOMY);
+        let gap = (spare / count.max(1.0)).min(PITCH);
+        grid.pitch = grid.pitch.min((area.width - count * gap) / as_length(grid.columns));
         for (column, card) in cards.iter().enumerate() {
-            card.paint(
-                canvas,
-                Rect { centre: line.centre.moved(grid.offset(column), 0.0), width: grid.card_width(), ..line },
-            );
+            let x = grid.offset(column) + (before(column) - count / 2.0) * gap;
+            card.paint(canvas, Rect { centre: line.centre.moved(x, 0.0), width: grid.card_width(), ..line });
             canvas.set_side(UP);
         }
         let placed: Vec<_> = cards.iter().filter_map(|card| Some((card.id, canvas.find(&card.id.into())?))).collect();

@@ -76,12 +76,16 @@ impl Ring {
         self.tags.push((id, label));
     }
 
-    /// Returns the ring in the middle of the view, with a small block at its left or else above it.
+    /// Returns the ring in the middle of the view, with a small block at its top left or else above it.
     pub fn beside(self, side: Block) -> Block {
         const SIDE_CHARACTERS: u16 = 22;
+        const LINES_BELOW: u16 = 8;
         let ring = Block::of(self);
         let wide = Block::row([
-            side.clone().width(SIDE_CHARACTERS).weight(0),
+            Block::column([side.clone().weight(0), Block::space(0, LINES_BELOW)])
+                .or_abridged(side.clone())
+                .width(SIDE_CHARACTERS)
+                .weight(0),
             ring.clone(),
             Block::space(SIDE_CHARACTERS / 2, 0),
         ]);

@@ -42,7 +42,10 @@ impl Cut {
             [-1.0, 1.0].map(|side| grid.point(along, grid.across(lane) + side * (grid.pitch / 2.0 - inset)))
         };
         let lanes = || self.ends.iter().map(|end| grid.before(*end)).enumerate();
-        let shaded = || lanes().filter(|(_, along)| *along > grid.along.start + MARGIN);
+        let is_in_view = |(_, along): &(usize, f64)| *along > grid.along.start + MARGIN;
+        // A line crosses all lanes, also those on which it has left the view.
+        let is_whole = self.line.is_some() && grid.shown.start > 0 && lanes().any(|lane| is_in_view(&lane));
+        let shaded = || lanes().filter(|lane| is_whole || is_in_view(lane));
         let Some(((first, start), (last, end))) = shaded().next().zip(shaded().next_back()) else { return };
         let slant = if self.line.is_some() { (grid.pitch / 2.0 - EVENT_REACH).max(0.0) } else { 0.0 };
         let mut edge = vec![sides(first, start, 0.0)[0]];
@@ -53,6 +56,7 @@ impl Cut {
             [&sides(first, grid.along.start, 0.0)[..1], &edge, &sides(last, grid.along.start, 0.0)[1..]].concat();
         let mut item = Item::new(key, Rect::around_points(&outline));
         item.shapes.push(shade(Shape::rounded_polyline(&outline, radius::AREA), self.label.tone));
+        canvas.routing.obstacles.add(if self.line.is_some() { &edge } else { &[] });
         item.shapes.extend(self.line.map(|line| line.apply(Shape::rounded_polyline(&edge, radius::AREA))));
         canvas.add(Layer::Regions, item);
         canvas.vocabulary.add(&canvas.translate(&self.label.text), self.label.tone, Target::Item(key.to_owned()));
@@ -89,6 +93,9 @@ impl Wait {
         let Some(events) = shown.map(|position| grid.event_box((self.lane, position))).reduce(Rect::union) else {
             return;
         };
+        // One that began out of view reaches back to the start of its lane.
+        let start = Rect::square(grid.at(self.lane, grid.along.start), 0.0);
+        let events = if self.during.start < grid.shown.start { events.union(start) } else { events };
         let rect = events.expanded(MARGIN);
         let key = format!("lanes/wait/{}/{}", self.lane, self.during.start);
         let mut item = Item::new(&key, rect);

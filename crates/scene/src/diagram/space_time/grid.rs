@@ -104,7 +104,7 @@ impl Grid {
         let oldest = diagram.present.saturating_sub(whole(length / STEP_MIN) as u64);
         let recent = diagram.events.iter().filter(|event| event.at.1 >= oldest);
         let longest = recent.map(|event| self.length_of(event.size(canvas, self))).fold(STEP_MIN, f64::max);
-        let count = (whole(length / (longest + 2.0 * GAP)).max(2) as u64).min(diagram.last + 1);
+        let count = (whole(length / (longest + GAP)).max(2) as u64).min(diagram.last + 1);
         let first = ((diagram.present + 1).min(diagram.last) + 1).saturating_sub(count);
         self.shown = first..first + count;
         self.step = length / steps(count);

@@ -198,6 +198,7 @@ impl SpaceTime {
                     curve
                 }
             };
+            canvas.routing.obstacles.add_curve(drawn);
             labelled.extend(message.label.iter().map(|label| (message.key(), label, drawn)));
         }
         for (key, label, curve) in labelled.into_iter().rev() {

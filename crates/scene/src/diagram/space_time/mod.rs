@@ -103,6 +103,10 @@ impl SpaceTime {
     /// Adds a partition, which starts and ends just before the events at its positions. One that is not added is drawn from
     /// the present on.
     pub fn partition(&mut self, partition: LanePartition) {
+        // One that has no events yet still needs room for its band.
+        if partition.end.is_none() && self.phases.is_empty() {
+            self.last = self.last.max(self.present + 1);
+        }
         self.lines.partitions.push(partition);
     }
 

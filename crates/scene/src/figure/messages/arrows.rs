@@ -2,8 +2,9 @@
 
 use super::tracks::Span;
 use super::{MessageContext, Track, losses};
-use crate::graphics::card_parts::{circled_cross, cross};
-use crate::graphics::scale::{dashes, line, opacity, symbol};
+use crate::figure::PartitionLine;
+use crate::graphics::card_parts::circled_cross;
+use crate::graphics::scale::{dashes, line, opacity, space, symbol};
 use crate::graphics::{Ink, Item, Path, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{Rect, Route, Tone};
@@ -17,6 +18,20 @@ const THICK_MAX: usize = 12;
 pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) -> Item {
     let is_busy = tracks.iter().filter(|track| !track.is_background).count() > THICK_MAX;
     let mut item = Item::new("arrows", Rect::default());
+    let scale = cx.layout.scale;
+    // The line of a partition has a gap for a message that it does not stop.
+    for track in tracks.iter().filter(|track| track.loss.is_none() && !track.is_background) {
+        let path = &track.motion.path;
+        let is_near = |line: &PartitionLine| Rect::around_points(&line.points).gap(path.bounds()) <= 0.0;
+        if cx.paused_at.is_some()
+            && cx.partition.iter().any(is_near)
+            && let Some(part) = losses::crossing(path, cx.partition)
+            && Rect::square(path.at(part), space::L * scale).is_clear_of(texts, 0.0)
+        {
+            add(&mut item.shapes, Shape::circle(path.at(part), space::L * scale).filled(Ink::Paper));
+        }
+    }
+    let mut crosses: Vec<Rect> = Vec::new();
     for (index, track) in tracks.iter().enumerate().rev().filter(|(_, track)| !track.is_carried()) {
         // A dot that stands still needs an arrow to mean anything.
         let is_moving = track.is_background && cx.paused_at.is_none();
@@ -24,7 +39,7 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
         if !is_receding && !track.is_hidden && tracks[..index].iter().all(|other| other.route != track.route) {
             let is_thick = track.is_pending() && !track.is_background && !is_busy;
             for path in paths(track, cx) {
-                add_arrow(&mut item.shapes, track, &path, texts, is_thick, cx.layout.scale);
+                crosses.extend(add_arrow(&mut item.shapes, track, &path, texts, is_thick, cx));
             }
             let columns = cx.diagram.routing.columns.as_ref().filter(|_| is_thick && track.loss.is_none());
             item.shapes.extend(columns.and_then(|columns| columns.extent(&track.message, cx.layout)));
@@ -32,10 +47,18 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
     }
     for curve in &cx.diagram.routing.stopped {
         let path = Path::Curve(Route::along(*curve).scaled(cx.diagram.scale));
+        item.bounds = item.bounds.union(path.bounds());
         let end = losses::crossing(&path, cx.partition).unwrap_or(0.5);
         let line = path.shape(0.0, end).stroked(Ink::Tone(Tone::Bad), line::THICK * cx.layout.scale);
         add(&mut item.shapes, line.faded(opacity::HALF));
-        add(&mut item.shapes, cross(path.at(end)));
+        crosses.insert(0, Rect::square(path.at(end), symbol::ARROWHEAD * scale));
+    }
+    // Of crosses that would overlap, the most prominent stands for all.
+    while let Some(own) = crosses.pop() {
+        crosses.retain(|other| other.centre.distance(own.centre) > 0.75 * own.width);
+        for shape in circled_cross(own.centre, own.width / 2.0, scale) {
+            add(&mut item.shapes, shape);
+        }
     }
     item
 }
@@ -55,9 +78,23 @@ fn paths(track: &Track, cx: &MessageContext<'_>) -> Vec<Path> {
     [path].into_iter().chain(shown.skip(1).map(parallel)).collect()
 }
 
-fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, path: &Path, texts: &[Rect], is_thick: bool, scale: f64) {
+/// Draws an arrow. Returns the box of its cross, if it has one instead of a head.
+fn add_arrow(
+    shapes: &mut Vec<Shape>,
+    track: &Track,
+    path: &Path,
+    texts: &[Rect],
+    is_thick: bool,
+    cx: &MessageContext<'_>,
+) -> Option<Rect> {
+    let scale = cx.layout.scale;
     let is_request = track.message.flight.filled;
-    let ink = Ink::Tone(track.tone());
+    // The red dashes of a refusal would look like the line of a partition.
+    let ink = Ink::Tone(if track.is_pending() && !is_request && !cx.partition.is_empty() {
+        track.message.flight.tone
+    } else {
+        track.tone()
+    });
     let width = scale * if is_thick { line::REGULAR } else { line::THIN };
     let head = scale * if is_thick { symbol::LARGE_ARROWHEAD } else { symbol::ARROWHEAD };
     let arrow = track.motion.arrow;
@@ -75,11 +112,12 @@ fn add_arrow(shapes: &mut Vec<Shape>, track: &Track, path: &Path, texts: &[Rect]
     }
     if let Some(loss) = track.loss {
         let radius = head + if track.is_background { -scale } else { scale };
-        return circled_cross(path.at(loss), radius, scale).into_iter().for_each(|shape| add(shapes, shape));
+        return Some(Rect::square(path.at(loss), radius));
     }
     let opacity = if track.is_background { opacity::PALE } else { opacity::STRONG };
     let tip = Shape::arrowhead(path.at(neck), path.at(arrow.end), head);
     add(shapes, Shape { fill: Some((ink, opacity)), ..tip });
+    None
 }
 
 /// Divides a part of a route into pieces that alternately pass a text and do not. What an arrow starts or ends in does not

@@ -27,7 +27,7 @@ impl Columns {
         }
         let pill = ends.into_iter().find(|id| !self.rows.contains(id));
         let is_between = |row: &Rect| (row.centre.y - from.centre.y) * (row.centre.y - to.centre.y) < -1.0;
-        let passes_rows = self.rows.iter().filter_map(|id| layout.rect(*id)).any(|row| is_between(&row));
+        let passes_rows = layout.cards.iter().any(|(_, card)| is_between(card));
         let client = pill.filter(|id| layout.clients.iter().any(|(client, _)| client == id));
         let row = if pill == Some(flight.from) { flight.to } else { flight.from };
         let unscaled = |id| Some(layout.rect(id)?.scaled(1.0 / layout.scale));
@@ -38,6 +38,11 @@ impl Columns {
             (true, false) if has_entry && unscaled(row)?.contains(self.detours.first.centre) => {
                 let (_, x) = self.requests.iter().find(|(client, _)| *client == pill)?;
                 self.detours.above(*x, unscaled(pill)?)
+            }
+            // A request points at no earlier entry.
+            (true, false) if unscaled(row)?.contains(self.detours.first.centre) => {
+                let pill = unscaled(pill).filter(|pill| pill.centre.x < self.slots.edge(self.next_index))?;
+                self.detours.above(self.slots.middle(self.next_index), pill)
             }
             (false, true) if !is_routine => self.detours.left(unscaled(row)?, unscaled(pill)?),
             _ => None,

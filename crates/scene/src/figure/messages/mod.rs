@@ -135,7 +135,7 @@ impl MessageLayer {
         Self { tracks, labels, drawing: Drawing { items, scale: 1.0, ..Drawing::default() } }
     }
 
-    /// Returns the crosses and the prominent arrows of messages, as boxes that an [overlay](MessageContext::overlay) should avoid.
+    /// Returns the crosses, the prominent arrows, the frames and the brackets, as boxes that an [overlay](MessageContext::overlay) should avoid.
     #[doc(hidden)]
     pub fn obstacles(messages: &[Message], cx: &MessageContext<'_>) -> Vec<Rect> {
         if messages.len() > Message::DESCRIBED_MAX {
@@ -145,7 +145,12 @@ impl MessageLayer {
         let crosses = tracks.iter().filter(|track| !track.is_hidden).filter_map(Track::cross);
         let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(Track::arrow_points);
         let crosses = crosses.map(|cross| Rect::square(cross, still::CROSS_RADIUS * cx.layout.scale));
-        crosses.chain(arrows.map(|point| Rect::square(point, tracks::DOT))).collect()
+        let frames = cx.layout.cards.iter().filter_map(|(id, _)| cx.layout.outline(*id));
+        let mut lines = cx.diagram.routing.obstacles.clone();
+        cx.diagram.routing.stopped.iter().for_each(|curve| lines.add_curve(*curve));
+        let lines = lines.points(still::CROSS_RADIUS).into_iter();
+        let lines = lines.map(|point| Rect::square(point, tracks::DOT).scaled(cx.diagram.scale));
+        crosses.chain(arrows.map(|point| Rect::square(point, tracks::DOT))).chain(lines).chain(frames).collect()
     }
 
     /// Lists the messages of a frame in `marks`, given how far each has come. Does not allocate once that has grown.

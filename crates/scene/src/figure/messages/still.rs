@@ -4,10 +4,11 @@
 
 use super::tokens::{self, Token};
 use super::{MessageContext, Track, losses};
+use crate::diagram::routing::ROUTE_LENGTH_MIN;
 use crate::graphics::scale::{TOLERANCE, client, font_size, space, symbol};
-use crate::graphics::{Align, Font, Ink, Item, Shape, as_length};
+use crate::graphics::{Align, Font, Ink, Item, Obstacles, Path, Shape, as_length};
 use crate::layout::{Point, on_circle};
-use crate::{Delivery, Rect};
+use crate::{Delivery, Fate, Rect, Route};
 use consistory_kernel::{MessageId, Time};
 
 /// With more prominent messages in flight than this, only one of each group has a label.
@@ -22,6 +23,8 @@ const SHIFTS: [f64; 7] = [0.0, -0.2, 0.2, -0.42, 0.42, -0.54, 0.54];
 const ON_ARROW: usize = 5;
 /// The number of places along a route that are tried.
 const PLACES: u32 = 40;
+/// Where fewer places suffice, only every so many is tried.
+const COARSE: usize = 5;
 /// How far the label of a further message of a group may be from the message's position, as a part of its route.
 const SHIFT_MAX: f64 = 0.45;
 /// The spacing of the places that are tried away from a route, and the distances within which they are tried, in unscaled CSS pixels.
@@ -54,6 +57,8 @@ struct Still<'a> {
     taken: Vec<Rect>,
     /// Points on the arrows of the messages that will arrive. The label of a lost message there would seem to be theirs.
     arriving: Vec<Point>,
+    /// The prominent arrows, each with its route, and the lines of the partition.
+    lines: Vec<(Option<Route>, Obstacles)>,
     labels: Vec<MessageLabel>,
     /// The lines to the labels that are away from their routes, and the names beside entries.
     remarks: Vec<Item>,
@@ -72,7 +77,8 @@ pub(super) fn settle(
     let fixed = taken.len();
     let arriving = tracks.iter().filter(|track| track.is_pending() && track.loss.is_none() && !track.is_background);
     let arriving = arriving.flat_map(Track::arrow_points).collect();
-    let mut still = Still { cx, time, taken, arriving, labels: Vec::new(), remarks: Vec::new() };
+    let mut still =
+        Still { cx, time, taken, arriving, lines: lines(tracks, cx), labels: Vec::new(), remarks: Vec::new() };
     let (pending, ended): (Vec<usize>, Vec<usize>) =
         (0..tracks.len()).filter(|index| tracks[*index].wants_label()).partition(|index| tracks[*index].is_pending());
 
@@ -94,6 +100,11 @@ pub(super) fn settle(
         }
     }
     for index in pending.iter().filter(|_| pending.len() <= cx.diagram.routing.labels_max.unwrap_or(LABELS_MAX)) {
+        // Detours share most of their way.
+        let is_repeated = |other: &Track| other.token.is_some() && other.label == tracks[*index].label;
+        if matches!(tracks[*index].motion.path, Path::Detour(_)) && tracks.iter().any(is_repeated) {
+            continue;
+        }
         let track = &mut tracks[*index];
         // Many messages that end at a partition line are close together.
         let first = if track.token.is_none() && (track.loss.is_none() || cx.partition.is_empty() || pending.len() <= 2)
@@ -102,10 +113,13 @@ pub(super) fn settle(
         } else {
             None
         };
-        let bounds = track.motion.path.bounds();
-        let is_upright = bounds.height > bounds.width && cx.diagram.routing.columns.is_none();
-        let shifts: &[f64] = if pending.len() <= 2 && is_upright { &SHIFTS[..ON_ARROW] } else { &[0.0] };
-        let is_placed = first.is_none_or(|first| still.label_on_route(track, &first, SHIFT_MAX, shifts));
+        let is_placed = first.is_none_or(|first| {
+            if track.has_entries() || cx.diagram.routing.columns.is_some() {
+                still.label_on_route(track, &first, SHIFT_MAX, &SHIFTS[..1])
+            } else {
+                still.label_clear(track, &first, false) || pending.len() <= 2 && still.label_clear(track, &first, true)
+            }
+        });
         if !is_placed && let Some(outcome) = tokens::outcome(&track.message, track.tone(), cx) {
             still.label_on_route(track, &outcome, 1.0, &[0.0]);
         }
@@ -123,9 +137,30 @@ pub(super) fn settle(
     let obstacles = [texts, &crosses, &still.taken[fixed..]].concat();
     for track in tracks.iter_mut().filter(|track| track.token.is_none()) {
         track.is_dot = true;
+        // A dot would hide a short arrow that ends in a cross.
+        let length = track.cross().map(|cross| cross.distance(track.motion.path.at(track.motion.arrow.start)));
+        track.is_hidden |= !matches!(track.message.flight.fate, Fate::Held { .. })
+            && length.is_some_and(|length| length < ROUTE_LENGTH_MIN * cx.layout.scale);
         track.place = Some(dot_place(track, time, &obstacles));
     }
     (still.labels, still.remarks)
+}
+
+/// Returns what [`Still::lines`] holds.
+fn lines(tracks: &[Track], cx: &MessageContext<'_>) -> Vec<(Option<Route>, Obstacles)> {
+    let mut lines = Vec::new();
+    let mut add = |owner, points: &[Point]| {
+        let mut line = Obstacles::default();
+        line.add(points);
+        lines.push((owner, line));
+    };
+    for (index, track) in tracks.iter().enumerate().filter(|(_, track)| !track.is_background) {
+        if tracks[..index].iter().all(|other| other.route != track.route) {
+            add(Some(track.route), &track.arrow_points().step_by(COARSE).collect::<Vec<_>>());
+        }
+    }
+    cx.partition.iter().for_each(|line| add(None, &line.points));
+    lines
 }
 
 /// Divides some of the tracks into groups of those that are alike, keeping their order.
@@ -147,6 +182,14 @@ impl Still<'_> {
             .iter()
             .map(|index| tokens::of(&tracks[*index].message, tracks[*index].tone(), self.cx).collect())
             .collect();
+        // Between rows, labels keep their columns.
+        for is_beside in [false, true].into_iter().filter(|_| self.cx.diagram.routing.columns.is_none()) {
+            for (index, tokens) in group.iter().zip(&wordings).take(LABELS_MAX) {
+                if tokens.first().is_some_and(|token| self.label_clear(&mut tracks[*index], token, is_beside)) {
+                    return true;
+                }
+            }
+        }
         for wording in 0..if may_shorten { 3 } else { 1 } {
             for shifts in [&SHIFTS[..1], &SHIFTS[1..]] {
                 for (index, tokens) in group.iter().zip(&wordings) {
@@ -160,6 +203,42 @@ impl Still<'_> {
             }
         }
         false
+    }
+
+    /// Puts a token on its arrow or beside it, at the nearest free place that covers no other line and leaves both ends of
+    /// its own visible.
+    fn label_clear(&mut self, track: &mut Track, token: &Token, is_beside: bool) -> bool {
+        let path = track.motion.path;
+        let scale = self.cx.layout.scale;
+        let ends = [0.0, track.loss.unwrap_or(1.0)].map(|part| path.at(part));
+        let link = [track.message.flight.from, track.message.flight.to];
+        let is_drawn = track.is_carried() || self.cx.diagram.routing.featured.iter().any(|(ends, _)| *ends == link);
+        let is_on_line = |part| {
+            let around = Rect::square(path.at(part), space::XS).scaled(self.cx.diagram.scale.recip());
+            self.cx.diagram.routing.obstacles.crossing(around) > 0
+        };
+        // The diagram may have a line of its own along the route.
+        let own_pieces = if is_drawn && !is_beside && is_on_line(0.5) { 3 } else { 0 };
+        let is_clear = |place: &Point| {
+            let rect = token.bounds.translated(*place);
+            let around = rect.expanded(if is_beside { space::XS } else { 1.0 });
+            let mut others = self.lines.iter().filter(|(route, _)| *route != Some(track.route));
+            self.view().inset(EDGE, 0.0).encloses(rect)
+                && (is_beside || ends.iter().all(|end| rect.distance(*end) >= space::XL * scale))
+                && self.is_free(rect)
+                && !self.cx.layout.overlaps_content(rect)
+                && self.cx.diagram.routing.obstacles.crossing(rect.scaled(self.cx.diagram.scale.recip())) <= own_pieces
+                && others.all(|(_, line)| line.crossing(around) == 0)
+                && self.is_on_side(track, *place)
+        };
+        let place = nearby_parts(track, self.time, 1.0).find_map(|part| {
+            let at = path.at(part);
+            if !is_beside {
+                return Some(at).filter(is_clear);
+            }
+            token.bounds.beside_line(at, path.at(part - TOLERANCE), 1.0).into_iter().find(is_clear)
+        });
+        place.inspect(|place| self.put(track, token.clone(), *place)).is_some()
     }
 
     /// Puts a token at the nearest free place on its route, within `reach` of its position. `shifts` move it sideways, by parts
@@ -260,7 +339,12 @@ impl Still<'_> {
     /// Writes the name of a kind of message beside the first that is drawn as its entries and has room for it.
     fn name_entries(&mut self, tracks: &[Track], kind: &[usize]) {
         for track in kind.iter().map(|index| &tracks[*index]).filter(|track| track.has_entries()) {
-            let (Some(token), Some(place)) = (&track.token, track.place) else { continue };
+            let (Some(token), Some(place)) = (
+                track.token.as_ref().filter(|own| own.is_aligned || self.cx.diagram.routing.columns.is_none()),
+                track.place,
+            ) else {
+                continue;
+            };
             let bounds = token.bounds.translated(place);
             let scale = self.cx.layout.scale;
             let is_large = bounds.height > client::HEIGHT * scale && bounds.width > 2.0 * client::HEIGHT * scale;
@@ -275,7 +359,7 @@ impl Still<'_> {
                 self.is_free(*rect)
                     && rect.right() + EDGE <= self.view().right()
                     && self.is_off_boundaries(rect.expanded(space::XS))
-                    && self.is_off_lines(*rect, tracks)
+                    && self.lines.iter().all(|(_, line)| line.crossing(rect.expanded(space::XS)) == 0)
             }) {
                 let mut item = Item::new("name", rect);
                 item.write(track.name.clone(), rect.centre, font, Align::Middle, Ink::Tone(track.tone()));
@@ -306,14 +390,6 @@ impl Still<'_> {
         lines.all(|line| line.scaled(self.cx.layout.scale).gap(rect) >= 1.0)
     }
 
-    /// Returns whether a box is clear of the partition's lines and of the prominent arrows.
-    fn is_off_lines(&self, rect: Rect, tracks: &[Track]) -> bool {
-        let arrows = tracks.iter().filter(|track| !track.is_background).flat_map(Track::arrow_points);
-        arrows
-            .chain(self.cx.partition.iter().flat_map(|line| line.points.iter().copied()))
-            .all(|point| rect.distance(point) > space::XS)
-    }
-
     fn view(&self) -> Rect {
         Rect::from_top_left(0.0, 0.0, self.cx.layout.width, self.cx.layout.note_top)
     }
@@ -325,6 +401,12 @@ impl Still<'_> {
 
 /// Returns points of a track's arrow within `reach` of its position, the nearest first.
 fn nearby(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = Point> + use<> {
+    let path = track.motion.path;
+    nearby_parts(track, time, reach).map(move |part| path.at(part))
+}
+
+/// Returns the parts of its path at which [those points](nearby) are.
+fn nearby_parts(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = f64> + use<> {
     let motion = track.motion;
     let is_over = track.message.delivery != Delivery::Pending;
     let moving = if is_over { 0.5 } else { motion.part(track.message.flight.progress(time)) };
@@ -333,7 +415,7 @@ fn nearby(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = Point> 
     let end = track.loss.unwrap_or(motion.arrow.end);
     let shifts = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES)).take_while(move |shift| *shift <= reach);
     let parts = shifts.flat_map(move |shift| [exact - shift, exact + shift]);
-    parts.filter(move |part| (motion.arrow.start..=end).contains(part)).map(move |part| motion.path.at(part))
+    parts.filter(move |part| (motion.arrow.start..=end).contains(part))
 }
 
 /// Returns the nearest place at which a dot covers no text: on its route, or beside one that is full.

@@ -18,6 +18,8 @@ use consistory_kernel::Time;
 pub(super) const DOT: f64 = symbol::DOT;
 /// With more prominent messages than this in flight, only the first of each kind has a label during playback.
 const MOVING_LABELS_MAX: usize = 14;
+/// With more prominent arrows than this, the messages that have arrived give way to those in flight.
+const ARROWS_WITH_TRAILS_MAX: usize = 7;
 /// The part of its route at which a message starts, where the routes of a broadcast have already parted.
 const START: f64 = 0.15;
 /// The greatest part of the view's width that a moving label takes.
@@ -320,12 +322,13 @@ pub(super) fn of(messages: &[Message], step: &Step, cx: &MessageContext<'_>) -> 
         follow_named(&mut tracks, step, cx);
     }
     let has_news = tracks.iter().any(|track| track.is_pending() && !track.is_background);
+    let is_busy = tracks.iter().filter(|track| !track.is_background).count() > ARROWS_WITH_TRAILS_MAX;
     let is_worth_a_trail = |track: &Track| {
-        let is_discussed = cx.caption.is_empty() || track.is_subject_of(step);
+        let is_discussed = if cx.caption.is_empty() { !is_busy } else { track.is_subject_of(step) };
         !track.is_background && (!has_news || is_discussed || track.message.delivery == Delivery::Lost)
     };
     tracks.retain(|track| track.is_pending() || is_worth_a_trail(track));
-    tracks.sort_by_key(|track| (track.is_background, track.message.delivery));
+    tracks.sort_by_key(|track| (track.is_background, track.message.delivery, track.loss.is_some()));
     tracks
 }
 

@@ -17,19 +17,17 @@ pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition
     if let Some(partition) = straight_partition(layout, groups) {
         return partition;
     }
+    let open = open_clients(layout, groups);
     let (groups, lines) = divide(layout, groups);
+    let members = groups.iter().flatten().copied().reduce(Rect::union).unwrap_or(area);
+    let area = straight::without(area, members, &open);
     let side = |(index, own): (usize, &Vec<Rect>)| {
         let foreign = corridors::others(&groups, index);
-        let reach = reach(layout, &groups[..groups.len() - 1], index);
+        let reach = reach(layout, &groups, index);
         let depth = |point| lead(own, &foreign, point, reach).min(-area.gap(Rect::square(point, 0.0)));
         Field::new(layout, &depth).contours(&|_| true)
     };
-    // The last group is that of the clients on no side.
-    Partition {
-        sides: groups[..groups.len() - 1].iter().enumerate().map(side).collect(),
-        lines,
-        ..Partition::default()
-    }
+    Partition { sides: groups.iter().enumerate().map(side).collect(), lines, open, ..Partition::default() }
 }
 
 /// Returns the partition by one straight line, if there are two sides and room for it.
@@ -90,7 +88,7 @@ fn boxes_with_parts(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>
     groups
 }
 
-/// Returns the boxes that belong to each side, followed by the clients in no group, and the lines between the sides.
+/// Returns the boxes that belong to each side, and the lines between the sides.
 fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<PartitionLine>) {
     let open = open_clients(layout, groups);
     let mut groups = boxes_with_parts(layout, groups);
@@ -102,7 +100,6 @@ fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<Pa
         add_content(layout, &mut groups);
         visible = outside(content, 1.0, layout, &boundaries(layout, &groups, &open));
     }
-    groups.push(open);
     (groups, visible)
 }
 

@@ -71,7 +71,9 @@ pub(super) fn partition(sides: [&[Rect]; 2], open: &[Rect], area: Rect, scale: f
     let [start, end] = ends;
     let outline = |side: usize| {
         let members = sides[side].iter().copied().reduce(Rect::union).unwrap_or_default();
-        vec![line.part_of(members.expanded(space::XXL * scale).clipped(area), side)]
+        // The tint lies along the whole line, so that the two are read as one boundary.
+        let along = members.expanded(space::XXL * scale).union(Rect::around_points(&ends));
+        vec![line.part_of(along.clipped(area), side)]
     };
     let sides = vec![outline(0), outline(1)];
     Some(Partition {

@@ -301,7 +301,7 @@ pub(super) fn violation(world: &World<Checkpoints>, violation: &Violation) -> Op
     let about = |key, worker| node_text(key, worker).with("count", number(saved(world)));
     Some(match (violation.property, &violation.nodes[..], worker_ahead(world)) {
         (properties::RECOVERABLE, &[worker], _) => Alert::new(about("checkpoints.diagram.violation.missing", worker))
-            .between(
+            .despite(
                 "checkpoints.conflict.missing",
                 complete,
                 worded("conflict.log.at", "checkpoints.conflict.overwritten"),

@@ -245,7 +245,9 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
             let accepted = nodes(world).filter_map(proposal).find(|proposal| proposal.ballot == ballot);
             let value = accepted
                 .map_or(Text::key("multi-paxos.conflict.overwritten"), |proposal| command_text(proposal.command));
-            fact(heading, nested(value))
+            let holders = nodes(world).filter(|id| proposal(*id).is_some_and(|own| own.ballot == ballot));
+            holders
+                .fold(fact(heading, nested(value)), |side, id| side.shown_by(entry_key(id, slot)))
                 .with("ballot", nested(brief_ballot(ballot)))
                 .tone(Tone::nth(ballot.round.into()))
         };
@@ -276,8 +278,7 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
             let Entry { slot, command: Command::Client { client, serial, .. }, .. } = evidence.unrequested? else {
                 return None;
             };
-            let sentence = Text::key("multi-paxos.diagram.unrequested").with("client", Arg::Process(client));
-            SOURCE.unrequested(world, sentence.with("serial", number(serial)), id, slot)
+            SOURCE.unrequested(world, "multi-paxos.diagram.unrequested", (client, serial), (id, slot))
         }
         properties::FRESH_READS => log_evidence::stale_read(world, id, log_of(world, id)?.1, monitor.acknowledged),
         _ => return None,

@@ -12,7 +12,7 @@ use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastStep};
-use consistory_protocol_api::internal::conflict::{Contradiction, broken_promise, fact, stated, worded};
+use consistory_protocol_api::internal::conflict::{Contradiction, Fact, broken_promise, fact, stated, worded};
 use consistory_protocol_api::internal::quorum_diagram::{self, Exchange, Operation, Phase, Trace, nested};
 use consistory_protocol_api::internal::store_rows;
 use consistory_protocol_api::message_style::StyledMessage;
@@ -296,6 +296,12 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
     let side = |heading, vote: Vote| {
         let side = fact(heading, Arg::Number(vote.value.value)).with("ballot", nested(badge(vote.ballot)));
         let side = side.tone(tone(vote.value.value)).with("nodes", acceptors(vote));
+        let side = world
+            .monitor()
+            .acceptors_of(vote.ballot)
+            .nodes()
+            .filter(|id| heading == CHOSEN || accepted(*id) == Some(vote))
+            .fold(side, Fact::shown_by);
         if heading == CHOSEN { side.detail("paxos.conflict.acceptors") } else { side }
     };
     let conflict = |key, one: Vote, other: Vote| {
@@ -328,7 +334,7 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
         properties::PROMISE_KEPT => {
             let sentence = with_vote(node_text("paxos.diagram.broken_promise", culprit), accepted(culprit)?);
             let sentence = sentence.with("promised", nested(badge(world.monitor().promise_of(culprit)?)));
-            broken_promise(Alert::new(sentence), "promised", "accepted")
+            broken_promise(Alert::new(sentence).marking([Replica::value_key(culprit)]), "promised", "accepted")
         }
         properties::LEARNED_WAS_CHOSEN => {
             let nothing = worded("paxos.conflict.chosen_so_far", "paxos.diagram.no_value");

@@ -40,10 +40,15 @@ type Witness = Option<(ProcessId, Proposal)>;
 pub(super) enum Evidence {
     Conflict([(ProcessId, Proposal); 2]),
     Unrequested(ProcessId, Proposal),
-    WrongState(ProcessId, u32),
-    ForgedCheckpoint(ProcessId, u32),
-    SecondNewView(ProcessId, u32),
-    WrongResult { client: ProcessId, accepted: Reply, executed: Reply },
+    /// A replica, a sequence number, the digest of that checkpoint, and that of the replica's state.
+    WrongState(ProcessId, u32, [u64; 2]),
+    ForgedCheckpoint(ProcessId, Checkpoint),
+    SecondNewView(ProcessId, [Rc<NewView>; 2]),
+    WrongResult {
+        client: ProcessId,
+        accepted: Reply,
+        executed: Reply,
+    },
 }
 
 /// Checks the properties.
@@ -166,20 +171,22 @@ impl Monitor {
             },
             Record::Snapshot(state) if state.executed == replica.log.low() => {
                 let is_wrong = state.checkpoint() != replica.log.stable.subject;
-                self.check(CORRECT_STATE, is_wrong.then_some(Evidence::WrongState(id, state.executed)), &[id], report);
+                let digests = || [replica.log.stable.subject.digest, state.checkpoint().digest];
+                let evidence = is_wrong.then(|| Evidence::WrongState(id, state.executed, digests()));
+                self.check(CORRECT_STATE, evidence, &[id], report);
             }
             &Record::Stable(Certificate { subject, .. }) => {
                 let is_forged = !self.digests_of(config, subject).contains(&subject.digest);
-                let evidence = is_forged.then_some(Evidence::ForgedCheckpoint(id, subject.sequence));
+                let evidence = is_forged.then_some(Evidence::ForgedCheckpoint(id, subject));
                 self.check(CORRECT_STATE, evidence, &[id], report);
             }
             Record::NewView(message) => {
                 report.reach(VIEW_CHANGED);
                 if message.signer == id {
                     let last = self.started.insert(id, Rc::clone(message));
-                    let differs =
-                        last.is_some_and(|last| last.view == message.view && last.pre_prepares != message.pre_prepares);
-                    let evidence = differs.then_some(Evidence::SecondNewView(id, message.view));
+                    let other =
+                        last.filter(|last| last.view == message.view && last.pre_prepares != message.pre_prepares);
+                    let evidence = other.map(|other| Evidence::SecondNewView(id, [other, Rc::clone(message)]));
                     self.check(UNIQUE_NEW_VIEW, evidence, &[id], report);
                 }
             }

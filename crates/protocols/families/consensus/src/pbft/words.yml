@@ -169,19 +169,19 @@ pbft.diagram.stable: { en: "stable", zh: "已稳定" }
 pbft.diagram.count: { en: "%{count} of %{needed}", zh: "%{count}/%{needed}" }
 pbft.conflict.checkpoint: { en: "Checkpoint %{sequence} has two states", zh: "检查点 %{sequence} 有两个状态" }
 pbft.conflict.computed: { en: "correct replicas have", zh: "正确的副本持有" }
-pbft.conflict.one_state: { en: "one state", zh: "一个状态" }
-pbft.conflict.other_state: { en: "another state", zh: "另一个状态" }
 pbft.conflict.adopted: { en: "%{node} adopts", zh: "%{node} 采用了" }
 pbft.conflict.accepted: { en: "at %{node}, in view %{view}", zh: "在 %{node} 上，视图 %{view}" }
 pbft.conflict.sequence: { en: "Sequence number %{sequence} has two requests", zh: "序号 %{sequence} 有两个请求" }
 pbft.conflict.unrequested: { en: "%{node} accepts a forged request", zh: "%{node} 接受了伪造的请求" }
 pbft.conflict.signed: { en: "signed by the client", zh: "客户端签名的" }
 pbft.conflict.new_view: { en: "%{node} starts view %{view} twice", zh: "%{node} 两次启动视图 %{view}" }
-pbft.conflict.some_pre_prepares: { en: "some pre-prepares", zh: "一组预准备" }
-pbft.conflict.other_pre_prepares: { en: "other pre-prepares", zh: "另一组预准备" }
 pbft.conflict.result: { en: "%{node} accepts a wrong result", zh: "%{node} 接受了错误的结果" }
 pbft.conflict.executed: { en: "the replicas' result", zh: "副本的执行结果" }
 pbft.conflict.believed: { en: "%{node} accepted", zh: "%{node} 接受了" }
+pbft.conflict.digest: { en: "digest %{digest}", zh: "摘要 %{digest}" }
+pbft.conflict.no_such_state: { en: "no such state", zh: "没有该状态" }
+pbft.conflict.assigned: { en: "no. %{sequence}: %{request}", zh: "%{sequence} 号：%{request}" }
+pbft.conflict.unassigned: { en: "no such request", zh: "没有该请求" }
 pbft.violation.conflict: { en: "at sequence number %{sequence}, %{node} has %{request} and %{other} has %{second}.", zh: "在序号 %{sequence} 上，%{node} 是 %{request}，而 %{other} 是 %{second}。" }
 pbft.violation.across_views: { en: "request %{sequence} is %{request} at %{node} in view %{view}, but %{second} at %{other} in view %{later}.", zh: "%{sequence} 号请求在视图 %{view} 的 %{node} 上是 %{request}，在视图 %{later} 的 %{other} 上却是 %{second}。" }
 pbft.violation.unrequested: { en: "%{node} accepted %{request}, which no client has sent.", zh: "%{node} 接受了 %{request}，但没有客户端发过它。" }

@@ -238,8 +238,7 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
         (properties::VALIDITY, &[id]) => {
             let index = monitor.unrequested.0?;
             let Command::Client { client, serial, .. } = log(id)?.entry(index)?.command else { return None };
-            let sentence = Text::key("raft.diagram.unrequested").with("client", Arg::Process(client));
-            SOURCE.unrequested(world, sentence.with("serial", number(serial)), id, index)
+            SOURCE.unrequested(world, "raft.diagram.unrequested", (client, serial), (id, index))
         }
         (properties::FAITHFUL_SNAPSHOTS, &[id]) => {
             let disk = world.disk(id)?;
@@ -247,7 +246,7 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
                 let Command::Client { client, .. } = disk.log.entry(index)?.command else { return None };
                 disk.snapshot.session(client).is_none().then_some((index, client))
             })?;
-            SOURCE.alert(Text::key("raft.diagram.no_session").with("client", Arg::Process(client)), id, index).between(
+            SOURCE.alert(Text::key("raft.diagram.no_session").with("client", Arg::Process(client)), id, index).despite(
                 "raft.conflict.no_session",
                 worded("raft.conflict.covered", "diagram.log.entry"),
                 worded("raft.conflict.session", "conflict.log.missing"),

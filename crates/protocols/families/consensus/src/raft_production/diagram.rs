@@ -14,7 +14,7 @@ use consistory_protocol_api::Render;
 use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::why::{alive, local_time, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
+use consistory_protocol_api::internal::conflict::{Contradiction, Fact, fact, stated, worded};
 use consistory_protocol_api::internal::log_diagram::{self, LogSource, entry_key, pair_text};
 use consistory_protocol_api::internal::log_evidence;
 use consistory_scene::diagram::{Alert, Bracket, Diagram, Entry, Log, Logs, Remark, Seats};
@@ -253,6 +253,10 @@ pub(super) fn message_label(world: &World<RaftProduction>, message: &Message) ->
 pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) -> Option<Alert> {
     let log = |id: ProcessId| world.disk(id).map(|disk| &disk.log);
     let holders = |index, chain| nodes(world).filter(move |id| log(*id).is_some_and(|log| log.chain(index) == chain));
+    let minority = |heading| {
+        let supporters = world.monitor().minorities.0.get(&violation.property)?.to_vec();
+        Some(worded(heading, "raft-production.conflict.only").with("nodes", names(world, &supporters)))
+    };
     let ordered = |one, other, is_first: bool| if is_first { (one, other) } else { (other, one) };
     Some(match (violation.property, &violation.nodes[..]) {
         (properties::ELECTION_SAFETY, &[one, other]) => {
@@ -275,11 +279,12 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
             let sentence =
                 sentence.with("stored", names(world, &stored)).with("voters", names(world, &voters.to_vec()));
             Alert::new(sentence)
-                .marking(stored.into_iter().chain(voters.nodes()).map(|id| entry_key(id, index)))
-                .between(
+                .contrasting(stored.into_iter().map(|id| entry_key(id, index)))
+                .marking(voters.nodes().map(|id| entry_key(id, index)))
+                .despite(
                     "raft-production.conflict.disjoint",
                     stated("raft-production.conflict.committed_on", "stored"),
-                    stated("raft-production.conflict.can_elect", "voters"),
+                    voters.nodes().fold(stated("raft-production.conflict.can_elect", "voters"), Fact::shown_by),
                 )
         }
         (properties::SUCCESSOR_READY, &[one, other]) => {
@@ -299,10 +304,10 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
         }
         (properties::BACKED_TERMS, &[id]) => {
             let sentence = node_text("raft-production.diagram.unbacked", id);
-            Alert::new(sentence.with("term", number(world.node(id)?.term()))).between(
+            Alert::new(sentence.with("term", number(world.node(id)?.term()))).despite(
                 "raft-production.conflict.unbacked",
                 worded("raft-production.conflict.needed", "raft-production.conflict.quorum"),
-                worded("raft-production.conflict.received", "raft-production.conflict.fewer"),
+                minority("raft-production.conflict.received")?,
             )
         }
         (properties::PRE_VOTES_ANSWERED, &[voter, candidate]) => {
@@ -314,10 +319,10 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
             )
         }
         (properties::LEADER_IN_TOUCH, &[id]) => Alert::new(node_text("raft-production.diagram.out_of_touch", id))
-            .between(
+            .despite(
                 "raft-production.conflict.out_of_touch",
                 worded("raft-production.conflict.responses_needed", "raft-production.conflict.quorum"),
-                worded("raft-production.conflict.responses", "raft-production.conflict.fewer"),
+                minority("raft-production.conflict.responses")?,
             ),
         _ => return None,
     })

@@ -99,6 +99,8 @@ pub struct Monitor {
     pub(super) missed: Unhashed<Option<u32>>,
     /// The first server that could be elected without a committed entry, the entry's index, and the server's voters.
     pub(super) rival: Unhashed<Option<(ProcessId, u32, NodeSet)>>,
+    /// By property, the first supporters that a server has wrongly taken for a quorum.
+    pub(super) minorities: Unhashed<Map<u8, NodeSet>>,
     /// The highest index of an acknowledged write.
     acknowledged: u32,
     /// By server and client: the value of `acknowledged` when the read arrived.
@@ -139,6 +141,9 @@ impl Observer<RaftProduction> for Monitor {
         if node.term() > self.term {
             let is_backed = before.transfer_term == node.term() || before.members.is_quorum(before.pre_votes.with(me));
             if world.config.pre_vote {
+                if !is_backed {
+                    self.minorities.0.entry(BACKED_TERMS).or_insert(before.pre_votes.with(me));
+                }
                 report.check(BACKED_TERMS, is_backed, &[me]);
             } else {
                 report.excuse(BACKED_TERMS);
@@ -216,7 +221,11 @@ impl Monitor {
             MonitorEvent::QuorumChecked => {
                 let heard = core::mem::take(&mut self.states[me.index()].heard);
                 if world.config.check_quorum {
-                    report.check(LEADER_IN_TOUCH, members.is_quorum(heard.with(me)), &[me]);
+                    let is_in_touch = members.is_quorum(heard.with(me));
+                    if !is_in_touch {
+                        self.minorities.0.entry(LEADER_IN_TOUCH).or_insert(heard.with(me));
+                    }
+                    report.check(LEADER_IN_TOUCH, is_in_touch, &[me]);
                 } else {
                     report.excuse(LEADER_IN_TOUCH);
                 }

@@ -122,12 +122,12 @@ raft-production.conflict.unbacked: { en: "%{node} moves to term %{term} too earl
 raft-production.conflict.needed: { en: "pre-votes needed", zh: "需要的预投票" }
 raft-production.conflict.quorum: { en: "a majority", zh: "多数派" }
 raft-production.conflict.received: { en: "pre-votes received", zh: "收到的预投票" }
-raft-production.conflict.fewer: { en: "fewer", zh: "不足多数" }
 raft-production.conflict.unanswered: { en: "%{node} does not tell %{other} its term", zh: "%{node} 没有把自己的任期告诉 %{other}" }
 raft-production.conflict.term: { en: "term of %{node}", zh: "%{node} 的任期" }
 raft-production.conflict.out_of_touch: { en: "%{node} stays leader without a majority", zh: "%{node} 没有多数派却仍是领导者" }
 raft-production.conflict.responses_needed: { en: "responses needed", zh: "需要的响应" }
 raft-production.conflict.responses: { en: "responses received", zh: "收到的响应" }
+raft-production.conflict.only: { en: "only from %{nodes}", zh: "仅来自 %{nodes}" }
 
 # Parameters
 raft-production.key.pre_vote_fixes: { en: "Pre-Vote fixes", zh: "预投票修复" }

@@ -112,8 +112,10 @@ fn seats(world: &World<Zab>, logs: &Logs, log: &Log, situation: &Situation) -> O
 /// Says what a server's tree has for the first key that was written.
 fn first_value(world: &World<Zab>, id: ProcessId) -> Option<Remark> {
     let key = world.monitor().tree.values.keys().next()?;
-    let value = world.node(id)?.server()?.replica.tree.values.get(key)?;
-    Some(detail(Text::key("diagram.log.state").with("values", Arg::Plain(format!("{key} = {value}")))))
+    let values = &world.node(id)?.server()?.replica.tree.values;
+    let value = values.get(key)?;
+    let more = if values.len() > 1 { ", …" } else { "" };
+    Some(detail(Text::key("diagram.log.state").with("values", Arg::Plain(format!("{key} = {value}{more}")))))
 }
 
 /// Returns the phases. A server that joins an established leader goes through the earlier ones on its own.

@@ -29,6 +29,11 @@ impl Render for Zab {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         match node {
             Node::Server(server) => server_card(world, id, server),
+            Node::Worker(worker)
+                if worker.step == Step::Holding && world.monitor().tree.has_expired(worker.session) =>
+            {
+                Card { tone: Tone::Bad, ..plain_card(world, id, "zab.role.stale_holder", Emphasis::Strong) }
+            }
             Node::Worker(worker) if worker.step == Step::Holding => {
                 Card { tone: Tone::Good, ..plain_card(world, id, "zab.role.holder", Emphasis::Strong) }
             }

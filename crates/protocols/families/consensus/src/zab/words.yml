@@ -72,6 +72,7 @@ zab.role.leader: { en: "Leader", zh: "领导者" }
 zab.role.worker: { en: "Worker", zh: "竞争者" }
 zab.role.waiting: { en: "Waiting", zh: "等待中" }
 zab.role.holder: { en: "Holds lock", zh: "持有锁" }
+zab.role.stale_holder: { en: "Stale lock", zh: "锁已失效" }
 zab.timer.finalize: { en: "End of the election", zh: "选举结束" }
 zab.timer.peer: { en: "Connection timeout", zh: "连接超时" }
 zab.timer.session: { en: "Session timeout", zh: "会话超时" }

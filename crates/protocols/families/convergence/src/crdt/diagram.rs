@@ -98,10 +98,12 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, scale: &[&D], not
         let updates = state.clock.counts().filter_map(|(source, count)| world.monitor().updates.get(source, count));
         updates.map(|update| &update.effect).collect()
     };
+    let whole = preview::whole_state(world, id, next);
     let view = ReplicaView {
         key: format!("state/{}", id.0),
         now: &state.data,
         next: &next.data,
+        whole: whole.as_ref().unwrap_or(&next.data),
         scale,
         latest: latest(state),
         next_latest: latest(next),
@@ -181,7 +183,7 @@ fn withheld<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Text> 
     let text = Text::key("crdt.diagram.lacks_one").with("update", operation(&updates.get(source, first)?.op, 16));
     Some(match lacking.count() {
         0 => text,
-        more => Text { key: "crdt.diagram.lacks", ..text }.with("count", number(more)),
+        more => Text { key: "crdt.diagram.lacks", ..text }.with("count", number(more + 1)),
     })
 }
 
@@ -230,7 +232,7 @@ pub(super) fn message_label<D: Datatype>(message: &Message<D>, nodes: u16) -> Te
 
 pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violation) -> Option<Alert> {
     let value = |id: ProcessId| world.disk(id).map(|disk| disk.state.data.value());
-    let reads = |argument, id| stated("crdt.conflict.reads", argument).at(id);
+    let reads = |argument, id| stated("crdt.conflict.reads", argument).at(id).shown_by(value_key(id));
     let (sentence, [own, other], subject, [expected, actual]) = match (violation.property, &violation.nodes[..]) {
         (properties::STRONG_CONVERGENCE, &[one, other]) => (
             node_text("crdt.diagram.diverged", one).with("other", Arg::Process(other)),

@@ -1,8 +1,9 @@
 //! What a data type draws a replica from: its state now, and once the messages on their way to it have arrived.
 
 use super::node::{Message, State, Update};
-use super::{Crdt, Datatype};
+use super::{Crdt, Datatype, Mutant};
 use consistory_kernel::{AnyWorld, Fate, Flight, ProcessId, World};
+use consistory_protocol_api::blocks::why::{has_mutant, nodes};
 use std::rc::Rc;
 
 /// The number of messages to one replica whose effect is previewed, which bounds the cost of a redraw.
@@ -30,6 +31,8 @@ pub struct ReplicaView<'a, D: Datatype> {
     pub now: &'a D,
     /// Its state after the messages in flight.
     pub next: &'a D,
+    /// That state with the updates that a partition keeps from it, or that it has lost by a disabled rule.
+    pub whole: &'a D,
     /// The states of all replicas, now and at the end of the run, for which a common scale must suffice.
     pub scale: &'a [&'a D],
     /// The effect of the last update that it has from each source.
@@ -88,6 +91,22 @@ pub(super) fn next_state<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> 
         }
     }
     Some(next)
+}
+
+/// Returns what [`ReplicaView::whole`] holds, if that is more than `next`.
+pub(super) fn whole_state<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, next: &State<D>) -> Option<D> {
+    // Without metadata, states have no join.
+    world.node(id).filter(|_| !has_mutant(world, Mutant::Naive))?;
+    let cut_off = nodes(world).filter(|other| !world.network().can_reach(*other, id));
+    let withheld =
+        cut_off.filter_map(|other| Some(&*world.disk(other)?.state)).filter(|own| !next.clock.covers(&own.clock));
+    let is_wrong = world.violations().iter().any(|violation| violation.nodes.contains(&id));
+    let expected = world.monitor().expected.get(id.index()).filter(|_| is_wrong).map(|(_, state)| state);
+    let mut whole = None;
+    for other in withheld.chain(expected) {
+        whole.get_or_insert_with(|| next.data.clone()).join(&other.data);
+    }
+    whole
 }
 
 /// Applies the updates that causal delivery admits.

@@ -24,14 +24,14 @@ crdt.diagram.naive: { en: "Naive replication ignores the metadata, so the result
 crdt.diagram.waits: { en: "%{node} buffers an operation until the causally earlier ones have arrived.", zh: "%{node} 缓存了一个操作，直到它因果依赖的操作到达。" }
 crdt.diagram.operations: { en: "%{count} operations", zh: "%{count} 个操作" }
 crdt.diagram.diverged: { en: "%{node} and %{other} have the same updates, but %{node} reads %{value} while %{other} reads %{second}.", zh: "%{node} 与 %{other} 拥有相同的更新，但 %{node} 读到 %{value}，而 %{other} 读到 %{second}。" }
-crdt.diagram.wrong: { en: "%{node} reads %{value}, but the updates it has applied give %{second}.", zh: "%{node} 读到 %{value}，而它已应用的更新应得到 %{second}。" }
+crdt.diagram.wrong: { en: "%{node} reads %{value}, but the updates that it counts as applied give %{second}.", zh: "%{node} 读到 %{value}，而它记为已应用的更新应得到 %{second}。" }
 crdt.diagram.empty: { en: "empty", zh: "空" }
 crdt.diagram.lacks_one: { en: "lacks “%{update}”", zh: "缺少“%{update}”" }
-crdt.diagram.lacks: { en: "lacks “%{update}” and %{count} more", zh: "缺少“%{update}”及另外 %{count} 个" }
+crdt.diagram.lacks: { en: "lacks %{count} updates", zh: "缺少 %{count} 个更新" }
 crdt.conflict.reads: { en: "%{node} reads", zh: "%{node} 读到" }
 crdt.conflict.diverged: { en: "The same updates give two values", zh: "相同的更新得出了两个值" }
 crdt.conflict.wrong: { en: "The value at %{node} does not match its updates", zh: "%{node} 上的值与它的更新不符" }
-crdt.conflict.expected: { en: "its updates give", zh: "它的更新应得出" }
+crdt.conflict.expected: { en: "should read", zh: "应当读到" }
 
 # Explanations
 crdt.says.state: { en: "Carries a replica's full state. Merging is idempotent, commutative and associative, so duplicates and reordering are harmless. A later state makes up for a lost one.", zh: "携带副本的完整状态。合并满足幂等律、交换律和结合律，重复或乱序都无妨；丢失的状态可由后续状态弥补。" }

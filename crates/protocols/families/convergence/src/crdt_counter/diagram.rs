@@ -4,8 +4,8 @@ use super::{Counter, Effect};
 use crate::crdt::{ReplicaView, author_tone, tile_list};
 use consistory_kernel::{ProcessId, Set};
 use consistory_protocol_api::internal::actors;
-use consistory_scene::Text;
 use consistory_scene::diagram::{Amount, Block, Chip, Label};
+use consistory_scene::{Arg, Text, Tone};
 
 /// With more counts than this, a narrow card has no room for their stacks.
 const STACKS_MAX: usize = 4;
@@ -23,7 +23,7 @@ fn count(counter: &Counter, share: Share) -> i64 {
 }
 
 fn signed(counter: &Counter, share @ (_, subtracts): Share) -> String {
-    format!("{}{}", if subtracts { "−" } else { "" }, count(counter, share))
+    format!("{}{}", if subtracts && count(counter, share) > 0 { "−" } else { "" }, count(counter, share))
 }
 
 fn units(count: i64) -> u32 {
@@ -31,12 +31,14 @@ fn units(count: i64) -> u32 {
 }
 
 pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
-    let ReplicaView { now, next, scale, .. } = replica;
-    // A total that replaces the counts does not add to the stacks.
-    let next = if now.0.keys().all(|share| next.0.contains_key(share)) { next } else { now };
+    let ReplicaView { now, next, whole, scale, .. } = replica;
     let key = |(actor, subtracts): Share| format!("{}/{}/{subtracts}", replica.key, actor.0);
-    let shares = shares([*now, *next], nodes);
+    let mut shares = shares([*now, *next, *whole], nodes);
     if shares.len() > STACKS_MAX {
+        // Counts that stay 0 throughout the run make room for the others.
+        shares = self::shares(scale.iter().copied().chain([*next, *whole]), 0);
+    }
+    if shares.is_empty() || shares.len() > STACKS_MAX {
         let tile = |share @ (actor, _): Share| {
             let tile = tile(next, share).tag(Text::plain(actors::name(actor))).key(key(share));
             if count(now, share) == count(next, share) { tile } else { tile.dashed() }
@@ -50,9 +52,26 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
         let text = Text::plain(format!("{}: {}", actors::name(actor), signed(now, share)));
         let stack = Amount::new(key(share), text.clone(), capacity).upright().solid(held, tone);
         let stack = stack.pending(units(count(next, share)).saturating_sub(held), tone);
+        let missing = units(count(whole, share)).saturating_sub(units(count(next, share)).max(held));
+        let stack = stack.missing(missing, Text::key("conflict.log.missing"));
         let label = Label::heading(text).or_shorter(Text::plain(signed(now, share))).tone(tone);
         Block::column([Block::of(stack), label.into()]).width(3)
     }))
+}
+
+/// Draws one stack, because naive replication does not keep track of who has added what.
+pub(super) fn draw_total(replica: &ReplicaView<'_, Counter>) -> Block {
+    let total = |counter: &Counter| {
+        let signed =
+            counter.0.iter().map(|((_, subtracts), count)| if *subtracts { count.saturating_neg() } else { *count });
+        signed.fold(0, i64::saturating_add)
+    };
+    let height = |counter: &Counter| units(total(counter).saturating_abs());
+    let capacity = replica.scale.iter().map(|counter| height(counter)).max().unwrap_or(0);
+    let text = Text::key("crdt-counter.diagram.total").with("count", Arg::Number(total(replica.now)));
+    let tone = replica.now.0.keys().next_back().map_or(Tone::Neutral, |(actor, _)| author_tone(*actor));
+    let stack = Amount::new(format!("{}/total", replica.key), text.clone(), capacity).upright();
+    Block::column([Block::of(stack.solid(height(replica.now), tone)), Label::heading(text).into()])
 }
 
 fn tile(counter: &Counter, share @ (actor, _): Share) -> Chip {

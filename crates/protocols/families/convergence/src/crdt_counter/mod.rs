@@ -157,7 +157,7 @@ impl Datatype for Counter {
     }
 
     fn draw(replica: &ReplicaView<'_, Self>, notation: &Notation<Self>) -> Block {
-        diagram::draw(replica, notation.nodes)
+        if notation.has_metadata { diagram::draw(replica, notation.nodes) } else { diagram::draw_total(replica) }
     }
 
     fn tiles(&self, notation: &Notation<Self>) -> Vec<Chip> {

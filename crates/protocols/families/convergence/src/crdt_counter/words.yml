@@ -9,6 +9,7 @@ crdt-counter.parameter.kind.pn: { en: "PN-Counter (positive-negative)", zh: "PN-
 crdt-counter.diagram.maximum: { en: "maximum of each count", zh: "逐项取最大值" }
 crdt-counter.diagram.sum: { en: "The value is the sum of the counts, one per replica.", zh: "每个副本各有一个计数，值是所有计数之和。" }
 crdt-counter.diagram.difference: { en: "The value is all increments minus all decrements.", zh: "值是增加量之和减去减少量之和。" }
+crdt-counter.diagram.total: { en: "total: %{count}", zh: "总数：%{count}" }
 
 # Concurrent increments
 crdt-counter.ten-and-one.title: { en: "Concurrent increments", zh: "并发递增" }

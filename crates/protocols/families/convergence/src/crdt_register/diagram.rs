@@ -22,18 +22,19 @@ pub(super) fn tile(version: &Version, notation: &Notation<Versions>) -> Chip {
 }
 
 pub(super) fn draw(replica: &ReplicaView<'_, Versions>, notation: &Notation<Versions>) -> Block {
-    let ReplicaView { now, next, .. } = replica;
+    let ReplicaView { now, next, whole, .. } = replica;
     let mut versions: Set<&Version> = now.0.iter().chain(&next.0).collect();
     // One discarded write shows what a merge does. More would crowd out the stored ones.
     let latest = replica.next_latest.iter().map(|effect| &effect.version);
     let discarded = latest.filter(|version| !versions.contains(version)).max_by_key(|version| version.time);
-    versions.extend(discarded);
+    versions.extend(discarded.into_iter().chain(&whole.0));
     let keyed = |version: &Version| {
         let tile = tile(version, notation).key(format!("{}/{}/{}", replica.key, version.writer.0, version.number));
         let later = next.0.iter().find(|other| other.key == version.key && other.time > version.time);
         match ([now, next].map(|state| state.0.binary_search(version).is_ok()), later) {
             ([true, true], _) => tile,
             ([false, true], _) => tile.dashed(),
+            ([false, false], _) if discarded != Some(version) => tile.missing(),
             ([false, false], _) if replica.latest.iter().any(|effect| effect.version == *version) => {
                 tile.struck().title(Text::key("crdt-register.diagram.discarded"))
             }

@@ -45,14 +45,18 @@ pub(super) fn tiles(set: &TaggedSet, notation: &Notation<TaggedSet>) -> Vec<Chip
 
 pub(super) fn draw(replica: &ReplicaView<'_, TaggedSet>, notation: &Notation<TaggedSet>) -> Block {
     let now = adds(replica.now);
-    let keyed = |(add, is_removed): (Add, bool)| {
+    let next = adds(replica.next);
+    let keyed = |add: &Add| {
+        let is_removed = next.get(add).is_some_and(|is_removed| *is_removed);
         let key = format!("{}/{}/{}/{}", replica.key, add.member, add.actor.0, add.number);
-        let tile = tile(add, is_removed, notation).key(key);
-        match now.get(&add) {
+        let tile = tile(*add, is_removed, notation).key(key);
+        match now.get(add) {
+            _ if !next.contains_key(add) => tile.missing(),
             Some(was_removed) if *was_removed == is_removed => tile,
             _ if is_removed => tile.expiring(),
             _ => tile.dashed(),
         }
     };
-    tile_list(adds(replica.next).into_iter().map(keyed), "crdt.diagram.empty")
+    let all: Map<Add, bool> = adds(replica.whole).into_iter().chain(next.clone()).collect();
+    tile_list(all.keys().map(keyed), "crdt.diagram.empty")
 }

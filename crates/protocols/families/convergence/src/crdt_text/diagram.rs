@@ -48,12 +48,23 @@ fn tile(element: &Element, notation: &Notation<Rga>) -> Chip {
 }
 
 pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> Block {
-    let all: Vec<&Element> = replica.next.elements().collect();
+    let coming: Map<Id, &Element> = replica.next.elements().map(|element| (element.id, element)).collect();
+    let mut all: Vec<&Element> = replica.next.elements().collect();
+    // Missing characters are shown only while they displace none of its own.
+    if replica.whole.elements().nth(if notation.nodes <= 2 { WIDE_COLUMNS } else { NARROW_COLUMNS } * LINES).is_none() {
+        all = replica.whole.elements().map(|element| coming.get(&element.id).copied().unwrap_or(element)).collect();
+    }
     let stored: Map<Id, &Element> = replica.now.elements().map(|element| (element.id, element)).collect();
     let key = |id: Id| format!("{}/{}/{}", replica.key, id.time, id.writer);
     let keyed = |element: &&Element| {
         let mut tile = tile(element, notation).key(key(element.id));
-        let rival = all.iter().find(|other| other.predecessor == element.predecessor && other.id < element.id);
+        if !coming.contains_key(&element.id) {
+            return tile.missing();
+        }
+        let rival = all
+            .iter()
+            .filter(|other| coming.contains_key(&other.id))
+            .find(|other| other.predecessor == element.predecessor && other.id < element.id);
         if let Some(rival) = rival.filter(|rival| notation.has_metadata && !rival.is_removed && !element.is_removed) {
             tile = tile.title(Text::plain(format!("{} > {}", id_text(element.id), id_text(rival.id))));
         }
@@ -71,8 +82,16 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
         let shown = &all[first..first + length];
         let [before, after] = [first, all.len() - first - length].map(|count| (count > 0).then(|| Chip::more(count)));
         let tiles = Tiles::new(before.into_iter().chain(shown.iter().map(keyed)).chain(after).collect(), columns);
-        let links = shown.iter().map(|element| [element.predecessor, element.id].map(key));
-        Block::of(if notation.has_metadata { tiles.links(links) } else { tiles })
+        let links = shown
+            .iter()
+            .filter(|element| coming.contains_key(&element.id))
+            .map(|element| [element.predecessor, element.id].map(key));
+        // Links between two lines would run around the missing characters.
+        Block::of(if notation.has_metadata && (all.len() == coming.len() || length <= columns) {
+            tiles.links(links)
+        } else {
+            tiles
+        })
     };
     Block::either(lines(WIDE_COLUMNS).width(WIDE_CARD), lines(NARROW_COLUMNS))
 }

@@ -59,6 +59,7 @@ data-sync.diagram.equal: { en: "= %{hash}, skipped", zh: "= %{hash}，跳过" }
 data-sync.diagram.total_sent: { en: "sent in total: %{count} bytes", zh: "累计发送：%{count} 字节" }
 data-sync.diagram.found: { en: "%{count} found", zh: "发现 %{count} 个" }
 data-sync.diagram.unknown: { en: "unchecked", zh: "未比较" }
+data-sync.diagram.without: { en: "no %{key}", zh: "无 %{key}" }
 data-sync.conflict.corrupt: { en: "%{node} takes a corrupt value for valid", zh: "%{node} 把损坏的值当作有效值" }
 data-sync.conflict.written: { en: "the client wrote", zh: "客户端写入的" }
 data-sync.conflict.overwritten: { en: "%{node} loses a write", zh: "%{node} 丢失了一次写入" }

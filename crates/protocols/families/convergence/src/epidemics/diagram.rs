@@ -11,7 +11,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named_list, plain_list};
 use consistory_protocol_api::blocks::why::{node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
+use consistory_protocol_api::internal::conflict::{Contradiction, Fact, fact, stated, worded};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::internal::timeline_diagram::{duration, round_up};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -133,7 +133,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
     // In a narrow view, the labelled trails of a few nodes need the height, and say the same as the curve.
     let below = (!is_small).then(|| curve.heights(5, 0));
     let root = Block::either(
-        Block::row([mesh.clone().width(56), side]),
+        Block::row([mesh.clone().width(54), Block::space(2, 0), side]),
         Block::column([Block::clients(), mesh].into_iter().chain(below)),
     );
     let (note, tone) = population.note();
@@ -333,11 +333,19 @@ pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Opti
                 ))
             }
             properties::ONLY_WRITTEN if written(item.stamp).map(|update| update.value) != Some(item.value) => {
-                Some(alert("epidemics.diagram.violation.unwritten").between(
-                    "epidemics.conflict.unwritten",
-                    shown("epidemics.conflict.written", written(item.stamp)?),
-                    stated("epidemics.conflict.stored", "update"),
-                ))
+                let is_faithful = |own: Item| {
+                    own.stamp == item.stamp && written(own.stamp).is_some_and(|update| update.value == own.value)
+                };
+                let faithful = nodes(world).find(|other| stored(world, *other, item.key).is_some_and(is_faithful));
+                Some(
+                    alert("epidemics.diagram.violation.unwritten").between(
+                        "epidemics.conflict.unwritten",
+                        faithful
+                            .into_iter()
+                            .fold(shown("epidemics.conflict.written", written(item.stamp)?), Fact::shown_by),
+                        stated("epidemics.conflict.stored", "update"),
+                    ),
+                )
             }
             _ => None,
         }

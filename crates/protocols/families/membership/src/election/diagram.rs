@@ -168,10 +168,11 @@ pub(super) fn violation(world: &World<Election>, violation: &Violation) -> Optio
         }
         None => Alert::new(pair_text("election.diagram.lower_won", winner, higher)),
     };
+    let highest = alive(world).map(|(id, _)| id).max_by_key(|id| world.config().id(*id));
     let id = |heading, node| fact(heading, number(world.config().id(node))).at(node);
     Some(alert.marking([winner]).between(
         "election.conflict.lower_won",
-        id("election.conflict.running", higher),
+        id("election.conflict.running", rival.or(highest).unwrap_or(higher)),
         id("election.conflict.winner", winner),
     ))
 }

@@ -139,6 +139,8 @@ impl Observer<'_> {
     /// Draws the next heartbeat, the last one and the lost ones. A single peer has room for all of its trails.
     fn draw_heartbeats(&self, axis: &mut TimeAxis) {
         if let Some(next) = self.next_heartbeat().and_then(|id| self.world.flights().find(|flight| flight.id == id))
+            // Its arrow would end in the past, where it has not been read.
+            && !is_paused(self.world, self.id)
             && let Some((from, to)) = axis.lanes.lane_of(next.from).zip(axis.lanes.lane_of(self.id))
         {
             axis.lanes.message(
@@ -173,7 +175,7 @@ impl Observer<'_> {
             let length = duration((end - during.start) / MS * MS);
             let text = node_text("heartbeats.diagram.silent", peer).with("time", Arg::Text(Box::new(length.clone())));
             if declared_at.is_none() && end < now {
-                let has_text = is_pair && during.start >= axis.window.start;
+                let has_text = during.start >= axis.window.start;
                 let chip = if has_text { Chip::new(length).or_shorter(Text::plain("")) } else { Chip::plain("") };
                 draw(&mut axis.lanes, lane, during, chip.tone(HEARTBEAT).tinted());
                 continue;
@@ -181,18 +183,30 @@ impl Observer<'_> {
             if let Some(time) = declared_at {
                 for (period, is_right) in self.verdicts(peer, time..during.end) {
                     let chip = aged(verdict(is_right), period.end, now);
+                    let chip = if period.end < now { chip } else { chip.key(verdict_key(peer)) };
                     draw(&mut axis.lanes, lane, period, chip);
                 }
                 if is_pair {
                     axis.lanes.deadline(0..=lane, time, timeout(Tone::Neutral));
                 }
             }
+            // A user can fire a timer, and a clock can run fast.
+            let config = self.world.config();
+            let is_early = config.detector == Method::Timeout && end - during.start + MS < config.timeout;
+            let is_whole = during.start > self.history.since || self.history.since == 0;
+            let text = if declared_at.is_some() && is_early && is_whole {
+                Text { key: "heartbeats.diagram.early", ..text }
+            } else {
+                text
+            };
             let chip = Chip::new(text).or_shorter(length);
             draw(&mut axis.lanes, lane, during.start..end, aged(chip.tone(HEARTBEAT), during.end, now));
         }
         if let Some(armed) = armed_timer(self.world, self.id, Timer::Timeout(peer)).filter(|armed| armed.fires_at > now)
+            && declared(self.node).all(|dead| dead != peer)
         {
-            draw(&mut axis.lanes, lane, now..armed.fires_at, Chip::plain("").tone(HEARTBEAT).dashed());
+            let left = Chip::new(Text::key("heartbeats.diagram.remaining")).or_shorter(Text::plain(""));
+            draw(&mut axis.lanes, lane, now..armed.fires_at, left.tone(HEARTBEAT).dashed());
             axis.lanes.deadline(if is_pair { 0 } else { lane }..=lane, armed.fires_at, timeout(Tone::Muted));
         }
     }
@@ -289,6 +303,10 @@ impl Observer<'_> {
     }
 }
 
+fn verdict_key(peer: ProcessId) -> String {
+    format!("verdict/{}", peer.0)
+}
+
 fn verdict(is_right: bool) -> Chip {
     if is_right {
         let chip = Chip::new(Text::key("heartbeats.diagram.correct"));
@@ -306,9 +324,13 @@ fn phi_curve(state: &PeerState, config: &Config, ends: (Time, u64)) -> Vec<(Time
 
 pub(super) fn violation(violation: &Violation) -> Option<Alert> {
     let (properties::FORGIVES, &[observer, peer]) = (violation.property, &violation.nodes[..]) else { return None };
-    Some(Alert::new(node_text("heartbeats.diagram.violation", observer).with("other", Arg::Process(peer))).between(
-        "heartbeats.conflict.unforgiven",
-        worded("heartbeats.conflict.heard", "heartbeats.diagram.alive").at(peer),
-        worded("heartbeats.diagram.belief", "heartbeats.conflict.dead"),
-    ))
+    Some(
+        Alert::new(node_text("heartbeats.diagram.violation", observer).with("other", Arg::Process(peer)))
+            .marking([verdict_key(peer)])
+            .between(
+                "heartbeats.conflict.unforgiven",
+                worded("heartbeats.conflict.heard", "heartbeats.diagram.alive").at(peer),
+                worded("heartbeats.diagram.belief", "heartbeats.conflict.dead"),
+            ),
+    )
 }

@@ -65,6 +65,8 @@ heartbeats.diagram.right: { en: "right", zh: "正确" }
 heartbeats.diagram.wrong: { en: "wrong", zh: "误报" }
 heartbeats.diagram.dead_briefly: { en: "dead", zh: "死亡" }
 heartbeats.diagram.alive_briefly: { en: "alive", zh: "在线" }
+heartbeats.diagram.early: { en: "early timeout after %{time}", zh: "%{time} 后提前超时" }
+heartbeats.diagram.remaining: { en: "time left", zh: "剩余时间" }
 heartbeats.conflict.unforgiven: { en: "%{node} does not correct its mistake", zh: "%{node} 没有纠正自己的误判" }
 heartbeats.conflict.heard: { en: "its heartbeat shows", zh: "心跳表明" }
 heartbeats.conflict.dead: { en: "%{other} is dead", zh: "%{other} 已失效" }

@@ -76,6 +76,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Leases>) -> Diagram {
         .toned_note(note, tone)
 }
 
+/// Returns the key of the time that a lease has left, by a node's clock.
+fn rest_key(id: ProcessId, token: u32) -> String {
+    format!("lease/{}/{token}", id.0)
+}
+
 fn is_grant(step: &PastStep<'_>) -> bool {
     step.delivered() == Some(Message::Granted { token: 0, requested_at: 0 }.kind())
 }
@@ -199,6 +204,7 @@ impl<'a> Timeline<'a> {
         self.draw_counter(&mut axis, counter);
         self.draw_requests(&mut axis, store);
         axis.add_trails(&self.history, &|step| self.trail(step));
+        axis.name_trails::<Message>(&self.history, &|step| (step.record.kind == StepKind::Lose).then_some(Tone::Muted));
         axis.finish(&self.history, self.world)
     }
 
@@ -218,7 +224,15 @@ impl<'a> Timeline<'a> {
             }
             axis.span(lane, start..end.min(now), chip);
             let rest = Chip::new(Text::key("leases.diagram.remaining")).tone(Tone::epoch(lease.token.into()));
-            axis.span(lane, now..end, rest.dashed());
+            // A lease that has just been granted has no other part to name it.
+            let rest = match lease.holder.filter(|_| id == LOCK && lease.during.start == now) {
+                Some(holder) => token_chip(
+                    with_token("leases.diagram.new", lease.token).with("node", Arg::Process(holder)),
+                    lease.token,
+                ),
+                None => rest,
+            };
+            axis.span(lane, now..end, rest.dashed().key(rest_key(id, lease.token)));
         }
     }
 
@@ -358,7 +372,12 @@ pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<
     let lock = world.node(LOCK)?;
     let (holder, _) = lock.lease?;
     let (previous, left) = world.monitor().replaced.0;
-    let alert = |key| Alert::new(node_text(key, holder).with("token", number(lock.durable.token))).marking([holder]);
+    let alert = |key| {
+        Alert::new(node_text(key, holder).with("token", number(lock.durable.token)))
+            .marking([holder])
+            .marking([rest_key(LOCK, lock.durable.token)])
+    };
+    let others = nodes(world).filter(|id| *id > STORE).map(|id| rest_key(id, previous));
     let granted = worded("leases.conflict.granted", "leases.token");
     match violation.property {
         properties::TOKENS_RISE => Some(alert("leases.diagram.violation.token").not_increasing(
@@ -366,9 +385,9 @@ pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<
             worded("leases.conflict.earlier", "leases.token").with("token", number(previous)),
             granted,
         )),
-        properties::ONE_LEASE => Some(alert("leases.diagram.violation.early").between(
+        properties::ONE_LEASE => Some(alert("leases.diagram.violation.early").contrasting(others).despite(
             "leases.conflict.early",
-            fact("leases.conflict.left", Arg::Time(left)),
+            worded("leases.conflict.previous", "leases.conflict.left").with("time", Arg::Time(left)),
             granted,
         )),
         _ => None,

@@ -80,6 +80,7 @@ leases.diagram.violation.early: { en: "%{node} was granted token %{token} before
 leases.diagram.expires: { en: "lease expires", zh: "租约到期" }
 leases.diagram.counter: { en: "counter = %{count}", zh: "计数器 = %{count}" }
 leases.diagram.counter_lane: { en: "counter", zh: "计数器" }
+leases.diagram.new: { en: "token %{token} for %{node}", zh: "令牌 %{token} 给 %{node}" }
 leases.conflict.lost: { en: "An increment of the counter is lost", zh: "计数器丢失了一次递增" }
 leases.conflict.due: { en: "%{old} + 1 is", zh: "%{old} + 1 应为" }
 leases.conflict.written: { en: "the stale write stores", zh: "过期的写入存入" }
@@ -87,7 +88,8 @@ leases.conflict.granted: { en: "%{node} is granted", zh: "%{node} 获得了" }
 leases.conflict.token: { en: "The new token is not higher", zh: "新令牌并没有更大" }
 leases.conflict.earlier: { en: "granted earlier", zh: "先前授予的" }
 leases.conflict.early: { en: "Two leases overlap", zh: "两个租约重叠" }
-leases.conflict.left: { en: "left of the previous lease", zh: "上一个租约还剩" }
+leases.conflict.left: { en: "%{time} left", zh: "还剩 %{time}" }
+leases.conflict.previous: { en: "the previous lease has", zh: "上一个租约" }
 
 # Lease expires during a pause
 leases.asleep.title: { en: "Lease expires during a pause", zh: "租约在暂停期间过期" }

@@ -5,7 +5,7 @@ use super::node::{Message, MonitorEvent, Timer};
 use super::notes;
 use super::{Swim, properties};
 use crate::detection::Status;
-use consistory_kernel::{Body, ProcessId, StepId, StepKind, Time, Violation, World};
+use consistory_kernel::{Body, MessageId, ProcessId, StepId, StepKind, Time, Violation, World};
 use consistory_protocol_api::blocks::why::{alive, is_paused, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
@@ -58,13 +58,18 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     let count = |status| alive(world).filter(|(_, node)| node.state(subject).1 == status).count();
     // Once a verdict or a false suspicion is spreading, further probes would only hide that news.
     let is_spreading = count(Status::Dead) > 0 || !has_stopped && count(Status::Suspect) > 1;
-    let hops = if is_spreading { Vec::new() } else { probe.as_ref().map(Probe::shown_hops).unwrap_or_default() };
+    // While nobody probes the subject, the probes that a partition obstructs are what happens.
+    let is_partitioned = !world.network().groups().is_empty();
+    let probe = probe.or_else(|| Probe::latest(world, &history, cx.selected, None).filter(|_| is_partitioned));
+    let is_hidden = is_spreading || cx.violation().is_some_and(|own| own.property == properties::NEWEST_WINS);
+    let hops = if is_hidden { Vec::new() } else { probe.as_ref().map(Probe::shown_hops).unwrap_or_default() };
     let traffic = Traffic::new(cx, |flight, message| {
         let known = world
             .node(flight.to)
             .map(|node| if flight.to == subject { (node.incarnation, Status::Alive) } else { node.state(subject) });
         let is_news = |update: &Update| update.subject == subject && known.is_some_and(|known| update.state > known);
         hops.iter().any(|hop| hop.fate == Fate::InFlight && hop.cause == flight.cause && hop.to == flight.to)
+            || is_partitioned && has_stopped && flight.to == subject
             || message.packet().updates.iter().any(is_news)
     });
     // A refutation makes the earlier messages moot.
@@ -76,11 +81,16 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
         .filter(is_current)
         .filter_map(|hop| hop.trail(probe.as_ref()?.prober, is_silent && hop.to == subject));
     let mesh = Mesh::new(nodes(world).map(|id| peer(world, id, subject, history.now)), trails.chain(traffic.live));
+    // A loss that has a trail needs no second arrow.
+    let recent = history.steps.iter().rev().take_while(|step| step.record.time >= history.now).map(|step| step.record);
+    let losses =
+        recent.filter(|record| record.kind == StepKind::Lose && hops.iter().any(|hop| hop.cause == record.cause));
+    let losses = losses.filter(|_| is_partitioned).map(|record| MessageId(record.item));
     let (note, tone) = note(world, &history);
     Diagram::new(mesh.wide())
         .cards(CardDetail::Name)
         .narrowest(WIDTH_MIN)
-        .receding(traffic.receding)
+        .receding(traffic.receding.into_iter().chain(losses))
         .toned_note(note, tone)
 }
 
@@ -298,7 +308,7 @@ pub(super) fn violation(world: &World<Swim>, violation: &Violation) -> Option<Al
     match (violation.property, &violation.nodes[..]) {
         (properties::SUSPECTED_FIRST, &[observer, member]) => {
             let sentence = about("swim.diagram.violation.unsuspected", observer, member);
-            Some(Alert::new(sentence).marking([observer]).between(
+            Some(Alert::new(sentence).marking([observer]).despite(
                 "swim.conflict.unsuspected",
                 worded("swim.conflict.suspected", "swim.conflict.nobody"),
                 stated("swim.conflict.declared", "node"),

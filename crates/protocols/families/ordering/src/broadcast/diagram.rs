@@ -134,9 +134,13 @@ fn add_waits(world: &World<Broadcast>, id: ProcessId, lanes: &mut SpaceTime) {
 
 /// Returns the latest event in which a node delivered a post.
 fn delivery(world: &World<Broadcast>, node: ProcessId, post: PostId) -> Option<&Event> {
+    deliveries(world, node, post).last()
+}
+
+fn deliveries(world: &World<Broadcast>, node: ProcessId, post: PostId) -> impl Iterator<Item = &Event> {
     let is_delivery = |action: &Action| matches!(action, Action::Delivered | Action::Posted { is_held: false });
-    let mut events = history(world).trace.events();
-    events.rfind(|event| (event.node, event.data.0.id()) == (node, post) && is_delivery(&event.data.1))
+    let events = history(world).trace.events();
+    events.filter(move |event| (event.node, event.data.0.id()) == (node, post) && is_delivery(&event.data.1))
 }
 
 /// Returns a running node's first held-back post, and the peers from which it needs a message.
@@ -217,7 +221,7 @@ pub(super) fn message_label(world: &World<Broadcast>, message: &Message) -> Opti
 pub(super) fn violation(world: &World<Broadcast>, violation: &Violation) -> Option<Alert> {
     let (monitor, node) = (world.monitor(), *violation.nodes.first()?);
     let alert = |sentence: Text, post| {
-        Alert::new(sentence.with("post", name(world, post))).marking(delivery(world, node, post).map(Event::key))
+        Alert::new(sentence.with("post", name(world, post))).marking(deliveries(world, node, post).map(Event::key))
     };
     Some(match violation.property {
         properties::AT_MOST_ONCE => alert(node_text("broadcast.diagram.twice", node), monitor.repeated.0?).between(
@@ -228,11 +232,14 @@ pub(super) fn violation(world: &World<Broadcast>, violation: &Violation) -> Opti
         properties::CHOSEN_ORDER => {
             let (post, skipped, order) = monitor.premature.0?;
             let key = if order == Order::Total { "broadcast.diagram.diverges" } else { "broadcast.diagram.premature" };
-            alert(node_text(key, node).with("skipped", name(world, skipped)), post).between(
-                "broadcast.conflict.premature",
-                stated("broadcast.conflict.due", "skipped").tone(tone_of(skipped.0)),
-                stated("broadcast.conflict.delivers", "post"),
-            )
+            let origin = history(world).trace.events().find(|event| event.data.0.id() == skipped);
+            alert(node_text(key, node).with("skipped", name(world, skipped)), post)
+                .contrasting(origin.map(Event::key))
+                .despite(
+                    "broadcast.conflict.premature",
+                    stated("broadcast.conflict.due", "skipped").tone(tone_of(skipped.0)),
+                    stated("broadcast.conflict.delivers", "post"),
+                )
         }
         _ => return None,
     })

@@ -211,10 +211,16 @@ pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> 
     };
     match violation.property {
         properties::CONSISTENT_CUT => {
-            let (message, amount) = crossing(world, Crossing::Backward)?;
-            let sentence = about_channel("chandy-lamport.diagram.backward", message.from, message.to, amount);
-            Some(Alert::new(sentence).marking(ends(message)).between(
-                "chandy-lamport.conflict.backward",
+            let (alert, subject) = if let Some((message, amount)) = crossing(world, Crossing::Backward) {
+                let sentence = about_channel("chandy-lamport.diagram.backward", message.from, message.to, amount);
+                (Alert::new(sentence).marking(ends(message)), "chandy-lamport.conflict.backward")
+            } else {
+                let [from, to] = world.monitor().backward.0?.map(Arg::Process);
+                let sentence = Text::key("chandy-lamport.diagram.other_cut").with("from", from).with("to", to);
+                (Alert::new(sentence), "chandy-lamport.conflict.other_cut")
+            };
+            Some(alert.despite(
+                subject,
                 worded("chandy-lamport.conflict.sent", "chandy-lamport.conflict.after"),
                 worded("chandy-lamport.conflict.received", "chandy-lamport.conflict.before"),
             ))

@@ -57,6 +57,8 @@ pub struct Monitor {
     /// The last completed snapshot: its cut, the surrounding payments, its total and its completion time.
     pub(super) last: Unhashed<Option<CompletedSnapshot>>,
     pub(super) ledger: Unhashed<Ledger>,
+    /// The sender and the receiver of the first payment that has crossed a cut backward.
+    pub(super) backward: Unhashed<Option<[ProcessId; 2]>>,
 }
 
 pub(super) type CompletedSnapshot = (Cut, VecDeque<Payment>, i64, Time);
@@ -90,6 +92,7 @@ impl Observer<ChandyLamport> for Monitor {
                     let cut = self.open.entry(snapshot).or_default();
                     for (id, other) in cut.iter().filter(|(id, _)| history.received.get(**id) > 0) {
                         let was_sent = history.received.get(*id) <= other.sent.get(me);
+                        self.backward.0 = self.backward.0.or((!was_sent).then_some([*id, me]));
                         report.check(CONSISTENT_CUT, was_sent, &[me.min(*id), me.max(*id)]);
                     }
                     cut.insert(me, history.clone());

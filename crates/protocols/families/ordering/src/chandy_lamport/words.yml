@@ -59,6 +59,7 @@ chandy-lamport.diagram.recorded: { en: "recorded", zh: "已记录" }
 chandy-lamport.diagram.in_flight: { en: "%{amount} in flight", zh: "在途 %{amount}" }
 chandy-lamport.diagram.twice: { en: "%{amount} twice", zh: "%{amount} 计两次" }
 chandy-lamport.diagram.recording: { en: "recording arrivals", zh: "记录到达的款项" }
+chandy-lamport.diagram.other_cut: { en: "in a snapshot that is not drawn, a payment leaves %{from} after the cut but reaches %{to} before it.", zh: "在图中未画出的一个快照中，一笔付款在割之后离开 %{from}，却在割之前到达 %{to}。" }
 chandy-lamport.conflict.backward: { en: "A payment of %{amount} is counted twice", zh: "一笔 %{amount} 的付款被计算了两次" }
 chandy-lamport.conflict.sent: { en: "%{from} sends it", zh: "%{from} 发送于" }
 chandy-lamport.conflict.after: { en: "after the cut", zh: "切割之后" }
@@ -67,6 +68,7 @@ chandy-lamport.conflict.before: { en: "before the cut", zh: "切割之前" }
 chandy-lamport.conflict.wrong_total: { en: "The snapshot has the wrong total", zh: "快照的总额不对" }
 chandy-lamport.conflict.deposited: { en: "money in the system", zh: "系统中的金额" }
 chandy-lamport.conflict.recorded: { en: "money in the snapshot", zh: "快照中的金额" }
+chandy-lamport.conflict.other_cut: { en: "Another snapshot counts a payment twice", zh: "另一个快照把一笔付款计算了两次" }
 
 # Statements
 chandy-lamport.parameter.scripted: { en: "Scripted (no automatic messages)", zh: "脚本模式（不自动发送消息）" }

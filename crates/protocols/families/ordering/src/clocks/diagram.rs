@@ -110,8 +110,10 @@ fn drawn(world: &World<Clocks>, event: &Event, focus: &Event) -> LaneEvent {
             Chip::new(discarded).tone(Tone::Bad).solid()
         })
     } else {
+        let is_faulty = world.violations().iter().any(|violation| violation.property == properties::CLOCK_CONDITION);
         let text = Text::key("clocks.diagram.concurrent_with").with("event", Arg::Plain(name(focus)));
-        (is_latest && tone == CONCURRENT).then(|| Chip::from(text).tone(CONCURRENT))
+        // Once a clock has gone wrong, its vectors no longer tell which events are concurrent.
+        (is_latest && tone == CONCURRENT && !is_faulty).then(|| Chip::from(text).tone(CONCURRENT))
     };
     let detail = if world.config().decides == ClockKind::Hybrid {
         Text::key("clocks.diagram.physical").with("number", number(stamps.physical))

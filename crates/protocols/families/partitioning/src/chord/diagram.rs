@@ -22,11 +22,15 @@ const OFFSET_MIN: u32 = u32::MAX / 64;
 /// The most keys that are drawn on the circle.
 const KEYS_MAX: usize = 12;
 
+/// The key of the label of a lost key.
+const LOST_KEY: &str = "lost-key";
+
 pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     let view = View::new(cx.world);
     let unsettled = view.unsettled();
     let is_wrong = cx.violation().is_some_and(|violation| violation.property == properties::RIGHT_LOOKUPS);
     let pending = Trace::pending(cx.world, cx.selected).filter(|_| !is_wrong);
+    let is_pending = pending.is_some();
     let trace = pending.or_else(|| Trace::last(cx.world).filter(|_| is_wrong || unsettled.is_none()));
     let default = trace.as_ref().map(Trace::router).or(unsettled).or_else(|| nodes(cx.world).find(|id| view.has(*id)));
     let focus = cx.selected.or(default).unwrap_or(ProcessId(0));
@@ -53,7 +57,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
         }
         (None, Some(unsettled)) => {
             view.draw_successors(&mut ring);
-            view.draw_keys(&mut ring, false);
+            if cx.violation().is_none() {
+                view.draw_keys(&mut ring, false);
+            }
             view.repair_note(unsettled)
         }
         (None, None) => {
@@ -62,6 +68,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
             view.draw_range(&mut ring, focus)
         }
     };
+    let is_loss = cx.violation().is_some_and(|violation| violation.property == properties::NO_KEY_LOST);
+    if let Some(lost) = cx.world.monitor().last_lost.0.filter(|_| is_loss) {
+        ring.key(dht::key_position(lost), Chip::plain(lost).tone(Tone::Bad).struck().key(LOST_KEY));
+    }
     ring.ties(traffic.live);
     let root = if cx.clients().next().is_some() { ring.beside(Block::clients()) } else { ring.into() };
     let queries = in_flight(cx.world).filter_map(|(flight, message)| {
@@ -69,7 +79,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
         let is_traced = trace.as_ref()?.position == query.position;
         is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", query.shown.0)).tone(TARGET).solid()]))
     });
-    Diagram::new(root).payloads(queries).cards(CardDetail::Name).receding(traffic.receding).note(note)
+    let diagram = Diagram::new(root).payloads(queries).cards(CardDetail::Name).note(note);
+    if is_pending { diagram.unrelated(traffic.receding) } else { diagram.receding(traffic.receding) }
 }
 
 /// A world, with the true order of its ring.
@@ -170,7 +181,11 @@ impl<'a> View<'a> {
             Some(_) | None => ROUTE,
         };
         let fingers = &node.fingers[(u32::BITS - space.shown_bits) as usize..];
-        ring.ties(fingers.chunk_by(PartialEq::eq).map(|same| Tie::pointer(id, same[0], tone(same[0]))));
+        let tie = |finger| {
+            let is_stopped = taken == Some(finger) && !self.world.network().can_reach(id, finger);
+            if is_stopped { Tie::lost(id, finger) } else { Tie::pointer(id, finger, tone(finger)) }
+        };
+        ring.ties(fingers.chunk_by(PartialEq::eq).map(|same| tie(same[0])));
         for (bit, finger) in fingers.iter().enumerate() {
             let offset = 1 << bit;
             if *finger != id && self.point(offset) >= OFFSET_MIN {
@@ -338,7 +353,7 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             Some(Alert::new(sentence).marking(listed.iter().copied()).between(
                 "chord.conflict.dead_end",
                 fact("chord.conflict.next", Arg::Process(view.next_member(id).unwrap_or(id))),
-                stated("chord.conflict.listed", "successors"),
+                listed.iter().fold(stated("chord.conflict.listed", "successors"), |fact, id| fact.shown_by(*id)),
             ))
         }
         (properties::RIGHT_LOOKUPS, &[id]) => {
@@ -349,19 +364,19 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             let (_, owner) = view.around(position)?;
             let sentence = Text::key("chord.diagram.wrong_owner").with("key", number(view.shown(position)));
             let sentence = sentence.with("found", view.named(found)).with("owner", view.named(owner));
-            Some(Alert::new(sentence).marking([found, owner]).between(
+            Some(Alert::new(sentence).marking([found]).contrasting([owner]).between(
                 "chord.conflict.wrong_owner",
-                stated("chord.conflict.owner", "owner"),
-                stated("chord.conflict.found", "found"),
+                stated("chord.conflict.owner", "owner").shown_by(owner),
+                stated("chord.conflict.found", "found").shown_by(found),
             ))
         }
         (properties::NO_KEY_LOST, _) => {
             let key = world.monitor().last_lost.0?;
             let (_, owner) = view.around(dht::key_position(key))?;
             let sentence = node_text("chord.diagram.lost", owner).with("key", Arg::Plain(key.to_string()));
-            Some(Alert::new(sentence).marking([owner]).between(
+            Some(Alert::new(sentence).marking([owner]).despite(
                 "chord.conflict.lost",
-                stated("conflict.acknowledged", "key"),
+                stated("conflict.acknowledged", "key").shown_by(LOST_KEY),
                 worded("chord.conflict.stored", "chord.conflict.nobody"),
             ))
         }

@@ -6,7 +6,7 @@ use super::node::{Message, Node};
 use super::view::bits;
 use super::{Config, Kademlia, properties};
 use crate::dht::diagram::{ROUTE, TARGET, target_chip};
-use consistory_kernel::{ProcessId, Violation, World};
+use consistory_kernel::{Flight, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, named, named_list};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
@@ -62,7 +62,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         let is_traced = view.lookup?.position == *position;
         is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", view.binary(*position))).tone(TARGET).solid()]))
     });
-    Diagram::new(root).payloads(queries).cards(CardDetail::Name).receding(traffic.receding).note(view.note())
+    let diagram = Diagram::new(root).payloads(queries).cards(CardDetail::Name).note(view.note());
+    if view.is_finished { diagram.receding(traffic.receding) } else { diagram.unrelated(traffic.receding) }
 }
 
 /// Returns a distance, followed by a word where there is room.
@@ -79,16 +80,19 @@ fn requested_lookup(node: &Node) -> Option<&PendingLookup> {
 }
 
 impl<'a> View<'a> {
-    /// Follows the selected node, or else the one with the oldest pending lookup, or the one that finished a lookup last.
+    /// Follows the selected node, or else that of a violation, or the one with the oldest pending lookup, or the one that finished a lookup last.
     fn new(cx: &DiagramContext<'a, Kademlia>) -> Self {
         let world = cx.world;
         let pending = alive(world).filter_map(|(id, node)| Some((requested_lookup(node)?.started_at, id)));
         let last = world.monitor().lookups.last.as_ref().and_then(|result| result.path.first().copied());
         let default = pending.min().map(|(_, id)| id).or(last.filter(|id| world.node(*id).is_some()));
+        let violation = cx.violation().filter(|_| cx.selected.is_none());
+        let default = violation.and_then(|violation| violation.nodes.first().copied()).or(default);
         let focus = cx.selected.or(default).or_else(|| alive(world).next().map(|(id, _)| id)).unwrap_or(ProcessId(0));
         let (node, config) = (world.node(focus), world.config());
-        let pending = node.and_then(requested_lookup);
+        let pending = node.and_then(requested_lookup).filter(|_| violation.is_none());
         let lookup = pending.or_else(|| node?.last_lookup.0.as_deref());
+        let lookup = lookup.filter(|_| violation.is_none_or(|own| own.property != properties::KEEPS_THE_LIVING));
         Self { world, config, focus, lookup, is_finished: pending.is_none() }
     }
 
@@ -153,11 +157,21 @@ impl<'a> View<'a> {
     fn trails(&self) -> impl Iterator<Item = Tie> {
         self.lookup.into_iter().flat_map(|lookup| lookup.candidates.values()).filter_map(|candidate| {
             match candidate.state {
+                QueryState::InFlight if !self.is_finished && !self.is_in_contact(candidate.id) => {
+                    Some(Tie::lost(self.focus, candidate.id))
+                }
                 QueryState::Unqueried | QueryState::InFlight => None,
                 QueryState::Responded => Some(Tie::trail(self.focus, candidate.id, ROUTE)),
                 QueryState::Failed => Some(Tie::lost(self.focus, candidate.id)),
             }
         })
+    }
+
+    /// Returns whether a query of a node, or its response, can still be on its way.
+    fn is_in_contact(&self, id: ProcessId) -> bool {
+        let is_between = |flight: &Flight| [[self.focus, id], [id, self.focus]].contains(&[flight.from, flight.to]);
+        self.world.node(id).is_some() && self.world.network().can_reach(self.focus, id)
+            || self.world.flights().any(is_between)
     }
 
     /// Returns the k closest candidates that have not failed.
@@ -242,17 +256,22 @@ pub(super) fn violation(world: &World<Kademlia>, violation: &Violation) -> Optio
                 let side = fact(heading, Arg::Process(id)).with("distance", number(distance));
                 side.detail("kademlia.conflict.distance")
             };
-            Some(Alert::new(sentence.with("closest", Arg::Process(closest))).marking([found, closest]).between(
-                "kademlia.conflict.missed",
-                distance("kademlia.conflict.closest", closest),
-                distance("kademlia.conflict.found", found),
-            ))
+            Some(
+                Alert::new(sentence.with("closest", Arg::Process(closest)))
+                    .marking([found])
+                    .contrasting([closest])
+                    .between(
+                        "kademlia.conflict.missed",
+                        distance("kademlia.conflict.closest", closest),
+                        distance("kademlia.conflict.found", found),
+                    ),
+            )
         }
         (properties::KEEPS_THE_LIVING, &[id, other]) => {
-            Some(Alert::new(node_text("kademlia.diagram.evicted", id).with("other", Arg::Process(other))).between(
+            Some(Alert::new(node_text("kademlia.diagram.evicted", id).with("other", Arg::Process(other))).despite(
                 "kademlia.conflict.evicted",
                 worded("kademlia.conflict.state", "kademlia.conflict.alive"),
-                worded("kademlia.conflict.bucket", "kademlia.conflict.gone"),
+                worded("kademlia.conflict.bucket", "kademlia.conflict.gone").shown_by(other),
             ))
         }
         _ => None,

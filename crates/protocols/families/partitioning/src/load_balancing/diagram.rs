@@ -137,7 +137,13 @@ impl State<'_> {
     fn queue(&self, id: ProcessId) -> Amount {
         let scale = if self.world.time() <= EARLY { EARLY_SCALE } else { SCALE };
         let empty = Amount::new(queue_key(id), Text::key("load-balancing.diagram.requests"), scale);
-        let Some(server) = self.world.node(id).and_then(Node::server) else { return empty };
+        let server = self.world.node(id).and_then(Node::server);
+        if let Some(count) = self.unanswered(id).filter(|_| server.is_none_or(|server| server.serving.is_empty())) {
+            return empty
+                .missing(count.min(scale), Text::key("load-balancing.diagram.unanswered"))
+                .number(Chip::plain(count).bare().tone(Tone::Bad));
+        }
+        let Some(server) = server else { return empty };
         let (arrived, coming): (Vec<_>, Vec<_>) = self.unread(id).partition(|(_, time)| *time < self.world.time());
         let tone = |job, usual| if self.is_abandoned(job) { Tone::Bad } else { usual };
         let in_service = server.serving.values().map(|running| tone(&running.job, Tone::Neutral));
@@ -146,11 +152,26 @@ impl State<'_> {
         let tones: Vec<Tone> = tones.take(scale as usize).collect();
         let count = (server.serving.len() + server.queue.len() + arrived.len()).to_string();
         let sum = if coming.is_empty() { count.clone() } else { format!("{count} + {}", coming.len()) };
+        let is_overfull = self
+            .world
+            .violations()
+            .iter()
+            .any(|own| own.property == properties::BOUNDED_QUEUES && own.nodes.contains(&id));
+        let parts = count_badge("load-balancing.diagram.parts", server.queue.len())
+            .with("served", number(server.serving.len()));
+        let label = if is_overfull { Chip::new(parts) } else { Chip::plain(sum) };
         tones
             .chunk_by(PartialEq::eq)
             .fold(empty, |queue, run| queue.solid(saturating_u32(run.len()), run[0]))
             .pending(saturating_u32(coming.len().min(scale as usize - tones.len())), ACCENT)
-            .number(Chip::plain(sum).or_shorter(Text::plain(count)).bare().key(format!("load/{}", id.0)))
+            .number(label.or_shorter(Text::plain(count)).bare().key(format!("load/{}", id.0)))
+    }
+
+    /// Counts the requests for which the balancer waits in vain, because their server is down or cut off.
+    fn unanswered(&self, id: ProcessId) -> Option<u32> {
+        let is_gone = self.world.node(id).is_none() || !self.world.network().can_reach(BALANCER, id);
+        let open = self.balancer.filter(|_| is_gone)?.open.values().filter(|(server, _)| *server == id);
+        Some(saturating_u32(open.count())).filter(|count| *count > 0)
     }
 
     fn is_abandoned(&self, job: &Job) -> bool {
@@ -243,7 +264,7 @@ pub(super) fn violation(world: &World<LoadBalancing>, violation: &Violation) -> 
         (properties::WITHIN_BUDGET, _) => {
             let repeated = world.monitor().repeated;
             // The first violation is the first retry beyond the budget.
-            Alert::new(count_badge("load-balancing.diagram.over_budget", repeated)).marking(["retried"]).between(
+            Alert::new(count_badge("load-balancing.diagram.over_budget", repeated)).marking(["retried"]).despite(
                 "load-balancing.conflict.over_budget",
                 fact(ALLOWED, number(repeated.saturating_sub(1))),
                 stated("load-balancing.conflict.sent", "count"),
@@ -252,12 +273,12 @@ pub(super) fn violation(world: &World<LoadBalancing>, violation: &Violation) -> 
         (properties::ONLY_HEALTHY, &[_, id]) => Alert::new(node_text("load-balancing.diagram.unhealthy", id)).between(
             "load-balancing.conflict.unhealthy",
             worded(ALLOWED, "load-balancing.conflict.in_service"),
-            worded("load-balancing.conflict.chosen", "load-balancing.conflict.out"),
+            worded("load-balancing.conflict.chosen", "load-balancing.conflict.out").shown_by(id),
         ),
         (properties::BOUNDED_QUEUES, &[id]) => {
             let sentence = node_text("load-balancing.diagram.overfull", id).with("limit", number(world.config().queue));
             let sentence = sentence.with("count", number(world.node(id)?.server()?.queue.len()));
-            Alert::new(sentence).marking([queue_key(id)]).between(
+            Alert::new(sentence).marking([queue_key(id)]).despite(
                 "load-balancing.conflict.overfull",
                 stated(ALLOWED, "limit"),
                 stated("load-balancing.conflict.queued", "count"),

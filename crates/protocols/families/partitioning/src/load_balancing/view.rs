@@ -34,10 +34,11 @@ impl Render for LoadBalancing {
         NodeStyle { says: "load-balancing.role.busy", tone: Tone::Epoch(1), sign: NodeGlyph::Small },
         NodeStyle { says: "load-balancing.look.some", tone: Tone::Epoch(1), sign: NodeGlyph::Hollow },
         NodeStyle { says: "load-balancing.look.many", tone: Tone::Warning, sign: NodeGlyph::Full },
+        NodeStyle { says: "load-balancing.look.other", tone: Tone::Client, sign: NodeGlyph::Full },
     ];
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
-        node.server().map_or(1, |server| match server.queue.len() {
+        node.server().map_or(4, |server| match server.queue.len() {
             0 => u8::from(!server.serving.is_empty()),
             1..=QUEUE_SHORT => 2,
             _ => 3,

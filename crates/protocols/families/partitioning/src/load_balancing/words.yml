@@ -86,6 +86,7 @@ load-balancing.role.idle: { en: "Idle", zh: "空闲" }
 load-balancing.role.busy: { en: "Busy", zh: "忙碌" }
 load-balancing.look.some: { en: "1 to 3 queued", zh: "1 至 3 个在排队" }
 load-balancing.look.many: { en: "4 or more queued", zh: "至少 4 个在排队" }
+load-balancing.look.other: { en: "Not a server", zh: "非服务器" }
 load-balancing.open: { en: "pending", zh: "未完成" }
 load-balancing.role.users: { en: "Users", zh: "用户" }
 load-balancing.role.tripped: { en: "Breaker open", zh: "已熔断" }
@@ -151,6 +152,8 @@ load-balancing.diagram.fast: { en: "fast", zh: "快" }
 load-balancing.diagram.ms: { en: "%{count} ms job", zh: "%{count} 毫秒" }
 load-balancing.diagram.p99: { en: "p99: %{count} ms", zh: "p99：%{count} 毫秒" }
 load-balancing.diagram.requests: { en: "requests in service and queued", zh: "正在处理和排队的请求" }
+load-balancing.diagram.unanswered: { en: "unanswered", zh: "无响应" }
+load-balancing.diagram.parts: { en: "%{served} in service, %{count} queued", zh: "%{served} 个处理中，%{count} 个排队" }
 load-balancing.chart.queued: { en: "Requests queued at each server", zh: "每台服务器上排队的请求数" }
 load-balancing.chart.servers: { en: "Servers, from the longest queue to the shortest", zh: "服务器，按队列从长到短排列" }
 load-balancing.conflict.allowed: { en: "allowed", zh: "允许" }

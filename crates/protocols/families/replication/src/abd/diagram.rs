@@ -227,6 +227,7 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
     Some(match violation.property {
         properties::ATOMICITY => {
             let done = world.node(id)?.completed?;
+            let floor = world.monitor().floor(done.asked.client)?;
             let (key, heading) = if done.asked.op.is_write() {
                 ("abd.diagram.old_write", "abd.conflict.wrote")
             } else {
@@ -237,8 +238,10 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
                 .with("key", Arg::Plain(done.asked.op.key().to_string()))
                 .with("value", Arg::Plain(value_text(done.version)))
                 .with("tag", nested(tag(done.version.tag)))
-                .with("floor", nested(tag(world.monitor().floor(done.asked.client)?)));
-            Alert::new(sentence).between(
+                .with("floor", nested(tag(floor)));
+            let is_current =
+                |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.version(done.asked.op.key()).tag == floor);
+            Alert::new(sentence).contrasting(nodes(world).filter(is_current).map(Replica::value_key)).between(
                 "abd.conflict.old",
                 stated("abd.conflict.completed", "floor"),
                 stated(heading, "tag"),
@@ -250,7 +253,7 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
             Alert::new(sentence.with("first", Arg::Number(first)).with("second", Arg::Number(second))).between(
                 "abd.conflict.reused_tag",
                 stated("conflict.first", "first"),
-                stated("conflict.later", "second"),
+                stated("conflict.later", "second").shown_by(quorum_diagram::operation_key(id)),
             )
         }
         properties::MONOTONE_REPLICAS => {

@@ -125,13 +125,12 @@ impl Timeline<'_> {
         let mut clients = cx.clients().take(CLIENTS_MAX).map(|id| (id, true));
         let mut order = Vec::from_iter(clients.next());
         order.extend([(FIRST_SERVER, true), (PRIMARY, false)]);
-        order.extend(is_replica_read.then_some((REPLICA, false)));
-        order.push((CACHE, false));
+        order.extend([(REPLICA, !is_replica_read), (CACHE, false)]);
         for (index, server) in nodes(self.world).filter(|id| *id > FIRST_SERVER).enumerate() {
             order.push((server, index > 0));
             order.extend(clients.next());
         }
-        for (id, _) in clients.chain((!is_replica_read).then_some((REPLICA, true))) {
+        for (id, _) in clients {
             order.push((id, order.last().is_some_and(|(above, _)| *above != CACHE)));
         }
         order

@@ -218,6 +218,6 @@ pub(super) fn violation(world: &World<ChunkStore>, violation: &Violation) -> Opt
     Some(Alert::new(sentence).marking(replicas.chain([chunk_key(chunk)])).between(
         "chunk-store.conflict.deleted",
         stated("chunk-store.conflict.needed", "target"),
-        stated("chunk-store.conflict.left", "count"),
+        stated("chunk-store.conflict.left", "count").shown_by(chunk_key(chunk)),
     ))
 }

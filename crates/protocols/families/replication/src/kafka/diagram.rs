@@ -116,14 +116,19 @@ pub(super) fn violation(world: &World<Kafka>, violation: &Violation) -> Option<A
         .with("epoch", number(record.epoch));
     let alert = SOURCE.alert(Text::key(key).with("record", Arg::Text(Box::new(text))), id, offset);
     let alert = alert.contrasting(holders.map(|holder| entry_key(holder, offset)));
+    let is_copy = |earlier: &u32| {
+        let stored = world.disk(id).and_then(|disk| disk.log.get(*earlier));
+        stored.is_some_and(|stored| Record { epoch: record.epoch, ..stored } == record)
+    };
+    let original = (0..offset).rfind(is_copy);
     let shown = |heading| log_evidence::entry_fact(heading, &entry(offset, record));
     Some(match violation.property {
-        properties::NO_DUPLICATES => alert.between(
+        properties::NO_DUPLICATES => alert.marking(original.map(|earlier| entry_key(id, earlier))).between(
             "kafka.conflict.duplicate",
             worded("kafka.conflict.produced", "conflict.once"),
             worded(log_evidence::COMMITTED, "conflict.twice"),
         ),
-        properties::COMMITTED_READS => alert.between(
+        properties::COMMITTED_READS => alert.despite(
             "kafka.conflict.uncommitted",
             worded("kafka.conflict.offset", "figure.uncommitted"),
             shown("kafka.conflict.read"),

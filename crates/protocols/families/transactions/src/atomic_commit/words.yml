@@ -77,6 +77,7 @@ transaction.diagram.no_data: { en: "no data", zh: "无数据" }
 transaction.diagram.of_client: { en: "%{client}'s transaction", zh: "%{client} 的事务" }
 transaction.diagram.message_of: { en: "%{name} (%{client})", zh: "%{name}（%{client}）" }
 transaction.diagram.other_of_client: { en: "another of %{client}'s", zh: "%{client} 的另一个事务" }
+transaction.diagram.timeout: { en: "timeout", zh: "超时" }
 transaction.conflict.split: { en: "%{txn} has two outcomes", zh: "%{txn}有两个结果" }
 transaction.conflict.invalid: { en: "%{txn} commits without all votes", zh: "%{txn}未获全票却提交了" }
 transaction.conflict.no_vote: { en: "no yes vote", zh: "没有投赞成票" }

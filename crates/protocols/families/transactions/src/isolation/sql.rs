@@ -44,6 +44,17 @@ pub(super) fn sql(statement: &Statement, schema: &Schema) -> String {
     }
 }
 
+/// Returns a statement as both databases accept it: an upsert is the `INSERT` or the `UPDATE` that it amounts to.
+pub(super) fn portable_sql(statement: &Statement, schema: &Schema, is_new: bool) -> String {
+    let Schema { table, key, value, .. } = schema;
+    match statement.inserts() {
+        [row, ..] if row.is_upsert && is_new => sql(statement, schema).replacen("UPSERT", "INSERT", 1),
+        [row] if row.is_upsert => format!("UPDATE {table} SET {value}={} WHERE {key}={}", row.value, row.key.literal()),
+        [row, ..] if row.is_upsert => statement.to_string(),
+        _ => sql(statement, schema),
+    }
+}
+
 fn scan_sql(scan: &Scan, schema: &Schema) -> String {
     let Schema { table, key, value, .. } = schema;
     let rows = where_clause(&scan.filter, schema);

@@ -48,6 +48,8 @@ pub(super) struct Row {
     pub(super) writer: TxnId,
     /// Whether a repeatable-read transaction has written the value that another one had already given it.
     pub(super) is_rewritten: bool,
+    /// Whether the statement has only created rows.
+    pub(super) is_new: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -112,10 +114,11 @@ fn rows(execution: &Execution) -> Vec<Row> {
         execution.level == Level::RepeatableRead && change.old.is_some_and(is_same)
     };
     let rewritten: Set<Key> = execution.changes.iter().filter(is_rewrite).map(|change| change.key).collect();
+    let is_new = execution.changes.iter().all(|change| change.old.is_none_or(|old| old.value.is_none()));
     let row = |&(key, value): &(Key, i64)| {
         let read = if execution.changes.is_empty() { execution.seen.get(&key) } else { None };
         let writer = read.map_or(execution.txn, |version| version.writer);
-        Row { key, value, writer, is_rewritten: rewritten.contains(&key) }
+        Row { key, value, writer, is_rewritten: rewritten.contains(&key), is_new }
     };
     execution.rows.iter().map(row).collect()
 }

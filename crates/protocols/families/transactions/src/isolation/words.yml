@@ -157,7 +157,7 @@ isolation.diagram.shared: { en: "T%{txn}: %{key} shared", zh: "T%{txn}：%{key} 
 isolation.diagram.exclusive: { en: "T%{txn}: %{key} exclusive", zh: "T%{txn}：%{key} 排他" }
 isolation.diagram.gap: { en: "T%{txn}: gap (%{low}, %{high})", zh: "T%{txn}：间隙 (%{low}, %{high})" }
 isolation.diagram.predicate: { en: "T%{txn}: has read %{keys}", zh: "T%{txn}：已读 %{keys}" }
-isolation.diagram.waits: { en: "needs a lock of T%{txn}", zh: "需要 T%{txn} 的锁" }
+isolation.diagram.waits: { en: "%{waiter} waits for T%{txn}", zh: "%{waiter} 等待 T%{txn}" }
 isolation.diagram.rolled_back: { en: "rolled back", zh: "已回滚" }
 isolation.diagram.waited: { en: "waited", zh: "曾等待" }
 isolation.diagram.writer: { en: "by T%{txn}", zh: "T%{txn} 写入" }
@@ -172,6 +172,7 @@ isolation.diagram.read_write: { en: "T%{txn} misses a write (rw)", zh: "T%{txn} 
 isolation.diagram.versions: { en: "Versions of %{key}", zh: "%{key} 的版本" }
 isolation.diagram.key: { en: "Key %{key}", zh: "键 %{key}" }
 isolation.diagram.initial: { en: "initial", zh: "初始值" }
+isolation.diagram.unanswered: { en: "no response", zh: "无响应" }
 isolation.conflict.overwrites: { en: "%{name} overwrites it with", zh: "%{name} 将其覆盖为" }
 isolation.conflict.dirty_write: { en: "Two open transactions write %{key}", zh: "两个未提交的事务都写入了 %{key}" }
 isolation.conflict.dirty_read: { en: "%{name} reads an uncommitted %{key}", zh: "%{name} 读到了未提交的 %{key}" }

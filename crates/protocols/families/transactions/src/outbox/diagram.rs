@@ -17,6 +17,8 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The width of a view, in digits, below which cards have the least padding.
 const SLIM_WIDTH: u16 = 60;
+/// The number of clients that have an arrow to the service.
+const LINKED_CLIENTS_MAX: usize = 2;
 /// The greatest number of messages that are drawn as their events.
 const PAYLOADS_MAX: usize = 16;
 
@@ -38,7 +40,10 @@ pub(super) fn diagram(world: &World<Outbox>) -> Diagram {
         .stage(BROKER, (0..world.config().partitions).map(|partition| log(world, disk(BROKER), partition)).collect())
         .stage(CONSUMER, vec![rows(CONSUMER_ROWS, disk(CONSUMER)), applied(world, disk(CONSUMER))]);
     let to_broker: &[_] = if has_outbox { &[(DATABASE, RELAY), (RELAY, BROKER)] } else { &[(SERVICE, BROKER)] };
+    let clients = world.process_ids().skip(world.node_count().into()).map(|client| (client, SERVICE));
     let links = [(SERVICE, DATABASE), (BROKER, CONSUMER)].into_iter().chain(to_broker.iter().copied());
+    let links = links
+        .chain(clients.take(LINKED_CLIENTS_MAX).filter(|(id, _)| world.client(*id).is_some_and(|own| own.serial > 0)));
     let payloads = in_flight(world).filter_map(|(flight, message)| {
         Some((flight.id, vec![chip(message.event()?).tag(Text::plain(message.look().name))]))
     });
@@ -69,21 +74,21 @@ pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<
             let event = findings.last_lost?;
             let is_discarded = world.monitor().is_discarded(event);
             let (key, lost) = if is_discarded {
-                ("outbox.violation.discarded", worded(AT_CONSUMER, "outbox.conflict.unapplied"))
+                ("outbox.violation.discarded", worded(AT_CONSUMER, "outbox.conflict.unapplied").shown_by(CONSUMER))
             } else {
-                ("outbox.violation.lost", worded(AT_BROKER, "outbox.conflict.unpublished"))
+                ("outbox.violation.lost", worded(AT_BROKER, "outbox.conflict.unpublished").shown_by(BROKER))
             };
             let alert = Alert::new(event_text(key, event)).contrasting([anchor(DATABASE_ROWS, event, 0)]);
-            alert.between("outbox.conflict.lost", shown(IN_DATABASE, event), lost)
+            alert.despite("outbox.conflict.lost", shown(IN_DATABASE, event), lost)
         }
         properties::NO_PHANTOM_EVENT => {
             let event = findings.last_phantom?;
             Alert::new(event_text("outbox.violation.phantom", event))
                 .marking([LOG, APPLIED].map(|line| anchor(line, event, 0)))
-                .between(
+                .despite(
                     "outbox.conflict.phantom",
-                    worded(IN_DATABASE, "outbox.conflict.uncommitted"),
-                    shown(AT_BROKER, event),
+                    worded(IN_DATABASE, "outbox.conflict.uncommitted").shown_by(DATABASE),
+                    shown(AT_BROKER, event).shown_by(BROKER),
                 )
         }
         properties::APPLIED_ONCE => {
@@ -94,7 +99,7 @@ pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<
                 .between(
                     "outbox.conflict.reapplied",
                     worded("outbox.conflict.committed", "conflict.once"),
-                    worded("outbox.conflict.applied", "conflict.twice"),
+                    worded("outbox.conflict.applied", "conflict.twice").shown_by(CONSUMER),
                 )
         }
         _ => {
@@ -175,7 +180,17 @@ fn log(world: &World<Outbox>, disk: &Durable, partition: u32) -> PipelineLine {
         1 => Text::key("outbox.line.log"),
         _ => Text::key("outbox.line.partition").with("number", number(partition)),
     };
-    Tail::of_log(disk.partitions.get(&partition).map_or(&Chunks::default(), |own| &own.log)).line(LOG, heading.into())
+    let tail = Tail::of_log(disk.partitions.get(&partition).map_or(&Chunks::default(), |own| &own.log));
+    let lost = findings(world)
+        .last_lost
+        .filter(|event| world.config().partitions == 1 && !world.monitor().is_discarded(*event));
+    let lost = lost.filter(|event| !tail.events.contains(event) && tail.omitted == 0);
+    PipelineLine::new(
+        LOG,
+        heading,
+        tail.chips(LOG).chain(lost.map(|event| Chip::plain(event).missing())).collect(),
+        tail.omitted,
+    )
 }
 
 fn applied(world: &World<Outbox>, disk: &Durable) -> PipelineLine {

@@ -83,7 +83,7 @@ pub(super) struct Trace<'a> {
 
 impl<'a> Trace<'a> {
     /// Follows the selected client's last transaction, or else the one that has violated a property, or else the oldest open
-    /// one, or else the one that ended last. Of the last two kinds, it prefers those that change a value.
+    /// one (the newest during a partition), or else the one that ended last. Of the last two kinds, it prefers those that change a value.
     pub(super) fn new(cx: &DiagramContext<'a, Saga>) -> Option<Self> {
         let (mut events, mut requests) = journal(cx);
         let open = &cx.world.disk(COORDINATOR)?.txns;
@@ -91,7 +91,12 @@ impl<'a> Trace<'a> {
             requests.insert(*id, Request { client: txn.client, op: &txn.op, reply: None });
         }
         let is_end = |event: &&Event| matches!(event.kind, Kind::Completed | Kind::RolledBack);
-        let candidates = open.keys().copied().chain(events.iter().rev().filter(is_end).map(|event| event.txn));
+        let mut unfinished: Vec<u32> = open.keys().copied().collect();
+        // The oldest may be stuck for as long as a partition lasts.
+        if !cx.world.network().groups().is_empty() {
+            unfinished.reverse();
+        }
+        let candidates = unfinished.into_iter().chain(events.iter().rev().filter(is_end).map(|event| event.txn));
         let known = candidates.filter_map(|id| Some((id, requests.get(&id)?.op)));
         let usual = known.min_by_key(|(_, op)| !op.actions().iter().any(|action| action.changes()));
         let selected = requests.iter().rfind(|(_, request)| Some(request.client) == cx.selected_client());

@@ -27,7 +27,7 @@ saga.completes: { en: "T%{id} is complete", zh: "T%{id} 已完成" }
 saga.undone: { en: "T%{id} is rolled back", zh: "T%{id} 已回滚" }
 
 # The diagram
-saga.diagram.txn: { en: "T%{id}: %{actions}", zh: "T%{id}：%{actions}" }
+saga.diagram.txn: { en: "for %{client}: %{actions}", zh: "%{client} 的事务：%{actions}" }
 saga.diagram.no_txn: { en: "no transaction yet", zh: "尚无事务" }
 saga.diagram.running: { en: "running", zh: "执行中" }
 saga.diagram.confirming: { en: "confirming", zh: "确认中" }
@@ -46,28 +46,29 @@ saga.diagram.read: { en: "%{client} read %{actions}", zh: "%{client} 读到 %{ac
 saga.diagram.refused: { en: "%{client}: %{actions} ✗", zh: "%{client}：%{actions} ✗" }
 saga.diagram.dirty: { en: "no isolation", zh: "没有隔离" }
 saga.diagram.note.empty: { en: "No transaction has started recently.", zh: "最近没有事务。" }
-saga.diagram.note.starting: { en: "T%{id} has begun, and none of its steps has run yet.", zh: "T%{id} 已开始，尚未执行任何步骤。" }
-saga.diagram.note.visible: { en: "T%{id} is unfinished, but what it has committed at %{nodes} is already visible to other transactions.", zh: "T%{id} 尚未结束，但它在 %{nodes} 上提交的步骤已对其他事务可见。" }
-saga.diagram.note.reserved: { en: "T%{id} has only reserved at %{nodes}. No value changes until every Try has succeeded.", zh: "T%{id} 在 %{nodes} 上只做了预留。所有 Try 成功之前，值不会改变。" }
-saga.diagram.note.confirming: { en: "Every Try of T%{id} has succeeded, so each reservation must now be confirmed.", zh: "T%{id} 的所有 Try 都已成功，每个预留都必须确认。" }
-saga.diagram.note.complete: { en: "Every step of T%{id} has taken effect, and nothing was undone.", zh: "T%{id} 的所有步骤都已生效，没有任何回滚。" }
-saga.diagram.note.undoing: { en: "T%{id} has aborted, but its step at %{nodes} is not undone yet.", zh: "T%{id} 已中止，但它在 %{nodes} 上的步骤尚未撤销。" }
-saga.diagram.note.nothing: { en: "T%{id} aborted before any step took effect, so an undo changes nothing.", zh: "T%{id} 在任何步骤生效之前就已中止，撤销不会改变任何值。" }
-saga.diagram.note.compensated: { en: "T%{id} has aborted. Its step at %{nodes} is compensated, but was visible to others until then.", zh: "T%{id} 已中止。它在 %{nodes} 上的步骤已补偿，但此前一直对其他事务可见。" }
-saga.diagram.note.cancelled: { en: "T%{id} has aborted. Its reservation at %{nodes} is cancelled, and it never changed a value.", zh: "T%{id} 已中止。它在 %{nodes} 上的预留已取消，从未改变任何值。" }
+saga.diagram.note.starting: { en: "The transaction has begun, and none of its steps has run yet.", zh: "该事务已开始，尚未执行任何步骤。" }
+saga.diagram.note.visible: { en: "The transaction is unfinished, but what it has committed at %{nodes} is already visible to other transactions.", zh: "该事务尚未结束，但它在 %{nodes} 上提交的步骤已对其他事务可见。" }
+saga.diagram.note.reserved: { en: "The transaction has only reserved at %{nodes}. No value changes until every Try has succeeded.", zh: "该事务在 %{nodes} 上只做了预留。所有 Try 成功之前，值不会改变。" }
+saga.diagram.note.confirming: { en: "Every Try of the transaction has succeeded, so each reservation must now be confirmed.", zh: "该事务的所有 Try 都已成功，每个预留都必须确认。" }
+saga.diagram.note.complete: { en: "Every step of the transaction has taken effect, and nothing was undone.", zh: "该事务的所有步骤都已生效，没有任何回滚。" }
+saga.diagram.note.undoing: { en: "The transaction has aborted, but its step at %{nodes} is not undone yet.", zh: "该事务已中止，但它在 %{nodes} 上的步骤尚未撤销。" }
+saga.diagram.note.nothing: { en: "The transaction aborted before any step took effect, so an undo changes nothing.", zh: "该事务在任何步骤生效之前就已中止，撤销不会改变任何值。" }
+saga.diagram.note.compensated: { en: "The transaction has aborted. Its step at %{nodes} is compensated, but was visible to others until then.", zh: "该事务已中止。它在 %{nodes} 上的步骤已补偿，但此前一直对其他事务可见。" }
+saga.diagram.note.cancelled: { en: "The transaction has aborted. Its reservation at %{nodes} is cancelled, and it never changed a value.", zh: "该事务已中止。它在 %{nodes} 上的预留已取消，从未改变任何值。" }
 saga.diagram.succeeded: { en: "ok", zh: "成功" }
 saga.diagram.rejected: { en: "rejected", zh: "被拒绝" }
 saga.diagram.undo_failed: { en: "undo failed", zh: "回滚失败" }
-saga.diagram.overdrawn: { en: "T%{id} debited more than the balance at %{node}.", zh: "T%{id} 在 %{node} 上的扣款超过了余额。" }
-saga.diagram.not_once: { en: "T%{id} committed, but its step at %{node} did not take effect exactly once.", zh: "T%{id} 已提交，但它在 %{node} 上的步骤并非恰好生效一次。" }
-saga.diagram.not_undone: { en: "T%{id} was rolled back, but its step at %{node} was not undone.", zh: "T%{id} 已回滚，但它在 %{node} 上的步骤没有撤销。" }
-saga.diagram.wrong_values: { en: "after a step of T%{id}, %{node}'s values are not those that the steps in effect produce.", zh: "执行 T%{id} 的步骤之后，%{node} 的值与已生效步骤应得的结果不符。" }
-saga.diagram.stray: { en: "%{node} executed a step of T%{id} after T%{id} had ended.", zh: "T%{id} 结束之后，%{node} 仍执行了它的步骤。" }
+saga.diagram.overdrawn: { en: "the transaction debited more than the balance at %{node}.", zh: "该事务在 %{node} 上的扣款超过了余额。" }
+saga.diagram.not_once: { en: "the transaction committed, but its step at %{node} did not take effect exactly once.", zh: "该事务已提交，但它在 %{node} 上的步骤并非恰好生效一次。" }
+saga.diagram.not_undone: { en: "the transaction was rolled back, but its step at %{node} was not undone.", zh: "该事务已回滚，但它在 %{node} 上的步骤没有撤销。" }
+saga.diagram.wrong_values: { en: "after a step of the transaction, %{node}'s values are not those that the steps in effect produce.", zh: "执行该事务的步骤之后，%{node} 的值与已生效步骤应得的结果不符。" }
+saga.diagram.stray: { en: "%{node} executed a step of the transaction after it had ended.", zh: "该事务结束之后，%{node} 仍执行了它的步骤。" }
 saga.diagram.used: { en: "%{client}: %{actions}", zh: "%{client}：%{actions}" }
-saga.conflict.partial: { en: "T%{id} is neither all nor nothing", zh: "T%{id} 既非全部生效，也非全部撤销" }
-saga.conflict.txn: { en: "T%{id} is", zh: "T%{id}" }
+saga.diagram.unanswered: { en: "no response", zh: "无响应" }
+saga.conflict.partial: { en: "The transaction is neither all nor nothing", zh: "该事务既非全部生效，也非全部撤销" }
+saga.conflict.txn: { en: "the transaction is", zh: "该事务" }
 saga.conflict.step: { en: "its step at %{node} is", zh: "它在 %{node} 上的步骤" }
-saga.conflict.overdrawn: { en: "T%{id} overdraws an account", zh: "T%{id} 使账户透支" }
+saga.conflict.overdrawn: { en: "The transaction overdraws an account", zh: "该事务使账户透支" }
 saga.conflict.least: { en: "the least balance allowed", zh: "允许的最低余额" }
 saga.conflict.not_once: { en: "not applied once", zh: "未恰好生效一次" }
 saga.conflict.not_undone: { en: "still in effect", zh: "仍然生效" }
@@ -188,7 +189,7 @@ saga.seen-and-undone.say.end: { en: "y is 0 again. c2 has read a value from a tr
 saga.forward-and-back.title: { en: "Steps and compensations", zh: "步骤与补偿" }
 saga.forward-and-back.summary: { en: "An introduction: the third step fails, so the first two are compensated, but a reader has already seen one.", zh: "入门：第三步失败，前两步被补偿，但其中一步已被读到。" }
 saga.forward-and-back.hint: { en: "In Parameters, switch to TCC and choose “Apply from the start”. What does c2 read?", zh: "在“参数”中改用 TCC，并从头运行。c2 读到了什么？" }
-saga.forward-and-back.say.problem: { en: "Transaction T1 pays 3 to x and 2 to y, out of z. To hold no locks across nodes, a saga runs one step at a time.", zh: "事务 T1 从 z 向 x 支付 3、向 y 支付 2。为了不同时锁住多个节点，saga 每次只执行一步。" }
+saga.forward-and-back.say.problem: { en: "A transaction pays 3 to x and 2 to y, out of z. To hold no locks across nodes, a saga runs one step at a time.", zh: "一个事务从 z 向 x 支付 3、向 y 支付 2。为了不同时锁住多个节点，saga 每次只执行一步。" }
 saga.forward-and-back.say.first: { en: "Each step commits on its own. x is already 3, although the later steps may still fail.", zh: "每一步都单独提交。x 已经是 3，而后面的步骤仍可能失败。" }
 saga.forward-and-back.say.read: { en: "rm2 commits too. Meanwhile c2 reads x through tm, and since nothing is locked, rm1 returns the 3 of the unfinished payment.", zh: "rm2 也提交了。其间 c2 通过 tm 读取 x；由于没有锁，rm1 返回了这笔未完成的付款写入的 3。" }
 saga.forward-and-back.say.rejected: { en: "z is 0 and cannot pay 5, so rm3 rejects the last step.", zh: "z 是 0，付不出 5，因此 rm3 拒绝了最后一步。" }

@@ -33,6 +33,9 @@ const PAIR: u16 = 3;
 /// The tones of an uncertainty interval, and of a commit timestamp and the wait for it.
 pub(super) const CLOCK: Tone = Tone::Epoch(1);
 const COMMIT: Tone = Tone::Warning;
+/// The keys of two leases that overlap, and of their names.
+const OLD_LEASE: &str = "spanner.diagram.old_lease";
+const NEW_LEASE: &str = "spanner.diagram.new_lease";
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
     let history = History::new(cx);
@@ -57,20 +60,20 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
         ),
         properties::ATOMICITY => alert("spanner.violation.atomicity").between(
             "spanner.conflict.atomicity",
-            worded("spanner.conflict.one_shard", "transaction.badge.committed"),
-            worded("spanner.conflict.other_shard", "transaction.badge.aborted"),
+            worded("spanner.conflict.one_shard", "figure.committed"),
+            worded("spanner.conflict.other_shard", "spanner.conflict.aborted"),
         ),
-        properties::DISJOINT_LEASES => alert("spanner.violation.lease").between(
+        properties::DISJOINT_LEASES => alert("spanner.violation.lease").despite(
             "spanner.conflict.lease",
-            stated("spanner.conflict.lease_ends", "second"),
-            stated("spanner.conflict.lease_begins", "first"),
+            stated("spanner.conflict.lease_ends", "second").shown_by(OLD_LEASE),
+            stated("spanner.conflict.lease_begins", "first").shown_by(NEW_LEASE),
         ),
-        properties::TRUE_TIME => alert("spanner.violation.clock").between(
+        properties::TRUE_TIME => alert("spanner.violation.clock").despite(
             "spanner.conflict.clock",
             fact("spanner.diagram.true_time", Arg::Time(violation.time)),
             missed_bound(violation.time, first..second),
         ),
-        _ => alert("spanner.violation.read").not_increasing(
+        _ => alert("spanner.violation.read").despite(
             "spanner.conflict.read",
             stated("spanner.conflict.version", "second"),
             stated("spanner.conflict.missed", "first"),
@@ -88,7 +91,7 @@ fn missed_bound(time: Time, interval: Range<Time>) -> Fact {
     if bound.abs_diff(time) < MS / 10 { worded(heading, nearly) } else { fact(heading, Arg::Time(bound)) }
 }
 
-/// Draws the first client above the servers, and the other clients and the time master below them.
+/// Draws the time master and the first client above the servers, and the other clients below them.
 fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
     let world = cx.world;
     let layout = world.config().layout;
@@ -99,16 +102,30 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
             && (world.node_count() <= ROOMY_NODES_MAX || layout.first(layout.shard_of(id)) == id)
     };
     let mut above = None;
-    for id in cx.clients().take(1).chain(servers()).chain(cx.clients().take(CLIENTS_MAX).skip(1)).chain([MASTER]) {
+    let upper = [MASTER].into_iter().chain(cx.clients().take(1));
+    for id in upper.chain(servers()).chain(cx.clients().take(CLIENTS_MAX).skip(1)) {
         let lane = axis.lanes.card_lane(id);
-        if !above.replace(id).is_some_and(has_room) && (world.node_count() > PAIR || id == MASTER) {
+        let is_first_client = cx.clients().next() == Some(id);
+        if !above.replace(id).is_some_and(has_room) && (world.node_count() > PAIR || is_first_client) {
             axis.lanes.close_up(lane);
         }
     }
+    let overlap = cx.violation().filter(|violation| violation.property == properties::DISJOINT_LEASES);
     for id in servers() {
         let Some((lane, node)) = axis.lanes.lane_of(id).zip(world.node(id)) else { continue };
+        if let Some(violation) = overlap.filter(|violation| violation.nodes.contains(&id)) {
+            draw_overlap(&mut axis, world, lane, violation.time);
+            continue;
+        }
         if let Some(chip) = state(world, node) {
             axis.lanes.state((lane, history.now), chip);
+        } else if leader(world, node.shard).is_none() && node.durable.lease_vote > node.now.earliest {
+            let vote = Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote));
+            axis.lanes.labelled_span(
+                lane,
+                history.now..node.durable.lease_vote.max(history.now),
+                vote.tone(COMMIT).dashed(),
+            );
         } else {
             draw_versions(&mut axis, lane, node);
         }
@@ -149,7 +166,8 @@ fn trail(world: &World<Spanner>, step: &PastStep<'_>) -> Option<Stroke> {
     let ends = [step.record.peer, step.record.actor];
     let [from, to] = ends.map(|id| world.config().layout.shard_of(id));
     let is_news = from != to || step.record.has_notes() || step.record.kind == StepKind::Lose;
-    let is_idle = world.monitor().statistics.0.phases.is_empty();
+    let is_idle = world.monitor().statistics.0.phases.is_empty()
+        && world.violations().iter().all(|own| own.property == properties::TRUE_TIME);
     let is_shown = if ends.contains(&MASTER) { is_idle && world.node_count() <= ROOMY_NODES_MAX } else { is_news };
     is_shown.then_some(Stroke::FAINT)
 }
@@ -198,15 +216,20 @@ fn state(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     let locks = node.leader.iter().flat_map(|leader| leader.locks.iter());
     let holders: Vec<ProcessId> =
         locks.filter(|(_, holder)| !holder.held.is_empty()).map(|(txn, _)| txn.client).collect();
-    if !holders.is_empty() && !is_waiting(node) {
-        let text = Text::key("spanner.diagram.locked").with("clients", names(world, &holders));
-        return Some(Chip::new(text).tone(Tone::Client));
-    }
-    let has_voted = leader(world, node.shard).is_none() && node.durable.lease_vote > node.now.earliest;
-    has_voted.then(|| Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote)))
+    let text = Text::key("spanner.diagram.locked").with("clients", names(world, &holders));
+    (!holders.is_empty() && !is_waiting(node)).then(|| Chip::new(text).tone(Tone::Client))
 }
 
-/// Draws the last two versions of the key that was written last, each from its timestamp on.
+/// Draws what is left of a shard's old lease from the time at which a new one begins.
+fn draw_overlap(axis: &mut TimeAxis, world: &World<Spanner>, lane: usize, time: Time) {
+    let Some((_, [_, old_end])) = world.monitor().evidence.0.get(&properties::DISJOINT_LEASES) else { return };
+    let chip = |key, tone| Chip::new(Text::key(key)).tone(tone).solid().key(key);
+    axis.lanes.state((lane, time), chip(NEW_LEASE, Tone::Bad));
+    axis.lanes.bar(lane, time..time.max(*old_end), chip(OLD_LEASE, Tone::Good));
+}
+
+/// Draws the last two versions of the key that was written last, each from its timestamp on, unless it was replaced
+/// before the visible time.
 fn draw_versions(axis: &mut TimeAxis, lane: usize, node: &Node) {
     let versions = &node.store.versions;
     let Some(&key) = versions.0.keys().max_by_key(|key| versions.latest(**key).timestamp) else { return };
@@ -214,6 +237,9 @@ fn draw_versions(axis: &mut TimeAxis, lane: usize, node: &Node) {
         let arrow = if version.timestamp < axis.window.start { "← " } else { "" };
         let chip = Chip::plain(format!("{arrow}{}", version_text(key, version))).tone(Tone::Good);
         axis.lanes.state((lane, version.timestamp), fill(chip).key(format!("version/{lane}/{}", version.timestamp)));
+        if version.timestamp < axis.window.start {
+            break;
+        }
     }
 }
 
@@ -226,7 +252,7 @@ fn draw_clock(axis: &mut TimeAxis, world: &World<Spanner>, now: Time, id: Proces
     let uncertainty = Text::plain(format!("±{}", stamp(interval.uncertainty())));
     let chip = Chip::new(Text::key("spanner.diagram.clock")).or_shorter(uncertainty).tone(tone).tinted();
     axis.lanes.bar(lane, interval.earliest..interval.latest, if is_active { chip.strong() } else { chip });
-    if is_active && interval.uncertainty() >= NAMED_UNCERTAINTY_MIN {
+    if is_active && interval.uncertainty() >= NAMED_UNCERTAINTY_MIN && world.network().groups().is_empty() {
         label_interval(&mut axis.lanes, lane, interval, tone);
     }
 }

@@ -163,6 +163,8 @@ spanner.diagram.read_at: { en: "read at %{time}", zh: "读时间戳 %{time}" }
 spanner.diagram.clock: { en: "clock", zh: "时钟" }
 spanner.diagram.seconds: { en: "%{count} s", zh: "%{count} 秒" }
 spanner.diagram.unsafe: { en: "read waits: safe only up to %{time}", zh: "读在等待：安全时间只到 %{time}" }
+spanner.diagram.old_lease: { en: "rest of the old lease", zh: "旧租约的剩余时间" }
+spanner.diagram.new_lease: { en: "new lease", zh: "新租约" }
 spanner.conflict.order: { en: "A later transaction has an earlier timestamp", zh: "较晚的事务得到了较早的时间戳" }
 spanner.conflict.committed: { en: "an earlier commit has", zh: "先前的提交" }
 spanner.conflict.timestamp: { en: "then %{subject} gets", zh: "之后 %{subject} 得到" }
@@ -180,6 +182,7 @@ spanner.conflict.version: { en: "%{subject} has a version at", zh: "%{subject} �
 spanner.conflict.missed: { en: "missed by the read at", zh: "错过它的读取位于" }
 spanner.conflict.later: { en: "slightly later", zh: "稍晚" }
 spanner.conflict.earlier: { en: "slightly earlier", zh: "稍早" }
+spanner.conflict.aborted: { en: "aborted", zh: "已中止" }
 
 # Commit wait
 spanner.commit-wait.title: { en: "Commit wait", zh: "提交等待" }

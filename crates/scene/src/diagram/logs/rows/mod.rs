@@ -284,6 +284,7 @@ impl<'a> Rows<'a> {
         let detours = self.detours(canvas, area);
         let requests =
             if self.sides.is_divided() { Vec::new() } else { requests::paint(canvas, self.logs, &slots, detours) };
+        let last = self.sides.all.iter().flat_map(|side| &side.logs).next().and_then(|log| log.entries.last());
         let hubs = |emphasis| canvas.sizing.scene.cards.iter().filter(move |card| card.emphasis == emphasis);
         canvas.routing.columns = Some(Columns {
             rows: self.logs.logs.iter().map(|log| log.id).collect(),
@@ -294,6 +295,7 @@ impl<'a> Rows<'a> {
             boundaries,
             detours,
             requests,
+            next_index: last.map_or(self.logs.first_index, |entry| entry.index + 1),
         });
         let tallest = if self.is_wide { height::TALL } else { height::ROW };
         canvas.routing.token_height = Some((self.gap - space::XL).clamp(height::LINE, tallest));
@@ -316,8 +318,12 @@ impl<'a> Rows<'a> {
     fn detours(&self, canvas: &Canvas<'_>, area: Rect) -> Detours {
         let first = self.sides.all.iter().flat_map(|side| &side.logs).find_map(|log| canvas.card(log.id));
         let clients = canvas.sizing.scene.clients.iter().filter_map(|client| canvas.card(client.id));
+        let first = first.unwrap_or(area);
+        let lowest = clients.clone().map(Rect::bottom).fold(0.0, f64::max);
+        let tops = canvas.sizing.scene.cards.iter().filter_map(|card| Some(canvas.card(card.id)?.top()));
         Detours {
-            first: first.unwrap_or(area),
+            first,
+            top: tops.filter(|top| *top > lowest).fold(first.top(), f64::min),
             margin: area.left() - self.margin,
             last_pill: clients.map(Rect::right).fold(0.0, f64::max),
             view_right: canvas.view().right(),

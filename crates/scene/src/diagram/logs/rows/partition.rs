@@ -15,6 +15,9 @@ impl Rows<'_> {
         let margin = (self.divider() / 2.0 - space::L).min(canvas.view().right() - area.right());
         let areas = sides.iter().map(|own| own.expanded(margin)).collect();
         let across = area.with_left(area.left() - self.margin).expanded(SIDE_DETOUR + space::L).clipped(canvas.view());
+        // The messages of clients that reach every side go around the end of the line.
+        let is_open = canvas.sizing.scene.clients.iter().all(|client| self.sides.open.contains(&client.id));
+        let across = if is_open { across.with_right(area.right()) } else { across };
         let line = |pair: &[Rect]| Rect {
             centre: Point { y: pair[0].bottom().midpoint(pair[1].top()), ..across.centre },
             height: 0.0,

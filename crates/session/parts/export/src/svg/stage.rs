@@ -161,11 +161,22 @@ impl Snapshot {
         wording: &Wording<'_>,
     ) -> MessageLayer {
         let step = self.step(wording);
-        let mut cx = MessageContext::new(&figure.layout, &figure.drawing, wording.sentence).at_step(&step);
-        cx.paused_at = (!self.is_moving).then_some(self.now);
-        cx.partition = &partition.lines;
+        let mut cx = self.message_context(partition, &step, figure, wording);
         cx.overlay = label;
         MessageLayer::new(&self.messages, &cx)
+    }
+
+    fn message_context<'a>(
+        &self,
+        partition: &'a Partition,
+        step: &'a Step,
+        figure: &'a Figure,
+        wording: &Wording<'a>,
+    ) -> MessageContext<'a> {
+        let mut cx = MessageContext::new(&figure.layout, &figure.drawing, wording.sentence).at_step(step);
+        cx.paused_at = (!self.is_moving).then_some(self.now);
+        cx.partition = &partition.lines;
+        cx
     }
 
     /// Renders the snapshot, with its time below the viewport. Everything is where the page shows it.
@@ -220,8 +231,12 @@ impl Snapshot {
         }
         let mut label = figure::Drawing::default();
         if !scene.groups.is_empty() {
-            label =
-                figure::Drawing::of_partition_label(&drawing.translate_key("picture.partition"), &partition, figure);
+            let word = drawing.translate_key("picture.partition");
+            let step = self.step(drawing.wording);
+            let cx = self.message_context(&partition, &step, figure, drawing.wording);
+            // In an animation, the label stays in place.
+            let obstacles = if self.is_moving { Vec::new() } else { MessageLayer::obstacles(&self.messages, &cx) };
+            label = figure::Drawing::of_partition_label_avoiding(&word, &partition, figure, &obstacles);
         }
         let covered = label.items.first().map(|item| item.bounds.scaled(label.scale));
         let messages = self.messages_across(&partition, covered, figure, drawing.wording);

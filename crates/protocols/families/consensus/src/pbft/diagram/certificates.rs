@@ -19,6 +19,7 @@ impl Focus<'_> {
             let votes = [Column::Prepare, Column::Commit].map(|column| self.votes(id, log, column));
             let others = [self.carried(id, log), self.checkpoint(id, log), self.state(id, log)];
             events.extend(self.request(id, log).or_else(|| self.forgery(id)));
+            events.extend(self.askers(id).and_then(|askers| self.seats(id, Column::ViewChange, askers, Tone::Neutral)));
             events.extend(votes.into_iter().chain(others).flatten());
         }
         let voters = self.view_changes().map(|(id, _)| *id).collect();

@@ -79,7 +79,13 @@ impl Focus<'_> {
             }
         }
         let is_early = |flight| Column::of_flight(flight) == Some(Column::Commit) && self.commits_early(flight.from);
-        let receding = self.world.flights().filter(|flight| !self.is_about(flight) || is_early(flight));
+        let has_no_seat = |flight: &Flight| {
+            Column::of_flight(flight) == Some(Column::ViewChange)
+                && flight.to != self.primary()
+                && self.askers(flight.to).is_none()
+        };
+        let receding =
+            self.world.flights().filter(|flight| !self.is_about(flight) || is_early(flight) || has_no_seat(flight));
         receding.map(|flight| flight.id).collect()
     }
 
@@ -141,7 +147,7 @@ impl Focus<'_> {
         }
     }
 
-    /// Of the view changes, only those to the new primary leave a trail.
+    /// Of the view changes, only those that fill seats leave a trail.
     fn add_view_change(&self, trails: &mut Vec<LaneMessage>) {
         let primary = self.primary();
         for (id, change) in self.view_changes().filter(|(id, _)| **id != primary) {
@@ -149,6 +155,8 @@ impl Focus<'_> {
             trails.extend(self.arrow(Column::ViewChange, *id, primary, stroke));
         }
         for id in nodes(self.world).filter(|id| *id != primary) {
+            let askers = self.askers(id).unwrap_or_default().without(id);
+            trails.extend(askers.nodes().filter_map(|from| self.arrow(Column::ViewChange, from, id, Stroke::FAINT)));
             let Some(start) = self.new_view(id) else { continue };
             let stroke = Stroke::thin(message_tone(&Message::NewView(start.clone())));
             trails.extend(self.arrow(Column::NewView, primary, id, stroke));
@@ -161,6 +169,10 @@ impl Focus<'_> {
         let stroke = Stroke::thin(Tone::Client);
         trails.extend(self.reached().nodes().filter_map(|id| self.arrow(Column::Request, client, id, stroke)));
         for (id, reply) in state.replies() {
+            // A reply from an earlier view keeps its seat, but did not follow these phases.
+            if self.position(Column::NewView).is_some() && self.new_view(*id).is_none() {
+                continue;
+            }
             let reply = reply.get::<Reply>();
             if self.is_wrong(reply) {
                 let arrow = self.arrow(Column::Reply, *id, client, Stroke::thick(Tone::Bad));

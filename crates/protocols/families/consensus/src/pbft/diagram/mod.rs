@@ -83,7 +83,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
     let is_shared = cx.clients().count() > CLIENT_LANES;
     let cards = focus.lanes.iter().skip(usize::from(is_shared)).flatten().copied();
     let mut lanes = SpaceTime::new(cards, focus.present(), focus.columns.len() as u64);
-    focus.columns.iter().for_each(|column| lanes.phase(focus.heading(*column), column.weight()));
+    for column in focus.columns {
+        // A view that has not begun needs room only for its heading.
+        let is_awaited = *column == Column::NewView && focus.columns.last() == Some(column);
+        lanes.phase(focus.heading(*column), column.weight() / if is_awaited { 3 } else { 1 });
+    }
     focus.events().into_iter().for_each(|event| lanes.event(event));
     focus.trails(cx).into_iter().for_each(|trail| lanes.message(trail));
     let receding = focus.add_flights(&mut lanes);
@@ -129,7 +133,16 @@ impl<'a> Focus<'a> {
         let rounds = || world.monitor().traffic.0.rounds.values().filter(|round| round.proposal.view == view);
         let waiting = cx.clients().find(is_waiting);
         let open = rounds().find(|round| client_of(round).as_ref().is_some_and(is_waiting));
-        let round = if waiting.is_some() { open } else { rounds().next_back() };
+        let evidence = cx.violation().and_then(|violation| world.monitor().evidence.0.get(&violation.property));
+        let is_evidence = |round: &&Round| match evidence {
+            Some(Evidence::WrongResult { client, .. }) => client_of(round) == Some(*client),
+            Some(Evidence::Conflict([_, (_, own)]) | Evidence::Unrequested(_, own)) => {
+                own.sequence == round.proposal.sequence
+            }
+            _ => false,
+        };
+        let usual = if waiting.is_some() { open } else { rounds().next_back() };
+        let round = rounds().rfind(is_evidence).filter(|_| selected.is_none()).or(usual);
         let client = round.map_or(waiting, client_of);
         let invoked = || cx.operations().find(|operation| Some(operation.client) == client).map(|own| own.invoked_at);
         let since = round.map(|round| round.since).or_else(invoked).unwrap_or(Time::MAX);
@@ -152,6 +165,8 @@ impl<'a> Focus<'a> {
             || self.world.flights().any(|flight| Column::of_flight(flight) == Some(PrePrepare));
         if waiting.is_none() && self.round.is_some() && self.sequence() <= stable {
             &[Checkpoint, Fetch, State]
+        } else if self.view > latest_view(self.world) {
+            &[ViewChange, NewView]
         } else if starts_view {
             &[ViewChange, NewView, Prepare, Commit, Reply]
         } else if is_ordered || self.reached().without(self.primary()).is_empty() {
@@ -234,6 +249,14 @@ impl<'a> Focus<'a> {
         all.into_iter().flatten().filter(|(_, change)| change.view == self.view)
     }
 
+    /// Returns who has asked a replica for the view, while the view's primary is not there to collect those requests.
+    fn askers(&self, id: ProcessId) -> Option<NodeSet> {
+        let is_stuck = self.world.node(self.primary()).is_none() || !self.world.network().groups().is_empty();
+        let replica = self.world.node(id).filter(|_| is_stuck && id != self.primary())?;
+        let askers = replica.view_changes.iter().filter(|(_, change)| change.view == self.view);
+        (self.view > latest_view(self.world)).then(|| askers.map(|(from, _)| *from).collect())
+    }
+
     fn note(&self) -> Text {
         let world = self.world;
         let count = world.node_count();
@@ -256,18 +279,15 @@ fn reply_text(reply: &Reply) -> Text {
 }
 
 pub(super) fn alert(evidence: &Evidence) -> Alert {
-    const CHECKPOINT: &str = "pbft.conflict.checkpoint";
-    const COMPUTED: &str = "pbft.conflict.computed";
-    const ONE_STATE: &str = "pbft.conflict.one_state";
-    const OTHER_STATE: &str = "pbft.conflict.other_state";
-    const ADOPTED: &str = "pbft.conflict.adopted";
     let accepted = |id, proposal: Proposal| {
         let side = fact("pbft.conflict.accepted", nested(request_text(proposal.request)));
-        side.at(id).with("view", number(proposal.view))
+        side.at(id).shown_by(Entry::key(id, proposal.sequence)).with("view", number(proposal.view))
     };
-    let wrong_state = |key, id, sequence| {
-        let alert = Alert::new(node_text(key, id).with("sequence", number(sequence)));
-        alert.between(CHECKPOINT, worded(COMPUTED, ONE_STATE), worded(ADOPTED, OTHER_STATE))
+    let about_state = |key, id, sequence| {
+        Alert::new(node_text(key, id).with("sequence", number(sequence))).marking([format!("state/{}", id.0)])
+    };
+    let digest = |heading, digest: u64| {
+        worded(heading, "pbft.conflict.digest").with("digest", Arg::Plain(format!("{:04x}", digest & 0xffff)))
     };
     match evidence {
         &Evidence::Conflict([(one, first), (other, second)]) => {
@@ -290,13 +310,30 @@ pub(super) fn alert(evidence: &Evidence) -> Alert {
                     accepted(id, proposal),
                 )
         }
-        &Evidence::WrongState(id, sequence) => wrong_state("pbft.violation.state", id, sequence),
-        &Evidence::ForgedCheckpoint(id, sequence) => wrong_state("pbft.violation.checkpoint", id, sequence),
-        &Evidence::SecondNewView(id, view) => {
-            Alert::new(node_text("pbft.violation.new_view", id).with("view", number(view))).between(
+        &Evidence::WrongState(id, sequence, [due, own]) => about_state("pbft.violation.state", id, sequence).between(
+            "pbft.conflict.checkpoint",
+            digest("pbft.conflict.computed", due),
+            digest("pbft.conflict.adopted", own),
+        ),
+        &Evidence::ForgedCheckpoint(id, forged) => about_state("pbft.violation.checkpoint", id, forged.sequence)
+            .despite(
+                "pbft.conflict.checkpoint",
+                worded("pbft.conflict.computed", "pbft.conflict.no_such_state"),
+                digest("pbft.conflict.adopted", forged.digest),
+            ),
+        Evidence::SecondNewView(id, [first, second]) => {
+            let common =
+                first.pre_prepares.iter().zip(&second.pre_prepares).take_while(|(one, other)| one == other).count();
+            let side = |heading, start: &NewView| match start.pre_prepares.get(common) {
+                Some(proposal) => worded(heading, "pbft.conflict.assigned")
+                    .with("sequence", number(proposal.sequence))
+                    .with("request", nested(request_text(proposal.request))),
+                None => worded(heading, "pbft.conflict.unassigned"),
+            };
+            Alert::new(node_text("pbft.violation.new_view", *id).with("view", number(first.view))).between(
                 "pbft.conflict.new_view",
-                worded("conflict.first", "pbft.conflict.some_pre_prepares"),
-                worded("conflict.later", "pbft.conflict.other_pre_prepares"),
+                side("conflict.first", first),
+                side("conflict.later", second),
             )
         }
         Evidence::WrongResult { client, accepted, executed } => {

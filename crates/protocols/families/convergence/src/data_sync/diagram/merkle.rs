@@ -200,10 +200,20 @@ impl Drawing<'_> {
         };
         let entry = entry_tile(self.id, self.table, index, highlight);
         tree.caption(match highlight {
-            Some(_) if self.is_stale(index) => entry.dashed(),
+            Some(_) if self.is_stale(index) => self.missing_key(index).unwrap_or(entry.dashed()),
             Some(_) => entry,
             None => entry.bare(),
         })
+    }
+
+    /// Returns the empty place of a key that only the other replica has in an entry.
+    fn missing_key(&self, index: u32) -> Option<Chip> {
+        let own = self.table.entry(index).versions;
+        let entries = self.comparison.pair.iter().filter_map(|id| stored(self.comparison.world.disk(*id)?, index));
+        let mut keys = entries.flat_map(|entry| &entry.versions.0).map(|version| version.key);
+        let key = keys.find(|key| !own.0.is_empty() && own.0.iter().all(|own| own.key != *key))?;
+        let text = Text::key("data-sync.diagram.without").with("key", key.fact().into());
+        Some(Chip::new(text).or_shorter(Text::plain("∅")).missing().key(super::entry_key(self.id, index)))
     }
 
     /// Returns whether the other replica has a version of an entry that this one has not seen.

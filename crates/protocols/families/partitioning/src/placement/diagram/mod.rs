@@ -17,7 +17,7 @@ use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::labels::{named_list, named_text};
 use consistory_protocol_api::blocks::why::{alive, node_text, number};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::internal::conflict::{Contradiction, worded};
+use consistory_protocol_api::internal::conflict::{Contradiction, Fact, worded};
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Label, Table};
@@ -226,8 +226,7 @@ fn chip_key(key: u32) -> String {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Placement>) -> Option<Diagram> {
     let world = cx.world;
-    let views = alive(world).filter_map(|(_, node)| node.store().view.as_ref());
-    let view = views.max_by_key(|view| view.epoch).or(world.config().first.as_ref())?;
+    let view = latest_view(world)?;
     let load = |id| world.node(ProcessId(id)).and_then(Node::server).map_or(0, |own| own.store.keys().count() as u64);
     let change = view.change.0.get_or_init(|| Change::new(world.config(), view));
     let state = State { world, view, change, loads: (0..world.node_count()).map(load).collect() };
@@ -269,10 +268,19 @@ pub(super) fn violation(world: &World<Placement>, violation: &Violation) -> Opti
     let deleted = events.filter_map(|event| if let MonitorEvent::Deleted(key) = event { Some(*key) } else { None });
     let is_unheld = |key: &u32| world.monitor().keys.get(*key as usize).is_some_and(|copies| copies.holders.is_empty());
     let key = deleted.chain(0..world.config().keys).find(is_unheld)?;
+    let owners = latest_view(world)?.owners.0.get(key as usize)?.all.nodes();
     let sentence = node_text("placement.diagram.dropped", id).with("key", Arg::Plain(world.config().key_name(key)));
-    Some(Alert::new(sentence).marking([chip_key(key)]).between(
+    Some(Alert::new(sentence).marking([chip_key(key)]).despite(
         "placement.conflict.dropped",
-        worded("placement.conflict.old_owner", "placement.conflict.gave_up"),
-        worded("placement.conflict.new_owner", "placement.conflict.lacks"),
+        worded("placement.conflict.old_owner", "placement.conflict.gave_up").shown_by(id).tone(Tone::Bad),
+        owners.fold(
+            worded("placement.conflict.new_owner", "placement.conflict.lacks").shown_by(chip_key(key)),
+            Fact::shown_by,
+        ),
     ))
+}
+
+fn latest_view(world: &World<Placement>) -> Option<&View> {
+    let views = alive(world).filter_map(|(_, node)| node.store().view.as_ref());
+    Some(views.max_by_key(|view| view.epoch).or(world.config().first.as_ref())?)
 }

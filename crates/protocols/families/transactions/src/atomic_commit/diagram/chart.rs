@@ -39,6 +39,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             if id.0 < self.world.node_count() {
                 self.draw_states(&mut lanes, id, &past, &|moment| axis.at(moment));
                 self.draw_data(&mut lanes, lane, id, &past, &axis);
+                self.explain_abort(&mut lanes, cx, (lane, id), &past, &axis);
                 // A card's own border is about whichever transaction came last.
                 lanes.border(lane, past.state(id).map_or(Tone::Neutral, State::tone));
             }
@@ -129,6 +130,31 @@ impl<P: CommitDiagram> Focus<'_, P> {
             // Messages to a crashed node end where its label would be.
             let draw = if next.is_some() || state == State::Crashed { Lanes::span } else { Lanes::labelled_span };
             draw(lanes, lane, position(change.at)..position(next.map_or(past.now, |next| next.at)), bar);
+        }
+    }
+
+    /// Names an abort that no message has caused: one after a timeout, or one by forgetting a committed transaction.
+    fn explain_abort(
+        &self,
+        lanes: &mut Lanes,
+        cx: &DiagramContext<'_, P>,
+        (lane, id): (usize, ProcessId),
+        past: &Past,
+        axis: &Axis,
+    ) {
+        let aborted = State::Decided(Outcome::Abort);
+        let label = |key| Chip::from(Text::key(key)).tone(Tone::Bad);
+        if let Some(change) = past.changes_of(id).iter().find(|change| change.state == Some(aborted)) {
+            let mut steps = cx.steps().map(|step| step.record).take_while(|record| record.time >= change.at.time);
+            let last = steps.find(|record| record.time == change.at.time && record.actor == id && record.has_notes());
+            if last.is_some_and(|record| record.kind == StepKind::Timer) {
+                lanes.remark((lane, axis.at(change.at)), label("transaction.diagram.timeout"));
+            }
+        } else if let Some((txn, _, nodes)) = P::judge(self.world.monitor()).split_decision()
+            && Some(txn) == self.txn
+            && nodes.contains(id)
+        {
+            lanes.state((lane, axis.at(past.now)), label("transaction.badge.aborted").strong().key(aborted.key(id)));
         }
     }
 
@@ -281,9 +307,13 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot: Option<Mom
             lanes.carry(transfer.id);
         }
         let Some(kind) = transfer.kind else { continue };
-        let label = label(kind, transfer.origin.state).tone(tone(transfer));
+        let label = label(kind, transfer.origin.state);
         if !labelled.iter().any(|(later, start)| *later == label && *start <= transfer.end) {
-            lanes.label_trail(sent, ended, label.clone());
+            lanes.label_trail(
+                sent,
+                ended,
+                label.clone().tone(if transfer.loss.is_some() { kind.phase.tone() } else { tone(transfer) }),
+            );
             labelled.push((label, transfer.origin.at));
         }
     }

@@ -7,7 +7,7 @@ use crate::atomic_commit::site::CommitProtocol;
 use crate::atomic_commit::view::outcome_tone;
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::why::{names, node_text};
-use consistory_protocol_api::internal::conflict::{Contradiction, stated, worded};
+use consistory_protocol_api::internal::conflict::{Contradiction, Fact, stated, worded};
 use consistory_scene::diagram::Alert;
 use consistory_scene::{Arg, Text, Tone};
 
@@ -21,6 +21,10 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
     let judge = P::judge(world.monitor());
     let list = |nodes: NodeSet| names(world, &nodes.to_vec());
     let states = |nodes: NodeSet, outcome| nodes.nodes().map(move |id| State::Decided(outcome).key(id));
+    let decided_at = |nodes, outcome| {
+        let fact = worded(AT, if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
+        states(nodes, outcome).fold(fact.with("nodes", list(nodes)).tone(outcome_tone(outcome)), Fact::shown_by)
+    };
     match violation.property {
         ATOMICITY => {
             let (txn, committed, aborted) = judge.split_decision()?;
@@ -28,18 +32,18 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
             let alert = Alert::new(sentence.with("committed", list(committed)).with("aborted", list(aborted)));
             Some(alert.marking(states(committed, Outcome::Commit).chain(states(aborted, Outcome::Abort))).between(
                 "transaction.conflict.split",
-                worded(AT, COMMITTED).with("nodes", list(committed)),
-                worded(AT, ABORTED).with("nodes", list(aborted)),
+                decided_at(committed, Outcome::Commit),
+                decided_at(aborted, Outcome::Abort),
             ))
         }
         VALIDITY => {
             let (txn, committed, missing) = judge.invalid_commit()?;
             let sentence = Text::key("transaction.diagram.invalid").with("txn", in_words(txn));
             let alert = Alert::new(sentence.with("committed", list(committed)).with("missing", list(missing)));
-            Some(alert.marking(states(committed, Outcome::Commit)).between(
+            Some(alert.marking(states(committed, Outcome::Commit)).despite(
                 "transaction.conflict.invalid",
                 worded(AT, "transaction.conflict.no_vote").with("nodes", list(missing)).tone(Tone::Bad),
-                worded(AT, COMMITTED).with("nodes", list(committed)).tone(Tone::Good),
+                decided_at(committed, Outcome::Commit),
             ))
         }
         STABLE_DECISION => {
@@ -49,7 +53,9 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
                 Outcome::Commit => ("transaction.diagram.reversed_to_commit", Outcome::Abort),
             };
             let decided = |heading, outcome: Outcome| worded(heading, outcome.word()).tone(outcome_tone(outcome));
-            Some(Alert::new(node_text(key, *violation.nodes.first()?).with("txn", in_words(txn))).between(
+            let id = *violation.nodes.first()?;
+            let alert = Alert::new(node_text(key, id).with("txn", in_words(txn)));
+            Some(alert.contrasting([State::Decided(earlier).key(id)]).marking([State::Decided(later).key(id)]).between(
                 "transaction.conflict.reversed",
                 decided("conflict.first", earlier),
                 decided("conflict.later", later),
@@ -76,7 +82,7 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     let other = Text::key("transaction.diagram.other_of_client").with("client", Arg::Process(txn.client));
     let writer = if writer.client == txn.client { Arg::Text(Box::new(other)) } else { in_words(writer) };
     let sentence = sentence.with("txn", in_words(txn)).with("writer", writer);
-    Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([format!("data/{}", id.0)]).between(
+    Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([format!("data/{}", id.0)]).despite(
         "transaction.conflict.dirty",
         stated("transaction.conflict.written", "writer"),
         stated("transaction.conflict.accessed", "txn"),

@@ -80,7 +80,9 @@ pub(super) fn violation(world: &World<Isolation>, violation: &Violation) -> Opti
     let Evidence { txn, key, values } = *world.monitor().evidence.0.get(&violation.property)?;
     let [old, new] = values.map(|value| Arg::Plain(value_text(value)));
     let sentence = txn_text(sentence, txn).with("key", key.fact().into()).with("name", Arg::Plain(name(txn)));
-    Some(Alert::new(sentence).marking([format!("row/{key}")]).between(subject, fact(earlier, old), fact(later, new)))
+    let [first, second] = values.map(|value| schedule::result_key(world, key, value));
+    let alert = Alert::new(sentence).contrasting(first).marking([second.unwrap_or(format!("row/{key}"))]);
+    Some(alert.between(subject, fact(earlier, old), fact(later, new)))
 }
 
 /// Returns the alert of a cycle of waits or of dependencies, whose edges the schedule draws.

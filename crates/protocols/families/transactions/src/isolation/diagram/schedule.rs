@@ -6,21 +6,24 @@ use crate::isolation::database::Database;
 use crate::isolation::dependencies::{Dependency, Edge};
 use crate::isolation::key::Key;
 use crate::isolation::op::Error;
-use crate::isolation::sql::{message, sql};
+use crate::isolation::sql::{message, portable_sql};
 use crate::isolation::statement::{Action, Statement};
 use crate::isolation::terminals::{Cell, Finding, Line, Outcome, Row, Status, cells};
 use crate::isolation::why::txn_text;
 use crate::isolation::{DATABASE, Isolation, TxnId, properties};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
 use consistory_protocol_api::blocks::cards::count_badge;
+use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Chip, Schedule, ScheduleLine, Stroke};
-use consistory_scene::{Text, Tone};
+use consistory_scene::{Arg, Text, Tone};
 
 /// The number of clients whose statements are shown.
 const COLUMNS_MAX: usize = 4;
 /// The greatest number of rows that a result lists.
 const RESULTS_MAX: usize = 3;
+/// The greatest length of a statement that has no response, in characters.
+const PENDING_LENGTH: usize = 18;
 /// The least number of lines for which there is room.
 const LINES_MIN: usize = 8;
 
@@ -33,6 +36,7 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     if let Some(Finding::Anomaly(property)) = terminals.finding {
         drawn.push(ScheduleLine::error(None, Text::key(properties::ROWS[usize::from(property)].name)));
     }
+    drawn.extend(clients.iter().flat_map(|client| obstacles(cx, *client, &lines)));
     let longest = cx.end().monitor().terminals.0.longest;
     let mut schedule = Schedule::new(longest.max(LINES_MIN) + 1, drawn);
     for client in clients {
@@ -59,6 +63,41 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
         }
     }
     schedule
+}
+
+/// Returns the key of the last result in which a row has a value.
+pub(super) fn result_key(world: &World<Isolation>, key: Key, value: Option<i64>) -> Option<String> {
+    world.monitor().terminals.0.lines.iter().rev().find_map(|line| {
+        let Outcome::Rows(rows) = &line.outcome else { return None };
+        let position = rows.iter().position(|row| row.key == key);
+        let is_evidence = covers(line, key) && position.map(|index| rows[index].value) == value;
+        is_evidence.then_some(numbered_result(line, position.unwrap_or(0))?)
+    })
+}
+
+fn numbered_result(line: &Line, index: usize) -> Option<String> {
+    Some(format!("result/{}/{}/{index}", line.txn, line.number?))
+}
+
+/// Returns the lines that say that a client has lost its transaction with its connection, and what it now waits for in vain.
+fn obstacles(cx: &DiagramContext<'_, Isolation>, client: ProcessId, lines: &[&Line]) -> Vec<ScheduleLine> {
+    let world = cx.world;
+    let last = lines.iter().rfind(|line| line.client == client).map(|line| &line.outcome);
+    let status = world.monitor().terminals.0.clients.get(&client).map(|terminal| terminal.status);
+    let mut drawn = Vec::new();
+    if status == Some(Status::Aborted(Some(Error::Disconnected))) && !matches!(last, Some(Outcome::Error(_))) {
+        drawn.push(ScheduleLine::error(Some(client), Text::key(Error::Disconnected.words()[0])));
+    }
+    let is_cut_off = world.node(DATABASE).is_none() || !world.network().can_reach(client, DATABASE);
+    let pending = cx.operations().find(|operation| operation.client == client).filter(|own| own.ended_at.is_none());
+    if let Some(operation) = pending.filter(|_| (is_cut_off || !drawn.is_empty()) && last != Some(&Outcome::Waits)) {
+        let state = Chip::from(Text::key("isolation.diagram.unanswered")).tone(Tone::Bad).strong();
+        let statement = shortened(&operation.op.statement.to_string(), PENDING_LENGTH);
+        let line = ScheduleLine::new(client, None, Text::plain(statement), vec![state]);
+        let sql = portable_sql(&operation.op.statement, &console::schema(world), false);
+        drawn.push(line.or_longer(shortened(&sql, 2 * PENDING_LENGTH)));
+    }
+    drawn
 }
 
 /// Returns the index of the committed write because of which a line reports a concurrent update.
@@ -94,12 +133,17 @@ fn line(world: &World<Isolation>, line: &Line, schema: &Schema) -> ScheduleLine 
         Outcome::Waits => status("isolation.diagram.waiting", tone(line.txn)),
         Outcome::Waited => status("isolation.diagram.waited", Tone::Muted),
         Outcome::Failed => Vec::new(),
-        Outcome::Rows(rows) => results(&line.statement, rows),
+        Outcome::Rows(rows) if world.violations().is_empty() => results(&line.statement, rows),
+        Outcome::Rows(rows) => {
+            let keyed = |(index, chip)| numbered_result(line, index).into_iter().fold(chip, Chip::key);
+            results(&line.statement, rows).into_iter().enumerate().map(keyed).collect()
+        }
     };
     if line.number.is_none() {
         return ScheduleLine::new(line.client, None, Text::key("isolation.diagram.resumes"), results).small();
     }
-    let text = sql(&line.statement, schema);
+    let is_new = matches!(&line.outcome, Outcome::Rows(rows) if rows.iter().all(|row| row.is_new));
+    let text = portable_sql(&line.statement, schema, is_new);
     let drawn = |text| ScheduleLine::new(line.client, line.number, Text::plain(text), results);
     if has_sql {
         return drawn(text.replace("TRANSACTION ISOLATION LEVEL", "…")).small();
@@ -189,7 +233,11 @@ fn label(edge: &Edge) -> Chip {
         Dependency::ReadWrite | Dependency::Phantom => ("isolation.diagram.read_write", edge.from, "rw"),
         Dependency::Waits => {
             let holder = txn_text("isolation.diagram.locked", edge.to);
-            return Chip::from(txn_text("isolation.diagram.waits", edge.to)).or_shorter(holder).strong();
+            return Chip::from(
+                txn_text("isolation.diagram.waits", edge.to).with("waiter", Arg::Plain(name(edge.from))),
+            )
+            .or_shorter(holder)
+            .strong();
         }
     };
     Chip::from(txn_text(key, txn)).or_shorter(Text::plain(kind)).strong()

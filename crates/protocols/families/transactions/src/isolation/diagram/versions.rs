@@ -98,7 +98,9 @@ fn version(version: &Version, readers: &[TxnId]) -> Block {
     let chip = Chip::plain(value_text(version.value)).tone(tone(version.writer)).key(version_key(version));
     let chip = chip.title(Text::plain(version_text(version)));
     let label = match readers {
-        [] if version.writer == 0 => Label::heading(Text::key("isolation.diagram.initial")).tone(Tone::Muted),
+        [] if version.writer == 0 && version.commit == Some(1) => {
+            Label::heading(Text::key("isolation.diagram.initial")).tone(Tone::Muted)
+        }
         [] => about("isolation.diagram.writer", version.writer),
         [txn] => about("isolation.diagram.sees", *txn),
         _ => several_readers(readers),

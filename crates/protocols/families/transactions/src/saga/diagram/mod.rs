@@ -13,10 +13,11 @@ use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::labels::{named, named_list, named_text};
 use consistory_protocol_api::blocks::why::{names, number};
-use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::diagram::{DiagramContext, sides};
 use consistory_protocol_api::internal::conflict::{Contradiction, fact, worded};
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Frame, Stroke};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::{Arg, Text, Tone, separates};
 
 /// The greatest number of participants whose steps are joined by arrows. More would wrap in most views.
 const CHAINED_MAX: usize = 6;
@@ -69,7 +70,30 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let other = trace.steps.iter().find_map(|step| meanwhile(world, trace, step));
     let followed =
         cx.operations().find(|operation| Some(operation.client) == trace.client() && operation.op == trace.op);
-    cx.following(diagram, followed, &[]).arrows(arrows).arrows(other).note(note(world, trace))
+    let unrelated = in_flight(world).filter_map(|(flight, message)| {
+        let (Message::Do(id, ..)
+        | Message::Done(id, _)
+        | Message::Undo(id)
+        | Message::Confirm(id)
+        | Message::Settled(id, _)) = message;
+        (*id != trace.id).then_some(flight.id)
+    });
+    cx.following(diagram.unrelated(unrelated), followed, &[])
+        .arrows(arrows)
+        .arrows(other)
+        .arrows(obstructed(world, trace))
+        .note(note(world, trace))
+}
+
+/// Returns the arrow of a request that a partition has stopped, until the coordinator sends it again.
+fn obstructed(world: &World<Saga>, trace: &Trace<'_>) -> Option<Arrow> {
+    world.node(COORDINATOR).filter(|_| !world.network().groups().is_empty())?;
+    let step =
+        trace.steps.iter().find(|step| [step.forward, step.confirm, step.undo].contains(&Progress::Requested))?;
+    let is_stopped =
+        separates(&sides(world), COORDINATOR, step.node) && world.flights().all(|flight| flight.to != step.node);
+    let label = Chip::from(Text::key("saga.diagram.unanswered")).tone(Tone::Bad);
+    is_stopped.then(|| Arrow::new(COORDINATOR, step.node, Stroke::thin(Tone::Bad)).label(label))
 }
 
 /// Places the coordinator between its clients, or below them if there is no room for that.
@@ -107,8 +131,13 @@ fn summary(trace: Option<&Trace<'_>>) -> Chip {
         (Phase::Backward, false) => ("saga.diagram.rolling_back", UNDO_TONE),
         (Phase::Backward, true) => ("saga.void", UNDO_TONE),
     };
-    let text = Text::key("saga.diagram.txn").with("id", number(trace.id)).with("actions", Arg::Word(key));
-    Chip::from(text).strong().tone(tone).title(trace.op.label()).key("txn")
+    let of_client = |id| Text::key("saga.diagram.txn").with("client", Arg::Process(id)).with("actions", Arg::Word(key));
+    Chip::from(trace.client().map_or(Text::key(key), of_client))
+        .or_shorter(Text::key(key))
+        .strong()
+        .tone(tone)
+        .title(trace.op.label())
+        .key("txn")
 }
 
 fn stroke(progress: Progress, tone: Tone) -> Stroke {
@@ -177,7 +206,7 @@ fn note(world: &World<Saga>, trace: &Trace<'_>) -> Text {
         Phase::Backward if is_saga => ("saga.diagram.note.compensated", undone),
         Phase::Backward => ("saga.diagram.note.cancelled", undone),
     };
-    Text::key(key).with("id", number(trace.id)).with("nodes", names(world, &nodes))
+    Text::key(key).with("nodes", names(world, &nodes))
 }
 
 pub(super) fn message_label(world: &World<Saga>, message: &Message) -> Text {
@@ -205,13 +234,13 @@ pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Al
     let id = *violation.nodes.first()?;
     let (txn, event) = world.node(id)?.event.0.as_ref()?;
     let alert = |key, node| {
-        let sentence = Text::key(key).with("node", Arg::Process(node)).with("id", number(*txn));
+        let sentence = Text::key(key).with("node", Arg::Process(node));
         Alert::new(sentence).marking([step_key(node)])
     };
     let mismatch = |key, node, [whole, step]: [&'static str; 2]| {
-        alert(key, node).between(
+        alert(key, node).despite(
             "saga.conflict.partial",
-            worded("saga.conflict.txn", whole),
+            worded("saga.conflict.txn", whole).shown_by("txn"),
             worded("saga.conflict.step", step),
         )
     };
@@ -219,7 +248,7 @@ pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Al
         (properties::COVERED, _) => {
             let lowest = world.disk(id)?.participant.values.iter().min_by_key(|(_, value)| **value);
             let balance = lowest.map_or(String::new(), |(key, value)| format!("{key} = {value}").replace('-', "−"));
-            alert("saga.diagram.overdrawn", id).between(
+            alert("saga.diagram.overdrawn", id).despite(
                 "saga.conflict.overdrawn",
                 fact("saga.conflict.least", number(0)),
                 fact("conflict.log.at", Arg::Plain(balance)),

@@ -1,0 +1,61 @@
+//! [`Picture`]: a paused figure with its messages and its partition.
+
+use super::{page, texts};
+use consistory_conformance::figures::{LANGUAGES, with_wording};
+use consistory_kernel::ProcessId;
+use consistory_scene::Rect;
+use consistory_scene::figure::{Figure, MessageLayer, Partition, Viewport};
+use consistory_session::Session;
+use consistory_session::export::svg::Snapshot;
+
+pub(super) const DESKTOP: Viewport = page(1440.0, 646.0);
+pub(super) const PHONE: Viewport = page(390.0, 540.0);
+
+pub(super) struct Picture {
+    pub(super) figure: Figure,
+    pub(super) layer: MessageLayer,
+    pub(super) partition: Partition,
+}
+
+impl Picture {
+    /// Returns the picture at the end of a scenario.
+    pub(super) fn after(text: &str, viewport: Viewport) -> Self {
+        let mut session = consistory_session::open_scenario(text).expect(text).session;
+        let until = session.timeline().until;
+        super::seek(&mut *session, until);
+        Self::of(&*session, viewport)
+    }
+
+    /// Returns the picture with which a scenario opens.
+    pub(super) fn at_cursor(text: &str, viewport: Viewport) -> Self {
+        Self::of(&*consistory_session::open_scenario(text).expect(text).session, viewport)
+    }
+
+    fn of(session: &dyn Session, viewport: Viewport) -> Self {
+        let snapshot = Snapshot::of(session, None);
+        with_wording(session, LANGUAGES[0], |wording| {
+            let figure = snapshot.figure(viewport, wording);
+            let layer = snapshot.messages(&figure, wording);
+            let partition = Partition::new(&figure.layout, &session.scene().groups);
+            Self { figure, layer, partition }
+        })
+    }
+
+    pub(super) fn says(&self, words: &str) -> bool {
+        texts(&self.figure, "").iter().any(|text| text.contains(words))
+    }
+
+    pub(super) fn card(&self, index: u16) -> Rect {
+        self.figure.layout.rect(ProcessId(index)).expect("the node has a card")
+    }
+
+    /// Returns the box of the diagram's item with a key, in CSS pixels.
+    pub(super) fn item(&self, key: &str) -> Rect {
+        self.figure.items().find(|item| item.key == key).expect(key).bounds.scaled(self.figure.drawing.scale)
+    }
+
+    /// Returns the box of the smaller side's tint.
+    pub(super) fn tint(&self) -> Rect {
+        Rect::around_points(&self.partition.sides[1].concat())
+    }
+}

@@ -1,0 +1,66 @@
+//! Where figures show the facts of a violation.
+
+use super::picture::{DESKTOP, Picture};
+use super::texts;
+use consistory_lab::{DiskFaults, Search, SearchTarget};
+use consistory_protocols::SPECS;
+
+/// Returns the scenario of a mutant's first counterexample from a seed on.
+fn counterexample(protocol: &str, mutant: &str, seed: u32) -> String {
+    let spec = SPECS.iter().find(|spec| spec.id == protocol).expect(protocol);
+    let number = spec.mutants.iter().position(|own| own.id == mutant).expect(mutant);
+    let property = (0..).zip(spec.properties).find(|(_, own)| own.id == spec.mutants[number].breaks);
+    let property = property.map(|(index, _)| index);
+    let target = SearchTarget { mutants: 1 << number, property, disks: DiskFaults::Kept };
+    Search::new(spec, target).starting_at(seed).run(|runs| runs < 2_000).catch.expect("the mutant is caught").text()
+}
+
+#[test]
+fn a_counterexample_opens_before_later_steps_of_the_same_time() {
+    for mutant in ["vote-twice", "add-up", "decide-early"] {
+        let picture = Picture::at_cursor(&counterexample("majority-vote", mutant, 77), DESKTOP);
+        assert!(picture.says("≠") && !picture.says("Earlier"), "{mutant}");
+    }
+}
+
+#[test]
+fn each_fact_has_a_line_to_the_card_that_shows_it() {
+    let text = "protocol majority-vote
+        set nodes=3 clients=3 seed=131
+        mutant decide-on-plurality
+        at 1.005ms client c1 propose 1
+        at 2.201ms client c2 via n3 propose 2
+        run 29.451ms";
+    let picture = Picture::after(text, DESKTOP);
+    for (side, node) in [(0, 2), (1, 1)] {
+        assert_eq!(texts(&picture.figure, &format!("conflict/{side}"))[0], format!("n{} decided", node + 1));
+        let line = picture.item(&format!("evidence/{side}"));
+        assert!(line.gap(picture.item(&format!("conflict/{side}"))) < 1.0);
+        assert!(line.gap(picture.card(node)) < 8.0);
+    }
+}
+
+#[test]
+fn a_cut_that_is_not_drawn_still_has_its_conflict() {
+    let text = "protocol chandy-lamport
+        set nodes=5 clients=3 seed=95 every=50ms
+        mutant no-fifo
+        at 21.537ms client c1 add -1
+        at 35.965ms client c3 via n5 add 10
+        at 46.6ms client c2 read
+        at 62.333ms client c1 via n5 read
+        run 26.938ms";
+    let picture = Picture::after(text, DESKTOP);
+    assert!(picture.says("n5 sends it") && picture.says("n2 receives it"));
+}
+
+#[test]
+fn the_buckets_at_an_eviction_are_those_of_the_node_that_evicts() {
+    let text = "protocol kademlia
+        set nodes=5 clients=2 seed=80 latency=const:10ms bits=3
+        mutant evict-oldest
+        at 1.108ms lookups 2
+        run 10ms";
+    let picture = Picture::after(text, DESKTOP);
+    assert!(picture.says("evicted") && !picture.says("XOR distance"));
+}

@@ -1,0 +1,64 @@
+//! [`Obstacles`]: lines that a label should not cover.
+
+use crate::Rect;
+use crate::layout::Point;
+use crate::route::on_curve;
+
+/// The number of straight pieces that stand for a curve.
+const PIECES: u32 = 8;
+
+/// Lines as straight pieces.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Obstacles(Vec<[Point; 2]>);
+
+impl Obstacles {
+    /// Adds the line through some points.
+    pub(crate) fn add(&mut self, points: &[Point]) {
+        self.0.extend(points.windows(2).map(|pair| [pair[0], pair[1]]));
+    }
+
+    /// Adds a cubic Bézier curve.
+    pub(crate) fn add_curve(&mut self, curve: [Point; 4]) {
+        let [start, first, _, end] = curve;
+        let is_straight = first.distance(start.toward(end, 1.0 / 3.0)) < 1.0;
+        let count = if is_straight { 1 } else { PIECES };
+        let at = |piece| on_curve(curve, f64::from(piece) / f64::from(count));
+        self.0.extend((0..count).map(|piece| [at(piece), at(piece + 1)]));
+    }
+
+    /// Counts the pieces that pass through a box.
+    pub(crate) fn crossing(&self, rect: Rect) -> usize {
+        self.0.iter().filter(|piece| rect.is_crossed_by(**piece)).count()
+    }
+
+    /// Returns points on all lines, about a distance apart.
+    pub(crate) fn points(&self, distance: f64) -> Vec<Point> {
+        let mut points = Vec::new();
+        for [start, end] in &self.0 {
+            let steps = super::whole(start.distance(*end) / distance) + 1;
+            points.extend((0..=steps).map(|step| start.toward(*end, super::as_length(step) / super::as_length(steps))));
+        }
+        points
+    }
+}
+
+impl Rect {
+    /// Returns whether the straight line between two points passes through it.
+    pub(crate) fn is_crossed_by(self, [start, end]: [Point; 2]) -> bool {
+        let x = end.x - start.x;
+        let y = end.y - start.y;
+        let bounds = Self { centre: start.toward(end, 0.5), width: x.abs(), height: y.abs() };
+        // Both are distances from the line, multiplied by its length.
+        let distance = x * (self.centre.y - start.y) - y * (self.centre.x - start.x);
+        let reach = f64::midpoint(self.height * x.abs(), self.width * y.abs());
+        self.gap(bounds) < 0.0 && distance.abs() <= reach
+    }
+
+    /// Returns its centres on the left and on the right of a line that leads from `at` toward `ahead`, with a gap to the line.
+    pub(crate) fn beside_line(self, at: Point, ahead: Point, gap: f64) -> [Point; 2] {
+        let step = at.distance(ahead).max(f64::EPSILON);
+        let normal = Point { x: (ahead.y - at.y) / step, y: (at.x - ahead.x) / step };
+        let reach = f64::midpoint((normal.x * self.width).abs(), (normal.y * self.height).abs()) + gap;
+        [reach, -reach].map(|reach| at.moved(normal.x * reach, normal.y * reach))
+    }
+}

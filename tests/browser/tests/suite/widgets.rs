@@ -98,8 +98,10 @@ pub(crate) fn replicas_are_edited_in_the_diagram(engine: Engine) {
     wait_for_editors(&browser, ["i", "ic?["]);
     wait_for_condition(&browser, "!document.querySelector('dialog[open]')");
     let chips = "[...document.querySelectorAll('.drawing text')].filter((text) => text.textContent === '?').length";
-    // The character is in n2's state. It has not reached n1.
-    wait_for_condition(&browser, &format!("{chips} === 1"));
+    // The character is in n2's state. It has not reached n1, which shows its empty place.
+    wait_for_condition(&browser, &format!("{chips} === 2"));
+    wait_for_text(&browser, ".drawing-text", "? (missing) 6.n2");
+    wait_for_text(&browser, ".drawing-text", "? 6.n2");
     let paste = "const field = document.activeElement; field.setRangeText('🥛 x', 1, 3, 'end');
         field.dispatchEvent(new InputEvent('input', { inputType: 'insertFromPaste' }))";
     browser.execute(paste, &[]);
@@ -208,7 +210,7 @@ pub(crate) fn a_deadlock_is_typed_while_the_run_plays(engine: Engine) {
          at 200ms client c2 write x 2\ncursor 200ms",
     );
     page.play();
-    wait_for_text(&browser, ".drawing", "needs a lock of");
+    wait_for_text(&browser, ".drawing", "waits for T");
     page.command("Request");
     browser.fill("Operation", "write y 1");
     browser.press_key(&Key::Enter);

@@ -456,7 +456,9 @@ impl Store {
         if let Some(problem) = notice {
             self.update_view(ViewChange::Notice(NoticeKind::Info, problem));
         }
-        self.warn_about_settings(|_| true);
+        // A notice would cover the facts of a violation. A parameter's effect is also shown in its panel.
+        let is_at_violation = self.read(|session| session.is_at_violation());
+        self.warn_about_settings(|notice| notice.is_statement || !is_at_violation);
         self.start_loop();
     }
 

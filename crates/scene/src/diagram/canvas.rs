@@ -5,7 +5,7 @@ use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
 use super::{Alert, Anchor, Chip, Diagram, evidence};
 use crate::graphics::scale::{breakpoint, height, line, radius, space};
-use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary};
+use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary, card_parts};
 use crate::layout::Point;
 use crate::step::Step;
 use crate::{Card, Fate, Rect, Text, Tone};
@@ -410,12 +410,24 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// Returns the boxes of the tags that the usual faces will have for their nodes' faults.
+    fn fault_tags(&self) -> Vec<Rect> {
+        let mut boxes = Vec::new();
+        for slot in self.slots.iter().filter(|slot| slot.face.is_empty()) {
+            let Some(card) = self.sizing.scene.cards.iter().find(|card| card.id == slot.id) else { continue };
+            let start = card_parts::fault_tags_start(slot.card, slot.frame, self.sizing.variant);
+            boxes.extend(card_parts::fault_tags(card, start, self.translate).iter().map(|tag| tag.bounds));
+        }
+        boxes
+    }
+
     /// Places the floating labels, and the diagram's callouts within `area`, and marks what the alert refers to.
     pub(crate) fn finish(mut self, area: Rect) -> Painted {
         for queue in self.diagram.into_iter().flat_map(|diagram| &diagram.queues) {
             queue.paint(&mut self);
         }
         self.explain_open_clients();
+        self.covered.extend(self.fault_tags());
         let mut floating = core::mem::take(&mut self.floating);
         floating.sort_by_key(|label| !label.is_required && label.leader.is_none());
         for label in &floating {

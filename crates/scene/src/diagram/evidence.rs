@@ -103,7 +103,8 @@ fn route(canvas: &Canvas<'_>, fact: Rect, place: Rect) -> Option<Vec<Point>> {
         let is_crossed = |rect: &Rect, pair: &[Point]| rect.expanded(space::XXS).is_crossed_by([pair[0], pair[1]]);
         route.windows(2).all(|pair| boxes.iter().all(|rect| !is_crossed(rect, pair)))
     };
-    let is_possible = |route: &Vec<Point>| canvas.view().encloses(Rect::around_points(route)) && avoids(route, &others);
+    let area = canvas.view().inset(space::S, 0.0);
+    let is_possible = |route: &Vec<Point>| area.encloses(Rect::around_points(route)) && avoids(route, &others);
     routes.into_iter().filter(is_possible).min_by_key(|route| !avoids(route, &passable))
 }
 

@@ -1,7 +1,7 @@
 //! The parts that all forms of a card share: its border, its role and the tags on its edge.
 
 use super::scale::{dashes, font_size, line, space, symbol};
-use super::{Align, Font, Ink, Item, Shape};
+use super::{Align, Font, Ink, Item, Shape, Variant};
 use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Status, Text, Tone};
 
@@ -104,6 +104,11 @@ pub(crate) fn tag(text: String, tone: Tone, left: f64, y: f64) -> Item {
     item.shapes.push(pill.filled(Ink::Card).stroked(Ink::Tone(tone), line::THIN));
     item.write(text, Point::default(), Font::REGULAR, Align::Middle, Ink::of_text(tone));
     item
+}
+
+/// Returns where the tags of a usual face start, below the outline that surrounds its card.
+pub(crate) fn fault_tags_start(card: Rect, outline: Rect, variant: Variant) -> Point {
+    Point { x: card.left() + variant.inset(), y: outline.bottom() + space::S }
 }
 
 /// Returns a tag for each fault of a node, in a row that starts at `start`.

@@ -270,3 +270,44 @@ fn the_sides_of_a_row_and_of_a_ring_move_apart() {
         assert!(after > 1.15 * before, "{protocol}: {before}, then {after}");
     }
 }
+
+#[test]
+fn nothing_must_be_resent_to_a_crashed_tail() {
+    let start = "protocol chain-replication
+        set latency=const:10ms heartbeat=40ms
+        client c1 via n1 write x 1
+        at 25ms crash n3";
+    for wait in (5..150).step_by(5) {
+        assert!(!Picture::after(&format!("{start}\nrun {wait}ms"), DESKTOP).says("must resend"), "after {wait} ms");
+    }
+}
+
+#[test]
+fn a_primary_that_acknowledges_early_needs_no_backup() {
+    let text = "protocol primary-backup\nmutant acknowledge-early\nclient c1 write x 1\nawait idle within 2s";
+    let picture = Picture::after(text, DESKTOP);
+    assert!(picture.says("waits for no backup") && !picture.says("needs"));
+}
+
+#[test]
+fn votes_for_every_value_are_counted() {
+    let text = "protocol majority-vote
+        set nodes=5 clients=4 latency=const:10ms
+        client c1 via n1 propose 1
+        client c2 via n2 propose 2
+        client c3 via n3 propose 3
+        client c4 via n4 propose 4
+        run 40ms";
+    let picture = Picture::after(text, DESKTOP);
+    assert!(picture.says("1/3 for 3") && picture.says("1 for other values"));
+}
+
+#[test]
+fn only_a_lease_that_ends_beyond_the_axis_is_continued() {
+    let is_continued = |wait| {
+        let picture = Picture::after(&format!("protocol leases\nrun {wait}ms"), DESKTOP);
+        picture.figure.items().any(|item| item.key.ends_with("/continued"))
+    };
+    assert!(!is_continued(1));
+    assert!((100..1_000).step_by(50).any(is_continued));
+}

@@ -64,3 +64,11 @@ fn the_buckets_at_an_eviction_are_those_of_the_node_that_evicts() {
     let picture = Picture::after(text, DESKTOP);
     assert!(picture.says("evicted") && !picture.says("XOR distance"));
 }
+
+#[test]
+fn a_dropped_key_is_among_those_that_are_drawn() {
+    for seed in [1, 10, 20] {
+        let picture = Picture::after(&counterexample("placement", "hand-over-before-copy", seed), DESKTOP);
+        assert!(picture.figure.items().any(|item| item.key == "violation/0"), "seed {seed}");
+    }
+}

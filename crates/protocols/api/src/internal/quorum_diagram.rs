@@ -282,8 +282,3 @@ impl Freshness {
         }
     }
 }
-
-/// Returns the key of the operation that a node coordinates.
-pub fn operation_key(id: ProcessId) -> String {
-    Coordinator::new(id, Chip::plain(""), None).key()
-}

@@ -5,7 +5,7 @@ use super::geometry::Geometry;
 use crate::Rect;
 use crate::diagram::Chip;
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::graphics::scale::{radius, space};
+use crate::graphics::scale::{line, radius, space};
 use crate::graphics::{Align, Ink, Item, Shape};
 use crate::layout::Point;
 use core::ops::Range;
@@ -60,6 +60,9 @@ impl Lanes {
                 span.chip.without_text().paint_from(canvas, &key, rect, Align::Middle, Point::default());
                 continue;
             }
+            if span.during.end > geometry.range.end && visible >= rect.width {
+                span.paint_continuation(canvas, &key, rect);
+            }
             rect = rect.left_part(visible);
             if !span.paint(canvas, &key, rect) && span.kind != SpanKind::Plain && has_start {
                 span.label(canvas, geometry, &key, rect);
@@ -104,6 +107,14 @@ impl Span {
         }
         chip.paint_from(canvas, key, rect, Align::Middle, Point::default());
         has_room
+    }
+
+    /// Draws an arrowhead after an interval that ends beyond the axis.
+    fn paint_continuation(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) {
+        let base = Point { x: rect.right() + line::THIN, ..rect.centre };
+        let points = [base.moved(0.0, -space::M), base.moved(space::S, 0.0), base.moved(0.0, space::M)];
+        let head = Shape::line(&points, Ink::Tone(self.chip.tone), line::THICK);
+        canvas.add(Layer::Lines, Item::new(&format!("{key}/continued"), Rect::around_points(&points)).with(head));
     }
 
     /// Writes the text beside the interval.

@@ -39,7 +39,12 @@ impl Coordinator {
 
     /// Returns the key by which arrows refer to it.
     pub fn key(&self) -> String {
-        format!("coordinator/{}", self.node.0)
+        Self::key_of(self.node)
+    }
+
+    /// Returns the key of the operation that a node coordinates.
+    pub fn key_of(node: ProcessId) -> String {
+        format!("coordinator/{}", node.0)
     }
 
     /// Returns it as the card of its node.

@@ -3,7 +3,7 @@
 use super::Face;
 use crate::figure::heading::TIMER_ROOM;
 use crate::figure::{BadgePlace, CardContent, CardHeading, StripContent};
-use crate::graphics::card_parts::{background, border, cross, fault_tags};
+use crate::graphics::card_parts::{background, border, cross, fault_tags, fault_tags_start};
 use crate::graphics::scale::{height, line, radius, space, symbol};
 use crate::graphics::variant::Metrics;
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Variant, as_length};
@@ -45,7 +45,7 @@ impl Boxed<'_> {
         if let Some(gauge) = self.card.gauge.as_ref().filter(|_| self.variant != Variant::Name) {
             items.push(self.gauge(gauge, translate));
         }
-        let start = Point { x: self.rect.left() + self.variant.inset(), y: self.outline.bottom() + space::S };
+        let start = fault_tags_start(self.rect, self.outline, self.variant);
         items.extend(fault_tags(self.card, start, translate));
         Face::new(self.card.id, items, timer, scale)
     }

@@ -10,8 +10,6 @@ use crate::{Arg, Delivery, Fate, Message, Rect, Sign, Text, Tone};
 
 /// The height of a pill in a diagram that does not choose one, and the most that it grows with an enlarged diagram.
 const HEIGHT: f64 = 20.0;
-/// The length in bytes up to which the label of a refusal is never shortened.
-const SHORT_LABEL: usize = 12;
 const ZOOM_MAX: f64 = 1.2;
 /// The width below which an entry cannot have its epoch and its command in one line.
 const NARROW_ENTRY: f64 = 100.0;
@@ -37,8 +35,8 @@ pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl
     let cells = slots.map(|slots| cells(entries, slots, cx));
     let label = (cx.translate)(&message.label);
     let name = Some((cx.translate)(&message.flight.name)).filter(|name| name.len() < label.len());
-    // The name of a kind may say the opposite of its outcome, as "Done" does.
-    let name = name.filter(|_| message.flight.sign != Sign::Minus || label.len() > SHORT_LABEL);
+    // The name of a kind may say the opposite of a refusal, as "Done" does. Its sign stands alone instead.
+    let name = name.map(|name| if message.flight.sign == Sign::Minus { String::new() } else { name });
     let payloads = cx.diagram.routing.payloads.iter().filter(|(id, _)| *id == message.flight.id);
     let payloads: Vec<Token> = payloads.map(|(_, items)| token(label.clone(), items.clone(), cx)).collect();
     let pills = [label].into_iter().chain(name).map(move |text| pill(message, &text, tone, cx));

@@ -15,19 +15,27 @@ use core::cmp::Reverse;
 
 /// More processes than this wrap on a phone, so each tally is one line of text.
 const ROW_MAX: u16 = 7;
+/// The number of tallies that fit on a card as seats, and as lines of text.
+const SEATS_MAX: usize = 2;
+const TALLIES_MAX: usize = 3;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, MajorityVote>) -> Diagram {
     let world = cx.world;
     let needed = majority(world.node_count());
     // The tallies are those of the values that lead in the end, so that they stay in place.
     let last = ranking(cx.end());
-    let values = [0, 1].map(|index| last.get(index).map(|(value, _)| *value));
+    let mut values: Vec<Option<i64>> = last.iter().map(|(value, _)| Some(*value)).collect();
+    values.resize(last.len().clamp(SEATS_MAX, TALLIES_MAX), None);
     let ranking = ranking(world);
     let mut quorums = ranking.iter().filter(|(_, members)| members.count() >= needed).map(|&(value, members)| {
         Bracket::new(members.nodes(), value_text("majority-vote.diagram.majority", value), tone(value))
     });
     let twice = if let [(_, one), (_, other), ..] = ranking[..] { one & other } else { NodeSet::EMPTY };
-    let row = Replicas::new(nodes(world).map(|id| process(world, id, values)))
+    let card = |id| {
+        let card = process(world, id, &values);
+        if last.len() > values.len() { card.line(other_votes(world, id, &values).height(1)) } else { card }
+    };
+    let row = Replicas::new(nodes(world).map(card))
         .quorums(quorums.next(), quorums.next())
         .overlap((!twice.is_empty()).then(|| quorum_diagram::overlap(world, twice).tone(Tone::Bad)));
     // One broadcast has arrows at a time.
@@ -60,7 +68,7 @@ fn value_text(key: &'static str, value: i64) -> Text {
 }
 
 /// Returns a process's card: its vote or its decision, and its tally for each of the leading values.
-fn process(world: &World<MajorityVote>, id: ProcessId, values: [Option<i64>; 2]) -> Replica {
+fn process(world: &World<MajorityVote>, id: ProcessId, values: &[Option<i64>]) -> Replica {
     let chip =
         |key, value| Chip::new(value_text(key, value)).tone(tone(value)).or_shorter(Text::plain(value.to_string()));
     let own = vote(world, id);
@@ -74,25 +82,37 @@ fn process(world: &World<MajorityVote>, id: ProcessId, values: [Option<i64>; 2])
         (_, None) if world.node(id).is_none() => quorum_diagram::no_value(Text::key("stage.crashed")).tone(Tone::Bad),
         (_, None) => quorum_diagram::no_value(Text::key("majority-vote.diagram.no_vote")),
     };
-    let lines = if world.node_count() <= ROW_MAX { 2 } else { 1 };
-    let [first, second] = values.map(|value| tally(world, id, value).unwrap_or(Block::space(0, 0).height(lines)));
-    Replica::new(id).values(forgotten.into_iter().chain([current])).line(first).line(second)
+    let is_brief = world.node_count() > ROW_MAX || values.len() > SEATS_MAX;
+    let empty = || Block::space(0, 0).height(if is_brief { 1 } else { 2 });
+    let tallies = values.iter().map(|value| tally(world, id, *value, is_brief).unwrap_or_else(empty));
+    tallies.fold(Replica::new(id).values(forgotten.into_iter().chain([current])), Replica::line)
 }
 
 /// Returns the votes for a value that a running process has received.
-fn tally(world: &World<MajorityVote>, id: ProcessId, value: Option<i64>) -> Option<Block> {
+fn tally(world: &World<MajorityVote>, id: ProcessId, value: Option<i64>, is_brief: bool) -> Option<Block> {
     let value = value?;
     let voters = world.node(id)?.votes.iter().filter(|(_, vote)| vote.value == value).map(|(voter, _)| *voter);
     let needed = majority(world.node_count());
     let [full, brief] =
         ["majority-vote.diagram.tally", "majority-vote.diagram.brief"].map(|key| value_text(key, value));
-    if world.node_count() > ROW_MAX {
+    if is_brief {
         let count = number(voters.take(needed.into()).count());
         let chip = Chip::from(brief.with("count", count).with("needed", number(needed))).tone(tone(value));
         return Some(Block::of(chip).height(1));
     }
     let seats = Seats::new(format!("seats/{}/{value}", id.0), voters, needed.into(), tone(value));
     Some(Block::of(seats.label(full).label(brief)).height(2))
+}
+
+/// Counts the votes that a running process has received for values without a tally.
+fn other_votes(world: &World<MajorityVote>, id: ProcessId, tallied: &[Option<i64>]) -> Block {
+    let votes = world.node(id).into_iter().flat_map(|node| node.votes.values());
+    let count = votes.filter(|vote| !tallied.contains(&Some(vote.value))).count();
+    if count == 0 {
+        return Block::space(0, 0);
+    }
+    let text = Text::key("majority-vote.diagram.others").with("count", number(count));
+    Block::of(Chip::from(text).or_shorter(Text::plain(format!("+{count}"))))
 }
 
 /// Says which value must be decided, or why none can be.

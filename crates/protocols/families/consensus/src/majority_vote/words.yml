@@ -24,6 +24,7 @@ majority-vote.diagram.disagree: { en: "%{node} decided %{value}, but %{other} de
 majority-vote.diagram.changed: { en: "%{node} decided %{value} and then %{second}.", zh: "%{node} 先决定了 %{value}，又决定了 %{second}。" }
 majority-vote.diagram.voted_twice: { en: "%{node} voted for %{value} and then for %{second}, so it counts for both.", zh: "%{node} 先投给 %{value}，又投给 %{second}，两边都计入了它的票。" }
 majority-vote.diagram.invented: { en: "%{node} decided %{value}, which no client proposed.", zh: "%{node} 决定了 %{value}，但没有客户端提议过它。" }
+majority-vote.diagram.others: { en: "%{count} for other values", zh: "其他值：%{count} 票" }
 majority-vote.diagram.brief: { en: "%{count}/%{needed} for %{value}", zh: "%{value}：%{count}/%{needed}" }
 majority-vote.conflict.decided: { en: "%{node} decided", zh: "%{node} 决定" }
 majority-vote.conflict.disagree: { en: "Two values are decided", zh: "决定了两个值" }

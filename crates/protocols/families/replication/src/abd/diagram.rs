@@ -253,7 +253,7 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
             Alert::new(sentence.with("first", Arg::Number(first)).with("second", Arg::Number(second))).between(
                 "abd.conflict.reused_tag",
                 stated("conflict.first", "first"),
-                stated("conflict.later", "second").shown_by(quorum_diagram::operation_key(id)),
+                stated("conflict.later", "second").shown_by(Coordinator::key_of(id)),
             )
         }
         properties::MONOTONE_REPLICAS => {

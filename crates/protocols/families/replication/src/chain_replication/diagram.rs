@@ -94,9 +94,11 @@ fn resend(cx: &DiagramContext<'_, ChainReplication>, chain: &Chain) -> Option<(P
     let upcoming = running.windows(2).find(has_gap).map(|pair| (pair[0].0, pair[1].0));
     upcoming.or_else(|| {
         log_diagram::in_flight(cx.world).find_map(|(flight, message)| {
+            // Servers also retransmit to a successor that has crashed, or that has every update.
+            let is_needed = server(cx.world, flight.to)?.length() < server(cx.world, flight.from)?.length();
             let cause = cx.step(flight.cause)?.record;
             let is_repeated = cause.kind == StepKind::Timer || cause.peer == MASTER;
-            (is_repeated && matches!(message, Message::Updates { .. })).then_some((flight.from, flight.to))
+            (is_needed && is_repeated && matches!(message, Message::Updates { .. })).then_some((flight.from, flight.to))
         })
     })
 }

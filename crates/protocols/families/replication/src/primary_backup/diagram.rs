@@ -2,6 +2,7 @@
 
 use super::log::{self, Command, Position};
 use super::message::{FenceAnswer, Message, Outcome};
+use super::mutants::Mutant;
 use super::node::Role;
 use super::view::{EPOCH, entry_title};
 use super::{PrimaryBackup, properties};
@@ -9,7 +10,7 @@ use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv;
 use consistory_protocol_api::blocks::replicated_log::leader;
-use consistory_protocol_api::blocks::why::{alive, local_time, names, node_text, nodes, number};
+use consistory_protocol_api::blocks::why::{alive, has_mutant, local_time, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::log_diagram::{self, LogSource, detail, pair_text};
 use consistory_protocol_api::internal::log_evidence;
@@ -82,6 +83,7 @@ fn mode(world: &World<PrimaryBackup>) -> Text {
     let acks = world.config().acks_needed(count);
     let key = match acks {
         0 => "primary-backup.diagram.asynchronous",
+        _ if has_mutant(world, Mutant::AcknowledgeEarly) => "primary-backup.diagram.does_not_wait",
         _ if acks + 1 == count => "primary-backup.diagram.synchronous",
         _ => "primary-backup.diagram.semi_synchronous",
     };
@@ -94,6 +96,7 @@ fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> 
     let node = world.node(id)?;
     match &node.role {
         Role::Backup => None,
+        Role::Primary { .. } if has_mutant(world, Mutant::AcknowledgeEarly) => None,
         Role::Candidate { answers } => {
             let is_fenced = |other: &ProcessId| *other == id || answers.get(other.index()).is_some_and(Option::is_some);
             let needed = world.config().fence_quorum(world.node_count()).into();

@@ -53,6 +53,7 @@ primary-backup.stored_up_to: { en: "stored", zh: "已存储" }
 
 # Diagram
 primary-backup.diagram.asynchronous: { en: "Asynchronous: waits for no backup", zh: "异步：不等待备份节点" }
+primary-backup.diagram.does_not_wait: { en: "Rule disabled: waits for no backup", zh: "规则已关闭：不等待备份节点" }
 primary-backup.diagram.semi_synchronous: { en: "Semi-synchronous: needs %{count} of %{total} backups", zh: "半同步：等待 %{total} 个备份节点中的 %{count} 个" }
 primary-backup.diagram.synchronous: { en: "Synchronous: waits for every backup", zh: "同步：等待所有备份节点" }
 primary-backup.diagram.no_primary: { en: "There is no primary. To take over, a backup must fence %{quorum} of the nodes, including itself, and adopt their most advanced log.", zh: "当前没有主节点。备份节点须隔离 %{quorum} 个节点（含自己）并采用其中最新的日志，才能接管。" }

@@ -65,6 +65,10 @@ fn sample(state: &State<'_>) -> Vec<u32> {
     let first = |moves: bool, most| (0..count).filter(move |key| state.movement(*key).is_some() == moves).take(most);
     let mut keys: Vec<u32> = first(false, staying).collect();
     keys.extend(first(true, (KEYS_SHOWN - keys.len()).min(moved)));
+    if let Some(dropped) = state.dropped.filter(|key| !keys.contains(key)) {
+        keys.pop();
+        keys.push(dropped);
+    }
     keys.sort_unstable();
     keys
 }
@@ -150,8 +154,10 @@ fn bucket(state: &State<'_>, id: ProcessId, shown: &[u32], is_narrow: bool) -> B
         Scheme::Modulo | Scheme::Jump => count_badge("placement.diagram.bucket", bucket_number(state.view.layout, id)),
         _ => Text::plain(""),
     };
-    let keys =
-        Chips::new(format!("keys/{}", id.0), shown.iter().copied().filter(|key| state.holds(id, *key)).map(chip));
+    let stored = shown.iter().copied().filter(|key| state.holds(id, *key)).map(chip);
+    let lacking = state.dropped.filter(|key| state.owners(*key).first == id);
+    let lacking = lacking.map(|key| state.key_chip(key, Text::plain(state.key_name(key))).missing());
+    let keys = Chips::new(format!("keys/{}", id.0), stored.chain(lacking));
     let traffic = match state.change.traffic[id.index()] {
         [0, 0] => Text::plain(""),
         [gained, given] => {

@@ -11,7 +11,7 @@ use super::master::View;
 use super::node::{Message, MonitorEvent, Node};
 use super::schemes::{Layout, Owners};
 use super::{Config, Placement, Scheme, properties};
-use consistory_kernel::{ChoiceEnum, MessageId, NodeSet, ProcessId, Violation, World};
+use consistory_kernel::{ChoiceEnum, MessageId, NodeSet, ProcessId, StepId, Violation, World};
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::labels::{named_list, named_text};
@@ -69,6 +69,8 @@ struct State<'a> {
     change: &'a Change,
     /// The number of keys on each node.
     loads: Vec<u64>,
+    /// The key that a violation has just been about. Every sample of the keys includes it.
+    dropped: Option<u32>,
 }
 
 impl State<'_> {
@@ -229,7 +231,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Placement>) -> Option<Diagram> {
     let view = latest_view(world)?;
     let load = |id| world.node(ProcessId(id)).and_then(Node::server).map_or(0, |own| own.store.keys().count() as u64);
     let change = view.change.0.get_or_init(|| Change::new(world.config(), view));
-    let state = State { world, view, change, loads: (0..world.node_count()).map(load).collect() };
+    let state =
+        State { world, view, change, loads: (0..world.node_count()).map(load).collect(), dropped: just_dropped(cx) };
     let traffic = Traffic::new(cx, |_, message| {
         matches!(message, Message::Keys(_) | Message::Handoff(..) | Message::Goodbye { .. })
     });
@@ -262,12 +265,27 @@ pub(super) fn message_label(config: &Config, message: &Message) -> Option<Text> 
     })
 }
 
-pub(super) fn violation(world: &World<Placement>, violation: &Violation) -> Option<Alert> {
+/// Returns the server that deleted the last copy of a key, and that key, while no server has it again.
+fn dropped_key(world: &World<Placement>, violation: &Violation) -> Option<(ProcessId, u32)> {
     let id = *violation.nodes.first().filter(|_| violation.property == properties::MOVED_SAFELY)?;
     let events = world.node(id).into_iter().flat_map(|node| &node.monitor_events.0);
     let deleted = events.filter_map(|event| if let MonitorEvent::Deleted(key) = event { Some(*key) } else { None });
     let is_unheld = |key: &u32| world.monitor().keys.get(*key as usize).is_some_and(|copies| copies.holders.is_empty());
-    let key = deleted.chain(0..world.config().keys).find(is_unheld)?;
+    Some((id, deleted.chain(0..world.config().keys).find(is_unheld)?))
+}
+
+/// Returns the key of a violation at the time of the latest step.
+fn just_dropped(cx: &DiagramContext<'_, Placement>) -> Option<u32> {
+    let now = cx.steps().next()?.record.time;
+    let violation = cx.violation().filter(|violation| violation.time == now)?;
+    // Later steps of the same time may have deleted further keys.
+    let world = cx.world_before(StepId(violation.step.0 + 1))?;
+    let (_, key) = dropped_key(world.typed(), violation)?;
+    Some(key)
+}
+
+pub(super) fn violation(world: &World<Placement>, violation: &Violation) -> Option<Alert> {
+    let (id, key) = dropped_key(world, violation)?;
     let owners = latest_view(world)?.owners.0.get(key as usize)?.all.nodes();
     let sentence = node_text("placement.diagram.dropped", id).with("key", Arg::Plain(world.config().key_name(key)));
     Some(Alert::new(sentence).marking([chip_key(key)]).despite(

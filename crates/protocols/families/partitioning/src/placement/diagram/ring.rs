@@ -74,7 +74,7 @@ pub(super) fn figure(state: &State<'_>, live: Vec<Tie>) -> Block {
     add_arcs(state, &mut ring);
     add_servers(state, &mut ring);
     let shown = if config.keys <= KEYS_MAX { config.keys } else { 0 };
-    let mut keys: Vec<u32> = (0..shown).collect();
+    let mut keys: Vec<u32> = (0..shown).chain(state.dropped.filter(|key| *key >= shown)).collect();
     keys.sort_by_key(|key| state.movement(*key).is_none());
     for key in keys {
         ring.key(config.position(config.hash(key)), key_chip(state, key));

@@ -8,9 +8,8 @@ use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::why::{node_text, number};
 use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::internal::log_evidence::{ACKNOWLEDGED, STALE_READ};
-use consistory_protocol_api::internal::quorum_diagram::operation_key;
 use consistory_scene::Arg;
-use consistory_scene::diagram::{Alert, Replica};
+use consistory_scene::diagram::{Alert, Coordinator, Replica};
 
 pub(in crate::quorum_store) fn violation(world: &World<QuorumStore>, violation: &Violation) -> Option<Alert> {
     let id = *violation.nodes.first()?;
@@ -36,7 +35,7 @@ pub(in crate::quorum_store) fn violation(world: &World<QuorumStore>, violation: 
                 Op::Write(..) => alert("quorum-store.diagram.too_few").between(
                     "quorum-store.conflict.too_few",
                     stated("quorum-store.conflict.needed", "w"),
-                    fact("quorum-store.conflict.holders", number(*holders)).shown_by(operation_key(id)),
+                    fact("quorum-store.conflict.holders", number(*holders)).shown_by(Coordinator::key_of(id)),
                 ),
             }
         }

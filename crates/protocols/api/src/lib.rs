@@ -96,6 +96,7 @@ pub mod parameter;
 pub mod scene_builder;
 pub mod settings;
 mod spec;
+pub mod steps;
 pub mod testing;
 
 pub use consistory_words::Words;

@@ -85,6 +85,16 @@ pub trait Render: Protocol<Message: StyledMessage> {
     fn why(_world: &World<Self>, _subject: Subject) -> Vec<Explanation> {
         Vec::new()
     }
+    /// The notes that become steps of a generated walkthrough. Without any, those with a mark on the timeline do.
+    const STEP_RULES: &'static [crate::steps::StepRule] = &[];
+    /// Returns the situation that the nodes are in, if a textbook has a name for it.
+    fn situation(_world: &World<Self>) -> Option<crate::steps::Situation> {
+        None
+    }
+    /// Returns the quorum without which nothing proceeds while all rules are in force, if there is a single one.
+    fn needed_quorum(_world: &World<Self>) -> Option<crate::steps::Quorum> {
+        None
+    }
     /// The node styles for a large cluster, which has too many nodes for cards. Empty if the protocol has no large
     /// clusters.
     const LOOKS: &'static [NodeStyle] = &[];

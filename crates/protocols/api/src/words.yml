@@ -364,3 +364,4 @@ conflict.lost: { en: "lost", zh: "丢失" }
 conflict.went_back: { en: "%{key} goes back to an older version at %{node}", zh: "%{node} 上的 %{key} 退回到了旧版本" }
 conflict.before: { en: "before", zh: "之前" }
 conflict.after: { en: "after", zh: "之后" }
+step.timeouts: { en: "%{node} has timed out %{count} times", zh: "%{node} 已超时 %{count} 次" }

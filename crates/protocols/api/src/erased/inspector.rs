@@ -7,6 +7,7 @@ use crate::anomaly_matrix::AnomalyMatrix;
 use crate::key_settings::KeySetting;
 use crate::operations::ErasedOps;
 use crate::settings::SettingNotes;
+use crate::steps::{Quorum, Situation, StepRule};
 use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
 use consistory_scene::{
     BarChart, Board, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, Metric, Subject,
@@ -103,9 +104,33 @@ pub trait DynInspector: Sync {
     fn directive_notes(&self, _setup: &AnySetup, _notes: &mut SettingNotes) {}
     /// See [`Spec::run_notes`].
     fn run_notes(&self, _world: &AnyWorld, _notes: &mut SettingNotes) {}
+    /// See [`crate::Render::STEP_RULES`].
+    fn step_rules(&self) -> &'static [StepRule] {
+        &[]
+    }
+    /// See [`crate::Render::situation`].
+    fn situation(&self, _world: &AnyWorld) -> Option<Situation> {
+        None
+    }
+    /// See [`crate::Render::needed_quorum`].
+    fn needed_quorum(&self, _world: &AnyWorld) -> Option<Quorum> {
+        None
+    }
 }
 
 impl<P: Spec> DynInspector for Erased<P> {
+    fn step_rules(&self) -> &'static [StepRule] {
+        P::STEP_RULES
+    }
+
+    fn situation(&self, world: &AnyWorld) -> Option<Situation> {
+        P::situation(world.typed())
+    }
+
+    fn needed_quorum(&self, world: &AnyWorld) -> Option<Quorum> {
+        P::needed_quorum(world.typed())
+    }
+
     fn key_settings(&self) -> &'static [KeySetting] {
         P::KEY_SETTINGS
     }

@@ -10,5 +10,6 @@ pub mod memo;
 pub mod overlay_diagram;
 pub mod quorum_diagram;
 mod released;
+pub mod situations;
 pub mod store_rows;
 pub mod timeline_diagram;

@@ -11,6 +11,7 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::internal::timeline_diagram::REDRAW_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::Chart;
 use consistory_scene::diagram::{Alert, Diagram};
@@ -20,6 +21,11 @@ use consistory_scene::{
 use std::rc::Rc;
 
 impl Render for Checkpoints {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("checkpoints.back"),
+        StepRule::event("checkpoints.complete"),
+        StepRule::event("checkpoints.fails"),
+    ];
     const DIAGRAM_INTERVAL: Option<Time> = REDRAW_INTERVAL;
     const BOARD_TITLE: Option<&'static str> = Some("checkpoints.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);

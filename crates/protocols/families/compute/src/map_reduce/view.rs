@@ -13,6 +13,7 @@ use consistory_protocol_api::blocks::why::{explanation, names, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chip, Table};
@@ -22,6 +23,12 @@ use consistory_scene::{
 use core::cmp::Reverse;
 
 impl Render for MapReduce {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("map-reduce.accepts"),
+        StepRule::event("map-reduce.finished"),
+        StepRule::event("map-reduce.ignores"),
+        StepRule::suspicion("map-reduce.misses", "worker"),
+    ];
     const BOARD_TITLE: Option<&'static str> = Some("map-reduce.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

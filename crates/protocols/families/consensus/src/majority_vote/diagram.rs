@@ -9,6 +9,7 @@ use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, numbe
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::internal::quorum_diagram;
+use consistory_protocol_api::steps::Situation;
 use consistory_scene::diagram::{Alert, Block, Bracket, CardDetail, Chip, Diagram, Replica, Replicas, Seats};
 use consistory_scene::{Arg, Text, Tone};
 use core::cmp::Reverse;
@@ -115,16 +116,29 @@ fn other_votes(world: &World<MajorityVote>, id: ProcessId, tallied: &[Option<i64
     Block::of(Chip::from(text).or_shorter(Text::plain(format!("+{count}"))))
 }
 
+/// Returns whether some value has a majority, or would have one with the votes that are still open.
+fn can_be_won(world: &World<MajorityVote>, ranking: &[(i64, NodeSet)]) -> bool {
+    let open: NodeSet = nodes(world).filter(|id| vote(world, *id).is_none()).collect();
+    ranking.iter().any(|(_, voters)| (*voters | open).count() >= majority(world.node_count()))
+}
+
+/// Finds the voters of a vote that no value can win any more.
+pub(super) fn split_vote(world: &World<MajorityVote>) -> Option<Situation> {
+    if can_be_won(world, &ranking(world)) {
+        return None;
+    }
+    let voters = nodes(world).filter(|id| vote(world, *id).is_some()).collect();
+    Situation::of("split-vote", voters, Text::key("majority-vote.step.split_vote"))
+}
+
 /// Says which value must be decided, or why none can be.
 fn note(world: &World<MajorityVote>, ranking: &[(i64, NodeSet)]) -> (Text, Tone) {
     let needed = majority(world.node_count());
     let about = |key| Text::key(key).with("quorum", number(needed)).with("total", number(world.node_count()));
     let Some(&(value, voters)) = ranking.first() else { return (about("majority-vote.diagram.idle"), Tone::Neutral) };
     let about = |key| about(key).with("value", Arg::Number(value)).with("count", number(voters.count()));
-    let open: NodeSet = nodes(world).filter(|id| vote(world, *id).is_none()).collect();
     if voters.count() < needed {
-        let can_win = ranking.iter().any(|(_, voters)| (*voters | open).count() >= needed);
-        return if can_win {
+        return if can_be_won(world, ranking) {
             (about("majority-vote.diagram.open"), Tone::Neutral)
         } else {
             (about("majority-vote.diagram.split"), Tone::Warning)

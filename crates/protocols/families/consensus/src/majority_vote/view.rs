@@ -7,13 +7,30 @@ use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::cards::{
     arc, data_field, field, majority_progress, or_dash, plain_card, process_text, text_field, time_field, value_strip,
 };
+use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Quorum, Situation, StepRule};
 use consistory_protocol_api::{Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Card, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, TimerArc, Tone};
 
 impl Render for MajorityVote {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("majority-vote.decides"),
+        StepRule::timeout("majority-vote.reminds"),
+        StepRule::event("majority-vote.votes.again"),
+        StepRule::event("majority-vote.votes.client"),
+    ];
+
+    fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
+        Some(Quorum::majority(nodes(world)))
+    }
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        diagram::split_vote(world)
+    }
+
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match (node.decision, node.vote) {
             (Some(_), _) => ("majority-vote.role.decided", Emphasis::Strong),

@@ -234,3 +234,6 @@ majority-vote.deciding-vote.say.tie: { en: "n1 and n3 now count one for each val
 majority-vote.deciding-vote.say.resent: { en: "Only n2 can break the tie. It restarts, and n1 resends its own vote in a Reminder.", zh: "只有 n2 能打破平局。它重启后，n1 用 Reminder 重发自己的选票。" }
 majority-vote.deciding-vote.say.deciding: { en: "n2 hears of 7 first, so its vote makes a majority for 7. It decides 7, and sends its vote to n1 and n3.", zh: "n2 先收到 7，它的一票构成了 7 的多数派。它决定 7，并把选票发给 n1 和 n3。" }
 majority-vote.deciding-vote.say.decided: { en: "n1 and n3 now count two votes for 7 and decide it, although n3 voted for 8. Try it: go back, and crash n2 again before it votes.", zh: "n1 和 n3 都数到两张 7 的选票并决定 7，尽管 n3 投的是 8。试一试：回到 n2 投票之前，让它再次崩溃。" }
+
+# Generated walkthroughs
+majority-vote.step.split_vote: { en: "The vote is split among %{nodes}, so no value can get a majority any more", zh: "%{nodes} 的选票被瓜分，任何值都无法再获得多数票" }

@@ -15,7 +15,9 @@ use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::why::{alive, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::log_diagram::LEASE_INTERVAL;
+use consistory_protocol_api::internal::situations;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Quorum, Situation, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, names_of};
 use consistory_scene::diagram::{Alert, ConflictFact, Diagram};
 use consistory_scene::{
@@ -34,9 +36,30 @@ pub(super) fn quorum(world: &World<MultiPaxos>) -> usize {
 }
 
 impl Render for MultiPaxos {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::attempt("multi-paxos.election", "multi-paxos.step.ballots").worded("multi-paxos.step.election"),
+        StepRule::event("multi-paxos.election.waits"),
+        StepRule::event("multi-paxos.leader"),
+        StepRule::event("multi-paxos.stepped_down"),
+        StepRule::event("multi-paxos.pre_empted"),
+        StepRule::event("multi-paxos.adopts"),
+        StepRule::event("multi-paxos.fills"),
+        StepRule::event("multi-paxos.proposes.write"),
+        StepRule::event("multi-paxos.chosen"),
+        StepRule::event("multi-paxos.learns"),
+        StepRule::event("multi-paxos.lease.over"),
+    ];
     const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = LEASE_INTERVAL;
 
     const EPOCHS: Option<EpochName> = Some(ROUND);
+
+    fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
+        Some(Quorum::majority(nodes(world)))
+    }
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        situations::stale_leader(world, "multi-paxos.step.stale_leader")
+    }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {

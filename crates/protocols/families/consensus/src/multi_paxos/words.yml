@@ -651,3 +651,8 @@ multi-paxos.why.patience: { en: "Without a response, %{client} tries the next no
 multi-paxos.queue: { en: "Queued", zh: "排队中" }
 multi-paxos.says.queue: { en: "Commands queued until the window has room; number 1 is next.", zh: "等待窗口腾出空位的命令；1 号最先。" }
 multi-paxos.gauge: { en: "Slots in flight: %{flying}; queued: %{waiting}; window: %{window}", zh: "在途槽位：%{flying}；排队：%{waiting}；窗口：%{window}" }
+
+# Generated walkthroughs
+multi-paxos.step.election: { en: "The election timer of %{node} fires, so it starts ballot %{round}.%{node}", zh: "%{node} 的选举计时器到期，于是发起提案编号 %{round}.%{node}" }
+multi-paxos.step.ballots: { en: "%{node} has started %{count} ballots", zh: "%{node} 已发起 %{count} 轮提案" }
+multi-paxos.step.stale_leader: { en: "%{node} is a stale leader: it has not heard of the higher ballot of %{leader}", zh: "%{node} 是过期的领导者：它还不知道 %{leader} 的更高提案编号" }

@@ -657,3 +657,10 @@ paxos.chosen-value-survives.say.chosen: { en: "n1 and n2, a majority, have accep
 paxos.chosen-value-survives.say.reported: { en: "Proposing 8 at once would choose a second value. But n3 must first prepare ballot 2.n3, and the Promise from n2 reports value 7.", zh: "若直接提议 8，就会选定第二个值。但 n3 必须先为 2.n3 收集承诺，而 n2 的 Promise 报告了值 7。" }
 paxos.chosen-value-survives.say.adopted: { en: "Any two majorities overlap, here in n2, so a chosen value is always reported. n3 must propose value 7 instead of 8.", zh: "任意两个多数派都相交，这里相交于 n2，所以选定的值总会被报告。n3 必须提议值 7，而不是 8。" }
 paxos.chosen-value-survives.say.learned: { en: "n2 and n3 choose value 7 again, and c2 is told so. Try it: restart the crashed node, and propose another value through it.", zh: "n2 和 n3 再次选定值 7，并告知 c2。试一试：重启崩溃的节点，并通过它提议另一个值。" }
+
+# Generated walkthroughs
+paxos.step.prepares: { en: "%{node} starts ballot %{round}.%{proposer}, and asks the acceptors for promises", zh: "%{node} 发起提案编号 %{round}.%{proposer}，向接受者请求承诺" }
+paxos.step.ballots: { en: "%{node} has started %{count} ballots", zh: "%{node} 已发起 %{count} 轮提案" }
+paxos.step.adopts: { en: "%{node} must propose %{value}: one of its promises reports that value, so it may have been chosen", zh: "%{node} 必须提议 %{value}：有承诺报告了该值，它可能已被选定" }
+paxos.step.is_free: { en: "%{node} proposes %{value}, because none of its quorum of promises reports an accepted value", zh: "%{node} 提议 %{value}，因为法定人数的承诺都没有报告已接受的值" }
+paxos.step.duel: { en: "%{nodes} are duelling proposers: each new ballot makes the acceptors reject the one before it", zh: "%{nodes} 是相互竞争的提议者：每个新的提案编号都使接受者拒绝前一个" }

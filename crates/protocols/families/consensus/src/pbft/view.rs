@@ -15,6 +15,7 @@ use consistory_protocol_api::blocks::log_view::{self, LogView};
 use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Quorum, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, Tone};
@@ -26,8 +27,24 @@ const REQUEST_TONES: [Tone; 3] = [Tone::Epoch(4), Tone::Epoch(1), Tone::Epoch(0)
 const NULL_TONE: Tone = Tone::Epoch(2);
 
 impl Render for Pbft {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("pbft.proposes"),
+        StepRule::event("pbft.committed"),
+        StepRule::event("pbft.equivocates"),
+        StepRule::timeout("pbft.times_out"),
+        StepRule::event("pbft.primary"),
+        StepRule::event("pbft.installs"),
+        StepRule::event("pbft.rejects.certificate"),
+        StepRule::event("pbft.rejects.signature"),
+        StepRule::event("pbft.rejects.state"),
+        StepRule::event("pbft.wrong_result"),
+    ];
     const CALLOUTS: &'static [(&'static str, &'static str)] = &[(notes::PRIMARY, "diagram.callout.primary")];
     const EPOCHS: Option<EpochName> = Some(VIEW);
+
+    fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
+        Some(Quorum::new(nodes(world), super::quorum(world.node_count())))
+    }
 
     fn card(world: &World<Self>, id: ProcessId, replica: &Replica) -> Card {
         let log = &replica.log;

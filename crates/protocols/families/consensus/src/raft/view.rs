@@ -13,7 +13,9 @@ use consistory_protocol_api::blocks::log_view::LogView;
 use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::situations;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Quorum, Situation, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, ConflictFact, Diagram};
 use consistory_scene::{
@@ -24,7 +26,27 @@ use consistory_scene::{
 pub(crate) const TERM: EpochName = EpochName { word: "raft.term", number: "term" };
 
 impl Render for Raft {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::attempt("raft.election", "raft.step.elections"),
+        StepRule::event("raft.leader"),
+        StepRule::event("raft.stepped_down"),
+        StepRule::event("raft.append.conflict").worded("raft.step.overwritten"),
+        StepRule::event("raft.appends.write").worded("raft.step.appends"),
+        StepRule::event("raft.committed"),
+        StepRule::event("raft.commit.old_term"),
+        StepRule::event("raft.snapshot.installed"),
+    ];
     const EPOCHS: Option<EpochName> = Some(TERM);
+
+    fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
+        Some(Quorum::majority(nodes(world)))
+    }
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        let is_candidate = |node: &Node| matches!(node.role, Role::Candidate { .. });
+        situations::stale_leader(world, "raft.step.stale_leader")
+            .or_else(|| situations::split_vote(world, is_candidate, "raft.step.split_vote"))
+    }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {

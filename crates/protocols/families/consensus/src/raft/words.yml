@@ -681,3 +681,10 @@ raft.log-replication.say.repair: { en: "Entry 4 is on a majority, so n2 commits 
 raft.log-replication.say.write: { en: "The logs are repaired, and c1 retries x = 9. n2 appends it, and sends it to all followers in AppendEntries.", zh: "日志已修复，c1 重试 x = 9。n2 追加该条目，并通过 AppendEntries 发给所有跟随者。" }
 raft.log-replication.say.commit: { en: "A majority has x = 9, so n2 commits it and responds to c1. Now crash n3 and write again: are two servers enough?", zh: "多数派已存储 x = 9，n2 于是提交它并响应 c1。现在让 n3 崩溃，再写一次：两台服务器够吗？" }
 raft.snapshot.part: { en: "%{node} receives a snapshot chunk and requests the next", zh: "%{node} 收到一个快照分块，并请求下一个" }
+
+# Generated walkthroughs
+raft.step.elections: { en: "%{node} has started %{count} elections", zh: "%{node} 已发起 %{count} 次选举" }
+raft.step.appends: { en: "%{node} appends %{key} = %{value} as entry %{index}, which is not committed until a majority stores it", zh: "%{node} 把 %{key} = %{value} 追加为条目 %{index}，多数节点存储后它才会提交" }
+raft.step.overwritten: { en: "Entry %{index} of term %{old} is overwritten on %{node}, because the leader has an entry of term %{new} there", zh: "%{node} 上任期 %{old} 的条目 %{index} 被覆盖，因为领导者在该位置的条目属于任期 %{new}" }
+raft.step.stale_leader: { en: "%{node} is a stale leader: it has not heard of the higher term of %{leader}", zh: "%{node} 是过期的领导者：它还不知道 %{leader} 的更高任期" }
+raft.step.split_vote: { en: "Term %{term} has a split vote: %{nodes} are candidates, and none has a majority", zh: "任期 %{term} 出现选票瓜分：%{nodes} 都是候选者，但都未获得多数票" }

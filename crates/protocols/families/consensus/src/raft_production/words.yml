@@ -419,3 +419,6 @@ raft-production.pre-vote-deadlock.hint: { en: "Restart n1 before the rule is ena
 raft-production.pre-vote-deadlock.say.grant: { en: "n3 has rejoined in term 1, and the leader n1 has crashed. n3 grants n2 a pre-vote, but its response carries term 1.", zh: "n3 带着任期 1 重新加入，而领导者 n1 已崩溃。n3 同意了 n2 的预投票，但响应携带的是任期 1。" }
 raft-production.pre-vote-deadlock.say.stuck: { en: "n2 is in term 5, so it ignores both the responses and the requests of n3. No term changes, and every retry ends the same way.", zh: "n2 处于任期 5，所以 n3 的响应和请求都被它忽略。任期都不变，每次重试的结果也都一样。" }
 raft-production.pre-vote-deadlock.say.elected: { en: "With the rule enabled, n2 has rejected the request of n3, and so told it about term 5. Then n2 has won term 6.", zh: "规则恢复后，n2 拒绝了 n3 的请求，n3 由此得知任期 5。随后 n2 赢得了任期 6。" }
+
+# Generated walkthroughs
+raft-production.step.trials: { en: "%{node} has asked for pre-votes %{count} times", zh: "%{node} 已请求预投票 %{count} 次" }

@@ -15,6 +15,7 @@ use consistory_protocol_api::blocks::register;
 use consistory_protocol_api::blocks::why::{node_text, nodes};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Quorum, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, Spec, in_words, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -24,7 +25,23 @@ use consistory_scene::{
 pub(super) const EPOCH: EpochName = EpochName { word: "zab.epoch", number: "epoch" };
 
 impl Render for Zab {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::timeout("zab.stops.no_leader"),
+        StepRule::timeout("zab.stops.no_quorum"),
+        StepRule::event("zab.leader"),
+        StepRule::event("zab.proposes"),
+        StepRule::event("zab.commits"),
+        StepRule::event("zab.truncates"),
+        StepRule::event("zab.installs"),
+        StepRule::suspicion("zab.expires", "worker"),
+        StepRule::event("zab.holds"),
+        StepRule::event("zab.learns_expiry"),
+    ];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
+
+    fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
+        Some(Quorum::majority(world.config().servers(world.node_count())))
+    }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         match node {

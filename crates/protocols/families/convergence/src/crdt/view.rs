@@ -11,11 +11,19 @@ use consistory_protocol_api::blocks::why::{
 };
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::actors;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{ClientOp, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Editor, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
 
 impl<D: Datatype> Render for Crdt<D> {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("crdt.updates").worded("crdt.step.updates"),
+        StepRule::event("crdt.applies"),
+        StepRule::event("crdt.merges").worded("crdt.step.merges"),
+        StepRule::event("crdt.waits"),
+        StepRule::event("crdt.renames"),
+    ];
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -76,3 +76,7 @@ crdt.mutant.own-deltas-only:
 crdt.mutant.own-deltas-only.rule:
   en: "Delta-based: a replica forwards the deltas that it has merged."
   zh: "基于增量时：副本转发自己合并过的增量。"
+
+# Generated walkthroughs
+crdt.step.updates: { en: "%{node} applies the update of %{client} at once, without asking another replica", zh: "%{node} 立即应用 %{client} 的更新，无需询问其他副本" }
+crdt.step.merges: { en: "%{node} merges the state of %{from} (new updates: %{count})", zh: "%{node} 合并 %{from} 的状态（%{count} 个新更新）" }

@@ -12,12 +12,20 @@ use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::versions::Version;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, names, node_text, nodes, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::steps::StepRule;
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, Strip, Subject, Text, Tone, Widget,
 };
 
 impl Render for DataSync {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("data-sync.writes"),
+        StepRule::event("data-sync.takes").worded("data-sync.step.takes"),
+        StepRule::event("data-sync.rots"),
+        StepRule::event("data-sync.discards"),
+        StepRule::event("data-sync.refuses"),
+    ];
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -172,3 +172,6 @@ data-sync.eight-entries.say.halves: { en: "The root hashes differ. n2 sends n1 t
 data-sync.eight-entries.say.skip: { en: "One half has equal hashes, so all its entries are skipped. n1 sends n2 the next level of the other half.", zh: "其中一半的哈希相同，它的全部条目都可跳过。n1 把另一半的下一层发给 n2。" }
 data-sync.eight-entries.say.entry: { en: "Two levels further down, the differing path ends at k5. n1 sends n2 that one entry.", zh: "再向下两层，不一致的路径止于 k5。n1 只把这一个条目发给 n2。" }
 data-sync.eight-entries.say.end: { en: "The replicas agree, for half the bytes of a full transfer. In Parameters, raise the table size to see the saving grow.", zh: "两个副本一致了，所用字节只有全量传输的一半。在“参数”中增大表的条目数，看看能多节省多少。" }
+
+# Generated walkthroughs
+data-sync.step.takes: { en: "%{node} copies the entries that are newer at %{from} (%{count} in all)", zh: "%{node} 复制 %{from} 上较新的条目（共 %{count} 个）" }

@@ -220,3 +220,6 @@ epidemics.round-by-round.say.double: { en: "Now n1 and n4 are both infective, so
 epidemics.round-by-round.say.redundant: { en: "In the next round, n3 reaches the last node, n2. All the other pushes are redundant: they go to nodes that already have x = 1.", zh: "下一轮，n3 传到最后一个节点 n2。其他所有推送都是无效的：接收方已经有 x = 1。" }
 epidemics.round-by-round.say.stop: { en: "No node can tell that all have x, so each counts its redundant rounds. At k = %{k}, the nodes n1, n4 and n5 are removed: they stop sending.", zh: "节点无从得知大家都有了 x = 1，只能各自统计无效轮次。n1、n4 和 n5 达到 k = %{k}，变为已移除：保留 x，但不再发送。" }
 epidemics.round-by-round.say.quiet: { en: "Every node is removed; without that rule, gossip would never end. Try k = 1 from the start, seed 1: who is missed?", zh: "所有节点都已移除；没有这条规则，传播就永不结束。从头应用 k = 1 和种子 1：谁被遗漏？" }
+
+# Generated walkthroughs
+epidemics.step.stops: { en: "%{node} stops spreading %{key}", zh: "%{node} 停止传播 %{key}" }

@@ -4,9 +4,10 @@ use super::node::{Message, Node, Timer};
 use super::{Election, diagram};
 use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::cards::{plain_card, process_text, text_field, timer_arc, tone_of};
-use consistory_protocol_api::blocks::why::{explanation, node_text, nodes, number, obstacles};
+use consistory_protocol_api::blocks::why::{alive, explanation, node_text, nodes, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Situation, StepRule};
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -14,6 +15,11 @@ use consistory_scene::{
 };
 
 impl Render for Election {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::attempt("election.stands", "election.step.elections"),
+        StepRule::event("election.wins"),
+        StepRule::event("election.follows"),
+    ];
     const BOARD_TITLE: Option<&'static str> = Some("election.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[
@@ -29,6 +35,15 @@ impl Render for Election {
             (Some(leader), _) => 1 + u8::from(leader == id),
             (None, None) => 3,
         }
+    }
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        let leaders: Vec<ProcessId> =
+            alive(world).filter(|(id, node)| node.leader == Some(*id)).map(|(id, _)| id).collect();
+        if leaders.len() < 2 {
+            return None;
+        }
+        Situation::of("split-brain", leaders, Text::key("election.step.split_brain"))
     }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -128,3 +128,7 @@ election.highest-survives.say.drop: { en: "Each node drops an ID lower than its 
 election.highest-survives.say.last: { en: "70 got as far as node 90, which dropped it. If lower IDs passed too, every ID would come back and claim victory.", zh: "70 到达节点 90 后被丢弃。如果较小的编号也能通过，每个编号都会回到起点并宣称获胜。" }
 election.highest-survives.say.home: { en: "90 has passed every node, so no ID is higher. Node 90 becomes leader, and sends Elected around the ring.", zh: "90 经过了所有节点，说明没有更大的编号。节点 90 成为领导者，并沿环发送 Elected。" }
 election.highest-survives.say.agreed: { en: "All the others now follow node 90. Try crashing the leader: which ID survives next?", zh: "其他节点现在都跟随节点 90。试试让领导者崩溃：接下来哪个编号胜出？" }
+
+# Generated walkthroughs
+election.step.elections: { en: "%{node} has started %{count} elections", zh: "%{node} 已发起 %{count} 次选举" }
+election.step.split_brain: { en: "%{nodes} each act as leader: a split brain", zh: "%{nodes} 各自充当领导者：出现脑裂" }

@@ -11,12 +11,15 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::internal::timeline_diagram::REDRAW_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chart, Stroke};
 use consistory_scene::{Arg, Board, Card, Explanation, Field, Gauge, Sign, Subject, Widget};
 
 impl Render for Heartbeats {
+    const STEP_RULES: &'static [StepRule] =
+        &[StepRule::suspicion("heartbeats.declares", "other"), StepRule::event("heartbeats.forgives")];
     const DIAGRAM_INTERVAL: Option<Time> = REDRAW_INTERVAL;
     const BOARD_TITLE: Option<&'static str> = detection::BOARD_TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);

@@ -8,6 +8,7 @@ use consistory_protocol_api::blocks::why::{explanation, node_text, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::timeline_diagram::REDRAW_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{EpochName, Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Curve, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
@@ -15,6 +16,12 @@ use consistory_scene::{Board, Card, Curve, Emphasis, Explanation, Field, Sign, S
 const TOKEN: EpochName = EpochName { word: "leases.token", number: "token" };
 
 impl Render for Leases {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("leases.grants"),
+        StepRule::timeout("leases.ends"),
+        StepRule::event("leases.refuses"),
+        StepRule::event("leases.writes"),
+    ];
     const DIAGRAM_INTERVAL: Option<Time> = REDRAW_INTERVAL;
     const BOARD_TITLE: Option<&'static str> = Some("leases.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);

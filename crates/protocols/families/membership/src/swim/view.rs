@@ -7,6 +7,7 @@ use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::cards::{count_badge, process_text, text_field, timer_arc};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -14,6 +15,11 @@ use consistory_scene::{
 };
 
 impl Render for Swim {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::suspicion("swim.suspects", "other"),
+        StepRule::suspicion("swim.declares", "other"),
+        StepRule::event("swim.refutes"),
+    ];
     const BOARD_TITLE: Option<&'static str> = detection::BOARD_TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[

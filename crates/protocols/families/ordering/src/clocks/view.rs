@@ -8,11 +8,14 @@ use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Widget};
 
 impl Render for Clocks {
+    const STEP_RULES: &'static [StepRule] =
+        &[StepRule::event("clocks.receives"), StepRule::event("clocks.writes"), StepRule::event("clocks.loses")];
     const BOARD_TITLE: Option<&'static str> = Some("clocks.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -12,6 +12,7 @@ use consistory_protocol_api::blocks::numbers::round_to_u64;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Names, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -20,6 +21,16 @@ use consistory_scene::{
 };
 
 impl Render for Chord {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::suspicion("chord.drops", "next"),
+        StepRule::event("chord.adopts"),
+        StepRule::event("chord.joins"),
+        StepRule::event("chord.creates"),
+        StepRule::event("chord.stranded"),
+        StepRule::event("chord.found"),
+        StepRule::event("chord.found_id"),
+        StepRule::event("chord.stored"),
+    ];
     const BOARD_TITLE: Option<&'static str> = dht::BOARD_TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = dht::LOOKS;

@@ -10,6 +10,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::why::{alive, explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Names, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chip, Table};
@@ -22,6 +23,12 @@ use consistory_scene::{
 const LEVELS: u32 = 6;
 
 impl Render for Kademlia {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::suspicion("kademlia.evicts", "other"),
+        StepRule::suspicion("kademlia.flags", "other"),
+        StepRule::event("kademlia.found"),
+        StepRule::event("kademlia.stored"),
+    ];
     const BOARD_TITLE: Option<&'static str> = dht::BOARD_TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = dht::LOOKS;

@@ -12,6 +12,7 @@ use consistory_protocol_api::blocks::why::{alive, explanation, node_text, obstac
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chart, Stroke};
@@ -27,6 +28,14 @@ const QUEUE_SHORT: usize = 3;
 const QUEUE_SCALE: u32 = 30;
 
 impl Render for LoadBalancing {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::suspicion("load-balancing.removes", "server"),
+        StepRule::event("load-balancing.ejects"),
+        StepRule::event("load-balancing.returns"),
+        StepRule::event("load-balancing.trips"),
+        StepRule::event("load-balancing.half_opens"),
+        StepRule::event("load-balancing.closes"),
+    ];
     const BOARD_TITLE: Option<&'static str> = Some("load-balancing.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[

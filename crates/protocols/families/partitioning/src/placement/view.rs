@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::why::{explanation, node_text, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, metrics, names_of};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chip, Table};
@@ -20,6 +21,10 @@ use consistory_scene::{
 use std::rc::Rc;
 
 impl Render for Placement {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("placement.announces").worded("placement.step.announces"),
+        StepRule::event("placement.takes").worded("placement.step.takes"),
+    ];
     const BOARD_TITLE: Option<&'static str> = Some("placement.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -173,3 +173,7 @@ placement.one-arc.say.ring: { en: "Servers and keys are hashed onto a ring, and 
 placement.one-arc.say.join: { en: "n4 joins at 35, and takes over one arc from n2. Only pear and plum lie on it.", zh: "n4 在 35 处加入，从 n2 接管一段弧。只有 pear 和 plum 在这段弧上。" }
 placement.one-arc.say.move: { en: "n2 sends pear and plum to n4. kiwi lies beyond 35, so it stays.", zh: "n2 把 pear 和 plum 发给 n4。kiwi 在 35 之后，因此留在原处。" }
 placement.one-arc.say.end: { en: "Only 2 of 7 keys have moved. Going from hash mod 3 to mod 4 would move 6: apply modulo hashing from the start.", zh: "7 个键只迁移了 2 个。若把哈希对 3 取模改为对 4 取模，则要迁移 6 个：试试改选取模哈希并从头应用。" }
+
+# Generated walkthroughs
+placement.step.announces: { en: "%{node} announces a new view (servers: %{count}), which decides where each key belongs", zh: "%{node} 宣布新视图（%{count} 台服务器），各个键的归属由它决定" }
+placement.step.takes: { en: "%{node} receives keys from %{from} (%{count} in all)", zh: "%{node} 从 %{from} 收到 %{count} 个键" }

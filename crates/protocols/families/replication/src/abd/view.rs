@@ -9,14 +9,26 @@ use consistory_protocol_api::blocks::cards::{
 };
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::replica_table;
-use consistory_protocol_api::blocks::why::number;
+use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Quorum, StepRule};
 use consistory_protocol_api::{Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, TimerArc, Tone};
 
 impl Render for Abd {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::timeout("abd.retried"),
+        StepRule::event("abd.write.tagged").worded("abd.step.tagged"),
+        StepRule::event("abd.read.differed").worded("abd.step.differed"),
+        StepRule::event("abd.read.not_written_back"),
+    ];
+
+    fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
+        Some(Quorum::majority(nodes(world)))
+    }
+
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let operation = node.running.values().next();
         let (role, emphasis) = match operation.map(|operation| operation.phase) {

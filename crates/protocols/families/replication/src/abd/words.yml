@@ -382,3 +382,7 @@ abd.majorities-overlap.say.written: { en: "n1, n2 and n3 store x = 7. Any majori
 abd.majorities-overlap.say.read: { en: "c2 reads through n4, which alone would return the old value. n4 waits for a majority, and the replies of n3 and n5 are on their way.", zh: "c2 通过 n4 读取，若只看 n4 自己就会返回旧值。n4 等待多数派，n3 和 n5 的响应正在途中。" }
 abd.majorities-overlap.say.overlap: { en: "A read quorum always overlaps the write quorum, here in n3. Its x = 7 has the highest tag, so n4 takes it and writes it back.", zh: "读法定人数总与写法定人数相交，这里相交于 n3。它的 x = 7 标签最大，于是 n4 选用该值并将其写回。" }
 abd.majorities-overlap.say.returned: { en: "n4 returns x = 7 to c2 once a majority stores it, so no later read can be older. Try it: crash two other replicas, and read again.", zh: "多数派存储 x = 7 之后，n4 才把它返回给 c2，因此之后的读不会更旧。试一试：让另外两个副本崩溃，再读一次。" }
+
+# Generated walkthroughs
+abd.step.tagged: { en: "%{node} chooses tag number %{number} for %{key} = %{value}, and sends it to the replicas", zh: "%{node} 为 %{key} = %{value} 选定标签号 %{number}，并发给各副本" }
+abd.step.differed: { en: "%{node} finds that the replicas differ, so it writes %{key} = %{value} back before it responds to %{client}", zh: "%{node} 发现各副本不一致，因此先写回 %{key} = %{value}，再响应 %{client}" }

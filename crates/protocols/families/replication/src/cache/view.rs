@@ -10,11 +10,23 @@ use consistory_protocol_api::blocks::labels::{named, named_list};
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{ClientOp, Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
 impl Render for Cache {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::timeout("cache.abandons"),
+        StepRule::event("cache.commits"),
+        StepRule::event("cache.deletes"),
+        StepRule::event("cache.grants"),
+        StepRule::event("cache.misses"),
+        StepRule::event("cache.rejects"),
+        StepRule::event("cache.revokes"),
+        StepRule::event("cache.stores"),
+        StepRule::event("cache.expires"),
+    ];
     const DIAGRAM_INTERVAL: Option<Time> = Some(5 * MS);
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);

@@ -10,6 +10,7 @@ use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, LogContent, Sign, Strip, Subject, Text, Tone};
@@ -17,6 +18,12 @@ use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, LogConte
 pub(super) const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
 
 impl Render for ChainReplication {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::suspicion("chain-replication.removes", "server"),
+        StepRule::event("chain-replication.adds"),
+        StepRule::event("chain-replication.promotes"),
+        StepRule::event("chain-replication.commits"),
+    ];
     const BOARD_TITLE: Option<&'static str> = Some("chain-replication.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const EPOCHS: Option<EpochName> = Some(CHAIN);

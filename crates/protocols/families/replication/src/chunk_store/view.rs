@@ -11,6 +11,7 @@ use consistory_protocol_api::blocks::why::{alive, explanation, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, metrics, names_of};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -21,6 +22,8 @@ use consistory_scene::{
 const CELLS: &str = "chunk-store.cells";
 
 impl Render for ChunkStore {
+    const STEP_RULES: &'static [StepRule] =
+        &[StepRule::suspicion("chunk-store.misses", "server"), StepRule::event("chunk-store.stores")];
     const BOARD_TITLE: Option<&'static str> = Some("chunk-store.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[

@@ -14,6 +14,7 @@ use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::log_diagram::in_flight;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, Spec};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -23,6 +24,23 @@ use consistory_scene::{
 pub(super) const EPOCH: EpochName = EpochName { word: "kafka.epoch", number: "epoch" };
 
 impl Render for Kafka {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("kafka.appends"),
+        StepRule::event("kafka.commits"),
+        StepRule::suspicion("kafka.fences", "broker"),
+        StepRule::event("kafka.unfences"),
+        StepRule::event("kafka.elects"),
+        StepRule::event("kafka.elects_eligible"),
+        StepRule::event("kafka.elects_last_leader"),
+        StepRule::event("kafka.elects_unclean"),
+        StepRule::event("kafka.joins_isr"),
+        StepRule::event("kafka.leaves_isr"),
+        StepRule::event("kafka.offline"),
+        StepRule::event("kafka.truncates"),
+        StepRule::event("kafka.deduplicates"),
+        StepRule::event("kafka.unclean_shutdown"),
+        StepRule::event("kernel.request_error"),
+    ];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
     const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = Some(5 * consistory_kernel::MS);
 

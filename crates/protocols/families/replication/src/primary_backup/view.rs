@@ -15,7 +15,9 @@ use consistory_protocol_api::blocks::replicated_log::leader;
 use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::log_diagram::LEASE_INTERVAL;
+use consistory_protocol_api::internal::situations;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::{Situation, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -29,9 +31,25 @@ const TIME: &str = "primary-backup.time";
 pub(super) const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };
 
 impl Render for PrimaryBackup {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::attempt("primary-backup.candidate", "primary-backup.step.candidacies")
+            .worded("primary-backup.step.candidate"),
+        StepRule::event("primary-backup.office"),
+        StepRule::event("primary-backup.office.resumed"),
+        StepRule::event("primary-backup.office.unfenced"),
+        StepRule::event("primary-backup.stepped_down"),
+        StepRule::event("primary-backup.rolled_back"),
+        StepRule::event("primary-backup.appends.write"),
+        StepRule::event("primary-backup.read.no_lease"),
+        StepRule::event("primary-backup.write.no_lease"),
+    ];
     const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = LEASE_INTERVAL;
 
     const EPOCHS: Option<EpochName> = Some(EPOCH);
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        situations::stale_leader(world, "primary-backup.step.stale_primary")
+    }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {

@@ -538,3 +538,8 @@ primary-backup.why.redirects.nowhere: { en: "%{node} is not the primary and know
 primary-backup.why.holds: { en: "Entry %{index} of epoch %{epoch} on %{node} contains the write", zh: "%{node} 上纪元 %{epoch} 的日志条目 %{index} 包含该写操作" }
 primary-backup.why.done: { en: "%{node} knows that the write is acknowledged as entry %{index} of epoch %{epoch}; only the response is missing, and a primary with the entry resends it on a retry", zh: "%{node} 得知该写操作已确认，即纪元 %{epoch} 的日志条目 %{index}；只缺响应，客户端重试时，已确认它的主节点会重发响应" }
 primary-backup.why.patience: { en: "Without a response, %{client} retries at the next node after %{retry} and gives up %{give_up} after the invocation", zh: "若收不到响应，%{client} 在 %{retry} 后向下一个节点重试，并在发起 %{give_up} 后放弃" }
+
+# Generated walkthroughs
+primary-backup.step.candidate: { en: "%{node} starts a failover, to become the primary of epoch %{epoch}", zh: "%{node} 发起故障转移，以成为纪元 %{epoch} 的主节点" }
+primary-backup.step.candidacies: { en: "%{node} has started %{count} failovers", zh: "%{node} 已发起 %{count} 次故障转移" }
+primary-backup.step.stale_primary: { en: "%{node} is a stale primary: it has not heard of the higher epoch of %{leader}", zh: "%{node} 是过期的主节点：它还不知道 %{leader} 的更高纪元" }

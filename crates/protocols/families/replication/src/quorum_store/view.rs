@@ -15,6 +15,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{ClientOp, Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -25,6 +26,16 @@ use consistory_scene::{
 const BADGE_VALUES_MAX: usize = 3;
 
 impl Render for QuorumStore {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::timeout("quorum-store.waited"),
+        StepRule::event("quorum-store.stands_in"),
+        StepRule::event("quorum-store.handed"),
+        StepRule::event("quorum-store.repaired"),
+        StepRule::event("quorum-store.compared"),
+        StepRule::event("quorum-store.purged"),
+        StepRule::event("quorum-store.read.siblings"),
+    ];
+
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let operation = pending_operation(node);
         let (role, emphasis) = match operation.map(|operation| &operation.asked.op) {

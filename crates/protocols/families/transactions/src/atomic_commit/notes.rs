@@ -1,5 +1,7 @@
 //! The ids of the notes that all commit protocols record and the diagram looks for.
 
+use consistory_protocol_api::steps::StepRule;
+
 pub(crate) const ASKS: &str = "transaction.asks";
 pub(crate) const EXECUTES: &str = "transaction.executes";
 pub(crate) const LEARNS: &str = "transaction.learns";
@@ -10,3 +12,13 @@ pub(crate) const REQUEST_TIMEOUT: &str = "transaction.request_timeout";
 pub(crate) const VOTES_NO: &str = "transaction.votes.no";
 pub(crate) const WORK_TIMEOUT: &str = "transaction.work_timeout";
 pub(crate) const WORKED: &str = "transaction.worked";
+
+/// Makes steps say "the transaction" where their notes have a code such as `T1.2`, which no figure shows.
+pub(crate) const fn without_txn_codes<const N: usize>(mut rules: [StepRule; N]) -> [StepRule; N] {
+    let mut index = 0;
+    while index < N {
+        rules[index] = rules[index].replacing("txn", "transaction.step.it");
+        index += 1;
+    }
+    rules
+}

@@ -106,7 +106,7 @@ transaction.executing: { en: "executing; pending: %{missing}", zh: "执行中；
 transaction.at_time: { en: "at %{time}", zh: "在 %{time}" }
 
 # Metrics
-transaction.says.blocked_ms: { en: "Blocking: time in doubt after a timeout, summed over all participants", zh: "阻塞：超时后仍存疑的时间，所有参与者之和" }
+transaction.says.blocked_ms: { en: "In doubt after a timeout: the time, summed over all participants", zh: "超时后仍存疑：所有参与者的时间之和" }
 
 # Parameters
 transaction.parameter.begin: { en: "Commit initiator", zh: "提交发起方" }
@@ -190,4 +190,12 @@ transaction.why.asks_next: { en: "%{node} requests the decision at %{time}", zh:
 transaction.why.have_not_worked: { en: "%{node} is waiting for these participants to finish executing: %{nodes}", zh: "%{node} 正在等待以下参与者执行完毕：%{nodes}" }
 transaction.why.aborts_at: { en: "If no message arrives, %{node} aborts at %{time}", zh: "若没有消息，%{node} 将在 %{time} 中止" }
 transaction.why.executed_by: { en: "%{node} executes %{txn}", zh: "%{node} 执行 %{txn}" }
-transaction.why.home: { en: "%{node} executes the transaction and responds to the client", zh: "%{node} 执行该事务并响应客户端" }
+transaction.why.home: { en: "Only %{node} can respond; if it has restarted since the request, the client must send that again", zh: "只有 %{node} 能响应；若它在收到请求后重启过，客户端必须重发" }
+
+# Generated walkthroughs
+transaction.step.it: { en: "the transaction", zh: "该事务" }
+transaction.step.queues: { en: "A transaction waits at %{node}, because another holds the lock on %{key}", zh: "一个事务在 %{node} 等待，因为另一个事务持有 %{key} 的锁" }
+transaction.step.work_timeout: { en: "%{node} times out waiting for the participants, and aborts the transaction before the vote", zh: "%{node} 等待参与者超时，在投票前中止该事务" }
+transaction.step.blocked: { en: "%{nodes} are blocked: they have voted yes, and can neither commit nor abort without %{awaited}", zh: "%{nodes} 被阻塞：它们已投赞成票，没有 %{awaited} 就既不能提交也不能中止" }
+transaction.step.blocked_one: { en: "%{nodes} is blocked: it has voted yes, and can neither commit nor abort without %{awaited}", zh: "%{nodes} 被阻塞：它已投赞成票，没有 %{awaited} 就既不能提交也不能中止" }
+transaction.step.request_timeout: { en: "%{node} times out waiting for the vote request, and aborts on its own because it has not voted", zh: "%{node} 等待投票请求超时；它尚未投票，因此单方面中止" }

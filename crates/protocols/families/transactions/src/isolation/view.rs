@@ -6,6 +6,7 @@ use super::{Isolation, diagram, why};
 use consistory_kernel::{ChoiceEnum, ProcessId, Violation, World};
 use consistory_protocol_api::blocks::cards::{data_field, first_entries, plain_card, text_field};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Emphasis, Explanation, Field, Subject, Text};
@@ -14,6 +15,13 @@ use consistory_scene::{Board, Card, Emphasis, Explanation, Field, Subject, Text}
 const BADGE_ROWS_MAX: usize = 2;
 
 impl Render for Isolation {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("isolation.waits"),
+        StepRule::event("isolation.fails"),
+        StepRule::event("isolation.dooms"),
+        StepRule::event("isolation.aborts"),
+        StepRule::event("isolation.commits"),
+    ];
     const BOARD_TITLE: Option<&'static str> = Some("isolation.board");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -11,11 +11,18 @@ use consistory_protocol_api::blocks::register::Reply;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
 impl Render for Outbox {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("outbox.commits"),
+        StepRule::event("outbox.appends"),
+        StepRule::event("outbox.applies"),
+        StepRule::event("outbox.skips"),
+    ];
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -196,3 +196,12 @@ saga.forward-and-back.say.rejected: { en: "z is 0 and cannot pay 5, so rm3 rejec
 saga.forward-and-back.say.undo: { en: "Stopping here would create 5 out of nothing. So tm sends Undo for every committed step, the latest first.", zh: "就此停下会凭空多出 5。因此 tm 为每个已提交的步骤发送 Undo，从最近的一步开始。" }
 saga.forward-and-back.say.compensated: { en: "A compensation is a new transaction with the opposite effect. rm2 has subtracted its 2 again, and rm1 is next.", zh: "补偿是一个效果相反的新事务。rm2 已把 2 减了回去，下一个是 rm1。" }
 saga.forward-and-back.say.done: { en: "All values are back at 0, but c2 saw a payment that never happened. Try TCC in Parameters: what does c2 read then?", zh: "所有值都回到了 0，但 c2 看到了一笔并未发生的付款。试试在“参数”中改用 TCC：c2 会读到什么？" }
+
+# Generated walkthroughs
+saga.step.does: { en: "%{node} commits its step, which other transactions can see at once", zh: "%{node} 提交自己的步骤，其他事务立即可见" }
+saga.step.reserves: { en: "%{node} reserves what its step needs", zh: "%{node} 预留其步骤所需的资源" }
+saga.step.refuses: { en: "%{node} rejects its step: the balance or a reservation does not allow it", zh: "%{node} 拒绝自己的步骤：余额或已有的预留不允许" }
+saga.step.turns_back: { en: "%{node} aborts the transaction, and starts to roll it back", zh: "%{node} 中止该事务并开始回滚" }
+saga.step.compensates: { en: "%{node} compensates its step, because the transaction is being rolled back", zh: "事务正在回滚，%{node} 补偿自己的步骤" }
+saga.step.cancels: { en: "%{node} cancels its reservation, because the transaction is being rolled back", zh: "事务正在回滚，%{node} 取消自己的预留" }
+saga.step.fails: { en: "%{node} fails to roll back its step", zh: "%{node} 未能回滚自己的步骤" }

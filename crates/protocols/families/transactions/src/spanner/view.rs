@@ -17,11 +17,22 @@ use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::timeline_diagram::duration;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, metrics, names_of};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
 
 impl Render for Spanner {
+    const STEP_RULES: &'static [StepRule] = &[
+        StepRule::event("spanner.leads"),
+        StepRule::event("spanner.steps_down"),
+        StepRule::event("spanner.assigns"),
+        StepRule::event("spanner.commits"),
+        StepRule::event("spanner.read_waits"),
+        StepRule::event("spanner.wounds"),
+        StepRule::timeout("spanner.retries"),
+        StepRule::timeout("spanner.abandons"),
+    ];
     const DIAGRAM_INTERVAL: Option<Time> = Some(MS);
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);

@@ -14,11 +14,36 @@ use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::cards::{field, process_text, sign, text_field, word_field};
 use consistory_protocol_api::blocks::why::comma_list;
 use consistory_protocol_api::message_style::StyledMessage;
+use consistory_protocol_api::steps::StepRule;
 use consistory_protocol_api::{Glyph, Render, names_of};
 use consistory_scene::diagram::Alert;
 use consistory_scene::{Arg, Card, Emphasis, Field, QuorumProgress, Sign, Text, Tone};
 
 impl Render for ThreePhaseCommit {
+    const STEP_RULES: &'static [StepRule] = &crate::atomic_commit::notes::without_txn_codes([
+        StepRule::event("transaction.lock_timeout"),
+        StepRule::event("transaction.refused"),
+        StepRule::timeout("transaction.request_timeout").worded("transaction.step.request_timeout"),
+        StepRule::timeout("transaction.work_timeout").worded("transaction.step.work_timeout"),
+        StepRule::event("transaction.learns"),
+        StepRule::event("transaction.queues").worded("transaction.step.queues"),
+        StepRule::event("transaction.votes.no"),
+        StepRule::event("three-phase-commit.pre_commits"),
+        StepRule::event("three-phase-commit.decides.commit"),
+        StepRule::event("three-phase-commit.decides.no"),
+        StepRule::timeout("three-phase-commit.decides.silence"),
+        StepRule::event("three-phase-commit.decides.recovery"),
+        StepRule::event("three-phase-commit.decides.skips"),
+        StepRule::event("three-phase-commit.decides.uncertain"),
+        StepRule::suspicion("three-phase-commit.suspects", "suspected"),
+        StepRule::timeout("three-phase-commit.ignores_failed"),
+        StepRule::timeout("three-phase-commit.asks_decision"),
+        StepRule::event("three-phase-commit.takes_over"),
+        StepRule::event("three-phase-commit.rule.aborted"),
+        StepRule::event("three-phase-commit.rule.committable"),
+        StepRule::event("three-phase-commit.rule.uncertain"),
+        StepRule::event("three-phase-commit.rule.off"),
+    ]);
     render_members!();
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -11,7 +11,7 @@ mod past;
 mod state;
 
 pub(crate) use chart::{coordinator, seat};
-pub(crate) use note::Doubt;
+pub(crate) use note::{Doubt, blocked};
 pub(crate) use past::decision_in;
 pub(crate) use state::{Phase, State};
 

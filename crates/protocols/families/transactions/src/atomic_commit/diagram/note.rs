@@ -1,8 +1,9 @@
 //! The note below the diagram: who is blocked, and on what.
 
 use super::{CommitDiagram, Focus, State, in_words};
-use consistory_kernel::ProcessId;
+use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::why::{alive, names};
+use consistory_protocol_api::steps::Situation;
 use consistory_scene::diagram::Diagram;
 use consistory_scene::{Arg, Text, Tone};
 
@@ -77,4 +78,17 @@ impl<P: CommitDiagram> Focus<'_, P> {
             _ => about("transaction.diagram.note.working"),
         })
     }
+}
+
+/// Finds the participants that the figure draws as blocked.
+pub(crate) fn blocked<P: CommitDiagram>(world: &World<P>) -> Option<Situation> {
+    let mut open = alive(world).flat_map(|(_, node)| P::site(node).parts.keys());
+    open.find_map(|txn| {
+        let focus = Focus::on(world, Some(*txn));
+        let mut nodes = focus.in_doubt();
+        nodes.retain(|id| P::blocked_on(&focus, *id).is_some());
+        let awaited = P::blocked_on(&focus, *nodes.first()?)?;
+        let key = if nodes.len() == 1 { "transaction.step.blocked_one" } else { "transaction.step.blocked" };
+        Situation::of("blocked", nodes, Text::key(key).with("awaited", awaited))
+    })
 }

@@ -1,0 +1,115 @@
+//! What a protocol contributes to the walkthrough that is generated for any of its runs.
+//!
+//! Faults, requests, lost messages and violations are described for every protocol. [`StepRule`]s add its notes, and
+//! [`Situation`]s the states that a textbook has a name for.
+
+use consistory_kernel::{NodeSet, ProcessId};
+use consistory_scene::Text;
+
+/// Makes a note a step of generated walkthroughs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StepRule {
+    /// The id of the note.
+    pub note: &'static str,
+    /// What the note reports, which decides what the step adds to it.
+    pub meaning: Meaning,
+    /// The key of the step's first sentence, without a full stop. It can use the note's facts.
+    pub wording: &'static str,
+    /// A fact whose value is a code, and the key of the words that replace it.
+    pub replacement: Option<(&'static str, &'static str)>,
+}
+
+/// What a note reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Meaning {
+    /// A change of state.
+    Event,
+    /// The node tries something that needs other nodes, or has waited for them in vain.
+    Attempt {
+        /// The key of the sentence about `count` such attempts of `node`.
+        repeated: &'static str,
+    },
+    /// The node treats another as failed.
+    Suspicion {
+        /// The name of the fact that holds the other node.
+        suspect: &'static str,
+    },
+}
+
+impl StepRule {
+    /// Reports a change of state.
+    pub const fn event(note: &'static str) -> Self {
+        Self { note, meaning: Meaning::Event, wording: note, replacement: None }
+    }
+
+    /// Reports an [attempt](Meaning::Attempt). The step adds which nodes cannot be reached.
+    pub const fn attempt(note: &'static str, repeated: &'static str) -> Self {
+        Self { meaning: Meaning::Attempt { repeated }, ..Self::event(note) }
+    }
+
+    /// Reports that a node has waited for others in vain. The step adds which of them cannot be reached.
+    pub const fn timeout(note: &'static str) -> Self {
+        Self::attempt(note, "step.timeouts")
+    }
+
+    /// Reports a [suspicion](Meaning::Suspicion). The step adds whether it is true.
+    pub const fn suspicion(note: &'static str, suspect: &'static str) -> Self {
+        Self { meaning: Meaning::Suspicion { suspect }, ..Self::event(note) }
+    }
+
+    /// Uses another sentence than the note's own.
+    #[must_use]
+    pub const fn worded(self, wording: &'static str) -> Self {
+        Self { wording, ..self }
+    }
+
+    /// Shows words in place of a fact's value.
+    #[must_use]
+    pub const fn replacing(self, fact: &'static str, words: &'static str) -> Self {
+        Self { replacement: Some((fact, words)), ..self }
+    }
+}
+
+/// A state of several nodes that has a name, such as a split vote.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Situation {
+    /// Its name, such as `split-vote`. If a harmful property has this id, the table of outcomes reports it for the situation too.
+    pub id: &'static str,
+    /// The nodes that are in it.
+    pub nodes: Vec<ProcessId>,
+    /// One sentence that names it, without a full stop. The argument `nodes` is added.
+    pub text: Text,
+}
+
+impl Situation {
+    /// Returns a situation, unless no node is in it.
+    pub fn of(id: &'static str, nodes: Vec<ProcessId>, text: Text) -> Option<Self> {
+        (!nodes.is_empty()).then_some(Self { id, nodes, text })
+    }
+}
+
+/// The nodes of which a protocol needs a certain number for any progress.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Quorum {
+    /// The nodes that count.
+    pub members: NodeSet,
+    /// How many of them are needed.
+    pub size: u16,
+}
+
+impl Quorum {
+    /// Needs `size` of the members.
+    pub fn new(members: impl IntoIterator<Item = ProcessId>, size: u16) -> Self {
+        Self { members: members.into_iter().collect(), size }
+    }
+
+    /// Needs more than half of the members.
+    pub fn majority(members: impl IntoIterator<Item = ProcessId>) -> Self {
+        let members: NodeSet = members.into_iter().collect();
+        Self { members, size: members.count() / 2 + 1 }
+    }
+}

@@ -15,6 +15,7 @@ use consistory_lab::Axis;
 use consistory_lab::explore::STATES_MAX;
 use consistory_protocol_api::notation::parse_duration;
 use consistory_session::scenario::spelling::{standard_setting, standard_value};
+use consistory_session::words::Language;
 use std::path::PathBuf;
 
 /// Simulate distributed protocols, inject faults and check consistency
@@ -37,6 +38,8 @@ pub(crate) enum Command {
     Grade(Grade),
     /// Run a scenario, or the transactions of a .sql file, and print a line-by-line transcript
     Transcript(Scenario),
+    /// Tell what happens in a run and why, in a few steps
+    Explain(Explain),
     /// Run a scenario with many seeds and summarise its metrics
     Sweep(Sweep),
     /// Merge the output of `sweep --shard`
@@ -90,12 +93,33 @@ pub(crate) struct Search {
     pub(crate) json: bool,
 }
 
+#[derive(Args)]
+pub(crate) struct Explain {
+    #[command(flatten)]
+    pub(crate) course: Course,
+    /// Language of the steps
+    #[arg(long = "lang", value_name = "LANGUAGE", default_value = "en", ignore_case = true)]
+    pub(crate) language: LanguageTag,
+    /// Print JSON
+    #[arg(long)]
+    pub(crate) json: bool,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum LanguageTag {
     /// English
     En,
     /// Simplified Chinese
     Zh,
+}
+
+impl From<LanguageTag> for Language {
+    fn from(tag: LanguageTag) -> Self {
+        match tag {
+            LanguageTag::En => Self::English,
+            LanguageTag::Zh => Self::Chinese,
+        }
+    }
 }
 
 /// A scenario and its overrides.
@@ -167,6 +191,9 @@ pub(crate) struct Export {
     /// Use the dark theme for SVG output
     #[arg(long)]
     pub(crate) dark: bool,
+    /// With --format walkthrough, use the steps of `explain` for a run that has no written ones
+    #[arg(long, requires = "dir")]
+    pub(crate) explain: bool,
     /// Directory for the files of --format walkthrough
     #[arg(long, value_name = "DIR", required_if_eq("format", "walkthrough"))]
     pub(crate) dir: Option<PathBuf>,

@@ -25,7 +25,7 @@ mod tally;
 use arguments::{Arguments, Command, LinkCommand};
 use clap::Parser;
 use commands::{
-    bench, check, explore, export, grade, hunt, lesson, link, list, run, search, soak, sweep, test, versus,
+    bench, check, explain, explore, export, grade, hunt, lesson, link, list, run, search, soak, sweep, test, versus,
 };
 use consistory_protocol_api::AnySpec;
 use consistory_session::add_protocol;
@@ -53,6 +53,7 @@ fn execute(command: &Command) -> Result<Status, CliError> {
         Command::Search(arguments) => search::execute(arguments),
         Command::Run(arguments) => run::execute(arguments),
         Command::Transcript(arguments) => run::transcript(arguments),
+        Command::Explain(arguments) => explain::execute(arguments),
         Command::Sweep(arguments) => sweep::execute(arguments),
         Command::SweepMerge(arguments) => sweep::merge(arguments),
         Command::Versus(arguments) => versus::execute(arguments),

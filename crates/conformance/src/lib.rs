@@ -25,6 +25,7 @@
 //! |---|---|
 //! | steps | Each step of a walkthrough declares its focus. Neither its wording nor its language changes what is drawn. |
 //! | random play | After random requests, faults and settings, and in each counterexample, the diagram agrees with the run. `CONSISTORY_PLAY_SEEDS` sets the number of runs. |
+//! | generated steps | Their facts agree with random runs, and a fault that one blames is its obstacle. A counterexample's steps name where the disabled rule would have acted. |
 //! | violations | Each shows two facts that conflict: as marked elements of the diagram, or as a `Conflict`. |
 //!
 //! The tests simulate thousands of runs, so set `opt-level = 1` under `[profile.test]` in `Cargo.toml`. For a quick
@@ -79,6 +80,7 @@ macro_rules! tests_of_suites {
         $crate::tests_of_suites!($suites);
         $crate::tests_of_suites! { $suites;
             agreement::diagrams_agree_with_random_play
+            narration::generated_steps_agree_with_random_play
             steps::the_wording_of_a_step_does_not_change_its_diagram
         }
     };

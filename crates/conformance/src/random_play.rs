@@ -2,9 +2,10 @@
 
 use crate::scenarios::{open_listed, seek};
 use consistory_kernel::{Chooser, MS, ProcessId, Purpose, Time};
+use consistory_sampling as sampling;
 use consistory_scene::{Card, Status};
 use consistory_session::scenario::parameters::ParameterType;
-use consistory_session::{Command, EditCommand, GalleryItem, LiveRun, Session};
+use consistory_session::{Command, EditCommand, GalleryItem, LiveRun, Session, scenarios_of};
 
 /// How long the user watches after an action, in milliseconds.
 const WAITS: [Time; 7] = [0, 2, 10, 40, 100, 250, 700];
@@ -21,8 +22,18 @@ pub(crate) struct RandomPlay {
 }
 
 impl RandomPlay {
+    /// Iterates over a sample of so many seeds, or over `CONSISTORY_PLAY_SEEDS`, each with its run of a protocol.
+    pub(crate) fn series(protocol: &'static str, seeds: u64) -> impl Iterator<Item = (u64, Self)> {
+        let seeds = std::env::var("CONSISTORY_PLAY_SEEDS")
+            .map_or_else(|_| sampling::count(seeds), |count| count.parse().expect("CONSISTORY_PLAY_SEEDS is a number"));
+        let mut scenarios: Vec<_> = scenarios_of(protocol).collect();
+        // A large cluster has its own view.
+        scenarios.retain(|item| open_listed(item).session.scene().crowd.is_none());
+        (1..=seeds).map(move |seed| (seed, Self::new(&scenarios, seed)))
+    }
+
     /// Opens one of the scenarios, at one of its steps or at its end.
-    pub(crate) fn new(scenarios: &[&GalleryItem], seed: u64) -> Self {
+    fn new(scenarios: &[&GalleryItem], seed: u64) -> Self {
         let mut rng = Chooser::seeded(seed);
         let scenario = *pick(&mut rng, scenarios);
         let mut session = open_listed(scenario).session;

@@ -6,13 +6,14 @@ use crate::RunId;
 use consistory_kernel::{Moment, StepId, Time};
 use consistory_protocol_api::Names;
 use consistory_scene::{Arg, Text};
+use consistory_session::narration::{ChangeKind, Step, sentence, steps_until};
 use consistory_session::scenario::parameters::differences;
 use consistory_session::views::feed;
 use consistory_session::words::Language;
 use consistory_session::words::args::{list, nested, plain};
 use consistory_session::{Command, LiveRun, ParameterInfo, Session, Violation, WalkthroughLine};
 
-/// The maximum number of earlier actions and milestones that become steps. Each makes the link longer.
+/// The maximum number of earlier steps. Each makes the link longer.
 const EARLIER_MAX: usize = 12;
 
 /// Formats a text in a language.
@@ -65,15 +66,15 @@ impl Explanation<'_> {
     /// Makes this the walkthrough of a run that has none, and moves the cursor to where it opens.
     pub(crate) fn attach(self, run: &mut LiveRun, translate: TranslateTo<'_>) {
         let Self { title, reason, varied, opens_at, ending } = self;
-        let mut lines = run.all_steps();
-        lines.retain(|line| line.time < opens_at.time);
+        let steps = steps_until(run, ending.time.max(opens_at.time));
+        let mut lines: Vec<_> = steps.iter().filter(|step| step.time < opens_at.time).map(Step::line).collect();
         lines.drain(..lines.len().saturating_sub(EARLIER_MAX));
-        for line in &mut lines {
-            line.text = event(line.time, line.text.clone());
-        }
         let next = Text::key("lab.why.next");
         let opening = [Some(reason), settings(run, &varied), (opens_at.time < ending.time).then_some(next)];
         lines.extend(opening.into_iter().flatten().map(|text| WalkthroughLine { time: opens_at.time, text }));
+        let is_late_rule =
+            |step: &&Step| step.time >= opens_at.time && matches!(step.change.kind, ChangeKind::RuleSkipped(_));
+        lines.extend(steps.iter().filter(is_late_rule).map(Step::line));
         let decided_at = ending.time.max(opens_at.time);
         lines.extend(ending.sentences.into_iter().map(|text| WalkthroughLine { time: decided_at, text }));
 
@@ -85,7 +86,7 @@ impl Explanation<'_> {
             if *text == title || translated.ends_with(['.', '。']) {
                 translated
             } else {
-                translate(language, &Text::key("lab.why.sentence").with("text", plain(translated)))
+                translate(language, &sentence(Text::plain(translated)))
             }
         });
     }

@@ -14,7 +14,6 @@ lab.goal.unknown: { en: "A request of c1 has an unknown outcome", zh: "c1 的某
 lab.goal.slow-write: { en: "A write takes at least 2 s", zh: "一次写入至少用时 2 秒" }
 lab.goal.at-least: { en: "%{name} ≥ %{bound}", zh: "%{name} ≥ %{bound}" }
 lab.goal.at-most: { en: "%{name} ≤ %{bound}", zh: "%{name} ≤ %{bound}" }
-lab.why.sentence: { en: "%{text}.", zh: "%{text}。" }
 lab.why.event: { en: "At %{time}: %{event}", zh: "%{time}：%{event}" }
 lab.why.end: { en: "The run ends at %{time}.", zh: "模拟在 %{time} 结束。" }
 lab.why.next: { en: "“Next” shows the outcome.", zh: "点按“下一步”查看结果。" }
@@ -163,7 +162,7 @@ lab.metric.time_to_chosen_ms: { en: "Time until a value is chosen", zh: "选定�
 lab.metric.ballots: { en: "Ballots", zh: "提案轮数" }
 lab.metric.commit_messages: { en: "Messages of a commit", zh: "一次提交的消息数" }
 lab.metric.commit_forced_writes: { en: "Forced writes of a commit", zh: "一次提交的强制写盘次数" }
-lab.metric.blocked_ms: { en: "Time blocked", zh: "阻塞时长" }
+lab.metric.blocked_ms: { en: "Time in doubt after a timeout", zh: "超时后仍存疑的时长" }
 lab.metric.service_times_permille: { en: "Time in the system ÷ mean service time", zh: "逗留时间 ÷ 平均服务时间" }
 lab.metric.keys_held: { en: "Keys on a server", zh: "每台服务器的键数" }
 lab.metric.bucket: { en: "Server of a key, counted from 0", zh: "键所在的服务器（从 0 起）" }

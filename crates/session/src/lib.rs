@@ -49,7 +49,7 @@ pub use compat::*;
 #[doc(hidden)]
 pub use consistory_resources::ErrorMessage;
 #[doc(hidden)]
-pub use consistory_runs::register_queries;
+pub use consistory_runs::{narration, register_queries, sandbox};
 pub use utf16::decode_utf16;
 
 #[doc(inline)]

@@ -8,6 +8,7 @@ use crate::{halt, source};
 use consistory_kernel::ProcessId;
 use consistory_session::export::svg::{Colours, Slides, Snapshot, Theme, embed_font};
 use consistory_session::export::{Format, Wording, mermaid, shiviz, svg};
+use consistory_session::narration::{Step, steps_until, unwritten};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{LiveRun, Opened, Overrides, Session, open_run};
 use std::fs;
@@ -32,6 +33,9 @@ pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
         Format::Shiviz.check(&start.session).map_err(invalid)?;
     }
     let Opened { session: mut run, notice, .. } = open_run(loaded.source(), &overrides).map_err(invalid)?;
+    if arguments.explain {
+        add_generated_steps(&mut run);
+    }
     limited.map_or(Ok(()), |format| format.check(&run)).map_err(invalid)?;
     let halt = halt::seek_end(&mut run);
     drop(progress);
@@ -42,6 +46,14 @@ pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     let print = if arguments.format == ExportFormat::Walkthrough { print } else { print_data };
     print(&writer.write(run)?)?;
     Ok(halt::report(halt))
+}
+
+/// Continues a run's written steps with generated ones.
+fn add_generated_steps(run: &mut LiveRun) {
+    let steps = steps_until(run, run.timeline().tip().time());
+    let lines: Vec<_> = unwritten(run, &steps).iter().map(Step::line).collect();
+    let names = run.names();
+    run.adopt_steps(&lines, &|language, text| sentence(language, text, &|id| names.name(id)));
 }
 
 /// Returns the format whose limit applies. The size of the cluster view does not depend on the length of the run.

@@ -1,6 +1,6 @@
 //! `consistory search`: finds questions, tools, protocols, scenarios, comparisons, lessons, challenges, parameters and glossary terms.
 
-use crate::arguments::{LanguageTag, Search};
+use crate::arguments::Search;
 use crate::output::{CliError, Status, escape_line, print, print_json};
 use crate::table::{Line, aligned};
 use consistory_catalog::{Hit, Index};
@@ -9,10 +9,7 @@ use serde_json::{Value, json};
 
 pub(crate) fn execute(arguments: &Search) -> Result<Status, CliError> {
     let query = arguments.words.join(" ");
-    let language = match arguments.language {
-        LanguageTag::En => Language::English,
-        LanguageTag::Zh => Language::Chinese,
-    };
+    let language = Language::from(arguments.language);
     let index = Index::with_course(consistory_course::OUTLINES);
     let mut hits = index.search(&query, language).map_err(|error| CliError::new(format!("TEXT: {error}.")))?;
     hits.truncate(arguments.limit);

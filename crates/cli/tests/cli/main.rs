@@ -10,6 +10,7 @@ mod documented;
 mod errors;
 mod escapes;
 mod expectations;
+mod explains;
 mod explores;
 mod exports;
 mod goals;

@@ -8,6 +8,7 @@ pub mod extremes;
 mod labels;
 pub mod legends;
 pub mod mutants;
+pub mod narration;
 pub mod random_faults;
 pub mod readability;
 pub mod replays;

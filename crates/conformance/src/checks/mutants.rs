@@ -27,7 +27,10 @@ pub fn every_mutant_breaks_the_property_that_it_names(suite: &Suite) -> Vec<Stri
     let mut defects = Vec::new();
     for (number, mutant) in sampling::of(suite.spec.mutants.iter().enumerate()) {
         match search(suite.spec, number).and_then(|counterexample| reproduce(&counterexample, mutant)) {
-            Ok(text) => defects.extend(counterexample_defects(suite, mutant, &text)),
+            Ok(text) => {
+                defects.extend(counterexample_defects(suite, mutant, &text));
+                defects.extend(super::narration::counterexample_defects(suite, mutant, &text));
+            }
             Err(defect) => defects.push(format!("the mutant `{}` {defect}", mutant.id)),
         }
     }

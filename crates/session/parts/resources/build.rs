@@ -13,6 +13,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         "src/words/export/words.yml",
         "src/words/link/words.yml",
         "src/words/live/words.yml",
+        "src/words/steps/words.yml",
         "src/words/what_if/words.yml",
     ];
     consistory_words::compile(&files, &out.join("words.rs"))?;

@@ -8,16 +8,14 @@ mod time_axis;
 use super::readability;
 use crate::figures::{LANGUAGES, SCREENS, with_wording};
 use crate::random_play::RandomPlay;
-use crate::scenarios::open_listed;
 use crate::suite::Suite;
 use consistory_kernel::Time;
-use consistory_sampling as sampling;
 use consistory_scene::figure::{Figure, MessageLayer, Viewport};
 use consistory_scene::{Scene, Text};
 use consistory_session::export::Wording;
 use consistory_session::export::svg::Snapshot;
 use consistory_session::words::Language;
-use consistory_session::{LiveRun, Session, scenarios_of};
+use consistory_session::{LiveRun, Session};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -33,14 +31,8 @@ type Defects = BTreeMap<&'static str, String>;
 
 /// Each kind of defect is reported once, with the first run that has it.
 pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
-    let seeds = std::env::var("CONSISTORY_PLAY_SEEDS")
-        .map_or_else(|_| sampling::count(SEEDS), |count| count.parse().expect("CONSISTORY_PLAY_SEEDS is a number"));
-    let mut scenarios: Vec<_> = scenarios_of(suite.spec.id).collect();
-    // A large cluster has its own view.
-    scenarios.retain(|item| open_listed(item).session.scene().crowd.is_none());
     let mut found: BTreeMap<&str, (usize, String)> = BTreeMap::new();
-    for seed in 1..=seeds {
-        let mut play = RandomPlay::new(&scenarios, seed);
+    for (seed, mut play) in RandomPlay::series(suite.spec.id, SEEDS) {
         let mut viewer = Viewer::new(suite, LANGUAGES[usize::from(seed % 2 == 0)]);
         for frame in 0..=2 * ACTIONS {
             let name = format!("{}.play-{seed}.{frame}", suite.spec.id);

@@ -5,6 +5,8 @@
 #![forbid(unsafe_code)]
 
 pub mod address;
+#[doc(hidden)]
+pub mod arrangement;
 pub mod codec;
 pub mod payload;
 pub mod saved;

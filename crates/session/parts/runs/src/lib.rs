@@ -15,6 +15,8 @@ pub mod comparison;
 mod compat;
 mod link_check;
 mod live;
+#[doc(hidden)]
+pub mod narration;
 mod open;
 mod queries;
 pub mod trace;
@@ -27,9 +29,9 @@ pub use api::{
     WalkthroughLine,
 };
 pub use link_check::check_link;
-#[doc(hidden)]
-pub use live::register_queries;
 pub use live::{LiveRun, TracedStep};
+#[doc(hidden)]
+pub use live::{register_queries, sandbox};
 pub use open::{
     Source, check_operation, needs_full_open, open, open_gallery, open_run, open_run_within, open_saved, open_scenario,
     open_text, open_with, statement_examples,

@@ -39,6 +39,24 @@ pub enum Caption {
 pub type Narration = Vec<(Time, Caption)>;
 
 impl CustomText {
+    /// The most characters that [`Self::typed`] keeps.
+    #[doc(hidden)]
+    pub const TYPED_MAX: usize = CAPTION_MAX;
+
+    /// Returns a line of narration that the user has typed, unless it is blank. Both languages show it.
+    #[doc(hidden)]
+    pub fn typed(language: Language, text: &str) -> Option<Self> {
+        let text = Some(text.trim()).filter(|text| !text.is_empty())?;
+        let both = Self::fitted(text, text, CAPTION_MAX);
+        Some(if language == Language::English { Self { zh: None, ..both } } else { Self { en: None, ..both } })
+    }
+
+    /// Returns whether it has both languages, which a [typed](Self::typed) text has not.
+    #[doc(hidden)]
+    pub fn is_bilingual(&self) -> bool {
+        self.en.is_some() && self.zh.is_some()
+    }
+
     /// Translates a generated title.
     pub fn title(text: &Text, translate: &dyn Fn(Language, &Text) -> String) -> Self {
         Self::fitted(&translate(Language::English, text), &translate(Language::Chinese, text), TITLE_MAX)

@@ -202,6 +202,7 @@ expected.group: { en: "a group in braces, such as {n1 n2}", zh: "花括号中的
 expected.group_end: { en: "a node, or } to end the group", zh: "节点，或以 } 结束分组" }
 expected.operation: { en: "an operation, such as read x or write x 1", zh: "操作，例如 read x 或 write x 1" }
 timeline.original: { en: "the original run", zh: "最初的分支" }
+timeline.without-action: { en: "without the next action", zh: "不执行下一个操作" }
 timeline.walkthrough: { en: "the walkthrough", zh: "讲解" }
 inspect.committed_cell: { en: "%{title}, committed at %{time}", zh: "%{title}，提交于 %{time}" }
 kernel.limit.says: { en: "The run has reached its maximum size. Start a new run, or rewind to an earlier time.", zh: "模拟已达到可保留的上限。请开始新的模拟，或在更早的时刻操作。" }

@@ -171,6 +171,11 @@ pub trait Session {
     }
     /// Returns the session as `Any`, for downcasting.
     fn as_any(&self) -> &dyn Any;
+    /// Returns the run, if this session is a single one, for the changes that have no [`Command`].
+    #[doc(hidden)]
+    fn as_run_mut(&mut self) -> Option<&mut crate::LiveRun> {
+        None
+    }
     /// Returns the comparison, if this session is several runs on one clock.
     fn as_contest(&self) -> Option<&ComparisonRun> {
         None

@@ -11,7 +11,7 @@ use consistory_scenario::edits;
 pub(super) type Edits = Vec<(Moment, Edit)>;
 
 /// The run that the narration describes.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Baseline {
     /// The scenario's edits.
     pub(super) edits: Edits,
@@ -56,13 +56,15 @@ impl LiveRun {
         self.departure = self.baseline.departure(&self.timeline, self.timeline.current());
     }
 
+    /// Returns whether the scenario or the link has this edit at this time.
+    pub(super) fn is_scripted(&self, time: Time, edit: &Edit) -> bool {
+        [&self.baseline.edits].into_iter().chain(&self.origin.link_edits).any(|edits| contains(edits, time, edit))
+    }
+
     /// Returns the edits of the scenario or link that the current branch has after the cursor, applied or not.
     pub(super) fn remaining_edits(&self) -> Edits {
         let (timeline, world) = (&self.timeline, self.timeline.world());
-        let is_scripted = |attempt: &Attempt<'_>| {
-            let mut scripts = [&self.baseline.edits].into_iter().chain(&self.origin.link_edits);
-            scripts.any(|edits| contains(edits, attempt.moment.time, attempt.edit))
-        };
+        let is_scripted = |attempt: &Attempt<'_>| self.is_scripted(attempt.moment.time, attempt.edit);
         let ahead = timeline.attempts().into_iter().filter(|attempt| !attempt.precedes(world.steps(), world.time()));
         let scripted = ahead.filter(is_scripted).map(|attempt| (attempt.moment, attempt.edit));
         scripted.chain(timeline.scheduled(timeline.current())).map(|(moment, edit)| (moment, edit.clone())).collect()

@@ -2,8 +2,8 @@
 
 use super::run::LiveRun;
 use consistory_kernel::{AnyWorld, BranchId, ProcessId, StepId, Violation};
-use consistory_protocol_api::Recording;
 use consistory_protocol_api::diagram::is_acted_on_after;
+use consistory_protocol_api::{AnySpec, Recording};
 use consistory_resources::gallery::opens_as_ring;
 use consistory_scene::diagram::{Alert, AlertAge, Arrangement, ClientQueue, Diagram};
 use consistory_scene::{Arg, Text};
@@ -52,7 +52,7 @@ impl LiveRun {
         match self.origin.item {
             Some(item) if opens_as_ring(item.id) => Arrangement::Ring,
             Some(_) => Arrangement::Rows,
-            None => diagram.arrangement().unwrap_or_default(),
+            None => self.origin.arrangement.or(diagram.arrangement()).unwrap_or_default(),
         }
     }
 }
@@ -99,7 +99,11 @@ fn queues(world: &AnyWorld) -> Vec<ClientQueue> {
 /// Returns the first violation of a property that a disabled rule is needed for, which shows why it is needed. Without
 /// one, returns the first violation, because later ones are usually its consequences.
 pub(super) fn main_violation(timeline: &Recording) -> Option<&Violation> {
-    let (spec, world) = (timeline.spec, timeline.world());
+    main_violation_in(timeline.spec, timeline.world())
+}
+
+/// Does the same as [`main_violation`] for any world.
+pub(crate) fn main_violation_in<'a>(spec: &AnySpec, world: &'a AnyWorld) -> Option<&'a Violation> {
     let is_expected = |violation: &&Violation| {
         let property = spec.properties.get(usize::from(violation.property)).map(|property| property.id);
         (0..).zip(spec.mutants).any(|(number, mutant)| world.has_mutant(number) && Some(mutant.breaks) == property)
@@ -109,16 +113,30 @@ pub(super) fn main_violation(timeline: &Recording) -> Option<&Violation> {
 
 /// Describes a violation with the state right after it. Returns `None` if the run only reached a limit.
 fn alert(timeline: &Recording, violation: &Violation) -> Option<Alert> {
-    let property = timeline.spec.properties.get(usize::from(violation.property))?;
-    let own = timeline.world_after(violation.step).and_then(|world| timeline.spec.violation(&world, violation));
-    let about = |key| Text::key(key).with("property", Arg::Word(property.name)).with("time", Arg::Time(violation.time));
-    let alert = match own {
-        Some(alert) => alert.reworded(|detail| about("diagram.violated").with("detail", Arg::Text(Box::new(detail)))),
-        None => Alert::new(about("diagram.violated_at")),
-    };
+    let (alert, _) = worded_alert(timeline.spec, timeline.world_after(violation.step).as_ref(), violation)?;
     let alert = match timeline.spec.earlier_fact(timeline, violation) {
         Some(fact) => alert.with_first_fact(fact),
         None => alert,
     };
     Some(alert.marking(violation.nodes.iter().copied()))
+}
+
+/// Returns the sentence about a violation, given the world right after it.
+pub(crate) fn violation_sentence(spec: &AnySpec, world: &AnyWorld, violation: &Violation) -> Option<Text> {
+    worded_alert(spec, Some(world), violation).map(|(_, sentence)| sentence)
+}
+
+/// Returns the protocol's alert with a sentence that names the property, and that sentence.
+fn worded_alert(spec: &AnySpec, world: Option<&AnyWorld>, violation: &Violation) -> Option<(Alert, Text)> {
+    let property = spec.properties.get(usize::from(violation.property))?;
+    let about = |key| Text::key(key).with("property", Arg::Word(property.name)).with("time", Arg::Time(violation.time));
+    let mut sentence = about("diagram.violated_at");
+    let alert = match world.and_then(|world| spec.violation(world, violation)) {
+        Some(alert) => alert.reworded(|detail| {
+            sentence = about("diagram.violated").with("detail", Arg::Text(Box::new(detail)));
+            sentence.clone()
+        }),
+        None => Alert::new(sentence.clone()),
+    };
+    Some((alert, sentence))
 }

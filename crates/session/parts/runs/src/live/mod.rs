@@ -16,6 +16,7 @@ mod provenance;
 mod queries;
 mod replay;
 mod run;
+pub mod sandbox;
 mod saved;
 mod session;
 mod start;
@@ -24,6 +25,7 @@ mod tracing;
 mod trails;
 mod walkthrough;
 
+pub(crate) use diagram::{main_violation_in, violation_sentence};
 pub use lazy_queries::register_queries;
 pub(crate) use panels::message_title;
 pub(crate) use provenance::Provenance;

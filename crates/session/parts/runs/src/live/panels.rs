@@ -178,6 +178,7 @@ fn branch_line(timeline: &Recording, branch: BranchInfo, current: bool) -> Branc
     let names = timeline.names();
     let label = match timeline.first_edit_of(branch.id).filter(|_| branch.parent.is_some()) {
         Some(edit) => feed::edit_text(timeline.spec, edit, names),
+        None if branch.parent.is_some() => Text::key("timeline.without-action"),
         None => Text::key("timeline.original"),
     };
     BranchLine { id: branch.id.0, from: branch.forked_at, until: branch.until, current, label }

@@ -3,14 +3,16 @@
 use super::baseline::{Baseline, Edits};
 use super::diagram::DiagramCache;
 use super::panel_cache::{Cached, PanelCache};
+use super::sandbox::Plan;
 use super::{commands, panels};
 use crate::api::EditCommand;
-use consistory_kernel::{BranchId, Edit, Moment, StepId, Time};
+use consistory_kernel::{BranchId, Edit, Map, Moment, StepId, Time};
 use consistory_protocol_api::{AnyInspector, AnySetup, Recording};
 use consistory_resources::SessionError;
 use consistory_resources::gallery::GalleryItem;
 use consistory_resources::registry;
 use consistory_scenario::{ClampedTimes, CustomText, Expectations, Narration, TIME_MAX};
+use consistory_scene::diagram::Arrangement;
 use consistory_scene::{Scene, Text};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -27,13 +29,15 @@ pub struct LiveRun {
     pub(super) expectations: Expectations,
     /// The time of the first difference between the current branch's edits and the scenario's.
     pub(super) departure: Option<Time>,
+    /// The authors of the edits, for the branches on which the user has acted.
+    pub(super) plans: Map<BranchId, Plan>,
     pub(super) scene_cache: Cached<(BranchId, StepId), Rc<Scene>>,
     pub(super) diagram_cache: RefCell<DiagramCache>,
     pub(super) panel_cache: PanelCache,
 }
 
 /// The scenario or link that a run started from.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Origin {
     pub(super) item: Option<&'static GalleryItem>,
     /// The custom title, if any.
@@ -49,6 +53,8 @@ pub(super) struct Origin {
     pub(super) end: Option<Moment>,
     /// The times in its text or URL that are beyond the longest run.
     pub(super) clamped: ClampedTimes,
+    /// The arrangement that the author of the narration has chosen.
+    pub(super) arrangement: Option<Arrangement>,
 }
 
 impl LiveRun {
@@ -70,6 +76,7 @@ impl LiveRun {
             baseline,
             expectations,
             departure,
+            plans: Map::new(),
             scene_cache,
             diagram_cache,
             panel_cache,

@@ -6,9 +6,9 @@ use super::run::{LiveRun, Origin};
 use super::walkthrough;
 use crate::api::Opened;
 use consistory_kernel::{AnyWorld, BranchId, Moment, StepId};
-use consistory_links::payload;
 use consistory_links::payload::ViewState;
 use consistory_links::saved::{BranchV1, OriginV1, SavedRunV1, SavedRunV2};
+use consistory_links::{arrangement, payload};
 use consistory_protocol_api::{AnySetup, AnySpec, Recording};
 use consistory_resources::gallery;
 use consistory_resources::{ErrorMessage, SessionError};
@@ -37,7 +37,8 @@ impl LiveRun {
                 cursor: *cursor,
                 end: end.map(payload::encode_moment),
             },
-            words: payload::encode_narration(title.as_ref(), &self.captions),
+            words: payload::encode_narration(title.as_ref(), &self.captions)
+                + arrangement::encode(self.origin.arrangement),
             branches: branches.collect(),
             current: timeline.current().0,
         };
@@ -82,6 +83,7 @@ impl LiveRun {
             link_edits: None,
             cursor: *cursor,
             end: end.map(|(time, ties)| payload::moment(time, ties)),
+            arrangement: arrangement::decode(&saved.words),
             ..Origin::default()
         };
         let (captions, baseline) = if let Some(count) = edits {

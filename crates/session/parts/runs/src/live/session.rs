@@ -322,6 +322,10 @@ impl Session for LiveRun {
         self
     }
 
+    fn as_run_mut(&mut self) -> Option<&mut Self> {
+        Some(self)
+    }
+
     fn link(&self, view: ViewState, codec: Codec) -> String {
         (lazy().link)(self, view, codec)
     }

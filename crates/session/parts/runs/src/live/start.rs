@@ -8,8 +8,8 @@ use crate::api::Opened;
 use crate::what_if::translated_edit;
 use consistory_kernel::{Edit, Moment, Time};
 use consistory_links::codec::codec;
-use consistory_links::payload;
 use consistory_links::payload::{RunV2, ViewState};
+use consistory_links::{arrangement, payload};
 use consistory_protocol_api::{AnySetup, AnySpec, Recording};
 use consistory_resources::gallery;
 use consistory_resources::gallery::GalleryItem;
@@ -59,7 +59,8 @@ impl LiveRun {
         let end = item.is_none().then(|| timeline.tip().moment());
         timeline.seek(cursor);
         let title = script.title.clone();
-        let origin = Origin { item, title, overrides: replaced, link_edits: None, cursor: cursor.time, end, clamped };
+        let origin =
+            Origin { item, title, overrides: replaced, cursor: cursor.time, end, clamped, ..Origin::default() };
         let baseline = Baseline {
             edits: baseline::original_edits(&timeline, usize::MAX),
             stops,
@@ -128,7 +129,14 @@ impl LiveRun {
         } else {
             Some(ErrorMessage::ReplayDiffers.text())
         };
-        let origin = Origin { item, title, link_edits: Some(link_edits), end, ..Origin::default() };
+        let origin = Origin {
+            item,
+            title,
+            link_edits: Some(link_edits),
+            end,
+            arrangement: arrangement::decode(words),
+            ..Origin::default()
+        };
         Ok((Self::new(setup, timeline, origin, captions, baseline), notice.map(SessionError::new)))
     }
 

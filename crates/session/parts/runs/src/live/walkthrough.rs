@@ -4,7 +4,7 @@ use super::baseline::{self, Baseline, Edits};
 use super::run::{LiveRun, Origin};
 use crate::api::WalkthroughLine;
 use consistory_kernel::{AnyWorld, Edit, MarkKind, ParameterKind, Time};
-use consistory_links::payload;
+use consistory_links::{arrangement, payload};
 use consistory_protocol_api::{AnySetup, AnySpec, Recording};
 use consistory_resources::SessionError;
 use consistory_resources::gallery;
@@ -64,6 +64,7 @@ impl LiveRun {
         if is_custom && self.origin.item.is_none() {
             captions.extend(self.interruption().map(|time| (time, Caption::Key(DIVERGED_KEY.to_owned()))));
             payload::encode_narration(self.origin.title.as_ref(), &captions)
+                + arrangement::encode(self.origin.arrangement)
         } else {
             String::new()
         }

@@ -4,6 +4,7 @@ use super::changes::{Changes, Effect};
 use super::messages::{self, Action, MessageFault, Planned};
 use super::translate;
 use crate::comparison::resolve_names;
+use crate::live::sandbox::{Item, Plan};
 use crate::live::{LiveRun, Provenance, message_title};
 use consistory_kernel::{Edit, Journal, MS, Moment, Time};
 use consistory_protocol_api::{AnySetup, Recording};
@@ -12,6 +13,7 @@ use consistory_resources::words::args::nested;
 use consistory_scenario::{TIME_MAX, edits, slices};
 use consistory_scene::{Arg, Text};
 use consistory_views::feed::edit_text;
+use std::collections::BTreeMap;
 
 /// How long the consequences of the last action are awaited before the outcome is measured.
 const SETTLING_TIME: Time = 2_000 * MS;
@@ -20,6 +22,8 @@ const SETTLING_TIME: Time = 2_000 * MS;
 pub struct Actions {
     pub(super) setup: AnySetup,
     edits: Vec<(Moment, Edit)>,
+    /// The edits to replay, with their authors.
+    plan: Plan,
     provenance: Provenance,
 }
 
@@ -53,11 +57,13 @@ impl Position {
 impl Actions {
     /// Collects the actions of a run.
     pub fn of(run: &LiveRun) -> Self {
-        let timeline = run.timeline();
-        let attempted = timeline.attempts().into_iter().map(|attempt| (attempt.moment, attempt.edit));
-        let all = attempted.chain(timeline.scheduled(timeline.current()));
-        let edits = all.map(|(moment, edit)| (moment, edit.clone())).collect();
-        Self { setup: run.setup().clone(), edits, provenance: run.provenance() }
+        Self { setup: run.setup().clone(), edits: run.all_edits(), plan: run.plan(), provenance: run.provenance() }
+    }
+
+    /// Aims the faults of a revised plan at the messages that correspond to their targets in this run.
+    pub(crate) async fn retargeted(self, plan: Plan) -> Result<Plan, SessionError> {
+        let mut setup = self.setup.clone();
+        Ok(Self { plan, ..self }.record(&Changes::default(), &mut setup).await?.plan)
     }
 
     /// Checks that the protocol accepts the new values.
@@ -115,27 +121,37 @@ impl Actions {
     }
 
     async fn repeat_edits(&self, changes: &Changes, mut setup: AnySetup, end: Time) -> Result<Replayed, SessionError> {
-        let (mut timeline, skipped) = self.record(changes, &mut setup).await?;
+        let Recorded { mut timeline, plan, skipped } = self.record(changes, &mut setup).await?;
         slices::advance(&mut timeline, end).await;
         let is_changed = Changes::between(&self.setup, &setup) != Changes::default();
-        Ok(Replayed { run: self.provenance.assemble(setup, is_changed, timeline).await?, skipped })
+        let mut run = self.provenance.assemble(setup, is_changed, timeline).await?;
+        run.keep_plan(plan);
+        Ok(Replayed { run, skipped })
     }
 
-    /// Performs the actions under a new setup, which gets the directives. Also returns the actions that do not apply.
-    async fn record(&self, changes: &Changes, setup: &mut AnySetup) -> Result<(Recording, Vec<Text>), SessionError> {
+    /// Performs the actions under a new setup, which gets the directives.
+    async fn record(&self, changes: &Changes, setup: &mut AnySetup) -> Result<Recorded, SessionError> {
         let missing = translate::directives(&self.setup, setup).into_iter();
         let mut skipped: Vec<Skipped> = missing.map(|text| Skipped::new(0, Text::plain(text), no_process())).collect();
         let mut timeline = setup.record().map_err(edits::setup_error)?;
         let mut plan = self.plan(changes, setup, &mut skipped).await?;
         messages::time_faults(timeline.world().clone(), &mut plan).await;
-        for Planned { moment, action, description } in plan {
+        let mut performed = Plan::default();
+        for Planned { moment, action, description, author } in plan {
             advance(&mut timeline, moment).await;
-            if let Err(reason) = perform(&mut timeline, &action) {
+            let edit = action.edit(timeline.world());
+            performed.items.extend(edit.clone().map(|edit| Item { moment: timeline.world().moment(), edit, author }));
+            if let Err(reason) = edit.ok_or_else(no_message).and_then(|edit| perform(&mut timeline, edit)) {
                 skipped.push(Skipped::new(moment.time, description, with_names(setup, &reason)));
             }
         }
+        for item in self.plan.items.iter().filter(|item| item.is_dropped()) {
+            if let Some(edit) = translate::edit(&self.setup, setup, &item.edit) {
+                performed.insert_dropped(item.moment, edit);
+            }
+        }
         skipped.sort_by_key(|skipped| skipped.time);
-        Ok((timeline, skipped.into_iter().map(|skipped| skipped.text).collect()))
+        Ok(Recorded { timeline, plan: performed, skipped: skipped.into_iter().map(|skipped| skipped.text).collect() })
     }
 
     /// Translates the edits for the new setup. Adds those that it rules out to `skipped`.
@@ -148,27 +164,38 @@ impl Actions {
         let old = &self.setup;
         let start = old.world(&mut Journal::disabled()).map_err(edits::setup_error)?;
         let mut plan = Vec::new();
-        for ((moment, edit), target) in self.edits.iter().zip(messages::targets(start, &self.edits).await) {
+        let identities = self.edits.iter().map(|(moment, edit)| (*moment, edit.digest()));
+        let targets: BTreeMap<_, _> = identities.zip(messages::targets(start, &self.edits).await).collect();
+        for Item { moment, edit, author } in self.plan.active() {
+            let target = targets.get(&(*moment, edit.digest()));
             let mut description = edit_text(old.spec, edit, old.names());
             let action = match (changes.effect_on(old, edit), edit, target) {
                 (Effect::Redundant, ..) => continue,
                 (Effect::Overridden, ..) => Err(Text::key("replay.overridden")),
-                (Effect::None, Edit::Message(_, act), Some(flight)) => {
+                (Effect::None, Edit::Message(_, act), Some(Some(flight))) => {
                     let on_message = Text::key("replay.on-message").with("action", nested(description));
-                    description = on_message.with("message", nested(message_title(old.spec, &flight)));
-                    MessageFault::new(old, new, &flight, *act).map(Action::OnMessage).ok_or_else(no_process)
+                    description = on_message.with("message", nested(message_title(old.spec, flight)));
+                    MessageFault::new(old, new, flight, *act).map(Action::OnMessage).ok_or_else(no_process)
                 }
-                (Effect::None, Edit::Message(..), None) => Err(no_message()),
+                (Effect::None, Edit::Message(..), Some(None)) => Err(no_message()),
                 (Effect::None, ..) => translate::edit(old, new, edit).map(Action::Edit).ok_or_else(no_process),
             };
             let description = with_names(old, &description);
             match action {
-                Ok(action) => plan.push(Planned { moment: *moment, action, description }),
+                Ok(action) => plan.push(Planned { moment: *moment, action, description, author: *author }),
                 Err(reason) => skipped.push(Skipped::new(moment.time, description, reason)),
             }
         }
         Ok(plan)
     }
+}
+
+/// The result of performing the actions.
+struct Recorded {
+    timeline: Recording,
+    plan: Plan,
+    /// The actions that do not apply.
+    skipped: Vec<Text>,
 }
 
 /// An action that no longer applies.
@@ -192,8 +219,7 @@ async fn advance(timeline: &mut Recording, moment: Moment) {
 }
 
 /// Performs an action at the cursor, or returns why it does not apply.
-fn perform(timeline: &mut Recording, action: &Action) -> Result<(), Text> {
-    let edit = action.edit(timeline.world()).ok_or_else(no_message)?;
+fn perform(timeline: &mut Recording, edit: Edit) -> Result<(), Text> {
     let checked = timeline.world().check(&edit).map_err(|error| edits::edit_error(error, edits::limits(&edit)).text);
     // A skipped edit stays in the run and in its link, and may apply again under other settings.
     timeline.edit_or_skip(edit);

@@ -5,6 +5,7 @@
 use super::translate;
 use crate::api::Session;
 use crate::live::LiveRun;
+use crate::live::sandbox::Author;
 use consistory_kernel::{AnyWorld, Body, Edit, Fate, Flight, Journal, MS, MessageAction, Moment, StepId, Time};
 use consistory_protocol_api::scene_builder::draw_flight;
 use consistory_protocol_api::{AnySetup, AnySpec};
@@ -21,6 +22,7 @@ pub(super) struct Planned {
     pub(super) action: Action,
     /// What it was in the original run.
     pub(super) description: Text,
+    pub(super) author: Author,
 }
 
 #[derive(Clone)]

@@ -5,13 +5,16 @@ use super::controls::milliseconds;
 use crate::analysis::summary::{RunSummary, SuccessfulOperations};
 use crate::api::Session;
 use crate::live::LiveRun;
-use consistory_kernel::{MS, Moment, StepId, StepKind, Time};
+use consistory_kernel::{Edit, MS, Moment, StepId, StepKind, Time};
 use consistory_resources::registry;
 use consistory_resources::words::args::{count, nested};
 use consistory_scenario::SettingNotice;
 use consistory_scene::{Check, CheckState, Expectation, Severity, Text};
 use consistory_views::history::Stage;
 use std::collections::BTreeMap;
+
+/// The number of the latest actions around which a situation is looked for. Each takes two replays from a keyframe.
+const SAMPLED_ACTIONS: usize = 16;
 
 /// The result of a run at its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,7 +79,8 @@ impl Replayed {
         let occurred = counts.into_iter().filter(|(_, number, _)| *number > 0);
         let counted =
             occurred.map(|(key, number, severity)| Finding { text: counted(key, number), severity, metric: None });
-        let mut findings: Vec<Finding> = counted.chain(self.run.checks().into_iter().filter_map(finding)).collect();
+        let mut findings: Vec<Finding> =
+            counted.chain(checks_as_drawn(&self.run).into_iter().filter_map(finding)).collect();
         findings.sort_by_key(|finding| finding.severity != Severity::Damage);
         let is_unreached =
             |check: &Check| check.state == CheckState::NotYet && check.expectation == Expectation::Eventually;
@@ -90,6 +94,24 @@ impl Replayed {
             end,
         }
     }
+}
+
+/// Returns the checks, of which a harmful one is also reached if the figure has shown the situation of that name. A node
+/// itself may notice only after a timeout that it is blocked.
+fn checks_as_drawn(run: &LiveRun) -> Vec<Check> {
+    let mut checks = run.checks();
+    let is_open = |check: &Check| check.harm.is_some() && check.state == CheckState::NotYet;
+    let Some(answers) = registry::answers(run.protocol()).filter(|_| checks.iter().any(is_open)) else { return checks };
+    let timeline = run.timeline();
+    let faults = timeline.edits().filter(|(.., edit)| !matches!(edit, Edit::Invoke { .. }));
+    let steps: Vec<StepId> = faults.flat_map(|(step, ..)| [StepId(step.0.saturating_sub(1)), step]).collect();
+    let earlier = steps.iter().rev().take(2 * SAMPLED_ACTIONS).filter_map(|step| timeline.world_after(*step));
+    for situation in earlier.filter_map(|world| answers.situation(&world)).chain(answers.situation(timeline.world())) {
+        if let Some(check) = checks.iter_mut().find(|check| is_open(check) && check.id == situation.id) {
+            check.state = CheckState::Reached;
+        }
+    }
+    checks
 }
 
 /// Counts the writes whose client assumed success without a response, and that never reached a node. No node, and so no

@@ -1,0 +1,215 @@
+//! The facts of generated steps agree with the run's own record, and their sentences are complete.
+
+use crate::figures::LANGUAGES;
+use crate::random_play::RandomPlay;
+use crate::suite::Suite;
+use consistory_kernel::{
+    AnyWorld, Edit, Fate, Journal, MS, OperationStage, ProcessId, ProcessStatus, StepId, StepKind, notes,
+};
+use consistory_protocol_api::MutantInfo;
+use consistory_protocol_api::blocks::why::{nodes, obstacle};
+use consistory_scene::{Arg, Text};
+use consistory_session::narration::{ChangeKind, Obstacles, Reason, Step, steps_until};
+use consistory_session::words::{Language, sentence, template};
+use consistory_session::{Command, LiveRun, Overrides, Session, Source, open_run};
+use std::collections::BTreeMap;
+
+const SEEDS: u64 = 30;
+const ACTIONS: usize = 6;
+
+/// Each kind of defect is reported once, with the first step that has it.
+pub fn generated_steps_agree_with_random_play(suite: &Suite) -> Vec<String> {
+    let mut found = BTreeMap::new();
+    for (seed, mut play) in RandomPlay::series(suite.spec.id, SEEDS) {
+        for _ in 0..ACTIONS {
+            play.act();
+            play.wait();
+        }
+        let run = &mut play.session;
+        // Clients give up within this time.
+        run.apply(Command::Advance { to: run.now() + 2_500 * MS }).expect("time passes");
+        let steps = steps_until(run, run.now());
+        for step in &steps {
+            if let Err(defect) = check(run, step) {
+                found.entry(defect).or_insert_with(|| format!("seed {seed}, {} us: {}", step.time, english(run, step)));
+            }
+        }
+        let is_fault = |edit: &Edit| matches!(edit, Edit::Crash(..) | Edit::Partition(_) | Edit::Pause(_));
+        let is_told = |event| steps.iter().any(|step| step.change.event == event);
+        if run.timeline().edits().any(|(event, _, edit)| event < run.step() && is_fault(edit) && !is_told(event)) {
+            found.insert("a fault has no step", format!("seed {seed}"));
+        }
+    }
+    found.into_iter().map(|(defect, example)| format!("{defect} ({example})")).collect()
+}
+
+/// Checks the steps of a mutant's counterexample, given its scenario.
+pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &str) -> Option<String> {
+    if !suite.is_strict {
+        return None;
+    }
+    let run = &open_run(Source::Text(text), &Overrides::default()).expect("a counterexample opens").session;
+    let steps = steps_until(run, run.timeline().tip().time());
+    let names_rule = steps.iter().any(|step| step.reason == Some(Reason::RuleSkipped(mutant.id)));
+    // A mutant that only admits more faults, as one of PBFT does, changes no step of a node.
+    let with_rule =
+        Overrides { settings: vec![("mutant".to_owned(), format!("-{}", mutant.id))], ..Overrides::default() };
+    let violations = |run: &LiveRun| run.timeline().tip().violations().iter().map(|own| own.step).collect::<Vec<_>>();
+    let is_cause =
+        !open_run(Source::Text(text), &with_rule).is_ok_and(|other| violations(&other.session) == violations(run));
+    let result = steps
+        .iter()
+        .try_for_each(|step| check(run, step))
+        .and(require(steps.iter().any(Step::is_violation), "no step is the violation"))
+        .and(require(names_rule == is_cause, "the disabled rule is not named exactly if it is the cause"));
+    let sentences: Vec<String> = steps.iter().map(|step| english(run, step)).collect();
+    result.err().map(|defect| format!("in the counterexample of `{}`, {defect}: {sentences:?}", mutant.id))
+}
+
+fn english(run: &LiveRun, step: &Step) -> String {
+    sentence(Language::English, &step.text(), &|id| run.names().name(id))
+}
+
+fn require(holds: bool, defect: &'static str) -> Result<(), &'static str> {
+    if holds { Ok(()) } else { Err(defect) }
+}
+
+fn check(run: &LiveRun, step: &Step) -> Result<(), &'static str> {
+    let world = &run.timeline().world_after(step.after).ok_or("a step is not part of the run")?;
+    require(world.time() == step.time, "a step has another time than its event")?;
+    require(is_complete(&step.text()), "a step lacks a translation or an argument")?;
+    require(english(run, step).matches(". ").count() < 2, "a step has more than two sentences")?;
+    require(has_happened(run, world, step), "a step's change is not in the journal")?;
+    let Some(reason) = &step.reason else { return Ok(()) };
+    require(holds(run, world, step, reason), "a step's reason does not hold")?;
+    let (Reason::Unreachable(obstacles) | Reason::LacksQuorum(obstacles, _)) = reason else { return Ok(()) };
+    require(are_the_only_faults(world, obstacles), "removing the blamed faults leaves the obstacle")
+}
+
+/// Returns whether a text and its parts have templates, with an argument for each placeholder.
+fn is_complete(text: &Text) -> bool {
+    let is_given = |rest: &str| match text.arg(rest.split('}').next().unwrap_or_default()) {
+        Some(Arg::Text(inner)) => is_complete(inner),
+        Some(Arg::Word(key)) => is_complete(&Text::key(key)),
+        other => other.is_some(),
+    };
+    LANGUAGES
+        .iter()
+        .all(|language| template(*language, text.key).is_some_and(|own| own.split("%{").skip(1).all(is_given)))
+}
+
+/// Counts the notes with an id that a process has recorded from one event through another.
+fn count_notes(
+    run: &LiveRun,
+    process: ProcessId,
+    [first, last]: [StepId; 2],
+    is_wanted: impl Fn(&str) -> bool,
+) -> usize {
+    let noted = (first.0..=last.0).map(StepId).flat_map(|event| run.timeline().journal_of(event).notes_of(event));
+    noted.filter(|note| note.actor == process && is_wanted(note.key)).count()
+}
+
+fn has_happened(run: &LiveRun, world: &AnyWorld, step: &Step) -> bool {
+    let event = step.change.event;
+    let process = step.change.process;
+    let Some(record) = run.timeline().record(event).filter(|record| record.time == step.time) else { return false };
+    match step.change.kind {
+        ChangeKind::Action => matches!(record.kind, StepKind::Edit | StepKind::Fault),
+        ChangeKind::Note(note) => count_notes(run, process, [event; 2], |id| id == note) > 0,
+        ChangeKind::Repeated { note, count, since } => {
+            count_notes(run, process, [since, event], |id| id == note) == count as usize
+        }
+        ChangeKind::Completed => {
+            let mut operations = run.timeline().journal_of(event).operations().iter();
+            operations
+                .any(|own| own.step == event && own.client == process && matches!(own.stage, OperationStage::Ended(_)))
+        }
+        ChangeKind::Retried => record.kind == StepKind::Client && record.actor == process,
+        ChangeKind::Lost => record.kind == StepKind::Lose && record.peer == process,
+        ChangeKind::Situation(id) => run.setup().spec.inspector().situation(world).is_some_and(|own| own.id == id),
+        ChangeKind::RuleSkipped(mutant) => world.has_mutant(mutant),
+        ChangeKind::Violation(property) => {
+            world.violations().iter().any(|own| own.property == property && own.step == event)
+        }
+        _ => false,
+    }
+}
+
+fn holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -> bool {
+    let inspector = run.setup().spec.inspector();
+    let has_status = |id: ProcessId, status| world.process(id).is_some_and(|process| process.status == status);
+    let is_connected = |one, other| obstacle(world, one, other).is_none() && obstacle(world, other, one).is_none();
+    let voters = || inspector.needed_quorum(world).into_iter().flat_map(|quorum| quorum.members.nodes());
+    let has_quorum = |id, size: &u16| voters().filter(|other| is_connected(id, *other)).count() >= usize::from(*size);
+    let has_message = |kind, from, to| {
+        let mut records = (0..=step.after.0).rev().filter_map(|event| run.timeline().record(StepId(event)));
+        records.any(|record| record.kind == kind && record.peer == from && record.actor == to)
+    };
+    let are_real = |own: &Obstacles| {
+        own.crashed.iter().all(|id| has_status(*id, ProcessStatus::Crashed))
+            && own.absent.iter().all(|id| has_status(*id, ProcessStatus::Absent))
+            && own.paused.iter().all(|id| has_status(*id, ProcessStatus::Paused))
+            && own
+                .cut_off
+                .iter()
+                .all(|id| !world.network().can_reach(own.from, *id) || !world.network().can_reach(*id, own.from))
+    };
+    let process = step.change.process;
+    match reason {
+        Reason::Unreachable(obstacles) => are_real(obstacles) && blamed(obstacles).next().is_some(),
+        Reason::LacksQuorum(obstacles, size) => are_real(obstacles) && !has_quorum(obstacles.from, size),
+        Reason::NoQuorum(size) => !voters().any(|id| has_quorum(id, size)),
+        Reason::Quorum(members, size) => {
+            members.iter().any(|id| has_quorum(*id, size))
+                && members.iter().all(|id| has_status(*id, ProcessStatus::Up))
+        }
+        Reason::Suspect(id, obstacles) => {
+            are_real(obstacles) && blamed(obstacles).next().is_none() == obstacle(world, process, *id).is_none()
+        }
+        Reason::Situation(situation) => inspector.situation(world).as_ref() == Some(situation),
+        Reason::Likewise(others) => {
+            let is_same = |id: &str| matches!(step.change.kind, ChangeKind::Note(own) if own == id);
+            others.iter().all(|id| count_notes(run, *id, [step.change.event, step.after], is_same) > 0)
+        }
+        Reason::Busy(client) => world.client(*client).is_some_and(|own| own.pending.is_some() && !own.queue.is_empty()),
+        Reason::Lost(from, to) => has_message(StepKind::Lose, *from, *to),
+        Reason::Held(from, to) => {
+            world.flights().any(|own| [own.from, own.to] == [*from, *to] && matches!(own.fate, Fate::Held { .. }))
+        }
+        Reason::Forgotten(id) => {
+            has_message(StepKind::Deliver, process, *id)
+                && count_notes(run, *id, [StepId(0), step.after], notes::is_crash) > 0
+        }
+        Reason::Unanswered(id) => has_message(StepKind::Deliver, process, *id),
+        Reason::Declined(id) => has_message(StepKind::Deliver, *id, process),
+        Reason::Down(id) => has_status(*id, ProcessStatus::Crashed),
+        Reason::Paused(id) => has_status(*id, ProcessStatus::Paused),
+        Reason::Partitioned => !world.network().groups().is_empty(),
+        Reason::Healthy => {
+            let members = || nodes(world).filter(|id| !has_status(*id, ProcessStatus::Absent));
+            members().all(|one| members().all(|other| is_connected(one, other)))
+        }
+        Reason::RuleSkipped(_) => matches!(step.change.kind, ChangeKind::RuleSkipped(_)),
+        _ => false,
+    }
+}
+
+fn blamed(obstacles: &Obstacles) -> impl Iterator<Item = ProcessId> {
+    [&obstacles.crashed, &obstacles.absent, &obstacles.paused, &obstacles.cut_off].into_iter().flatten().copied()
+}
+
+/// Returns whether each blamed node can be reached once the faults that the step names for it have been repaired.
+fn are_the_only_faults(world: &AnyWorld, obstacles: &Obstacles) -> bool {
+    blamed(obstacles).all(|id| {
+        let repairs = [
+            (&obstacles.crashed, Edit::Restart(id)),
+            (&obstacles.absent, Edit::Join(id)),
+            (&obstacles.paused, Edit::Resume(id)),
+            (&obstacles.cut_off, Edit::Heal),
+        ];
+        let mut repaired = world.clone();
+        let mut named = repairs.iter().filter(|(nodes, _)| nodes.contains(&id));
+        named.all(|(_, repair)| repaired.apply(repair, &mut Journal::disabled()).is_ok())
+            && obstacle(&repaired, obstacles.from, id).is_none()
+    })
+}

@@ -1,0 +1,15 @@
+//! The arrangement of a narrated run's diagram. It is a comment after the narration, so earlier versions open the link too.
+
+use consistory_scene::diagram::Arrangement;
+
+const LINES: [(Arrangement, &str); 2] = [(Arrangement::Ring, "# as ring\n"), (Arrangement::Rows, "# as rows\n")];
+
+/// Returns the line that follows the narration, which is empty without an arrangement.
+pub fn encode(arrangement: Option<Arrangement>) -> &'static str {
+    LINES.iter().find(|(own, _)| Some(*own) == arrangement).map_or("", |(_, line)| line)
+}
+
+/// Reads the arrangement from the end of a link's narration.
+pub fn decode(narration: &str) -> Option<Arrangement> {
+    LINES.iter().find(|(_, line)| narration.ends_with(line)).map(|(arrangement, _)| *arrangement)
+}

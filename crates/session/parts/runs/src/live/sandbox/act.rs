@@ -1,0 +1,85 @@
+//! Performs an action of the user, and drops the parts of the script that would interfere with it.
+
+use super::plan::{ActionId, Author, Item, Plan};
+use crate::api::EditCommand;
+use crate::live::LiveRun;
+use consistory_kernel::{Edit, ProcessId};
+use consistory_resources::SessionError;
+use consistory_scenario::edits;
+
+/// How much of the remaining script an action drops.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Takeover {
+    /// Its faults and repairs, and the requests of a client that the action uses. A change of a setting drops nothing.
+    Conflicting,
+    /// All of it.
+    Everything,
+}
+
+/// What an edit is to the user.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Purpose {
+    /// A fault, or its repair.
+    Fault,
+    /// Something that a client does.
+    Client(ProcessId),
+    /// One of the protocol's own statements, which are requests without a client.
+    Statement,
+    Setting,
+}
+
+impl Purpose {
+    fn of(edit: &Edit, nodes: u16) -> Self {
+        match edit {
+            Edit::Invoke { client, .. } | Edit::Workload(client, _) | Edit::Patience(client, _) => {
+                Self::Client(*client)
+            }
+            Edit::Join(client) | Edit::Leave(client) if client.0 >= nodes => Self::Client(*client),
+            Edit::Order(_) if edit.byzantine_fault().is_none() => Self::Statement,
+            Edit::Tune(..) | Edit::Rule(..) | Edit::Latency(_) => Self::Setting,
+            _ => Self::Fault,
+        }
+    }
+
+    /// Returns whether an action with this purpose drops an edit of the script.
+    fn drops(self, scripted: Self) -> bool {
+        match scripted {
+            Self::Fault => self != Self::Setting,
+            Self::Client(_) => self == scripted,
+            Self::Statement | Self::Setting => false,
+        }
+    }
+}
+
+impl LiveRun {
+    /// Edits the run at the cursor, as a part of the user's action `id`. The user's later actions stay on the old branch.
+    ///
+    /// # Errors
+    /// As for [`Command::Edit`](crate::Command::Edit).
+    #[doc(hidden)]
+    pub fn act(&mut self, id: ActionId, command: EditCommand, takeover: Takeover) -> Result<(), SessionError> {
+        let is_setting = matches!(command, EditCommand::Set { .. });
+        let nodes = self.setup.nodes;
+        for edit in self.edits_of(command)? {
+            let purpose = if is_setting { Purpose::Setting } else { Purpose::of(&edit, nodes) };
+            let mut plan = self.plan();
+            let mut future = Plan { items: plan.items.split_off(self.past_items(&plan)) };
+            let moment = self.timeline.world().moment();
+            self.timeline.edit(edit.clone()).map_err(|error| edits::edit_error(error, edits::limits(&edit)))?;
+
+            future.items.retain(|item| item.action().is_none());
+            for item in future.items.iter_mut().filter(|item| item.author == Author::Script) {
+                if takeover == Takeover::Everything || purpose.drops(Purpose::of(&item.edit, nodes)) {
+                    item.author = Author::Dropped;
+                }
+            }
+            let branch = self.timeline.current();
+            self.timeline.schedule(branch, future.edits());
+            plan.items.push(Item { moment, edit, author: Author::User(id) });
+            plan.items.append(&mut future.items);
+            self.keep_plan(plan);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,106 @@
+//! Turns the steps that a run shows into its own narration, which the user can then edit.
+
+use crate::api::WalkthroughLine;
+use crate::live::baseline::Baseline;
+use crate::live::run::Origin;
+use crate::live::{LiveRun, walkthrough};
+use consistory_kernel::Time;
+use consistory_resources::words::Language;
+use consistory_scenario::{Caption, CustomText, Narration};
+use consistory_scene::Text;
+use consistory_scene::diagram::Arrangement;
+
+/// A change to a run's narration.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CaptionEdit {
+    /// Makes a text the step at a time, in place of any other.
+    Write(Time, CustomText),
+    /// Deletes the step at a time.
+    Delete(Time),
+    /// Deletes the steps that the user has not written.
+    DeleteUnedited,
+}
+
+#[doc(hidden)]
+impl LiveRun {
+    /// Returns the time from which the current branch has no written steps, and so gets generated ones.
+    pub fn generated_from(&self) -> Option<Time> {
+        let Some((time, last)) = self.captions.last() else { return Some(0) };
+        self.interruption().into_iter().chain(walkthrough::is_divergence(last).then_some(*time)).min()
+    }
+
+    /// Returns whether the run has steps that its author has written, and that its link carries.
+    pub fn has_own_steps(&self) -> bool {
+        self.narration().any(|(_, caption)| matches!(caption, Caption::Own(_)))
+    }
+
+    /// Makes the written steps of the current branch, followed by `generated` ones, the run's own narration. This detaches
+    /// the run from its gallery scenario.
+    pub fn adopt_steps(&mut self, generated: &[WalkthroughLine], translate: &dyn Fn(Language, &Text) -> String) {
+        let mut captions = Narration::new();
+        let mut add =
+            |time, texts: Vec<CustomText>| captions.extend(texts.into_iter().map(|text| (time, Caption::Own(text))));
+        let end = self.generated_from().unwrap_or(Time::MAX);
+        for (time, caption) in self.narration() {
+            match caption {
+                Caption::Own(text) => add(*time, vec![text.clone()]),
+                Caption::Key(_) if *time < end => {
+                    add(*time, CustomText::captions([&walkthrough::text_of(self.setup.spec, caption)], translate));
+                }
+                Caption::Key(_) => {}
+            }
+        }
+        for step in generated.chunk_by(|one, other| one.time == other.time) {
+            add(step[0].time, CustomText::captions(step.iter().map(|line| &line.text), translate));
+        }
+        self.simulate_script(captions.last().map_or(0, |(time, _)| *time));
+
+        let plan = self.plan();
+        self.captions = captions;
+        self.origin = Origin {
+            title: self.origin.title.take(),
+            link_edits: Some(plan.edits()),
+            end: Some(self.timeline.tip().moment()),
+            arrangement: self.origin.arrangement,
+            ..Origin::default()
+        };
+        self.baseline = Baseline { edits: plan.edits(), ..Baseline::default() };
+        self.keep_plan(plan);
+    }
+
+    /// Changes the narration that [`Self::adopt_steps`] has made.
+    pub fn edit_caption(&mut self, edit: CaptionEdit) {
+        match edit {
+            CaptionEdit::Write(time, text) => {
+                self.captions.retain(|(other, _)| *other != time);
+                let index = self.captions.partition_point(|(other, _)| *other < time);
+                self.captions.insert(index, (time, Caption::Own(text)));
+            }
+            CaptionEdit::Delete(time) => self.captions.retain(|(other, _)| *other != time),
+            CaptionEdit::DeleteUnedited => {
+                self.captions.retain(|(_, caption)| matches!(caption, Caption::Own(text) if !text.is_bilingual()));
+            }
+        }
+    }
+
+    /// Sets the arrangement in which the run's link opens, if that carries a narration.
+    pub fn keep_arrangement(&mut self, arrangement: Arrangement) {
+        self.origin.arrangement = Some(arrangement);
+    }
+}
+
+impl LiveRun {
+    /// Simulates all edits, and at least up to a time, without moving the cursor. Edits that do not apply are removed,
+    /// because a narration ends where its run differs from its script.
+    fn simulate_script(&mut self, until: Time) {
+        let cursor = self.timeline.moment();
+        let end = self.all_edits().last().map_or(until, |(moment, _)| moment.time.max(until));
+        self.timeline.advance(end);
+        let mut plan = self.plan();
+        let mut attempts = self.timeline.attempts().into_iter();
+        plan.items.retain(|item| item.is_dropped() || attempts.next().is_some_and(|attempt| !attempt.is_skipped));
+        self.follow(plan, self.timeline.moment());
+        self.seek(cursor);
+    }
+}

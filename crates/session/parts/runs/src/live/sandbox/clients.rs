@@ -1,0 +1,53 @@
+//! Replays a run with one more client.
+
+use crate::live::LiveRun;
+use crate::live::run::Origin;
+use consistory_kernel::{Edit, ProcessId, StepId, StepRecord};
+use consistory_protocol_api::AnySetup;
+use consistory_scenario::parameters::CLIENTS_MAX;
+
+impl LiveRun {
+    /// Returns the same run with a further client, and that client. In a partition it is on the side of the node `beside`.
+    ///
+    /// Returns `None` if the run cannot have another client, or if its past would then be different.
+    #[doc(hidden)]
+    pub fn with_new_client(&self, beside: Option<ProcessId>) -> Option<(Self, ProcessId)> {
+        if self.setup.clients >= CLIENTS_MAX {
+            return None;
+        }
+        let client = ProcessId(self.setup.nodes + self.setup.clients);
+        let setup = AnySetup { clients: self.setup.clients + 1, ..self.setup.clone() };
+        let mut plan = self.plan();
+        if let Some(node) = beside {
+            let past = self.past_items(&plan);
+            let mut edits = plan.items[..past].iter_mut().rev().filter(|item| !item.is_dropped());
+            let sides =
+                edits.find_map(|item| if let Edit::Partition(sides) = &mut item.edit { Some(sides) } else { None })?;
+            join(sides, client, node, setup.nodes);
+        }
+        let script = plan.items.iter().filter(|item| item.action().is_none());
+        let link_edits = Some(script.map(|item| (item.moment, item.edit.clone())).collect());
+        let origin = Origin { link_edits, ..self.origin.clone() };
+        let timeline = setup.record().ok()?;
+        let mut run = Self::new(setup, timeline, origin, self.captions.clone(), self.baseline.clone());
+        run.follow(plan, self.timeline.moment());
+        run.has_past_of(self).then_some((run, client))
+    }
+
+    /// Returns whether both runs have had the same events up to their cursors.
+    fn has_past_of(&self, other: &Self) -> bool {
+        let event = |record: &StepRecord| (record.time, record.kind, record.actor, record.peer, record.detail);
+        let is_same = |step| self.timeline.record(step).map(event) == other.timeline.record(step).map(event);
+        let steps = self.timeline.world().steps();
+        steps == other.timeline.world().steps() && (0..steps.0).map(StepId).all(is_same)
+    }
+}
+
+/// Puts a client on the side of a node. The nodes that a partition does not list are a side too.
+fn join(sides: &mut Vec<Vec<ProcessId>>, client: ProcessId, node: ProcessId, nodes: u16) {
+    if let Some(side) = sides.iter_mut().find(|side| side.contains(&node)) {
+        return side.push(client);
+    }
+    let unlisted = (0..nodes).map(ProcessId).filter(|id| sides.iter().all(|side| !side.contains(id)));
+    sides.push(unlisted.chain([client]).collect());
+}

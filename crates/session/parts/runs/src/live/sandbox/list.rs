@@ -1,0 +1,93 @@
+//! [`ActionList`]: the user's actions and the rest of the script, as the page lists them.
+
+use super::plan::{Author, Item};
+use super::revise::Revision;
+use crate::live::LiveRun;
+use consistory_kernel::{DiskOutcome, Edit, ProcessId, Time};
+use consistory_resources::words::args::nested;
+use consistory_scene::{Arg, Text};
+use consistory_views::feed::edit_text;
+
+/// The actions of the current branch.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ActionList {
+    /// What the user has done.
+    pub own: Vec<ListedAction>,
+    /// What the script will still do after the cursor.
+    pub upcoming: Vec<ListedAction>,
+    /// What has been dropped from the script.
+    pub dropped: Vec<Text>,
+}
+
+/// One action.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ListedAction {
+    /// A few words.
+    pub label: Text,
+    /// A sentence.
+    pub description: Text,
+    /// When it happens.
+    pub time: Time,
+    /// Whether it did not apply, as a restart does not once its crash has been removed.
+    pub is_skipped: bool,
+    /// What removes it.
+    pub removal: Revision,
+}
+
+impl LiveRun {
+    /// Lists the actions of the current branch. The list is empty until the user has changed something.
+    #[doc(hidden)]
+    pub fn action_list(&self) -> ActionList {
+        let plan = self.plan();
+        let mut list = ActionList::default();
+        if plan.items.iter().all(|item| item.author == Author::Script) {
+            return list;
+        }
+        let past = self.past_items(&plan);
+        let mut attempts = self.timeline.attempts().into_iter();
+        for (index, item) in plan.items.iter().enumerate() {
+            if item.is_dropped() {
+                list.dropped.push(self.label(&item.edit));
+                continue;
+            }
+            let is_skipped = attempts.next().is_some_and(|attempt| attempt.is_skipped);
+            match item.action().map(Revision::Remove) {
+                Some(removal) if list.own.last().is_none_or(|last| last.removal != removal) => {
+                    // An action of several edits is named after its request, if it has one.
+                    let mut parts = plan.items[index..].iter().take_while(|part| part.author == item.author);
+                    let main = parts.find(|part| matches!(part.edit, Edit::Invoke { .. })).unwrap_or(item);
+                    list.own.push(self.listed(main, is_skipped, removal));
+                }
+                None if index >= past => list.upcoming.push(self.listed(item, is_skipped, Revision::Drop(index))),
+                Some(_) | None => {}
+            }
+        }
+        list
+    }
+
+    fn listed(&self, item: &Item, is_skipped: bool, removal: Revision) -> ListedAction {
+        let description = edit_text(self.setup.spec, &item.edit, self.setup.names());
+        ListedAction { label: self.label(&item.edit), description, time: item.moment.time, is_skipped, removal }
+    }
+
+    fn label(&self, edit: &Edit) -> Text {
+        let about = |key, id: &ProcessId| Text::key(key).with("node", Arg::Process(*id));
+        match edit {
+            Edit::Crash(id, DiskOutcome::Kept) => about("listed.crash", id),
+            Edit::Restart(id) => about("listed.restart", id),
+            Edit::Pause(id) => about("listed.pause", id),
+            Edit::Resume(id) => about("listed.resume", id),
+            Edit::Rearm(id, 0) => about("listed.timeout", id),
+            Edit::Rearm(..) => Text::key("listed.timers"),
+            Edit::Partition(_) => Text::key("listed.partition"),
+            Edit::Heal => Text::key("listed.heal"),
+            Edit::Cut(from, to) => about("listed.cut", from).with("to", Arg::Process(*to)),
+            Edit::Invoke { client, op, .. } => {
+                about("listed.request", client).with("operation", nested(self.setup.spec.caption(op)))
+            }
+            _ => edit_text(self.setup.spec, edit, self.setup.names()),
+        }
+    }
+}

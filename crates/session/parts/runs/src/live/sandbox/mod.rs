@@ -1,0 +1,18 @@
+//! A run that its user has taken over: whose each action is, and how actions are removed, restored and undone.
+//!
+//! [`Command::Edit`](crate::Command::Edit) leaves the scenario's script in place. [`LiveRun::act`](crate::LiveRun::act) drops
+//! the parts of it that would interfere.
+
+mod act;
+mod captions;
+mod clients;
+mod list;
+mod plan;
+mod revise;
+
+pub use act::Takeover;
+pub use captions::CaptionEdit;
+pub use list::{ActionList, ListedAction};
+pub use plan::ActionId;
+pub(crate) use plan::{Author, Item, Plan};
+pub use revise::{Checkpoint, Revision};

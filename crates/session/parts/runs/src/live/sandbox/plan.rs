@@ -1,0 +1,132 @@
+//! [`Plan`]: the edits of a branch with their authors.
+
+use crate::live::LiveRun;
+use crate::live::baseline::{Edits, contains};
+use consistory_kernel::{Edit, Moment};
+
+/// Identifies one action of the user, which may consist of several edits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct ActionId(u32);
+
+/// Whose an edit is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Author {
+    /// The scenario's, or that of the link from which the run was opened.
+    Script,
+    /// The script's, and left out of the run.
+    Dropped,
+    /// The script's, and put back by the user. Later actions leave it in place.
+    Restored,
+    User(ActionId),
+}
+
+/// An edit of a plan.
+#[derive(Clone)]
+pub(crate) struct Item {
+    pub(crate) moment: Moment,
+    pub(crate) edit: Edit,
+    pub(crate) author: Author,
+}
+
+/// All edits of a branch in order: past, future and dropped.
+#[derive(Clone, Default)]
+pub(crate) struct Plan {
+    pub(crate) items: Vec<Item>,
+}
+
+impl Item {
+    pub(crate) fn is_dropped(&self) -> bool {
+        self.author == Author::Dropped
+    }
+
+    pub(super) fn action(&self) -> Option<ActionId> {
+        if let Author::User(id) = self.author { Some(id) } else { None }
+    }
+}
+
+impl Plan {
+    /// Iterates over the items that are part of the run.
+    pub(crate) fn active(&self) -> impl Iterator<Item = &Item> {
+        self.items.iter().filter(|item| !item.is_dropped())
+    }
+
+    pub(crate) fn edits(&self) -> Edits {
+        self.active().map(|item| (item.moment, item.edit.clone())).collect()
+    }
+
+    /// Adds a dropped edit after the others of its time.
+    pub(crate) fn insert_dropped(&mut self, moment: Moment, edit: Edit) {
+        let index = self.items.partition_point(|item| item.moment.time <= moment.time);
+        self.items.insert(index, Item { moment, edit, author: Author::Dropped });
+    }
+}
+
+impl LiveRun {
+    /// Returns the edits that the current branch has attempted, followed by those that it has scheduled.
+    pub(crate) fn all_edits(&self) -> Edits {
+        let attempted = self.timeline.attempts().into_iter().map(|attempt| (attempt.moment, attempt.edit));
+        let all = attempted.chain(self.timeline.scheduled(self.timeline.current()));
+        all.map(|(moment, edit)| (moment, edit.clone())).collect()
+    }
+
+    /// Returns the plan of the current branch.
+    pub(crate) fn plan(&self) -> Plan {
+        let edits = self.all_edits();
+        let digests = || edits.iter().map(|(_, edit)| edit.digest());
+        let stored = self.plans.get(&self.timeline.current());
+        let Some(stored) = stored.filter(|plan| plan.active().map(|item| item.edit.digest()).eq(digests())) else {
+            return self.infer_plan(&edits);
+        };
+        let mut plan = stored.clone();
+        // A scheduled edit learns its exact moment when it is attempted.
+        for (item, (moment, _)) in plan.items.iter_mut().filter(|item| !item.is_dropped()).zip(&edits) {
+            item.moment = *moment;
+        }
+        plan
+    }
+
+    /// Compares edits with the script, for a branch that has no plan yet or was restored without one.
+    fn infer_plan(&self, edits: &Edits) -> Plan {
+        let mut plan = Plan::default();
+        for (number, (moment, edit)) in (0..).zip(edits) {
+            let author =
+                if self.is_scripted(moment.time, edit) { Author::Script } else { Author::User(ActionId(number)) };
+            plan.items.push(Item { moment: *moment, edit: edit.clone(), author });
+        }
+        if plan.items.iter().any(|item| item.action().is_some()) {
+            let script = self.origin.link_edits.as_ref().unwrap_or(&self.baseline.edits);
+            for (moment, edit) in script.iter().filter(|(moment, edit)| !contains(edits, moment.time, edit)) {
+                plan.insert_dropped(*moment, edit.clone());
+            }
+        }
+        plan
+    }
+
+    /// Records the authors of the current branch's edits.
+    pub(crate) fn keep_plan(&mut self, plan: Plan) {
+        self.plans.insert(self.timeline.current(), plan);
+        self.update_departure();
+    }
+
+    /// Returns the number of the items of the current branch's plan that precede the cursor.
+    pub(super) fn past_items(&self, plan: &Plan) -> usize {
+        let world = self.timeline.world();
+        let mut attempts = self.timeline.attempts();
+        attempts.retain(|attempt| attempt.precedes(world.steps(), world.time()));
+        let mut remaining = attempts.len();
+        for (index, item) in plan.items.iter().enumerate() {
+            if remaining == 0 && (!item.is_dropped() || item.moment.time >= world.time()) {
+                return index;
+            }
+            remaining -= usize::from(!item.is_dropped());
+        }
+        plan.items.len()
+    }
+
+    /// Returns an id that no action of the current branch has.
+    #[doc(hidden)]
+    pub fn new_action(&self) -> ActionId {
+        let last = self.plan().items.iter().filter_map(Item::action).max();
+        ActionId(last.map_or(0, |ActionId(number)| number + 1))
+    }
+}

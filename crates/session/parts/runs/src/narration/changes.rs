@@ -1,0 +1,236 @@
+//! Finds the changes that one event has made, and are worth a step.
+
+use super::facts::{Change, ChangeKind, Reason};
+use super::folding::{Fold, Folding, ToldNote, Topic};
+use super::reasons::{Present, Request};
+use super::wording::processes;
+use consistory_kernel::{
+    AnyWorld, Body, DiskOutcome, Edit, Fact, Journal, MarkKind, MessageAction, NoteRecord, OperationStage, Outcome,
+    ProcessId, RuleState, StepId, StepKind, StepRecord, notes,
+};
+use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::diagram::sides;
+use consistory_protocol_api::steps::{Meaning, StepRule};
+use consistory_protocol_api::{AnySpec, Names};
+use consistory_resources::words::args::nested;
+use consistory_scene::{Arg, Emphasis, Text};
+use consistory_views::feed::{edit_text, kind_name, note_text};
+
+/// A change whose reason is still to be found, once the other events of its time have happened.
+pub(super) struct Candidate {
+    pub(super) change: Change,
+    pub(super) question: Question,
+}
+
+/// What the second sentence of a step should answer.
+pub(super) enum Question {
+    None,
+    /// What the crash or pause of the node prevents.
+    Stop,
+    /// What a partition prevents.
+    Partition,
+    /// Which faults remain after a repair.
+    Repair,
+    /// Whether the client's new request can be sent, and will arrive.
+    Sending {
+        is_queued: bool,
+    },
+    /// Whether the node can get on.
+    Progress,
+    /// What has hindered the node.
+    Hindrance,
+    Suspicion(ProcessId),
+    Wait(Request),
+    Loss(ProcessId),
+}
+
+impl Candidate {
+    /// Answers its question.
+    pub(super) fn reason(&self, present: &Present<'_>) -> Option<Reason> {
+        let process = self.change.process;
+        match &self.question {
+            Question::None => None,
+            Question::Stop => present.remaining_quorum().or_else(|| present.stopped(process)),
+            Question::Partition => present.remaining_quorum().or_else(|| present.partitioned()),
+            Question::Repair => present.remaining_quorum().or_else(|| present.faults()),
+            Question::Sending { is_queued: true } => Some(Reason::Busy(process)),
+            Question::Sending { is_queued: false } => present.unreachable(process, [present.request(process)?.asked]),
+            Question::Progress => present.lacks_quorum(process),
+            Question::Hindrance => present.hindrance(process, 0),
+            Question::Suspicion(suspect) => Some(Reason::Suspect(*suspect, present.obstacles(process, [*suspect]))),
+            Question::Wait(request) => present.wait(request),
+            Question::Loss(to) => present.unreachable(process, [*to]),
+        }
+    }
+}
+
+/// Describes an edit, given the world before it. Returns `None` for one that only accompanies another.
+pub(super) fn action_text(spec: &'static AnySpec, names: Names, world: &AnyWorld, edit: &Edit) -> Option<Text> {
+    let described = match edit {
+        Edit::NextMessage { act: MessageAction::Deliver, .. } | Edit::Patience(..) => return None,
+        Edit::Crash(id, DiskOutcome::Kept) => {
+            let card = spec.card(world, *id).filter(|card| card.emphasis == Emphasis::Strong);
+            card.map(|card| node_text("step.crash", *id).with("role", nested(card.role)))
+        }
+        Edit::Invoke { client, op, target } => world.client(*client).map(|state| {
+            let text = node_text(if state.pending.is_some() { "step.queues" } else { "step.sends" }, *client);
+            text.with("operation", nested(spec.caption(op))).with("to", Arg::Process(target.unwrap_or(state.target)))
+        }),
+        Edit::Message(id, _) => world.flights().find(|flight| flight.id == *id).map(|flight| {
+            let name = node_text("step.message", flight.from).with("to", Arg::Process(flight.to));
+            let kind = kind_name(spec, flight.body.kind(), flight.to.0 >= names.nodes());
+            replaced(edit_text(spec, edit, names), "message", nested(name.with("kind", kind)))
+        }),
+        Edit::Rule(_, state) => Some(Text::key(match state {
+            RuleState::On => "kernel.rule.on",
+            RuleState::Off => "kernel.rule.off",
+        })),
+        _ => None,
+    };
+    described.or_else(|| Some(edit_text(spec, edit, names)))
+}
+
+pub(super) fn replaced(mut text: Text, name: &'static str, value: Arg) -> Text {
+    text.args.retain(|(other, _)| *other != name);
+    text.with(name, value)
+}
+
+/// Returns the sentence of a note as its rule words it.
+pub(super) fn worded(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, rule: &StepRule) -> Text {
+    let text = Text { key: rule.wording, ..note_text(spec, journal, note) };
+    match rule.replacement {
+        Some((fact, words)) => replaced(text, fact, Arg::Word(words)),
+        None => text,
+    }
+}
+
+/// An event that has just happened.
+pub(super) struct Event<'a> {
+    pub(super) present: &'a Present<'a>,
+    pub(super) journal: &'a Journal,
+    pub(super) step: StepId,
+    pub(super) record: StepRecord,
+}
+
+impl Event<'_> {
+    fn candidate(&self, process: ProcessId, kind: ChangeKind, text: Text, question: Question) -> Candidate {
+        Candidate { change: Change::new(self.step, process, kind, text), question }
+    }
+
+    /// Returns the change of an edit, whose [`action_text`] is `text`.
+    pub(super) fn action(&self, edit: &Edit, text: Text) -> Candidate {
+        let question = match edit {
+            Edit::Invoke { client, .. } => Question::Sending {
+                is_queued: self.present.world.client(*client).is_some_and(|own| !own.queue.is_empty()),
+            },
+            Edit::Crash(..) | Edit::Pause(_) => Question::Stop,
+            Edit::Partition(_) => Question::Partition,
+            Edit::Restart(_) | Edit::Resume(_) | Edit::Heal | Edit::Mend(..) | Edit::Calm => Question::Repair,
+            _ => Question::None,
+        };
+        let text = if matches!(edit, Edit::Partition(_)) { self.partition_text().unwrap_or(text) } else { text };
+        let mut action = self.candidate(self.record.actor, ChangeKind::Action, text, question);
+        action.change.is_minor =
+            matches!(edit, Edit::Rearm(..) | Edit::Latency(_) | Edit::LinkLatency(..) | Edit::Reordering(_));
+        action
+    }
+
+    /// Returns the change that random fault injection or a flapping link has made.
+    pub(super) fn random_fault(&self) -> Option<(&'static str, Candidate)> {
+        let is_fault = |note: &&NoteRecord| matches!(note.mark, Some(MarkKind::Fault | MarkKind::Network));
+        let note = self.journal.notes_of(self.step).iter().find(is_fault)?;
+        let partition = if note.key == notes::PARTITIONED { self.partition_text() } else { None };
+        let text = partition.unwrap_or_else(|| note_text(self.present.spec, self.journal, note));
+        Some((note.key, self.candidate(note.actor, ChangeKind::Action, text, Question::None)))
+    }
+
+    /// Names the sides of a partition into two.
+    fn partition_text(&self) -> Option<Text> {
+        let [one, other] = &sides(self.present.world)[..] else { return None };
+        let are_disjoint = one.iter().all(|id| !other.contains(id));
+        are_disjoint.then(|| Text::key("step.partition").with("one", processes(one)).with("other", processes(other)))
+    }
+
+    /// Returns the rule by which a note is told, if it is.
+    pub(super) fn rule_of(&self, note: &NoteRecord) -> Option<StepRule> {
+        let rules = self.present.answers.map_or(&[][..], |answers| answers.step_rules());
+        if note.key == notes::WRITES_LOST {
+            return Some(StepRule::event(note.key).worded("step.writes_lost"));
+        }
+        if rules.is_empty() && note.mark.is_some() && !notes::is_from_kernel(note.key) {
+            return Some(StepRule::event(note.key));
+        }
+        rules.iter().find(|rule| rule.note == note.key).copied()
+    }
+
+    /// Returns the change that a note reports, unless it repeats what has been told.
+    pub(super) fn note(&self, note: &NoteRecord, rule: &StepRule, folding: &mut Folding) -> Option<Candidate> {
+        let actor = note.actor;
+        let mut facts = self.journal.facts_of(note);
+        facts.retain(|(_, fact)| !matches!(fact, Fact::Time(_)));
+        let question = match rule.meaning {
+            Meaning::Attempt { repeated } => {
+                match folding.attempt(note.key, actor, || self.present.hindrance(actor, 0).is_some()) {
+                    Fold::Tell => Question::Hindrance,
+                    Fold::Summarise(count) => {
+                        let kind = ChangeKind::Repeated { note: note.key, count, since: folding.since };
+                        let text = node_text(repeated, actor).with("count", number(count));
+                        return Some(self.candidate(actor, kind, text, Question::Hindrance));
+                    }
+                    Fold::Omit => return None,
+                }
+            }
+            _ if !folding.admits_note(ToldNote { id: note.key, node: actor, facts: facts.clone() }) => return None,
+            Meaning::Suspicion { suspect } => match facts.iter().find(|(name, _)| *name == suspect) {
+                Some((_, Fact::Process(other))) => Question::Suspicion(*other),
+                _ => Question::None,
+            },
+            _ => Question::Progress,
+        };
+        let text = worded(self.present.spec, self.journal, note, rule);
+        Some(self.candidate(actor, ChangeKind::Note(note.key), text, question))
+    }
+
+    /// Returns the end of a client's operation, or its first retry.
+    pub(super) fn at_client(&self, request: &Request, folding: &mut Folding) -> Option<Candidate> {
+        let state = self.present.world.client(request.client)?;
+        let about =
+            |key| node_text(key, request.client).with("operation", nested(self.present.spec.caption(&request.op)));
+        let waiting = || Question::Wait(request.clone());
+        let own = &self.journal.operations()[self.journal.operations_before(self.step).len()..];
+        let Some(OperationStage::Ended(outcome)) = own.first().map(|event| &event.stage) else {
+            let pending = state.pending.as_ref()?;
+            let is_retry = self.record.kind == StepKind::Client && pending.attempts > request.attempts;
+            if !is_retry || !folding.admits_retry(request.client, state.serial) {
+                return None;
+            }
+            return Some(self.candidate(request.client, ChangeKind::Retried, about("step.retries"), waiting()));
+        };
+        let topic = if matches!(outcome, Outcome::Ok(_)) { Topic::Success } else { Topic::Failure };
+        if state.workload.is_some() && !folding.admits(topic) {
+            return None;
+        }
+        let (text, question) = match outcome {
+            Outcome::Ok(reply) => {
+                let text = node_text("step.completes", request.client).with("from", Arg::Process(self.record.peer));
+                (text.with("result", nested(self.present.spec.answered(&request.op, reply))), Question::None)
+            }
+            Outcome::Failed => (about("step.fails"), Question::None),
+            Outcome::Unknown => (about("step.gives_up"), waiting()),
+        };
+        Some(self.candidate(request.client, ChangeKind::Completed, text, question))
+    }
+
+    /// Returns the loss of a message between nodes. With a quorum, single losses are no news.
+    pub(super) fn loss(&self, folding: &mut Folding) -> Option<Candidate> {
+        let StepRecord { kind, detail, actor, peer, cause, .. } = self.record;
+        let is_periodic = self.journal.step(cause).is_some_and(|sent| sent.kind == StepKind::Timer);
+        let is_loss = kind == StepKind::Lose && detail != Body::CLIENT_KIND;
+        if !is_loss || self.present.quorum().is_some() || !folding.admits_loss(actor, is_periodic) {
+            return None;
+        }
+        let text = node_text("step.lost", peer).with("to", Arg::Process(actor));
+        let text = text.with("kind", kind_name(self.present.spec, detail, false));
+        Some(self.candidate(peer, ChangeKind::Lost, text, Question::Loss(actor)))
+    }
+}

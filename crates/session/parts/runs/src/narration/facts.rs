@@ -1,0 +1,149 @@
+//! The facts from which a step's sentences are made.
+
+use consistory_kernel::{ProcessId, StepId, Time};
+use consistory_protocol_api::steps::Situation;
+use consistory_scene::Text;
+
+/// A step of a generated walkthrough.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Step {
+    /// When it happens.
+    pub time: Time,
+    /// The last event before the state that it describes.
+    pub after: StepId,
+    /// What has changed.
+    pub change: Change,
+    /// Why, or what that prevents.
+    pub reason: Option<Reason>,
+}
+
+/// What one event has changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Change {
+    /// The event.
+    pub event: StepId,
+    /// The process at which it happened.
+    pub process: ProcessId,
+    /// What kind of change it is.
+    pub kind: ChangeKind,
+    pub(super) text: Text,
+    /// Whether it is an action that only affects timing.
+    pub(super) is_minor: bool,
+}
+
+impl Change {
+    pub(super) fn new(event: StepId, process: ProcessId, kind: ChangeKind, text: Text) -> Self {
+        Self { event, process, kind, text, is_minor: false }
+    }
+}
+
+/// The kind of a [`Change`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ChangeKind {
+    /// A fault, repair or request: the user's, the script's or a random one.
+    Action,
+    /// The process has recorded the note with this id.
+    Note(&'static str),
+    /// The process has recorded a note several times.
+    Repeated {
+        /// The id of the note.
+        note: &'static str,
+        /// How often.
+        count: u32,
+        /// The event from which they are counted.
+        since: StepId,
+    },
+    /// A client's operation has ended.
+    Completed,
+    /// A client has had no response, and tries again.
+    Retried,
+    /// A message from the process has been lost.
+    Lost,
+    /// The nodes have got into the situation with this id.
+    Situation(&'static str),
+    /// The event would have been different with the rule that this mutant disables.
+    RuleSkipped(u8),
+    /// The property with this index has been violated.
+    Violation(u8),
+}
+
+/// The cause or the consequence of a change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Reason {
+    /// A process cannot exchange messages with some nodes.
+    Unreachable(Obstacles),
+    /// A node needs a quorum of this size, and cannot reach one.
+    LacksQuorum(Obstacles, u16),
+    /// No node can reach a quorum of this size.
+    NoQuorum(u16),
+    /// Only these nodes can form a quorum of this size.
+    Quorum(Vec<ProcessId>, u16),
+    /// The true state of a suspected node.
+    Suspect(ProcessId, Obstacles),
+    /// The situation that the nodes are in.
+    Situation(Situation),
+    /// These nodes have done the same at the same time.
+    Likewise(Vec<ProcessId>),
+    /// The client has another request in progress.
+    Busy(ProcessId),
+    /// A message from one process to another has been lost, by chance or by a fault that has ended.
+    Lost(ProcessId, ProcessId),
+    /// A message from one process to another is being held.
+    Held(ProcessId, ProcessId),
+    /// A message from one process to another is on its way.
+    InFlight(ProcessId, ProcessId),
+    /// The node has received a request, and has crashed without responding.
+    Forgotten(ProcessId),
+    /// The node has received a request, and has not responded.
+    Unanswered(ProcessId),
+    /// The node has responded to a request without completing it.
+    Declined(ProcessId),
+    /// The node has crashed, so messages to it are lost.
+    Down(ProcessId),
+    /// The node is paused, so messages to it wait.
+    Paused(ProcessId),
+    /// The network is partitioned.
+    Partitioned,
+    /// All nodes are running and connected.
+    Healthy,
+    /// The rule that the mutant with this id disables would have acted.
+    RuleSkipped(&'static str),
+}
+
+/// Everything that keeps a process from exchanging messages with some nodes. A node can be both down and cut off.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Obstacles {
+    /// The process.
+    pub from: ProcessId,
+    /// The nodes that have crashed.
+    pub crashed: Vec<ProcessId>,
+    /// The nodes that have left.
+    pub absent: Vec<ProcessId>,
+    /// The nodes that are paused.
+    pub paused: Vec<ProcessId>,
+    /// The nodes to or from which the network passes nothing.
+    pub cut_off: Vec<ProcessId>,
+    /// Whether only a partition cuts them off, and no single link.
+    pub is_partition: bool,
+}
+
+/// Why a walkthrough has no further step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Ending {
+    /// No message is in flight, and no timer is set.
+    Idle,
+    /// Only routine events follow.
+    Routine,
+    /// What follows has been told already.
+    Repetition,
+    /// The last step is a violation.
+    Violation,
+    /// The run has reached a limit.
+    Halted,
+}

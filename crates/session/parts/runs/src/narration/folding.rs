@@ -1,0 +1,130 @@
+//! Counts what a walkthrough has told since the last action, so that it does not repeat itself.
+
+use consistory_kernel::{Fact, Map, ProcessId, StepId};
+
+/// How often one topic is told between two actions.
+const TOLD_MAX: u32 = 3;
+/// The number of a node's attempts at which they are summed up. Later ones are left out.
+const FOLDED_AT: u32 = 4;
+
+/// What a step can be about.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Topic {
+    Note(&'static str),
+    /// The summaries of the attempts with this note.
+    Summary(&'static str),
+    Situation(&'static str),
+    /// The operations of workloads that have succeeded.
+    Success,
+    /// Those that have not.
+    Failure,
+    Retry,
+    Loss,
+}
+
+/// What becomes of an attempt.
+pub(super) enum Fold {
+    Tell,
+    Summarise(u32),
+    Omit,
+}
+
+/// A note that has been told.
+pub(super) struct ToldNote {
+    pub(super) id: &'static str,
+    pub(super) node: ProcessId,
+    pub(super) facts: Vec<(&'static str, Fact)>,
+}
+
+/// What has been told since an action.
+pub(super) struct Folding {
+    /// The event of that action.
+    pub(super) since: StepId,
+    counts: Map<Topic, u32>,
+    attempts: Map<(&'static str, ProcessId), u32>,
+    notes: Vec<ToldNote>,
+    /// The receivers of the lost messages since the last fault or repair.
+    known_losses: Vec<ProcessId>,
+    /// Those since the action.
+    losses: Vec<ProcessId>,
+    /// The retried operations, by client and serial number.
+    retries: Vec<(ProcessId, u32)>,
+    /// Whether anything has been left out since the last step.
+    pub(super) has_omitted: bool,
+}
+
+impl Folding {
+    pub(super) fn new(since: StepId) -> Self {
+        Self {
+            since,
+            counts: Map::new(),
+            attempts: Map::new(),
+            notes: Vec::new(),
+            known_losses: Vec::new(),
+            losses: Vec::new(),
+            retries: Vec::new(),
+            has_omitted: false,
+        }
+    }
+
+    /// Starts again for a new request. The faults are the same, so the loss of a periodic message is still no news.
+    pub(super) fn start_request(&mut self, since: StepId) {
+        *self = Self { known_losses: std::mem::take(&mut self.known_losses), ..Self::new(since) };
+    }
+
+    /// Returns whether a topic may be told once more, and counts that.
+    pub(super) fn admits(&mut self, topic: Topic) -> bool {
+        let limit = if matches!(topic, Topic::Summary(_)) { 1 } else { TOLD_MAX };
+        let count = self.counts.entry(topic).or_default();
+        *count = count.saturating_add(1);
+        self.has_omitted |= *count > limit;
+        *count <= limit
+    }
+
+    /// Does the same for a note, which is no news if another node has noted the same.
+    pub(super) fn admits_note(&mut self, note: ToldNote) -> bool {
+        let is_known =
+            self.notes.iter().any(|told| told.id == note.id && told.facts == note.facts && told.node != note.node);
+        self.has_omitted |= is_known;
+        let is_admitted = !is_known && self.admits(Topic::Note(note.id));
+        if is_admitted {
+            self.notes.push(note);
+        }
+        is_admitted
+    }
+
+    /// Does the same for a lost message, which is news once for each receiver.
+    pub(super) fn admits_loss(&mut self, to: ProcessId, is_periodic: bool) -> bool {
+        let told = if is_periodic { &self.known_losses } else { &self.losses };
+        let is_admitted = !told.contains(&to) && self.admits(Topic::Loss);
+        if is_admitted {
+            self.losses.push(to);
+            self.known_losses.push(to);
+        }
+        is_admitted
+    }
+
+    /// Does the same for a retry, which is news once for each operation.
+    pub(super) fn admits_retry(&mut self, client: ProcessId, serial: u32) -> bool {
+        let is_admitted = !self.retries.contains(&(client, serial)) && self.admits(Topic::Retry);
+        if is_admitted {
+            self.retries.push((client, serial));
+        }
+        is_admitted
+    }
+
+    /// Counts an attempt of a node. If a fault makes it hopeless, only the first is told.
+    pub(super) fn attempt(&mut self, id: &'static str, node: ProcessId, is_hopeless: impl FnOnce() -> bool) -> Fold {
+        let count = self.attempts.entry((id, node)).or_default();
+        *count = count.saturating_add(1);
+        let count = *count;
+        if count == FOLDED_AT && self.admits(Topic::Summary(id)) {
+            return Fold::Summarise(count);
+        }
+        if (count == 1 || count < FOLDED_AT && !is_hopeless()) && self.admits(Topic::Note(id)) {
+            return Fold::Tell;
+        }
+        self.has_omitted = true;
+        Fold::Omit
+    }
+}

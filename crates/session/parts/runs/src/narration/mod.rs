@@ -1,0 +1,20 @@
+//! Generates the walkthrough of any run from its events.
+//!
+//! A [`Narrator`] executes a copy of the run, ahead of its cursor. `changes` finds what each event has changed, `folding`
+//! leaves out repetition, and `reasons` finds what stands in the way. A [`Step`] holds these as typed facts, from which its
+//! sentences are made. Nothing is recorded in the run, so transcripts and digests do not depend on any of this.
+
+mod changes;
+mod facts;
+mod folding;
+mod narrator;
+mod player;
+mod reasons;
+mod selection;
+mod violation;
+mod wording;
+
+pub use facts::{Change, ChangeKind, Ending, Obstacles, Reason, Step};
+pub use narrator::{Narrator, steps_until, unwritten};
+pub use selection::{Answer, answer, present_obstacle};
+pub use wording::sentence;

@@ -1,0 +1,303 @@
+//! [`Narrator`]: executes a copy of a run, and collects its steps.
+
+use super::changes::{Candidate, Event, action_text, worded};
+use super::facts::{Change, ChangeKind, Ending, Reason, Step};
+use super::folding::{Folding, Topic};
+use super::player::{Played, Player};
+use super::reasons::{PastEvent, Present, RECENT_MAX, Request};
+use super::violation::Analysis;
+use super::wording::situation_text;
+use crate::live::{LiveRun, main_violation_in, violation_sentence};
+use consistory_kernel::{Edit, Journal, MS, Map, ProcessId, StepId, StepKind, Time, notes};
+use consistory_protocol_api::steps::Situation;
+use consistory_protocol_api::{AnyInspector, AnySetup};
+use consistory_resources::registry;
+use consistory_scenario::TIME_MAX;
+use consistory_scene::Text;
+use std::collections::VecDeque;
+
+/// How many events before the cursor, and after it, are narrated at most.
+const WINDOW: u32 = 20_000;
+/// For how long after the cursor and the last step a further step is looked for.
+const QUIET: Time = 5_000 * MS;
+
+/// Returns the steps of the current branch from its start up to a time.
+pub fn steps_until(run: &LiveRun, time: Time) -> Vec<Step> {
+    let Some(mut narrator) = Narrator::after(run, None) else { return Vec::new() };
+    while narrator.player.next_time().is_some_and(|next| next <= time) && narrator.play() {}
+    narrator.steps
+}
+
+/// Returns those of a run's steps that follow its written walkthrough.
+pub fn unwritten<'a>(run: &LiveRun, steps: &'a [Step]) -> &'a [Step] {
+    let Some(from) = run.generated_from() else { return &[] };
+    let later = &steps[steps.partition_point(|step| step.time < from)..];
+    // A written step has told the events that precede an action of the same time.
+    let mut at_once = later.iter().take_while(|step| step.time == from);
+    &later[at_once.position(|step| from > 0 && step.change.kind == ChangeKind::Action).unwrap_or(0)..]
+}
+
+/// The generated walkthrough of one branch with its actions. Another action needs a new narrator.
+pub struct Narrator {
+    setup: AnySetup,
+    answers: Option<&'static AnyInspector>,
+    /// The state in which it started.
+    start: Player,
+    player: Player,
+    journal: Journal,
+    recent: VecDeque<PastEvent>,
+    /// The operation in progress at each client.
+    requests: Map<ProcessId, Request>,
+    folding: Folding,
+    /// The changes of the present time, each with the other nodes that have made it too.
+    candidates: Vec<(Candidate, Vec<ProcessId>)>,
+    /// The situation that was last told.
+    situation: Option<Situation>,
+    /// Whether a violation's walkthrough has only the steps that lead to it. The user's own run keeps all.
+    focuses_on_violation: bool,
+    /// Whether such a violation has ended the walkthrough, until the next action.
+    is_concluded: bool,
+    steps: Vec<Step>,
+}
+
+impl Narrator {
+    /// Creates a narrator for the part of the current branch around its cursor. It has no steps yet.
+    pub fn new(run: &LiveRun) -> Option<Self> {
+        Self::after(run, run.timeline().world().steps().0.checked_sub(WINDOW).map(StepId))
+    }
+
+    fn after(run: &LiveRun, step: Option<StepId>) -> Option<Self> {
+        let player = Player::after(run, step)?;
+        let mut narrator = Self {
+            setup: run.setup().clone(),
+            answers: registry::answers(run.setup().spec.id),
+            journal: Journal::from_step(player.world.steps()),
+            recent: VecDeque::new(),
+            requests: Map::new(),
+            folding: Folding::new(player.world.steps()),
+            candidates: Vec::new(),
+            situation: None,
+            focuses_on_violation: run.action_list().own.is_empty(),
+            is_concluded: false,
+            steps: Vec::new(),
+            start: player.clone(),
+            player,
+        };
+        let present = narrator.present();
+        let requests = present.world.process_ids().filter_map(|id| Some((id, present.request(id)?))).collect();
+        narrator.requests = requests;
+        Some(narrator)
+    }
+
+    /// Returns whether the cursor is still within reach. Otherwise a new narrator gets there sooner.
+    pub fn covers(&self, run: &LiveRun) -> bool {
+        let cursor = run.timeline().world().steps().0;
+        (self.start.world.steps().0..=self.player.world.steps().0.saturating_add(WINDOW)).contains(&cursor)
+    }
+
+    /// Narrates up to the cursor, and at most `events` further. Returns whether it has looked far enough ahead.
+    pub fn look_ahead(&mut self, run: &LiveRun, events: u32) -> bool {
+        let cursor = run.timeline().world();
+        let end = self.player.world.steps().max(cursor.steps()).0.saturating_add(events);
+        while self.ending(run).is_none() && self.player.world.steps().0 < cursor.steps().0.saturating_add(WINDOW) {
+            if self.player.world.steps().0 >= end {
+                return false;
+            }
+            if !self.play() {
+                break;
+            }
+        }
+        true
+    }
+
+    /// Returns the steps so far, in order.
+    pub fn steps(&self) -> &[Step] {
+        &self.steps
+    }
+
+    /// Returns why no step follows [those so far](Self::steps), or `None` if one may.
+    pub fn ending(&self, run: &LiveRun) -> Option<Ending> {
+        let latest = self.steps.last().map_or(0, |step| step.time).max(run.timeline().world().time());
+        let next = self.player.next_time().filter(|next| *next <= TIME_MAX);
+        if self.player.has_edits() || next.is_some_and(|next| next <= latest + QUIET || self.will_give_up()) {
+            return None;
+        }
+        Some(match next {
+            _ if self.is_concluded => Ending::Violation,
+            _ if self.player.world.halted().is_some() => Ending::Halted,
+            _ if self.folding.has_omitted => Ending::Repetition,
+            None if self.player.world.time() <= latest => Ending::Idle,
+            _ => Ending::Routine,
+        })
+    }
+
+    /// Returns whether a single request is waiting, and has a timeout that will end it.
+    fn will_give_up(&self) -> bool {
+        self.requests.values().any(|request| {
+            let client = self.player.world.client(request.client).filter(|client| client.workload.is_none());
+            client.is_some_and(|client| request.invoked_at.saturating_add(client.policy.give_up_after) < TIME_MAX)
+        })
+    }
+
+    fn present(&self) -> Present<'_> {
+        Present { spec: self.setup.spec, answers: self.answers, world: &self.player.world, recent: &self.recent }
+    }
+
+    /// Executes one event or edit. Returns `false` if there is none.
+    fn play(&mut self) -> bool {
+        let world = &self.player.world;
+        let step = world.steps();
+        let violations = world.violations().len();
+        let text =
+            self.player.due_edit().and_then(|(_, edit)| action_text(self.setup.spec, self.setup.names(), world, edit));
+        if self.journal.steps().len() >= RECENT_MAX as usize {
+            self.journal = Journal::from_step(step);
+        }
+        let action = match self.player.step(&mut self.journal) {
+            None => return false,
+            Some(Played::Skipped) => return true,
+            Some(Played::Event) => None,
+            Some(Played::Edit(edit)) => text.map(|text| (edit, text)),
+        };
+        if self.recent.len() >= RECENT_MAX as usize {
+            self.recent.pop_front();
+        }
+        self.recent.extend(PastEvent::of(&self.journal, step));
+
+        let is_action = action.is_some();
+        self.collect(step, action);
+        let is_violation = self.player.world.violations().len() > violations;
+        let is_last_of_time = self.player.next_time() != Some(self.player.world.time());
+        if is_action || is_violation || is_last_of_time || self.player.due_edit().is_some() {
+            self.add_steps(step);
+        }
+        if is_violation {
+            self.add_violation(violations);
+        }
+        true
+    }
+
+    /// Adds the changes of an event to the candidates.
+    fn collect(&mut self, step: StepId, action: Option<(Edit, Text)>) {
+        let Some(&record) = self.journal.step(step) else { return };
+        let present =
+            &Present { spec: self.setup.spec, answers: self.answers, world: &self.player.world, recent: &self.recent };
+        let event = Event { present, journal: &self.journal, step, record };
+        let is_request = matches!(action, Some((Edit::Invoke { .. } | Edit::Order(_), _)));
+        let mut found = Vec::from_iter(action.map(|(edit, text)| event.action(&edit, text)));
+        let mut is_new_period = !found.is_empty();
+        if record.kind == StepKind::Fault
+            && let Some((note, fault)) = event.random_fault()
+        {
+            // A flapping link repeats itself for ever.
+            is_new_period = ![notes::CUT, notes::CUT_ENDED].contains(&note);
+            found.extend((is_new_period || self.folding.admits(Topic::Note(note))).then_some(fault));
+        }
+        if is_request {
+            self.folding.start_request(step);
+        } else if is_new_period {
+            self.folding = Folding::new(step);
+        }
+        self.is_concluded &= !is_new_period;
+        for note in self.journal.notes_of(step) {
+            let Some(rule) = event.rule_of(note) else { continue };
+            let own = event.note(note, &rule, &mut self.folding);
+            let is_same = |change: &Change| {
+                // The first argument is the node.
+                let text = || worded(present.spec, &self.journal, note, &rule);
+                change.kind == ChangeKind::Note(note.key)
+                    && change.process != note.actor
+                    && change.text.args[1..] == text().args[1..]
+            };
+            match self.candidates.iter_mut().find(|(other, _)| is_same(&other.change)) {
+                Some((_, others)) if !others.contains(&note.actor) => others.push(note.actor),
+                Some(_) => {}
+                None => found.extend(own),
+            }
+        }
+        found.extend(event.loss(&mut self.folding));
+        if let Some(request) = self.requests.remove(&record.actor) {
+            found.extend(event.at_client(&request, &mut self.folding));
+        }
+        if let Some(request) = present.request(record.actor) {
+            let is_from_queue = !is_request && request.invoked_at == record.time;
+            if is_from_queue && present.world.client(record.actor).is_some_and(|client| client.workload.is_none()) {
+                self.folding.start_request(step);
+            }
+            self.requests.insert(record.actor, request);
+        }
+        self.candidates.extend(found.into_iter().map(|candidate| (candidate, Vec::new())));
+    }
+
+    /// Turns the candidates into steps that describe the state after the event `last`.
+    fn add_steps(&mut self, last: StepId) {
+        let mut candidates = std::mem::take(&mut self.candidates);
+        if self.is_concluded {
+            return;
+        }
+        // Messages that are lost together are one step, and none if anything else happens.
+        if candidates.iter().all(|(candidate, _)| candidate.change.kind == ChangeKind::Lost) {
+            candidates.truncate(1);
+        } else {
+            candidates.retain(|(candidate, _)| candidate.change.kind != ChangeKind::Lost);
+        }
+        let present = self.present();
+        let time = present.world.time();
+        let situation = present.situation();
+        let mut steps = Vec::new();
+        for (candidate, others) in candidates {
+            let reason = candidate.reason(&present).or((!others.is_empty()).then_some(Reason::Likewise(others)));
+            steps.push(Step { time, after: last, change: candidate.change, reason });
+        }
+        if let Some(situation) = situation {
+            self.mention(situation, last, &mut steps);
+        }
+        self.folding.has_omitted &= steps.is_empty();
+        self.steps.append(&mut steps);
+    }
+
+    /// Makes a situation the second sentence of the last of the new steps. If it is news, it takes the place of a lesser
+    /// reason, or else gets a step of its own.
+    fn mention(&mut self, situation: Situation, last: StepId, steps: &mut Vec<Step>) {
+        let is_news =
+            self.situation.as_ref() != Some(&situation) && self.folding.admits(Topic::Situation(situation.id));
+        self.situation = Some(situation.clone());
+        let was_just_told = self.steps.last().is_some_and(|step| matches!(step.reason, Some(Reason::Situation(_))));
+        let has_room = |step: &&mut Step| match step.reason {
+            None => is_news || !was_just_told && matches!(step.change.kind, ChangeKind::Note(_)),
+            Some(Reason::Down(_) | Reason::Paused(_) | Reason::Partitioned) => is_news,
+            Some(_) => false,
+        };
+        if let Some(step) = steps.last_mut().filter(has_room) {
+            step.reason = Some(Reason::Situation(situation));
+        } else if is_news {
+            let process = situation.nodes[0];
+            let change = Change::new(last, process, ChangeKind::Situation(situation.id), situation_text(&situation));
+            let reason = self.present().hindrance(process, 0);
+            steps.push(Step { time: self.player.world.time(), after: last, change, reason });
+        }
+    }
+
+    /// Adds a step for the violations after the `known` ones. For the main one, also finds what has led to it.
+    fn add_violation(&mut self, known: usize) {
+        let world = &self.player.world;
+        let new = &world.violations()[known..];
+        let main = main_violation_in(self.setup.spec, world)
+            .filter(|main| new.iter().any(|own| own.property == main.property));
+        let violation = main.unwrap_or(&new[0]);
+        let Some(text) = violation_sentence(self.setup.spec, world, violation) else { return };
+        if main.is_some() && violation.step.0 - self.start.world.steps().0 <= 2 * WINDOW {
+            let analysis = Analysis::new(&self.setup, self.answers, &self.start, world, violation);
+            analysis.add_skipped_rule(&mut self.steps);
+            if self.focuses_on_violation {
+                analysis.keep_causes(&mut self.steps);
+                self.is_concluded = true;
+            }
+        } else if self.is_concluded {
+            return;
+        }
+        let process = violation.nodes.first().copied().unwrap_or(ProcessId(0));
+        let change = Change::new(violation.step, process, ChangeKind::Violation(violation.property), text);
+        self.steps.push(Step { time: violation.time, after: violation.step, change, reason: None });
+    }
+}

@@ -1,0 +1,76 @@
+//! [`Player`]: executes a copy of a run, event by event.
+
+use crate::live::LiveRun;
+use consistory_kernel::{AnyWorld, Edit, Journal, Moment, RuleState, StepId, Time};
+use std::collections::VecDeque;
+
+/// A world with the edits that are still to be applied to it.
+#[derive(Clone)]
+pub(super) struct Player {
+    pub(super) world: AnyWorld,
+    edits: VecDeque<(Moment, Edit)>,
+}
+
+/// What a player has just done.
+pub(super) enum Played {
+    Event,
+    Edit(Edit),
+    /// It has passed over an edit that does not apply.
+    Skipped,
+}
+
+impl Player {
+    /// Starts after a step of the current branch, or else after the initial boots.
+    pub(super) fn after(run: &LiveRun, step: Option<StepId>) -> Option<Self> {
+        let timeline = run.timeline();
+        let start = || timeline.world_at(timeline.current(), Moment { time: 0, ties: 0 });
+        let world = step.and_then(|step| timeline.world_after(step)).or_else(start)?;
+        let done = timeline.attempts().partition_point(|attempt| attempt.step < world.steps());
+        Some(Self { world, edits: run.all_edits().into_iter().skip(done).collect() })
+    }
+
+    pub(super) fn has_edits(&self) -> bool {
+        !self.edits.is_empty()
+    }
+
+    /// Returns the next edit, if it precedes the next event.
+    pub(super) fn due_edit(&self) -> Option<&(Moment, Edit)> {
+        self.edits.front().filter(|(moment, _)| !self.world.is_due(*moment))
+    }
+
+    /// Returns the time of the next event or edit.
+    pub(super) fn next_time(&self) -> Option<Time> {
+        self.due_edit().map(|(moment, _)| moment.time.max(self.world.time())).or_else(|| self.world.next_time())
+    }
+
+    /// Executes the next event or edit. Returns `None` if there is neither.
+    pub(super) fn step(&mut self, journal: &mut Journal) -> Option<Played> {
+        if self.due_edit().is_none() {
+            return self.world.step(journal).then_some(Played::Event);
+        }
+        let (moment, edit) = self.edits.pop_front()?;
+        self.world.run_to(moment, journal);
+        Some(if self.world.apply(&edit, journal).is_ok() { Played::Edit(edit) } else { Played::Skipped })
+    }
+
+    /// Executes the steps before `step`.
+    pub(super) fn play_to(&mut self, step: StepId, journal: &mut Journal) {
+        while self.world.steps() < step && self.step(journal).is_some() {}
+    }
+
+    /// Puts the rule of a mutant in force from now on.
+    pub(super) fn enable_rule(&mut self, mutant: u8) {
+        let enable = Edit::Rule(mutant, RuleState::On);
+        for (moment, edit) in &mut self.edits {
+            // The additional edit counts among the events of this time.
+            if moment.time == self.world.time() {
+                moment.ties = moment.ties.saturating_add(1);
+            }
+            if matches!(edit, Edit::Rule(other, _) if *other == mutant) {
+                *edit = enable.clone();
+            }
+        }
+        // This fails only in a run that has halted, in which nothing follows.
+        let _ = self.world.apply(&enable, &mut Journal::disabled());
+    }
+}

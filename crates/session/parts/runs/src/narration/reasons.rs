@@ -1,0 +1,224 @@
+//! Finds what stands in the way of a node or a request, from the world and its recent events.
+
+use super::facts::{Obstacles, Reason};
+use consistory_kernel::{
+    AnyWorld, Body, Fate, Journal, Opaque, ProcessId, ProcessStatus, StepId, StepKind, StepRecord, Time, notes,
+};
+use consistory_protocol_api::blocks::why::{nodes, obstacle};
+use consistory_protocol_api::steps::{Quorum, Situation};
+use consistory_protocol_api::{AnyInspector, AnySpec};
+use std::collections::{BTreeSet, VecDeque};
+
+/// The number of recent events that are consulted.
+pub(super) const RECENT_MAX: u32 = 4_000;
+/// In a larger cluster, no situation is looked for: that would take a pass over all nodes after each event.
+const SITUATION_NODES_MAX: u16 = 64;
+
+/// An event, with what only its notes tell.
+#[derive(Clone, Copy)]
+pub(super) struct PastEvent {
+    record: StepRecord,
+    crashed: Option<ProcessId>,
+    is_random_loss: bool,
+}
+
+impl PastEvent {
+    pub(super) fn of(journal: &Journal, step: StepId) -> Option<Self> {
+        let noted = journal.notes_of(step);
+        Some(Self {
+            record: *journal.step(step)?,
+            crashed: noted.iter().find(|note| notes::is_crash(note.key)).map(|note| note.actor),
+            is_random_loss: noted.iter().any(|note| note.key == notes::LOST_AT_RANDOM),
+        })
+    }
+}
+
+/// An operation of a client.
+#[derive(Clone)]
+pub(super) struct Request {
+    pub(super) client: ProcessId,
+    /// The node to which it was last sent.
+    pub(super) asked: ProcessId,
+    pub(super) invoked_at: Time,
+    pub(super) attempts: u32,
+    pub(super) op: Opaque,
+}
+
+/// A world with its protocol and its recent events.
+pub(super) struct Present<'a> {
+    pub(super) spec: &'static AnySpec,
+    pub(super) answers: Option<&'static AnyInspector>,
+    pub(super) world: &'a AnyWorld,
+    pub(super) recent: &'a VecDeque<PastEvent>,
+}
+
+impl Obstacles {
+    fn is_empty(&self) -> bool {
+        [&self.crashed, &self.absent, &self.paused, &self.cut_off].iter().all(|nodes| nodes.is_empty())
+    }
+}
+
+impl Present<'_> {
+    pub(super) fn request(&self, client: ProcessId) -> Option<Request> {
+        let pending = self.world.client(client)?.pending.as_ref()?;
+        Some(Request {
+            client,
+            asked: pending.asked,
+            invoked_at: pending.invoked_at,
+            attempts: pending.attempts,
+            op: pending.op.clone(),
+        })
+    }
+
+    pub(super) fn situation(&self) -> Option<Situation> {
+        self.answers.filter(|_| self.world.node_count() <= SITUATION_NODES_MAX)?.situation(self.world)
+    }
+
+    /// Returns the protocol's quorum, unless a disabled rule may have changed it.
+    pub(super) fn quorum(&self) -> Option<Quorum> {
+        let has_mutant = (0..).zip(self.spec.mutants).any(|(number, _)| self.world.has_mutant(number));
+        self.answers.filter(|_| !has_mutant)?.needed_quorum(self.world).filter(|quorum| quorum.size > 1)
+    }
+
+    fn status(&self, id: ProcessId) -> ProcessStatus {
+        self.world.process(id).map_or(ProcessStatus::Absent, |process| process.status)
+    }
+
+    pub(super) fn obstacles(&self, from: ProcessId, among: impl IntoIterator<Item = ProcessId>) -> Obstacles {
+        let network = self.world.network();
+        let others: Vec<ProcessId> = among.into_iter().filter(|id| *id != from).collect();
+        let with_status = |status| others.iter().copied().filter(|id| self.status(*id) == status).collect();
+        let is_cut_off = |id: &ProcessId| !network.can_reach(from, *id) || !network.can_reach(*id, from);
+        Obstacles {
+            from,
+            crashed: with_status(ProcessStatus::Crashed),
+            absent: with_status(ProcessStatus::Absent),
+            paused: with_status(ProcessStatus::Paused),
+            cut_off: others.iter().copied().filter(is_cut_off).collect(),
+            is_partition: network.cuts().next().is_none(),
+        }
+    }
+
+    pub(super) fn unreachable(&self, from: ProcessId, among: impl IntoIterator<Item = ProcessId>) -> Option<Reason> {
+        Some(self.obstacles(from, among)).filter(|obstacles| !obstacles.is_empty()).map(Reason::Unreachable)
+    }
+
+    fn reached(&self, from: ProcessId, quorum: Quorum) -> Vec<ProcessId> {
+        quorum.members.nodes().filter(|id| obstacle(self.world, from, *id).is_none()).collect()
+    }
+
+    /// Says why a running member cannot reach a quorum, if it cannot.
+    pub(super) fn lacks_quorum(&self, node: ProcessId) -> Option<Reason> {
+        let quorum = self.quorum()?;
+        let is_running_member = quorum.members.nodes().any(|id| id == node) && self.status(node) == ProcessStatus::Up;
+        let is_short = is_running_member && self.reached(node, quorum).len() < quorum.size.into();
+        is_short.then(|| Reason::LacksQuorum(self.obstacles(node, quorum.members.nodes()), quorum.size))
+    }
+
+    /// Says which nodes can form a quorum, unless all can, or cut links allow several answers.
+    pub(super) fn remaining_quorum(&self) -> Option<Reason> {
+        let quorum = self.quorum()?;
+        let running = quorum.members.nodes().filter(|id| self.status(*id) == ProcessStatus::Up);
+        let mut groups = running.map(|id| self.reached(id, quorum)).filter(|group| group.len() >= quorum.size.into());
+        let Some(first) = groups.next() else { return Some(Reason::NoQuorum(quorum.size)) };
+        let is_news = first.len() < quorum.members.count().into() && groups.all(|group| group == first);
+        is_news.then_some(Reason::Quorum(first, quorum.size))
+    }
+
+    /// Names the faults that are in force, as one running node meets them.
+    pub(super) fn faults(&self) -> Option<Reason> {
+        let members = || nodes(self.world).filter(|id| self.status(*id) != ProcessStatus::Absent);
+        let Some(first) = members().find(|id| self.status(*id) == ProcessStatus::Up) else {
+            return self.stopped(members().next()?);
+        };
+        let network = self.world.network();
+        self.unreachable(first, members()).or_else(|| match network.cuts().next() {
+            Some((from, to)) => self.unreachable(from, [to]),
+            None if network.groups().is_empty() => Some(Reason::Healthy),
+            None => self.partitioned(),
+        })
+    }
+
+    /// Says that the partition separates some processes, if it does.
+    pub(super) fn partitioned(&self) -> Option<Reason> {
+        let network = self.world.network();
+        let first = *network.groups().first()?.first()?;
+        self.world.process_ids().any(|id| !network.can_reach(first, id)).then_some(Reason::Partitioned)
+    }
+
+    /// Says what becomes of the messages to a node that is not running.
+    pub(super) fn stopped(&self, node: ProcessId) -> Option<Reason> {
+        match self.status(node) {
+            ProcessStatus::Crashed => Some(Reason::Down(node)),
+            ProcessStatus::Paused => Some(Reason::Paused(node)),
+            ProcessStatus::Up | ProcessStatus::Absent => None,
+        }
+    }
+
+    /// Iterates over the events from a time on, the latest first.
+    fn since(&self, time: Time) -> impl Iterator<Item = &PastEvent> {
+        self.recent.iter().rev().take_while(move |event| event.record.time >= time)
+    }
+
+    /// Says which faults have kept a node from getting on since a time.
+    pub(super) fn hindrance(&self, node: ProcessId, since: Time) -> Option<Reason> {
+        if self.quorum().is_some() {
+            return self.lacks_quorum(node);
+        }
+        let lost = self.since(since).map(|event| event.record);
+        let lost = lost.filter(|record| record.kind == StepKind::Lose && record.detail != Body::CLIENT_KIND);
+        let affected: BTreeSet<ProcessId> = lost.flat_map(|record| [record.actor, record.peer]).collect();
+        // A paused node loses no message.
+        let involved =
+            nodes(self.world).filter(|id| affected.contains(id) || self.status(*id) == ProcessStatus::Paused);
+        self.unreachable(node, involved)
+    }
+
+    /// Says why a request has had no result.
+    pub(super) fn wait(&self, request: &Request) -> Option<Reason> {
+        let Request { client, asked, invoked_at, .. } = *request;
+        let mut responded: Vec<ProcessId> =
+            self.world.flights().filter(|flight| flight.to == client).map(|flight| flight.from).collect();
+        let mut crashed = Vec::new();
+        let mut reasons = Vec::new();
+        for event in self.since(invoked_at + 1) {
+            crashed.extend(event.crashed);
+            let StepRecord { kind, actor, peer, .. } = event.record;
+            if !matches!(kind, StepKind::Deliver | StepKind::Lose) || actor != client && peer != client {
+                continue;
+            }
+            let node = if actor == client { peer } else { actor };
+            if actor == client {
+                responded.push(node);
+            } else if kind == StepKind::Deliver && !responded.contains(&node) {
+                // A node that has the request matters more than the attempts at other nodes.
+                return Some(self.unanswered(request, node, crashed.contains(&node)));
+            }
+            reasons.extend(match kind {
+                StepKind::Lose => self.unreachable(client, [node]).or(Some(Reason::Lost(peer, actor))),
+                _ if actor == client => self.lacks_quorum(node).or(Some(Reason::Declined(node))),
+                _ => None,
+            });
+        }
+        // Another node would not help then.
+        let general = reasons.iter().find(|reason| matches!(reason, Reason::LacksQuorum(..))).cloned();
+        general.or_else(|| self.unreachable(client, [asked])).or_else(|| self.held()).or(reasons.into_iter().next())
+    }
+
+    /// Says why a node that has received a request has not responded.
+    fn unanswered(&self, request: &Request, node: ProcessId, has_crashed: bool) -> Reason {
+        let lost = self.since(request.invoked_at).find(|event| event.is_random_loss);
+        self.unreachable(request.client, [node])
+            .or(has_crashed.then_some(Reason::Forgotten(node)))
+            .or_else(|| self.hindrance(node, request.invoked_at))
+            .or_else(|| self.situation().map(Reason::Situation))
+            .or_else(|| self.held())
+            .or(lost.map(|event| Reason::Lost(event.record.peer, event.record.actor)))
+            .unwrap_or(Reason::Unanswered(node))
+    }
+
+    pub(super) fn held(&self) -> Option<Reason> {
+        let flight = self.world.flights().find(|flight| matches!(flight.fate, Fate::Held { .. }))?;
+        Some(Reason::Held(flight.from, flight.to))
+    }
+}

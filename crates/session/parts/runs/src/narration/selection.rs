@@ -1,0 +1,142 @@
+//! Says in one or two sentences why something is as it is at the cursor.
+
+use super::changes::replaced;
+use super::facts::Reason;
+use super::reasons::{PastEvent, Present, RECENT_MAX, Request};
+use super::wording::sentence;
+use crate::api::Session;
+use crate::live::LiveRun;
+use consistory_kernel::{Fate, Flight, MessageId, ProcessId, StepId, StepKind, notes};
+use consistory_protocol_api::blocks::why::{comma_list, node_text};
+use consistory_resources::registry;
+use consistory_resources::words::args::nested;
+use consistory_scene::{Arg, Subject, Text};
+use consistory_views::feed;
+use consistory_views::spacetime::Selection;
+
+/// What the page says beside a selection.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Answer {
+    /// A sentence about its state.
+    pub state: Text,
+    /// A sentence about the reason.
+    pub reason: Option<Text>,
+}
+
+/// Explains a selection, if there is anything to say about it.
+pub fn answer(run: &LiveRun, selection: Selection) -> Option<Answer> {
+    with_present(run, |present| match selection {
+        Selection::Process(id) if id.0 >= run.setup().nodes => Some(about_request(present, &present.request(id)?)),
+        Selection::Process(id) => {
+            let situation = present.situation().filter(|situation| situation.nodes.contains(&id));
+            let reason = present.stopped(id).or_else(|| present.lacks_quorum(id)).or(situation.map(Reason::Situation));
+            explained(run, Subject::Node(id), reason.as_ref())
+        }
+        Selection::Entry(id, index) => {
+            explained(run, Subject::Entry(id, index.into()), present.lacks_quorum(id).as_ref())
+        }
+        Selection::Message(id) => match present.world.flights().find(|flight| flight.id == id) {
+            Some(flight) => Some(about_flight(run, present, flight)),
+            None => about_ended_message(run, present, id),
+        },
+        Selection::Step(_) => None,
+    })
+}
+
+/// Returns what stands in the way at the cursor, or that nothing does.
+pub fn present_obstacle(run: &LiveRun) -> Option<Reason> {
+    with_present(run, |present| {
+        let mut requests = present.world.process_ids().filter_map(|id| present.request(id));
+        let situation = present.situation().map(Reason::Situation);
+        situation
+            .or_else(|| requests.find_map(|request| present.wait(&request)))
+            .or_else(|| present.held())
+            .or_else(|| present.remaining_quorum())
+            .or_else(|| present.faults())
+    })
+}
+
+fn recent_steps(run: &LiveRun) -> impl DoubleEndedIterator<Item = StepId> {
+    (run.step().0.saturating_sub(RECENT_MAX)..run.step().0).map(StepId)
+}
+
+fn with_present<T>(run: &LiveRun, read: impl FnOnce(&Present<'_>) -> T) -> T {
+    let timeline = run.timeline();
+    let recent = recent_steps(run).filter_map(|step| PastEvent::of(timeline.journal_of(step), step)).collect();
+    let answers = registry::answers(run.protocol());
+    read(&Present { spec: timeline.spec, answers, world: timeline.world(), recent: &recent })
+}
+
+fn about_request(present: &Present<'_>, request: &Request) -> Answer {
+    let state = node_text("step.waits", request.client).with("operation", nested(present.spec.caption(&request.op)));
+    let is_own =
+        |flight: &&Flight| flight.fate == Fate::Travelling && [flight.from, flight.to].contains(&request.client);
+    let travelling = present.world.flights().find(is_own).map(|flight| Reason::InFlight(flight.from, flight.to));
+    let reason = present.wait(request).or(travelling);
+    Answer { state: sentence(state), reason: reason.as_ref().map(Reason::text) }
+}
+
+/// Returns the protocol's main claim about a subject, with an obstacle or else the claim's first fact.
+fn explained(run: &LiveRun, subject: Subject, obstacle: Option<&Reason>) -> Option<Answer> {
+    let obstacle = obstacle.map(Reason::text);
+    let Some(explanation) = run.explain(subject).into_iter().next() else {
+        return obstacle.map(|state| Answer { state, reason: None });
+    };
+    let no_nodes = comma_list(std::iter::empty());
+    let fact = explanation.facts.into_iter().find(|fact| fact.args.iter().all(|(_, arg)| *arg != no_nodes));
+    let in_words = |text| sentence(without_codes(run, text));
+    Some(Answer { state: in_words(explanation.claim), reason: obstacle.or(fact.map(in_words)) })
+}
+
+/// Replaces the argument that the protocol's steps replace too.
+fn without_codes(run: &LiveRun, text: Text) -> Text {
+    let rules = registry::answers(run.protocol()).map_or(&[][..], |answers| answers.step_rules());
+    match rules.iter().find_map(|rule| rule.replacement) {
+        Some((fact, words)) => replaced(text, fact, Arg::Word(words)),
+        None => text,
+    }
+}
+
+fn about_message(key: &'static str, [from, to]: [ProcessId; 2], kind: Arg) -> Text {
+    sentence(node_text(key, from).with("to", Arg::Process(to)).with("kind", kind))
+}
+
+fn about_flight(run: &LiveRun, present: &Present<'_>, flight: &Flight) -> Answer {
+    let kind = feed::kind_name(present.spec, flight.body.kind(), flight.to.0 >= run.setup().nodes);
+    let about = |key| about_message(key, [flight.from, flight.to], kind);
+    let is_blocked = !present.world.network().can_reach(flight.from, flight.to);
+    let stopped = present.stopped(flight.to);
+    let (state, reason) = match flight.fate {
+        Fate::Held { .. } => (about("step.flight.held"), None),
+        _ if is_blocked => (about("step.flight.lost"), present.unreachable(flight.from, [flight.to])),
+        Fate::Doomed { .. } => (about("step.flight.dropped"), None),
+        Fate::Travelling if matches!(stopped, Some(Reason::Down(_))) => (about("step.flight.lost"), stopped),
+        Fate::Travelling => (about("step.flight.travels"), stopped),
+    };
+    Answer { state, reason: reason.as_ref().map(Reason::text).or_else(|| why_sent(run, flight.cause)) }
+}
+
+fn about_ended_message(run: &LiveRun, present: &Present<'_>, id: MessageId) -> Option<Answer> {
+    let mut records = recent_steps(run).rev().filter_map(|step| run.timeline().record(step));
+    let record =
+        records.find(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose) && record.item == id.0)?;
+    let kind = feed::kind_name(present.spec, record.detail, record.actor.0 >= run.setup().nodes);
+    let about = |key| about_message(key, [record.peer, record.actor], kind);
+    Some(if record.kind == StepKind::Lose {
+        let reason = present.unreachable(record.peer, [record.actor]);
+        Answer { state: about("step.lost"), reason: reason.as_ref().map(Reason::text) }
+    } else {
+        Answer { state: about("step.arrived"), reason: why_sent(run, record.cause) }
+    })
+}
+
+/// Returns what the sender noted when it sent a message, such as why it refuses a vote, or else the event that it reacted to.
+fn why_sent(run: &LiveRun, cause: StepId) -> Option<Text> {
+    let timeline = run.timeline();
+    let journal = timeline.journal_of(cause);
+    let note = journal.notes_of(cause).iter().rfind(|note| !notes::is_from_kernel(note.key));
+    let noted = note.map(|note| feed::note_text(timeline.spec, journal, note));
+    let text = noted.or_else(|| Some(feed::summary_line(feed::of_step(timeline, cause))?.text))?;
+    Some(sentence(Text::key("step.sent_as").with("event", nested(without_codes(run, text)))))
+}

@@ -1,0 +1,154 @@
+//! Puts facts into sentences.
+
+use super::facts::{ChangeKind, Ending, Obstacles, Reason, Step};
+use crate::api::WalkthroughLine;
+use consistory_kernel::ProcessId;
+use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::steps::Situation;
+use consistory_resources::words::args::{count, list, nested, plain};
+use consistory_scene::{Arg, Text};
+
+/// The most processes that a list names.
+const NAMED_MAX: usize = 5;
+
+impl Step {
+    /// Returns its one or two sentences.
+    pub fn text(&self) -> Text {
+        let change = self.change.text.clone();
+        // The sentence of a violation is the figure's, which has its full stop.
+        let first = if self.is_violation() { change } else { sentence(change) };
+        followed_by(first, self.reason.as_ref())
+    }
+
+    /// Returns it as a line of narration.
+    pub fn line(&self) -> WalkthroughLine {
+        WalkthroughLine { time: self.time, text: self.text() }
+    }
+
+    /// Returns whether it reports a violation.
+    pub fn is_violation(&self) -> bool {
+        matches!(self.change.kind, ChangeKind::Violation(_))
+    }
+}
+
+impl Ending {
+    /// Says that nothing more will happen, and what stands in the way.
+    pub fn text(self, reason: Option<&Reason>) -> Text {
+        let key = match self {
+            Self::Idle => "step.end.idle",
+            Self::Routine => "step.end.routine",
+            Self::Repetition => "step.end.repetition",
+            Self::Violation => return Text::key("step.end.violation"),
+            Self::Halted => return Text::key("kernel.limit.says"),
+        };
+        followed_by(Text::key(key), reason)
+    }
+}
+
+impl Reason {
+    /// Returns it as a sentence.
+    pub fn text(&self) -> Text {
+        let between = |key, from: &ProcessId, to: &ProcessId| node_text(key, *from).with("to", Arg::Process(*to));
+        sentence(match self {
+            Self::Unreachable(obstacles) => obstacles.text("step.unreachable"),
+            Self::LacksQuorum(obstacles, size) => obstacles.text("step.lacks_quorum").with("size", number(*size)),
+            Self::NoQuorum(size) => Text::key("step.no_quorum").with("size", number(*size)),
+            Self::Quorum(nodes, size) => {
+                Text::key("step.quorum").with("nodes", processes(nodes)).with("size", number(*size))
+            }
+            Self::Suspect(suspect, obstacles) => between(obstacles.verdict(), &obstacles.from, suspect),
+            Self::Situation(situation) => situation_text(situation),
+            Self::Likewise(nodes) => Text::key("step.likewise").with("nodes", processes(nodes)),
+            Self::Busy(client) => node_text("step.busy", *client),
+            Self::Lost(from, to) => between("step.was_lost", from, to),
+            Self::Held(from, to) => between("step.held", from, to),
+            Self::InFlight(from, to) => between("step.in_flight", from, to),
+            Self::Forgotten(node) => node_text("step.forgotten", *node),
+            Self::Unanswered(node) => node_text("step.unanswered", *node),
+            Self::Declined(node) => node_text("step.declined", *node),
+            Self::Down(node) => node_text("step.down", *node),
+            Self::Paused(node) => node_text("step.paused", *node),
+            Self::Partitioned => Text::key("step.partitioned"),
+            Self::Healthy => Text::key("step.healthy"),
+            Self::RuleSkipped(mutant) => Text::key("step.rule_skipped").with("mutant", plain(mutant)),
+        })
+    }
+}
+
+impl Obstacles {
+    /// Returns a text with the process as `node`, and the nodes with their obstacles as `others`.
+    fn text(&self, key: &'static str) -> Text {
+        let network = if self.is_partition { "step.state.beyond" } else { "step.state.cut_off" };
+        let mut only_cut_off = self.cut_off.clone();
+        let mut groups = Vec::new();
+        let states = [
+            ("step.state.crashed", &self.crashed),
+            ("step.state.absent", &self.absent),
+            ("step.state.paused", &self.paused),
+        ];
+        for (state, nodes) in states {
+            let (also_cut_off, connected): (Vec<_>, Vec<_>) =
+                nodes.iter().copied().partition(|id| self.cut_off.contains(id));
+            only_cut_off.retain(|id| !also_cut_off.contains(id));
+            groups.push((connected, Text::key(state)));
+            groups.push((also_cut_off, pair("step.state.both", Text::key(state), Text::key(network))));
+        }
+        groups.push((only_cut_off, Text::key(network)));
+        groups.retain(|(nodes, _)| !nodes.is_empty());
+        let texts = groups.into_iter().map(|(nodes, state)| {
+            Text::key("step.group").with("nodes", processes(&nodes)).with("state", nested(state))
+        });
+        node_text(key, self.from).with("others", joined("step.or", texts.collect()))
+    }
+
+    /// Returns the key of the sentence that says whether the suspicion of the only node is true.
+    fn verdict(&self) -> &'static str {
+        let cases = [
+            (&self.crashed, "step.suspect.crashed"),
+            (&self.absent, "step.suspect.absent"),
+            (&self.cut_off, "step.suspect.cut_off"),
+            (&self.paused, "step.suspect.paused"),
+        ];
+        cases.into_iter().find(|(nodes, _)| !nodes.is_empty()).map_or("step.suspect.running", |(_, key)| key)
+    }
+}
+
+/// Adds the full stop to a text.
+pub fn sentence(text: Text) -> Text {
+    Text::key("step.sentence").with("text", nested(text))
+}
+
+fn followed_by(first: Text, reason: Option<&Reason>) -> Text {
+    match reason {
+        Some(reason) => pair("step.sentences", first, reason.text()),
+        None => first,
+    }
+}
+
+pub(super) fn situation_text(situation: &Situation) -> Text {
+    situation.text.clone().with("nodes", processes(&situation.nodes))
+}
+
+/// Names processes, as in "n1, n2 and n3".
+pub(super) fn processes(ids: &[ProcessId]) -> Arg {
+    let shown = if ids.len() > NAMED_MAX + 1 { NAMED_MAX } else { ids.len() };
+    let mut names: Vec<Text> =
+        ids[..shown].iter().map(|id| Text::key("plain").with("text", Arg::Process(*id))).collect();
+    if shown < ids.len() {
+        names.push(Text::key("step.more").with("count", count(ids.len() - shown)));
+    }
+    joined("step.and", names)
+}
+
+/// Joins texts with commas, and the last with a conjunction.
+fn joined(conjunction: &'static str, mut texts: Vec<Text>) -> Arg {
+    let last = texts.pop().unwrap_or_else(|| Text::plain(""));
+    nested(match list(texts) {
+        Some(others) => pair(conjunction, others, last),
+        None => last,
+    })
+}
+
+fn pair(key: &'static str, one: Text, other: Text) -> Text {
+    Text::key(key).with("one", nested(one)).with("other", nested(other))
+}

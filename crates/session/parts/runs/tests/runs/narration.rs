@@ -1,0 +1,125 @@
+//! What generated steps and the reasons beside a selection say in the runs that a textbook would show.
+
+use super::sandbox::{act, open_text, wait};
+use consistory_kernel::{MS, ProcessId};
+use consistory_scene::{Sign, Text};
+use consistory_session::narration::{Ending, Narrator, answer, steps_until};
+use consistory_session::what_if::{Actions, Changes, complete};
+use consistory_session::words::{Language, sentence};
+use consistory_session::{LiveRun, Selection, Session};
+use consistory_session_testing::open_address;
+
+const RAFT: &str = "protocol raft\nset nodes=3 clients=1 latency=const:10ms\ntimeout n1\nrun 100ms\ncursor 100ms";
+
+fn say(run: &LiveRun, text: &Text) -> String {
+    sentence(Language::English, text, &|id| run.names().name(id))
+}
+
+fn told(run: &LiveRun) -> Vec<String> {
+    steps_until(run, run.timeline().tip().time()).iter().map(|step| say(run, &step.text())).collect()
+}
+
+fn why(run: &LiveRun, selection: Selection) -> String {
+    say(run, &answer(run, selection).and_then(|answer| answer.reason).expect("it has a reason"))
+}
+
+fn narrate(run: &LiveRun, events: u32) -> Narrator {
+    let mut narrator = Narrator::new(run).expect("the run has started");
+    while !narrator.look_ahead(run, events) {}
+    narrator
+}
+
+#[test]
+fn situations_have_their_names_only_in_the_runs_that_have_them() {
+    let cases = [
+        ("raft/split-vote", "split vote"),
+        ("raft/stale-leader", "n1 is a stale leader"),
+        ("raft/stale-leader", "is overwritten on n1"),
+        ("paxos/duel", "p1 and p2 are duelling proposers"),
+        ("two-phase-commit/crash-after-votes", "rm1 and rm2 are blocked"),
+    ];
+    for (scenario, name) in cases {
+        let has_name = |id: &str| told(&open_address(&format!("#/p/{id}")).session).concat().contains(name);
+        assert!(has_name(scenario), "{scenario}");
+        assert!(!has_name(scenario.split('/').next().expect("a protocol")), "the first scenario, for {scenario}");
+    }
+    for (fault, verdict) in
+        [("pause n2", "false suspicion: n2 is only paused"), ("crash n2", "is right: n2 has crashed")]
+    {
+        assert!(told(&open_text(&format!("protocol heartbeats\nat 300ms {fault}\nrun 2s"))).concat().contains(verdict));
+    }
+}
+
+#[test]
+fn hopeless_elections_are_folded_however_the_work_is_divided() {
+    let mut run = open_text(RAFT);
+    act(&mut run, "partition {n3}");
+    let narrator = narrate(&run, 7);
+    assert_eq!(narrator.steps(), narrate(&run, u32::MAX).steps());
+    let later = narrator.steps().iter().filter(|step| step.time > 100 * MS);
+    let obstacle = "n3 needs a quorum of 2, but cannot reach n1 and n2 (beyond the partition).";
+    assert_eq!(
+        later.map(|step| say(&run, &step.text())).collect::<Vec<_>>(),
+        [
+            format!("n3 starts an election for term 2: its election timeout has elapsed. {obstacle}"),
+            format!("n3 has started 4 elections. {obstacle}")
+        ]
+    );
+    assert_eq!(narrator.ending(&run), Some(Ending::Repetition));
+    assert_eq!(run.timeline().tip().time(), 100 * MS, "the run itself is not extended");
+}
+
+#[test]
+fn a_violation_names_the_vote_that_the_rule_would_have_refused() {
+    let run = open_text(
+        "protocol raft\nset nodes=3 latency=const:10ms\nmutant vote-twice\ntimeout n1\nat 1ms timeout n2\nrun 500ms",
+    );
+    let steps = told(&run);
+    assert!((3..=8).contains(&steps.len()) && steps[steps.len() - 1].contains("violated"), "{steps:#?}");
+    assert!(
+        steps.iter().any(|step| step.contains("votes for n2") && step.contains("(vote-twice) would have acted")),
+        "{steps:#?}"
+    );
+}
+
+#[test]
+fn a_waiting_client_its_entry_and_a_lost_message_say_why() {
+    let mut run = open_text(RAFT);
+    for action in ["crash n2", "partition {n3}", "client c1 via n1 write x 2"] {
+        act(&mut run, action);
+    }
+    wait(&mut run, 11);
+    let reason = "n1 needs a quorum of 2, but cannot reach n2 (crashed) or n3 (beyond the partition).";
+    assert_eq!(why(&run, Selection::Process(ProcessId(3))), reason);
+    assert_eq!(why(&run, Selection::Entry(ProcessId(0), 2)), reason);
+    let lost = run.scene().flights.iter().find(|flight| flight.to == ProcessId(2)).expect("n1 replicates").id;
+    assert_eq!(why(&run, Selection::Message(lost)), "n1 cannot reach n3 (beyond the partition).");
+    act(&mut run, "crash n1");
+    act(&mut run, "restart n1");
+    assert_eq!(
+        why(&run, Selection::Process(ProcessId(3))),
+        "n1 received the request, but crashed before it responded."
+    );
+}
+
+#[test]
+fn a_refused_vote_says_why() {
+    let run = open_text("protocol raft\nset nodes=3 latency=const:10ms\ntimeout n1\ntimeout n2\nrun 15ms\ncursor 15ms");
+    let refusal = run.scene().flights.iter().find(|flight| flight.sign == Sign::Minus).expect("a refusal").id;
+    assert!(why(&run, Selection::Message(refusal)).contains("it has already voted for"));
+}
+
+#[test]
+fn outcomes_report_the_blocking_that_the_figure_draws() {
+    let is_blocked = |fault: &str| {
+        let run = open_text(&format!(
+            "protocol two-phase-commit\nclient c1 txn write x 1, write y 1\nawait voted 1 within 1s\n{fault}\nrun 1ms"
+        ));
+        let actions = Actions::of(&run);
+        let mut replayed =
+            complete(actions.replay_to_result(&Changes::default(), actions.end(&run))).expect("it replays");
+        replayed.outcome().findings.iter().any(|finding| say(&run, &finding.text) == "A participant is blocked")
+    };
+    assert!(is_blocked("crash tm\nrun 5ms\nrestart tm"));
+    assert!(!is_blocked(""));
+}

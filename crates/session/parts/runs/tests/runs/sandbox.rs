@@ -1,0 +1,183 @@
+//! A user's actions take a run over from its script, and can be removed, undone and narrated.
+
+use consistory_kernel::{Edit, MS, ProcessId, Time};
+use consistory_scene::diagram::Arrangement;
+use consistory_session::narration::{Step, steps_until};
+use consistory_session::sandbox::{CaptionEdit, Revision, Takeover};
+use consistory_session::scenario::{CustomText, statement};
+use consistory_session::what_if::{Actions, Changes, Position, complete};
+use consistory_session::words::{Language, sentence};
+use consistory_session::{
+    Command, EditCommand, LiveRun, Overrides, Session, Source, ViewState, codec, open, open_run, open_saved,
+};
+use consistory_session_testing::{english, open_address};
+
+const SCRIPT: &str = "protocol raft
+    set nodes=3 clients=2 latency=const:10ms
+    timeout n1
+    at 200ms crash n3
+    at 300ms client c1 write x 1
+    at 400ms client c2 write y 1
+    at 500ms restart n3
+    cursor 100ms";
+
+pub(super) fn open_text(text: &str) -> LiveRun {
+    open_run(Source::Text(text), &Overrides::default()).expect(text).session
+}
+
+pub(super) fn act(run: &mut LiveRun, text: &str) {
+    run.act(run.new_action(), EditCommand::Statement(text.to_owned()), Takeover::Conflicting).expect(text);
+}
+
+pub(super) fn wait(run: &mut LiveRun, milliseconds: Time) {
+    run.apply(Command::Advance { to: run.now() + milliseconds * MS }).expect("time passes");
+}
+
+/// Returns the statements after the first that the run's link executes.
+fn statements(run: &LiveRun) -> Vec<String> {
+    let mut shared = open_address(&run.link(ViewState::default(), codec())).session;
+    wait(&mut shared, 1_000);
+    shared.timeline().edits().skip(1).map(|(.., edit)| statement(shared.setup(), edit)).collect()
+}
+
+fn counts(run: &LiveRun) -> [usize; 3] {
+    let list = run.action_list();
+    [list.own.len(), list.upcoming.len(), list.dropped.len()]
+}
+
+#[test]
+fn an_action_drops_the_faults_and_the_requests_of_the_client_that_it_uses() {
+    let mut run = open_text(SCRIPT);
+    assert_eq!(counts(&run), [0, 0, 0]);
+    act(&mut run, "pause n2");
+    assert_eq!(statements(&run), ["pause n2", "client c1 write x 1", "client c2 write y 1"]);
+    act(&mut run, "client c1 read x");
+    assert_eq!(statements(&run), ["pause n2", "client c1 read x", "client c2 write y 1"]);
+    assert_eq!(counts(&run), [2, 1, 3]);
+
+    let saved = open_saved(&run.save(ViewState::default(), codec()).expect("it is small")).expect("it opens").session;
+    assert_eq!(counts(saved.as_any().downcast_ref().expect("a single run")), [2, 1, 3]);
+    let replayed = complete(Actions::of(&run).replay(&Changes::default().with("nodes", "5"), Position::of(&run)));
+    assert_eq!(counts(&replayed.expect("it has five nodes").run), [2, 1, 3]);
+}
+
+#[test]
+fn a_setting_drops_nothing_and_typed_sql_everything() {
+    let mut run = open_text(SCRIPT);
+    let setting = EditCommand::Set { name: "loss".to_owned(), value: "1%".to_owned() };
+    run.act(run.new_action(), setting, Takeover::Conflicting).expect("loss can change");
+    assert_eq!(counts(&run), [1, 4, 0]);
+    run.act(run.new_action(), EditCommand::Heal, Takeover::Everything).expect("healing applies");
+    assert_eq!(counts(&run), [2, 0, 4]);
+}
+
+#[test]
+fn restored_actions_happen_at_their_times_and_survive_further_actions() {
+    let mut run = open_text(SCRIPT);
+    act(&mut run, "pause n2");
+    run.revise(Revision::DropAll).expect("it replays");
+    assert_eq!(statements(&run), ["pause n2"]);
+    wait(&mut run, 150);
+    run.revise(Revision::RestoreAll).expect("it replays");
+    act(&mut run, "resume n2");
+    run.revise(run.action_list().upcoming[0].removal).expect("it replays");
+    assert_eq!(statements(&run), ["pause n2", "crash n3", "resume n2", "client c2 write y 1", "restart n3"]);
+}
+
+#[test]
+fn removing_an_action_gives_the_run_without_it() {
+    let play = |actions: [Option<&str>; 3]| {
+        let mut run = open_text(SCRIPT);
+        for action in actions {
+            action.inspect(|action| act(&mut run, action));
+            wait(&mut run, 33);
+        }
+        run
+    };
+    let all = ["crash n2", "partition {n1}", "heal"].map(Some);
+    for index in 0..all.len() {
+        let mut run = play(all);
+        run.revise(run.action_list().own[index].removal).expect("it replays");
+        let mut others = all;
+        others[index] = None;
+        assert_eq!(run.digest(), play(others).digest(), "without {:?}", all[index]);
+    }
+}
+
+#[test]
+fn a_fault_keeps_its_message_when_an_earlier_action_is_removed() {
+    let mut run = open_text(SCRIPT);
+    act(&mut run, "client c1 write x 5");
+    wait(&mut run, 90);
+    act(&mut run, "client c2 write y 5");
+    let request = run.scene().flights.last().expect("the request").id;
+    run.act(run.new_action(), EditCommand::Hold(request), Takeover::Conflicting).expect("it is in flight");
+    wait(&mut run, 100);
+    run.revise(run.action_list().own[0].removal).expect("it replays");
+    let Some((.., Edit::Message(held, _))) = run.timeline().edits().last() else { panic!("the fault is gone") };
+    assert_ne!(*held, request);
+    assert_eq!(run.scene().flight(*held).map(|flight| flight.from), Some(ProcessId(4)));
+}
+
+#[test]
+fn checkpoints_undo_and_redo_each_action_back_to_the_walkthrough() {
+    let mut run = open_address("#/p/raft/stale-leader?t=100ms").session;
+    let state = |run: &LiveRun| (run.digest(), run.now(), statements(run), counts(run), run.interrupted_at());
+    let mut earlier = Vec::new();
+    for (action, pause) in [("crash n2", 0), ("crash n3", 40), ("client c1 write x 7", 300)] {
+        earlier.push((run.checkpoint(), state(&run)));
+        act(&mut run, action);
+        wait(&mut run, pause);
+    }
+    for _ in ["undo", "redo"] {
+        for (checkpoint, expected) in std::mem::take(&mut earlier).into_iter().rev() {
+            earlier.push((run.checkpoint(), state(&run)));
+            run.restore(checkpoint);
+            assert_eq!(state(&run), expected);
+        }
+    }
+}
+
+#[test]
+fn a_new_client_is_on_the_chosen_side_even_if_the_partition_does_not_list_it() {
+    let mut run = open_text(SCRIPT);
+    act(&mut run, "partition {n1 c1}");
+    wait(&mut run, 50);
+    for (beside, expected) in [(0, [true, false, false]), (2, [false, true, true])] {
+        let (variant, client) = run.with_new_client(Some(ProcessId(beside))).expect("the past is the same");
+        assert_eq!(
+            [0, 1, 2].map(|node| variant.timeline().world().network().can_reach(client, ProcessId(node))),
+            expected
+        );
+        assert_eq!((variant.now(), counts(&variant)), (run.now(), counts(&run)));
+    }
+    assert!(open_text("protocol raft\nset clients=64").with_new_client(None).is_none());
+}
+
+#[test]
+fn a_link_keeps_edited_captions_and_the_arrangement() {
+    let mut run = open_text(SCRIPT);
+    act(&mut run, "crash n3");
+    // The scenario's own crash of n3 then does not apply.
+    run.revise(Revision::RestoreAll).expect("it replays");
+    let lines: Vec<_> = steps_until(&run, 600 * MS).iter().map(Step::line).collect();
+    run.adopt_steps(&lines, &|language, text| sentence(language, text, &|id| id.to_string()));
+    let typed = "<b>\"n3\" \\ stops</b> # as rows";
+    run.edit_caption(CaptionEdit::Write(
+        run.now(),
+        CustomText::typed(Language::Chinese, typed).expect("it is not blank"),
+    ));
+    run.edit_caption(CaptionEdit::Delete(0));
+    run.keep_arrangement(Arrangement::Ring);
+
+    let shared = open(&run.link(ViewState::default(), codec())).expect("it opens").session;
+    let saved = open_saved(&run.save(ViewState::default(), codec()).expect("it is small")).expect("it opens").session;
+    for copy in [shared, saved] {
+        assert_eq!(copy.current_step().map(|step| english(&step)).as_deref(), Some(typed));
+        assert_eq!(copy.story().lines.last().map(|line| line.time), lines.last().map(|line| line.time));
+        assert!(copy.story().lines[0].time > 0 && copy.interrupted_at().is_none());
+        assert_eq!(copy.diagram(None).and_then(|diagram| diagram.arrangement()), Some(Arrangement::Ring));
+    }
+    run.edit_caption(CaptionEdit::DeleteUnedited);
+    assert_eq!(run.step_count(), 1);
+}

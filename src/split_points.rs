@@ -9,7 +9,7 @@ use crate::app::galleries::{ProtocolMenu, ScenarioMenu};
 use crate::app::{autosave, embed, printing};
 use crate::browser::{menus, stylesheets};
 use crate::catalog::{Catalog, Thumbnail};
-use crate::cluster::MessageList;
+use crate::cluster::{MessageList, SelectionReason};
 use crate::code::{Code, grade_programs};
 use crate::comparison::ComparisonView;
 use crate::course::{AssignmentForm, Course, Editor, Grading, RemoteDocument, static_essay};
@@ -37,7 +37,9 @@ use crate::panels::why::Explanations;
 use crate::panels::widgets::Editors;
 use crate::store::Store;
 use crate::store::loader::{Download, GradePrograms, Library, Loader, Plan, RunSql, Typeset};
+use crate::timeline::actions::ActionBar;
 use crate::timeline::curve::ProgressCurve;
+use crate::timeline::generated;
 use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
 use crate::workers;
 use consistory_catalog::{CHINESE_ARTICLES, CHINESE_GLOSSARY, ENGLISH_ARTICLES};
@@ -213,6 +215,10 @@ split_point! {
             autosave: autosave::start,
             mark_terms: glossary::mark_terms,
             link_words: glossary::linked_sentence,
+            generated_caption: generated::caption,
+            action_bar: || html! { <ActionBar /> },
+            selection_reason: |boxes| html! { <SelectionReason {boxes} /> },
+            undo: Store::undo,
         };
         (library, i18n::lazy_english())
     }

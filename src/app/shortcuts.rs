@@ -3,11 +3,15 @@
 use crate::browser::{focus, fullscreen};
 use crate::store::{Dialog, SPEEDS, Store, View, ViewChange};
 use consistory_scene::Emphasis;
+use consistory_session::sandbox::Takeover;
 use consistory_session::{Command, Direction, Disk, EditCommand, Selection};
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 use yew::TargetCast;
+
+const FILLED_TEXT_FIELD: &str =
+    ":is(textarea, input):not([type=range], [type=checkbox], [type=radio], :placeholder-shown)";
 
 /// Handles shortcuts until the returned listener is dropped.
 pub(crate) fn listen(store: &Store) -> Option<EventListener> {
@@ -24,11 +28,24 @@ pub(crate) fn listen(store: &Store) -> Option<EventListener> {
         if let Some(typed) = search_text(&store, event) {
             store.update_view(ViewChange::Search(typed));
             event.prevent_default();
-        } else if is_shortcut_candidate(&store, event) && handle_key(&store, event) {
+        } else if undo(&store, event).is_some() || is_shortcut_candidate(&store, event) && handle_key(&store, event) {
             event.prevent_default();
         }
     });
     Some(listener)
+}
+
+/// Undoes on Ctrl+Z, and redoes on Ctrl+Shift+Z or Ctrl+Y. A field with text in it keeps these keys.
+fn undo(store: &Store, event: &KeyboardEvent) -> Option<()> {
+    let direction = match event.key().as_str() {
+        _ if !(event.ctrl_key() || event.meta_key()) || event.alt_key() => return None,
+        "z" | "Z" if !event.shift_key() => Direction::Back,
+        "z" | "Z" | "y" => Direction::Forward,
+        _ => return None,
+    };
+    let field = event.target_dyn_into::<Element>().and_then(|target| target.closest(FILLED_TEXT_FIELD).ok()?);
+    let is_wanted = field.is_none() && store.is_full_page() && !store.read_view(View::has_modal_dialog);
+    store.library().filter(|_| is_wanted).map(|library| (library.undo)(store, direction))
 }
 
 /// Returns the text to search for, if a key press starts a search or continues one whose field is still being downloaded.
@@ -138,8 +155,10 @@ fn restart_leader(store: &Store) {
     let scene = store.read(|session| session.scene());
     let leader = scene.cards.iter().find(|card| card.emphasis == Emphasis::Strong);
     if let Some(leader) = leader {
-        store.edit(EditCommand::Crash(leader.id, Disk::Kept));
-        store.edit(EditCommand::Restart(leader.id));
+        store.as_one_action(Takeover::Conflicting, || {
+            store.edit(EditCommand::Crash(leader.id, Disk::Kept));
+            store.edit(EditCommand::Restart(leader.id));
+        });
         store.update_view(ViewChange::Select(Some(Selection::Process(leader.id))));
     }
 }

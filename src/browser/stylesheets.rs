@@ -4,9 +4,10 @@ use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// These apply after the page's own style sheet.
-const SHEETS: [&str; 7] = [
+const SHEETS: [&str; 8] = [
     include_str!("../../styles/later.css"),
     include_str!("../../styles/settings.css"),
+    include_str!("../../styles/actions.css"),
     include_str!("../../styles/versus.css"),
     include_str!("../../styles/exhibits.css"),
     include_str!("../../styles/algorithm.css"),

@@ -1,11 +1,11 @@
 //! The switch between the arrangements of a diagram of logs.
 
 use super::figure::shown_diagram;
-use crate::store::ViewChange;
+use crate::store::{Store, ViewChange};
 use crate::ui::elements::aria_bool;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::diagram::Arrangement;
-use consistory_session::Topics;
+use consistory_session::{LiveRun, Topics};
 use yew::prelude::*;
 
 /// Two buttons, for the ring and the rows. There are none if the diagram has only one arrangement.
@@ -17,10 +17,18 @@ pub(crate) fn ArrangementSwitch() -> Html {
     html! {
         <div class="choice" role="group" aria-label={store.word("stage.arrangement")}>
             for (arrangement, key) in [(Arrangement::Ring, "stage.ring"), (Arrangement::Rows, "stage.rows")] {
-                <button {key} type="button" aria-pressed={aria_bool(arrangement == current)} onclick={store.action(ViewChange::Arrange(Some(arrangement)))}>
+                <button {key} type="button" aria-pressed={aria_bool(arrangement == current)} onclick={store.callback(move |store, _| arrange(store, arrangement))}>
                     { store.word(key) }
                 </button>
             }
         </div>
+    }
+}
+
+fn arrange(store: &Store, arrangement: Arrangement) {
+    store.update_view(ViewChange::Arrange(Some(arrangement)));
+    if store.is_full_page() && store.read_run(LiveRun::has_own_steps) == Some(true) {
+        store.write_run(|run| run.keep_arrangement(arrangement));
+        store.announce_change();
     }
 }

@@ -27,11 +27,20 @@ pub(crate) fn hint(store: &Store, figure: &Figure, gesture: Gesture) -> Html {
         Gesture::Line { .. } if gesture.is_drag() => store.word("stage.hint-line"),
         Gesture::None | Gesture::Finger { .. } | Gesture::Card { .. } | Gesture::Line { .. } => {
             let control = figure.drawing.controls.first().filter(|_| store.offers(&[Kind::Protocol]));
-            let Some(control) = control else { return Html::default() };
+            let Some(control) = control else { return partition_hint(store) };
             store.text(&control.hint)
         }
     };
     html! { <p key="hint" class="stage-hint">{ hint }</p> }
+}
+
+/// Renders the suggestion to draw a partition. The style sheet shows it while the mouse is over the view.
+fn partition_hint(store: &Store) -> Html {
+    let scene = store.read(|session| session.scene());
+    if !store.is_full_page() || !scene.groups.is_empty() || scene.cards.len() < 2 {
+        return Html::default();
+    }
+    html! { <p key="hint" class="stage-suggestion">{ store.word("stage.hint-partition") }</p> }
 }
 
 /// Renders the warning that names the disabled rules, unless all are in force.

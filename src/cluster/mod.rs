@@ -27,6 +27,7 @@ mod partition;
 mod partition_button;
 mod pointer;
 mod processes;
+mod reason;
 mod renderer;
 mod roving;
 #[cfg(test)]
@@ -40,6 +41,7 @@ pub(crate) use diagram::{item, shape};
 pub(crate) use editors::EditorBoxes;
 pub(crate) use hint::rules_off;
 pub(crate) use message_list::{MessageList, message_symbol};
+pub(crate) use reason::SelectionReason;
 pub(crate) use renderer::pointer_position;
 
 use crate::browser::media::on_colour_scheme_change;
@@ -50,7 +52,7 @@ use crate::ui::lazy::{LazyId, lazy};
 use consistory_grading::Kind;
 use consistory_scene::diagram::Diagram;
 use consistory_scene::figure::{Figure, Layout, Step, Viewport};
-use consistory_scene::{Scene, Text};
+use consistory_scene::{Rect, Scene, Text};
 use consistory_session::{Selection, Topics};
 use edges::Layers;
 use editors::{editors, use_size_while_typing};
@@ -238,6 +240,8 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
                         { message_list::described(store, &moment) }
                         if let Some(id) = selected_message {
                             <MessageToolbar {id} renderer={(*renderer).clone()} />
+                        } else {
+                            { reason_beside(store, &figure, &renderer) }
                         }
                         { on_lane.as_ref().map(LaneGesture::preview) }
                         { hint::hint(store, &figure, gesture) }
@@ -253,6 +257,22 @@ pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
             { rules_off(store) }
         </div>
     }
+}
+
+/// Renders the reason beside the selection, unless the side panel shows its details.
+fn reason_beside(store: &Store, figure: &Figure, renderer: &Renderer) -> Option<Html> {
+    let layout = &figure.layout;
+    let selected = match store.read_view(|view| view.selection)? {
+        Selection::Process(id) | Selection::Entry(id, _) => layout.rect(id)?,
+        Selection::Message(id) => renderer.place(id)?.0,
+        Selection::Step(_) => return None,
+    };
+    selection_reason(store, Some([selected, Rect::from_top_left(0.0, 0.0, layout.width, layout.height)]))
+}
+
+fn selection_reason(store: &Store, boxes: Option<[Rect; 2]>) -> Option<Html> {
+    let is_wanted = store.is_full_page() && !store.read_view(|view| view.is_side_open);
+    store.library().filter(|_| is_wanted).map(|library| (library.selection_reason)(boxes))
 }
 
 fn stage_style(layout: &Layout, zoom: f64, left: f64) -> String {

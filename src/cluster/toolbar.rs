@@ -57,7 +57,7 @@ pub(crate) struct MessageToolbarProps {
 /// The buttons for a message in flight. They follow the message in every frame, without a render.
 #[component]
 pub(crate) fn MessageToolbar(props: &MessageToolbarProps) -> Html {
-    let store = &use_store(Watch::topics(Topics::SCENE));
+    let store = &use_store(Watch::topics(Topics::SCENE).and_view());
     let node = use_node_ref();
 
     use_effect_with(props.id, {
@@ -85,6 +85,7 @@ pub(crate) fn MessageToolbar(props: &MessageToolbarProps) -> Html {
                 }
             </div>
             { delay_buttons(store, flight.id, "card-button") }
+            { super::selection_reason(store, None) }
         </div>
     }
 }
@@ -106,7 +107,7 @@ fn place(element: &HtmlElement, renderer: &Renderer, id: MessageId) {
     let (own_width, own_height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
     let left = (point.x - own_width / 2.0).min(layout.width - own_width - EDGE).max(EDGE);
     let below = point.y + offset;
-    let top = if below + own_height + EDGE > layout.height { point.y - offset - own_height } else { below };
+    let top = if below + own_height + EDGE > layout.height { (point.y - offset - own_height).max(0.0) } else { below };
     // These values are always valid.
     let _ = element.style().set_property("transform", &format!("translate({left:.1}px,{top:.1}px)"));
     let _ = element.style().set_property("visibility", "visible");

@@ -3,6 +3,7 @@
 use crate::store::Store;
 use crate::ui::elements::subtitle;
 use crate::ui::form::{Choice, choices, input_value, label};
+use consistory_session::sandbox::Takeover;
 use consistory_session::{Command, EditCommand, SessionError};
 use yew::prelude::*;
 
@@ -84,9 +85,9 @@ impl CommandForm {
         let (values, error) = (self.values.clone(), self.error.clone());
         let onclick = store.callback(move |store, _: MouseEvent| {
             let statements = build(&values).into_iter();
-            let outcome =
-                statements.map(EditCommand::Statement).try_for_each(|edit| store.try_apply(Command::Edit(edit)));
-            error.set(outcome.err());
+            let apply =
+                || statements.map(EditCommand::Statement).try_for_each(|edit| store.try_apply(Command::Edit(edit)));
+            error.set(store.as_one_action(Takeover::Conflicting, apply).err());
         });
         let class = if is_primary { "button button-primary" } else { "button" };
         html! { <button key={title} type="button" {class} {onclick}>{ store.word(title) }</button> }

@@ -9,8 +9,9 @@ use crate::store::Store;
 use crate::store::time_range::TimeRange;
 use crate::ui::form::{choices, input_value, is_checked, label};
 use crate::ui::hooks::{Watch, use_store};
+use consistory_kernel::Moment;
 use consistory_scene::{Arg, Text};
-use consistory_session::milliseconds_text;
+use consistory_session::{LiveRun, Session, SessionError, milliseconds_text};
 use yew::prelude::*;
 
 /// The height of the embedded frame, in CSS pixels. It fits a diagram, its caption and the controls.
@@ -147,14 +148,24 @@ fn loop_form(store: &Store, is_looping: &UseStateHandle<bool>, fields: &RangeFie
     }
 }
 
+/// Returns the link of a narrated run with its cursor at the first step, where its reader begins.
+fn link_from_start(store: &Store) -> Result<String, SessionError> {
+    let cursor = store.read_run(|run| run.timeline().moment());
+    store.write_run(|run| run.seek(Moment::after(run.story().lines.first().map_or(0, |line| line.time))));
+    let link = checked_link(store);
+    store.write_run(|run| cursor.map(|cursor| run.seek(cursor)));
+    link
+}
+
 /// The embed dialog. It embeds the run as it was when the dialog opened.
 #[component]
 pub(crate) fn Embed() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let fragment = use_memo((), |()| checked_link(store));
+    let is_narrated = store.read_run(LiveRun::has_own_steps) == Some(true);
+    let fragment = use_memo((), |()| if is_narrated { link_from_start(store) } else { checked_link(store) });
     let title = use_memo((), |()| store.read(|session| session.story().title));
     let goals = use_memo((), |()| goals(store));
-    let chosen = use_state_eq(EmbedOptions::default);
+    let chosen = use_state_eq(|| EmbedOptions { story: is_narrated, ..EmbedOptions::default() });
     let is_looping = use_state_eq(|| false);
     let fields = use_range_fields(store);
     let options = EmbedOptions { looped: fields.range().ok().filter(|_| *is_looping), ..(*chosen).clone() };

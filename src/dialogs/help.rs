@@ -16,7 +16,7 @@ enum KeyCap {
 }
 
 /// The keys of each shortcut, and the key of its description.
-const KEYS: [(&[KeyCap], &str); 14] = [
+const KEYS: [(&[KeyCap], &str); 15] = [
     (&[KeyCap::Word("help.space")], "help.play"),
     (&[KeyCap::Symbol("←"), KeyCap::Symbol("→")], "help.step"),
     (&[KeyCap::Word("help.shift"), KeyCap::Symbol("←"), KeyCap::Symbol("→")], "help.jump"),
@@ -26,6 +26,7 @@ const KEYS: [(&[KeyCap], &str); 14] = [
     (&[KeyCap::Symbol("R")], "help.restart"),
     (&[KeyCap::Symbol("T")], "help.spread"),
     (&[KeyCap::Symbol("A")], "help.align"),
+    (&[KeyCap::Symbol("Ctrl"), KeyCap::Symbol("Z")], "help.undo"),
     (&[KeyCap::Symbol("F")], "help.screen"),
     (&[KeyCap::Symbol("/")], "help.search"),
     (&[KeyCap::Symbol("Ctrl"), KeyCap::Symbol("K")], "help.search-anywhere"),

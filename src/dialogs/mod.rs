@@ -1,6 +1,7 @@
 //! The dialogs: native dialogs, one at a time.
 
 mod address;
+mod caption;
 pub(crate) mod clipboard;
 mod command_form;
 mod comparison;
@@ -14,6 +15,7 @@ mod lecture;
 mod legend;
 mod links;
 mod modal;
+mod new_client;
 mod no_link;
 mod partition;
 mod range_fields;
@@ -32,9 +34,11 @@ pub(crate) use modal::SiteHeader;
 
 use crate::panels::widgets::widget;
 use crate::store::{Dialog, Store, ViewChange};
+use crate::timeline::actions::caption_title;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use crate::ui::tabs::{TabRow, tabs};
+use caption::CaptionForm;
 use comparison::ComparisonEditor;
 use consistory_grading::Kind;
 use consistory_scene::Widget;
@@ -58,6 +62,7 @@ pub(crate) fn Dialogs() -> Html {
     let (title, class, content) = match dialog {
         Dialog::Share => ("share.title", None, html! { <Share /> }),
         Dialog::Embed => ("embed.title", None, html! { <Embed /> }),
+        Dialog::Caption => (caption_title(store), Some("dialog-narrow"), html! { <CaptionForm /> }),
         Dialog::Help => ("help.title", None, html! { <Help /> }),
         Dialog::Legend => ("legend.title", Some("dialog-beside"), html! { <Legend /> }),
         Dialog::Faults => ("faults.title", Some("dialog-beside"), html! { <Faults /> }),

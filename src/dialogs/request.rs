@@ -1,10 +1,11 @@
 //! The form for a client request: the client, the operation and the node to contact first.
 
+use super::new_client::{self, Side};
 use crate::store::{Store, ViewChange};
 use crate::ui::form::{Choice, choices, input_value, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
-use consistory_scene::{Scene, Status};
+use consistory_scene::{Arg, Scene, Status, Text};
 use consistory_session::scenario::spelling::{standard_operation, with_suggestion};
 use consistory_session::{Command, EditCommand, Selection, SessionError, check_operation};
 use std::rc::Rc;
@@ -100,6 +101,19 @@ impl Form {
         })
     }
 
+    /// Returns the callback that sends the request from a new client.
+    fn send_from_new_client(&self, store: &Store) -> Callback<Side> {
+        let draft = self.draft.clone();
+        let error = self.error.setter();
+        store.callback(move |store, side| {
+            let Some(draft) = &*draft else { return };
+            match new_client::send(store, &side, standard_operation(&draft.operation), draft.target) {
+                Ok(()) => store.update_view(ViewChange::CloseDialog),
+                Err(problem) => error.set(Some(problem)),
+            }
+        })
+    }
+
     /// Renders the operation field, its validation error and the example buttons.
     fn operation(&self, store: &Store, operation: String, problem: Option<String>, send: Rc<dyn Fn()>) -> Html {
         let forms = store.read(|session| session.forms());
@@ -157,14 +171,15 @@ pub(crate) fn Request() -> Html {
         return html! { <p class="empty">{ store.word("request.no-clients") }</p> };
     };
     let (scene, protocol) = store.read(|session| (session.scene(), session.protocol()));
-    let invalid = (*form.error).clone().or_else(|| check_operation(protocol, &standard_operation(&operation)).err());
+    let malformed = check_operation(protocol, &standard_operation(&operation)).err();
+    let can_send = malformed.is_none();
+    let invalid = (*form.error).clone().or(malformed);
     let message = invalid.map(|problem| store.text(&with_suggestion(problem, protocol).text));
     let clients = scene.clients.iter().map(|client| choice(client.id, &client.name)).collect();
     let any = (String::new(), store.word("request.any"));
     let nodes = scene.cards.iter().map(|card| choice(card.id, &card.name));
     let nodes = std::iter::once(any).chain(nodes).collect();
     let send = form.send(store);
-    let can_send = message.is_none();
     let onclick = {
         let send = send.clone();
         Callback::from(move |_| send())
@@ -181,7 +196,11 @@ pub(crate) fn Request() -> Html {
                     draft.target = id;
                 }) }
             }
+            if new_client::is_busy(store, client) {
+                <p class="note request-queued" role="status">{ store.text(&Text::key("request.queued").with("client", Arg::Process(client))) }</p>
+            }
             <div class="form-foot">{ primary_button(store, "request.send", can_send, None, onclick) }</div>
+            { new_client::offer(store, &scene, client, &form.send_from_new_client(store)) }
         </div>
     }
 }

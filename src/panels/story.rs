@@ -3,11 +3,13 @@
 use crate::i18n::milliseconds;
 use crate::store::Store;
 use crate::store::settings::SettingChange;
+use crate::timeline::actions::caption_button;
 use crate::timeline::narration::{interruption, split_current};
 use crate::ui::elements::{empty, roving_row_button, text_button, with_terms};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Text};
+use consistory_session::narration::Step;
 use consistory_session::{Command, Topics, Walkthrough, WalkthroughLine};
 use web_sys::Element;
 use yew::prelude::*;
@@ -66,12 +68,18 @@ fn suggestion(store: &Store, hint: &Text) -> Html {
 /// The step bar shows the current step of a narration and leads to the next, so only the earlier steps are listed.
 fn listed_lines(store: &Store, walkthrough: &Walkthrough) -> (Vec<WalkthroughLine>, Option<Time>) {
     let now = store.read(|session| session.now());
+    let reached = store.generated_position().map(|position| position.number);
+    let generated: Vec<_> =
+        store.read_generated(|steps| steps.iter().take(reached.unwrap_or(0)).map(Step::line).collect());
     if walkthrough.is_narrated {
         let lines = match interruption(store) {
             Some(time) => &walkthrough.lines[..walkthrough.lines.partition_point(|line| line.time < time)],
             None => split_current(walkthrough, now).0,
         };
-        return (lines.to_vec(), None);
+        return ([lines, &generated[..generated.len().saturating_sub(1)]].concat(), None);
+    }
+    if reached.is_some() {
+        return (generated, None);
     }
     let mut lines = walkthrough.merged_lines();
     let later = lines.split_off(lines.partition_point(|line| line.time <= now));
@@ -81,7 +89,7 @@ fn listed_lines(store: &Store, walkthrough: &Walkthrough) -> (Vec<WalkthroughLin
 /// The scenario and its steps. They are listed only up to the cursor, so that they give nothing away.
 #[component]
 pub(crate) fn Story() -> Html {
-    let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view());
+    let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view().and_clock());
     let node = use_node_ref();
     let story = store.read(|session| session.story());
     let (lines, next) = listed_lines(store, &story);
@@ -114,6 +122,9 @@ pub(crate) fn Story() -> Html {
             }
             if story.is_narrated {
                 { pause_switch(store) }
+            }
+            if store.is_full_page() {
+                <div class="actions">{ caption_button(store, "button button-small") }</div>
             }
             if !lines.is_empty() {
                 <h3 id="story-lines" class="panel-subtitle">

@@ -7,10 +7,11 @@ use consistory_experiments::{Experiment, Work};
 use consistory_grading::Submission;
 use consistory_grading::report::Row;
 use consistory_programs::Challenge;
+use consistory_scene::{Rect, Text};
 use consistory_session::scenario::OBSERVATIONS;
 use consistory_session::words::Language;
 use consistory_session::{
-    AnyInspector, AnySpec, ErrorMessage, MissingCode, Opened, Session, SessionError, ViewState, loaded_spec,
+    AnyInspector, AnySpec, Direction, ErrorMessage, MissingCode, Opened, Session, SessionError, ViewState, loaded_spec,
     needs_full_open, open_gallery, register_answers, register_spec,
 };
 use gloo::timers::callback::Timeout;
@@ -18,7 +19,7 @@ use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
-use yew::Html;
+use yew::{Callback, Html, MouseEvent};
 
 /// A download in progress. Resolves to `None` if it fails.
 pub(crate) type Download<T> = Pin<Box<dyn Future<Output = Option<T>>>>;
@@ -94,6 +95,28 @@ pub(crate) struct Library {
     pub(crate) mark_terms: fn(&Store, &str) -> Html,
     /// Does the same, and links its words to what they name in the cluster view.
     pub(crate) link_words: fn(&str) -> Html,
+    /// Returns the caption of the generated step at the cursor, if the run gets such steps.
+    pub(crate) generated_caption: fn(&Store) -> Option<GeneratedCaption>,
+    /// Renders the list of the user's actions.
+    pub(crate) action_bar: fn() -> Html,
+    /// Renders why the selection is as it is: beside its box in a view, or else in the flow of the text.
+    pub(crate) selection_reason: fn(Option<[Rect; 2]>) -> Html,
+    /// See [`Store::undo`].
+    pub(crate) undo: fn(&Store, Direction),
+}
+
+/// What the caption shows in the part of a run that has generated steps.
+pub(crate) struct GeneratedCaption {
+    /// The sentences, unless the diagram's own sentence says more.
+    pub(crate) text: Option<Text>,
+    /// Whether they report a violation.
+    pub(crate) is_alert: bool,
+    /// The number of the step that they are, and that of all steps.
+    pub(crate) position: Option<[usize; 2]>,
+    /// Goes to the previous step.
+    pub(crate) back: Option<Callback<MouseEvent>>,
+    /// Goes to the next step, or says why there is none.
+    pub(crate) next: Option<Callback<MouseEvent>>,
 }
 
 impl Loader {

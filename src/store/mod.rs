@@ -5,6 +5,8 @@ mod budget;
 mod causality;
 pub(crate) mod clock;
 pub(crate) mod course;
+mod editing;
+pub(crate) mod generated;
 pub(crate) mod listeners;
 pub(crate) mod loader;
 mod looping;
@@ -14,6 +16,7 @@ mod pointing;
 pub(crate) mod replay;
 pub(crate) mod settings;
 pub(crate) mod time_range;
+mod undo;
 pub(crate) mod view;
 mod walkthrough;
 
@@ -67,6 +70,10 @@ struct Inner {
     clock: Clock,
     pointing: Pointing,
     replays: RefCell<replay::Replays>,
+    /// The action that several edits are part of, while it is being performed.
+    compound_action: Cell<Option<editing::CompoundAction>>,
+    undo: RefCell<undo::UndoStacks>,
+    generated: RefCell<Option<generated::Generated>>,
     /// Cache of the current branch's events.
     spots: RefCell<EventPoints>,
     cone: RefCell<Option<CachedCone>>,
@@ -171,6 +178,9 @@ impl Store {
             clock: Clock::default(),
             pointing: Pointing::default(),
             replays: RefCell::default(),
+            compound_action: Cell::default(),
+            undo: RefCell::default(),
+            generated: RefCell::default(),
             spots: RefCell::new(EventPoints { branch: 0, list: Vec::new() }),
             cone: RefCell::default(),
         }))
@@ -197,47 +207,6 @@ impl Store {
     pub(crate) fn navigate(&self, command: Command) {
         self.update_view(ViewChange::Play(false));
         self.apply(command);
-    }
-
-    /// Edits the run at the cursor. A problem becomes a notice.
-    pub(crate) fn edit(&self, edit: EditCommand) {
-        let is_fault = matches!(edit, EditCommand::Crash(..) | EditCommand::Partition(_));
-        match self.try_apply(Command::Edit(edit)) {
-            Ok(()) if is_fault && self.plays_after_fault() => self.update_view(ViewChange::Play(true)),
-            Ok(()) => {}
-            Err(problem) => self.show_problem(problem),
-        }
-    }
-
-    /// Applies a command and returns the problem, for a form that shows it itself.
-    pub(crate) fn try_apply(&self, command: Command) -> Result<(), SessionError> {
-        let is_edit = matches!(command, Command::Edit(_));
-        let edit_handler = self.0.edit_handler.borrow().clone();
-        if let (Command::Edit(edit), Some(edit_handler)) = (&command, edit_handler) {
-            edit_handler(edit.clone());
-            return Ok(());
-        }
-        if let Command::Edit(edit) = &command {
-            self.check_guard(Some(edit))?;
-        }
-        let known = is_edit.then(|| self.read(|session| session.setting_notices()));
-        let topics = self.apply_up_to_question(command)?;
-        if let Some(known) = known {
-            // The effect of a parameter is shown beside it, in the parameters panel.
-            self.warn_about_settings(|notice| notice.is_statement && !known.contains(notice));
-        }
-        self.0.clock.pace().reset();
-        if is_edit {
-            self.update_view(ViewChange::Edited(self.read(|session| session.now())));
-            // A loop would rewind the edit before its effect is seen.
-            self.0.clock.pace().set_loop(None);
-            self.publish_link();
-            // An edited run needs a link, which the library encodes.
-            self.request_library(false);
-        }
-        self.notify_topics(topics);
-        self.request_frame();
-        Ok(())
     }
 
     /// Moves the cursor without notifying subscribers. The clock collects a frame's topics and notifies them once.
@@ -418,6 +387,8 @@ impl Store {
     fn replace(&self, opened: Opened) -> Box<dyn Session> {
         let replaced = self.0.session.replace(opened.session);
         self.0.replays.take();
+        self.0.undo.take();
+        self.0.generated.take();
         self.0.clock.pace().set_stop(None);
         self.0.run_id.set(self.0.run_id.get().wrapping_add(1));
         self.clear_caches();

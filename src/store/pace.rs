@@ -4,7 +4,7 @@
 use super::time_range::TimeRange;
 use super::{Store, ViewChange};
 use crate::browser::url::{is_autoplay_on, param};
-use consistory_kernel::Time;
+use consistory_kernel::{StepId, Time};
 use consistory_scene::{Fate, Scene};
 use consistory_session::scenario::TIME_MAX;
 use consistory_session::{Command, Session, SessionError};
@@ -20,6 +20,8 @@ const LEAD_MS: f64 = 200.0;
 
 /// The longest time from a press of "Next" to the following step, in milliseconds of real time.
 const APPROACH_MS: f64 = 5_500.0;
+/// The same for a generated step, which playback also approaches without a press.
+const HURRY_MS: f64 = 3_000.0;
 /// How long before that step normal speed resumes, in milliseconds of real time.
 const ARRIVAL_MS: f64 = 2_000.0;
 /// The time in which playback makes up for slow frames shortly before that step, in milliseconds of real time.
@@ -37,6 +39,10 @@ pub(crate) struct Pace {
     idle: Cell<Option<FastForward>>,
     /// The real milliseconds that are left for reaching the next pause, if playback is to get there in time.
     deadline_ms: Cell<Option<f64>>,
+    /// The time of the next generated step, and the real milliseconds that are left for reaching it.
+    hurry: Cell<Option<(Time, f64)>>,
+    /// The generated step at which playback pauses.
+    goal: Cell<Option<Goal>>,
     is_fast_forwarding: Cell<bool>,
     /// Whether playback goes from step to step by itself, until the last one.
     is_touring: Cell<bool>,
@@ -44,6 +50,14 @@ pub(crate) struct Pace {
     looped: Cell<Option<TimeRange>>,
     /// A time at which playback pauses, such as the end of a lesson's step.
     stop: Cell<Option<Time>>,
+}
+
+/// The place of a generated step.
+#[derive(Clone, Copy)]
+pub(super) struct Goal {
+    pub(super) time: Time,
+    /// The last event before it.
+    pub(super) after: StepId,
 }
 
 /// A period that is played at a higher speed.
@@ -92,7 +106,16 @@ impl Pace {
     /// Lifts the deadline for the next pause. Call this when playback is interrupted.
     pub(super) fn end_approach(&self) {
         self.deadline_ms.set(None);
+        self.hurry.set(None);
+        self.goal.set(None);
         self.is_fast_forwarding.set(false);
+    }
+
+    /// Makes playback reach a time within [`HURRY_MS`], unless it is already on its way there.
+    pub(super) fn hurry_to(&self, time: Time) {
+        if self.hurry.get().is_none_or(|(current, _)| current != time) {
+            self.hurry.set(Some((time, HURRY_MS)));
+        }
     }
 
     /// Sets whether playback goes from step to step by itself.
@@ -141,7 +164,8 @@ impl Pace {
             others.filter(|time| *time > now).chain(next_pause).min().unwrap_or(NEVER)
         });
         self.next_pause.set(Some(next_pause));
-        Some(next_pause).filter(|next_pause| *next_pause != NEVER)
+        Some(self.goal.get().map_or(next_pause, |goal| goal.time.min(next_pause)))
+            .filter(|next_pause| *next_pause != NEVER)
     }
 
     /// Returns the effective speed for the chosen `speed`, in virtual microseconds per real millisecond, and the time
@@ -158,7 +182,11 @@ impl Pace {
         self.deadline_ms.set(left_ms.map(|left_ms| left_ms - frame_ms));
         let approach =
             next_pause.zip(left_ms).and_then(|(step, left_ms)| FastForward::to_deadline(now, step, speed, left_ms));
-        let fastest = idle.into_iter().chain(approach).max_by(|one, other| one.speed.total_cmp(&other.speed));
+        let hurry = self.hurry.get().filter(|(step, _)| next_pause.is_none_or(|pause| *step <= pause));
+        self.hurry.set(hurry.map(|(step, left_ms)| (step, left_ms - frame_ms)));
+        let hurry = hurry.and_then(|(step, left_ms)| FastForward::to_deadline(now, step, speed, left_ms));
+        let fastest =
+            idle.into_iter().chain(approach).chain(hurry).max_by(|one, other| one.speed.total_cmp(&other.speed));
         self.is_fast_forwarding.set(fastest.is_some());
         fastest.map_or((speed, next_pause.unwrap_or(NEVER)), |fastest| (fastest.speed, fastest.until))
     }
@@ -166,6 +194,9 @@ impl Pace {
     /// Pauses at a narration line. In unattended playback and in the tour, resumes after the time that it takes to read
     /// the line. At the end of a loop, restarts it instead.
     pub(crate) fn pause(&self, store: &Store) {
+        if let Some(goal) = self.goal.get().filter(|goal| goal.time <= store.read(|session| session.now())) {
+            return store.go_to(goal);
+        }
         let reached = self.next_pause.get();
         if let Some(range) = self.looped.get().filter(|range| Some(restart_time(*range)) == reached) {
             return store.apply(Command::Seek { to: range.start() });
@@ -207,6 +238,21 @@ impl Store {
     pub(crate) fn play_to_next_step(&self) {
         self.update_view(ViewChange::Play(true));
         self.0.clock.pace().deadline_ms.set(Some(APPROACH_MS));
+    }
+
+    /// Plays up to a generated step.
+    pub(super) fn play_to(&self, goal: Goal) {
+        self.update_view(ViewChange::Play(true));
+        let pace = self.0.clock.pace();
+        pace.reset();
+        pace.goal.set(Some(goal));
+        pace.hurry_to(goal.time);
+    }
+
+    /// Pauses at a generated step, before the events that follow it at the same time.
+    pub(super) fn go_to(&self, goal: Goal) {
+        self.navigate(Command::Advance { to: goal.time });
+        self.apply(Command::SeekStep { step: goal.after });
     }
 
     /// Moves the cursor to a time, but not past the narration line at that time.

@@ -1,5 +1,6 @@
-//! Replays the run's actions under other settings, and undoes that.
+//! Replays the run's actions under other settings.
 
+use super::undo::State;
 use super::{Store, ViewChange};
 use consistory_kernel::BranchId;
 use consistory_scene::Text;
@@ -25,9 +26,6 @@ pub(super) struct Replays {
 struct Latest {
     version: Version,
     variation: Variation,
-    /// The run that Undo returns to, with all its branches.
-    previous: Box<dyn Session>,
-    previous_variation: Variation,
     is_undone: bool,
 }
 
@@ -47,6 +45,7 @@ pub(crate) struct Version {
     run: u32,
     branch: BranchId,
     actions: usize,
+    revision: u32,
 }
 
 /// What asks for a replay.
@@ -81,7 +80,7 @@ impl Store {
         self.read_run(|run| {
             let branch = run.timeline().current();
             let actions = run.timeline().attempts().len() + run.timeline().scheduled(branch).count();
-            Version { run: self.run_id(), branch, actions }
+            Version { run: self.run_id(), branch, actions, revision: self.0.undo.borrow().revision }
         })
     }
 
@@ -202,28 +201,21 @@ impl Store {
     fn show_replay(&self, run: LiveRun, new: Variation, old: Variation, trigger: Trigger) {
         let has_actions_ahead = run.timeline().world().edits() < run.timeline().tip().edits();
         let continues_drag = matches!(trigger, Trigger::Drag(first) if first != self.run_id());
-        let continued = self.0.replays.borrow_mut().latest.take_if(|_| continues_drag);
-        let replaced = self.swap_run(Box::new(run), continued.is_none());
+        let is_new_change = !(continues_drag && self.is_replay());
+        let session = self.swap_run(Box::new(run), is_new_change);
+        if is_new_change {
+            self.0.undo.borrow_mut().record(State::Run { session, variation: Some(old), is_setting: true });
+        }
         if trigger == Trigger::Outcome {
             self.update_view(ViewChange::Play(false));
         } else if has_actions_ahead {
             self.update_view(ViewChange::Edited(self.read(|session| session.now())));
         }
-        match continued {
-            Some(earlier) => self.remember(new, earlier.previous, earlier.previous_variation, false),
-            None => self.remember(new, replaced, old, false),
-        }
-    }
-
-    /// Returns to the run before the last replay, or to the replay if it has just been undone.
-    pub(crate) fn undo_replay(&self) {
-        let Some(latest) = self.0.replays.take().latest else { return };
-        let replaced = self.swap_run(latest.previous, true);
-        self.remember(latest.previous_variation, replaced, latest.variation, !latest.is_undone);
+        self.remember(new, false);
     }
 
     /// Shows another run in the same view, and returns the current one.
-    fn swap_run(&self, session: Box<dyn Session>, has_own_history_entry: bool) -> Box<dyn Session> {
+    pub(super) fn swap_run(&self, session: Box<dyn Session>, has_own_history_entry: bool) -> Box<dyn Session> {
         let view = self.read_view(Clone::clone);
         let is_pushed = has_own_history_entry && view.course.is_none();
         if is_pushed {
@@ -231,7 +223,9 @@ impl Store {
         }
         self.dismiss_notices();
         let stop = self.clock().pace().stop();
+        let undo = self.0.undo.take();
         let replaced = self.replace(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
+        self.0.undo.replace(undo);
         self.clock().pace().set_stop(stop);
         self.update_view(ViewChange::Arrange(view.arrangement));
         self.update_view(ViewChange::Detail(view.detail));
@@ -245,15 +239,8 @@ impl Store {
         replaced
     }
 
-    fn remember(
-        &self,
-        variation: Variation,
-        previous: Box<dyn Session>,
-        previous_variation: Variation,
-        is_undone: bool,
-    ) {
-        let latest =
-            self.version().map(|version| Latest { version, variation, previous, previous_variation, is_undone });
-        self.0.replays.borrow_mut().latest = latest;
+    /// Notes that the run on the screen is a replay, or the run before one.
+    pub(super) fn remember(&self, variation: Variation, is_undone: bool) {
+        self.0.replays.borrow_mut().latest = self.version().map(|version| Latest { version, variation, is_undone });
     }
 }

@@ -152,6 +152,8 @@ pub(crate) enum Dialog {
     Share,
     /// Embedding snippets.
     Embed,
+    /// Writes the step at the cursor.
+    Caption,
     /// Keyboard shortcuts and gestures.
     Help,
     /// Fault injection.

@@ -1,8 +1,10 @@
 //! The bottom of the page: the caption, the playback controls, the track and the status of the run.
 
+pub(crate) mod actions;
 mod branches;
 mod controls;
 pub(crate) mod curve;
+pub(crate) mod generated;
 mod layout;
 pub(crate) mod marks;
 pub(crate) mod narration;
@@ -12,7 +14,6 @@ mod track;
 pub(crate) use controls::{Readout, playback, speed_choices, speed_selector};
 pub(crate) use track::{cursor, track_span};
 
-use crate::store::Store;
 use crate::ui::elements::symbol_button;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::{Icon, icon};
@@ -32,11 +33,12 @@ pub(crate) fn TimelineBar() -> Html {
     // In a challenge or a program, the user looks for the moment of an action or a mistake.
     let has_events = choice.unwrap_or_else(|| store.read_view(|view| view.allowed.is_some()));
     let toggle = Callback::from(move |_| choice.set(Some(!has_events)));
-    let is_full_page = is_full_page(store);
+    let is_full_page = store.is_full_page();
     // An embed has the steps in its own caption, if its URL asks for them.
     let has_caption = is_full_page || !store.settings().embedded && store.read(|session| session.step_count() > 0);
     html! {
         <footer class={classes!("timeline", has_events.then_some("timeline-events"))} aria-label={store.word("timeline.label")}>
+            { store.library().filter(|_| is_full_page).map(|library| (library.action_bar)()) }
             if store.read_view(|view| view.futures.is_some()) {
                 <div class="timeline-futures">{ lazy(LazyId::Futures) }</div>
             } else if has_caption {
@@ -57,11 +59,6 @@ pub(crate) fn TimelineBar() -> Html {
             </div>
         </footer>
     }
-}
-
-/// Returns whether the page shows a single run with its panels, rather than an embed, a comparison or the course.
-fn is_full_page(store: &Store) -> bool {
-    !store.settings().embedded && store.course().is_none() && store.read(|session| session.as_contest().is_none())
 }
 
 /// The properties of the parts of the timeline that can show more.

@@ -1,7 +1,9 @@
-//! The caption: the current step of the walkthrough, with buttons to go back and on. Outside the walkthrough it describes
-//! what the diagram shows.
+//! The caption: the current step of the walkthrough, with buttons to go back and on. Where the written steps end, generated
+//! ones follow. Without either, it describes what the diagram shows.
 
 use crate::i18n;
+use crate::store::action::Action;
+use crate::store::loader::GeneratedCaption;
 use crate::store::pace::pauses_at_lines;
 use crate::store::replay::ReplayStatus;
 use crate::store::{SPEEDS, Store, View, ViewChange};
@@ -11,7 +13,7 @@ use crate::ui::icons::{Icon, icon};
 use consistory_kernel::{MS, Time};
 use consistory_scene::{Arg, Text};
 use consistory_session::views::repeats::is_loss;
-use consistory_session::{Command, Topics, Walkthrough, WalkthroughLine, is_introduction};
+use consistory_session::{Command, LiveRun, Topics, Walkthrough, WalkthroughLine, is_introduction};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -19,6 +21,12 @@ use yew::prelude::*;
 const RECENT_EVENTS: usize = 20;
 /// How long the last step stays while playback goes on, in real time.
 const LAST_STEP_STAYS: Time = 6_000 * MS;
+
+/// Returns for how much virtual time the last step stays, at a speed that is an index into [`SPEEDS`].
+pub(super) fn last_step_stay(speed: usize) -> Time {
+    let (virtual_time, real_time) = SPEEDS[speed];
+    LAST_STEP_STAYS * Time::from(virtual_time) / Time::from(real_time)
+}
 
 /// Returns the time at which the run left its walkthrough, if that is at or before the cursor.
 pub(crate) fn interruption(store: &Store) -> Option<Time> {
@@ -49,8 +57,7 @@ enum Phase {
 impl Phase {
     /// Returns the phase at `now`, for playback at `speed`, which is an index into [`SPEEDS`].
     fn of(story: &Walkthrough, now: Time, interrupted_at: Option<Time>, speed: usize) -> Self {
-        let (virtual_time, real_time) = SPEEDS[speed];
-        let stay = LAST_STEP_STAYS * Time::from(virtual_time) / Time::from(real_time);
+        let stay = last_step_stay(speed);
         if !story.is_narrated || interrupted_at.is_some_and(|time| time <= now) {
             Self::Outside
         } else if story.until(now).is_empty() {
@@ -76,12 +83,16 @@ pub(crate) fn StepBar() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view().and_clock());
     let walkthrough = store.read(|session| session.story());
     let now = store.read(|session| session.now());
-    let interrupted_at = store.read(|session| session.interrupted_at());
+    let generated = store.library().and_then(|library| (library.generated_caption)(store));
+    let interrupted_at = match generated {
+        Some(_) => store.read_run(LiveRun::generated_from).flatten(),
+        None => store.read(|session| session.interrupted_at()),
+    };
     let phase = Phase::of(&walkthrough, now, interrupted_at, store.read_view(|view| view.speed));
     let (earlier, current) = split_current(&walkthrough, now);
     let number = earlier.len() + current.len();
     let count = store.read(|session| session.step_count()).max(walkthrough.lines.len());
-    let is_at_end = phase != Phase::Outside && number == count;
+    let is_at_end = phase != Phase::Outside && number == count && generated.is_none();
 
     // The last step of an introduction makes the suggestion itself.
     let has_suggested = store.read(|session| session.scenario()).is_some_and(is_introduction);
@@ -94,19 +105,22 @@ pub(crate) fn StepBar() -> Html {
         (None, Phase::Introduction) => plain(introduction(store, &walkthrough)),
         (None, Phase::Step) => plain(step_text(store, current)),
         (None, Phase::Ended) => conclusion(store).unwrap_or_else(|| plain(step_text(store, current))),
-        (None, Phase::Outside) if store.has_unplayed_edit() => plain(unplayed_edit(store)),
-        (None, Phase::Outside) => conclusion(store).unwrap_or_else(|| plain(latest_event(store, &walkthrough))),
+        (None, Phase::Outside) => unwritten_sentence(store, &walkthrough, generated.as_ref()),
     };
 
     let buttons = if phase == Phase::Outside {
-        return_button(store, &walkthrough)
+        unwritten_buttons(store, generated.as_ref())
     } else {
         let is_past_step = shown_hint.is_some() || phase == Phase::Ended;
         let previous = if is_past_step { current.last() } else { earlier.last() };
-        let back = back_button(store, previous.map(|line| line.time).or((now > 0).then_some(0)));
+        let previous = previous.map(|line| line.time).or((now > 0).then_some(0));
+        let back = back_button(store, previous.map(|to| store.action(Action::Navigate(Command::Seek { to }))));
+        let is_last_written = walkthrough.lines.get(number).is_none_or(|next| Some(next.time) >= interrupted_at);
         let next = if hint.is_some() && shown_hint.is_none() {
             let hinted_run = hinted_run.setter();
             next_button(store, "story.try", store.callback(move |store, _| hinted_run.set(Some(store.run_id()))))
+        } else if let Some(next) = generated.as_ref().filter(|_| is_last_written).and_then(|own| own.next.clone()) {
+            next_button(store, "story.next", next)
         } else {
             play_button(store, !is_at_end)
         };
@@ -115,16 +129,22 @@ pub(crate) fn StepBar() -> Html {
     // Either button leaves the hint.
     let leave_hint = shown_hint.map(|_| Callback::from(move |_| hinted_run.set(None)));
 
+    let position = match phase {
+        Phase::Step if shown_hint.is_none() => Some([number, count]),
+        Phase::Outside => generated.as_ref().and_then(|generated| generated.position),
+        _ => None,
+    };
     let paragraph = use_node_ref();
-    use_effect_with((paragraph.clone(), number, phase), |(paragraph, ..)| {
+    use_effect_with((paragraph.clone(), position, phase), |(paragraph, ..)| {
         if let Some(paragraph) = paragraph.cast::<Element>() {
             paragraph.set_scroll_top(0);
         }
     });
-    let longest = use_memo((store.run_id(), store.language()), |_| longest_text(store, &walkthrough));
-    let position =
-        |key| store.text(&Text::key(key).with("number", i18n::count(number)).with("count", i18n::count(count)));
-    let has_number = phase == Phase::Step && shown_hint.is_none();
+    let longest = use_memo((store.run_id(), store.language(), count), |_| longest_text(store, &walkthrough));
+    let position = |key| {
+        let [number, count] = position?.map(i18n::count);
+        Some(store.text(&Text::key(key).with("number", number).with("count", count)))
+    };
     // The present changes too quickly to be read aloud during playback.
     let is_silent = matches!(phase, Phase::Ended | Phase::Outside) && store.read_view(|view| view.playing);
     html! {
@@ -133,8 +153,8 @@ pub(crate) fn StepBar() -> Html {
             <div class="step-body" data-longest={(*longest).clone()}>
                 // The tab stop lets keyboard users scroll a long text.
                 <p ref={paragraph} class="step-text" role="status" aria-live={if is_silent { "off" } else { "polite" }} tabindex="0">
-                    if has_number {
-                        <span class="sr-only">{ position("story.step") }{ " " }</span>
+                    if let Some(position) = position("story.step") {
+                        <span class="sr-only">{ position }{ " " }</span>
                     }
                     <span class={classes!("step-sentence", sentence.is_alert.then_some("step-alert"))}>
                         if shown_hint.is_some() {
@@ -144,8 +164,8 @@ pub(crate) fn StepBar() -> Html {
                     </span>
                 </p>
             </div>
-            if buttons.is_some() && phase != Phase::Outside {
-                <span class="step-count" aria-hidden="true">{ has_number.then(|| position("story.position")) }</span>
+            if phase != Phase::Outside || generated.is_some() {
+                <span class="step-count" aria-hidden="true">{ position("story.position") }</span>
             }
             if let Some(buttons) = buttons {
                 <div class="step-buttons" onclick={leave_hint}>{ buttons }</div>
@@ -184,6 +204,29 @@ fn introduction(store: &Store, walkthrough: &Walkthrough) -> String {
     text.as_ref().map_or_else(|| store.word("story.begin"), |text| store.text(text))
 }
 
+/// Returns the text where the run has no written step.
+fn unwritten_sentence(store: &Store, walkthrough: &Walkthrough, generated: Option<&GeneratedCaption>) -> Sentence {
+    let plain = |text| Sentence { text, is_alert: false };
+    match generated {
+        Some(GeneratedCaption { text: Some(text), is_alert, .. }) => {
+            Sentence { text: store.text(text), is_alert: *is_alert }
+        }
+        _ if store.has_unplayed_edit() => plain(unplayed_edit(store)),
+        _ => conclusion(store).unwrap_or_else(|| plain(latest_event(store, walkthrough))),
+    }
+}
+
+/// Renders the buttons where the run has no written step. The full page offers the return in its list of actions.
+fn unwritten_buttons(store: &Store, generated: Option<&GeneratedCaption>) -> Option<Html> {
+    let has_list = store.is_full_page() && store.has_library();
+    let way_back = return_button(store, "button step-return").filter(|_| !has_list);
+    way_back.or_else(|| {
+        let GeneratedCaption { back, next, .. } = generated?;
+        let next = next.clone().map_or_else(|| playback_button(store), |next| next_button(store, "story.next", next));
+        Some(html! { <>{ back_button(store, back.clone()) }{ next }</> })
+    })
+}
+
 /// Returns the diagram's own sentence, if it has one.
 fn conclusion(store: &Store) -> Option<Sentence> {
     let selected = store.read_view(View::selected_process);
@@ -215,27 +258,23 @@ fn latest_event(store: &Store, walkthrough: &Walkthrough) -> String {
 }
 
 /// Renders the button that returns to the walkthrough, if the run has left one.
-fn return_button(store: &Store, walkthrough: &Walkthrough) -> Option<Html> {
+pub(super) fn return_button(store: &Store, class: &'static str) -> Option<Html> {
     let onclick = match store.read(|session| (session.can_return_to_walkthrough(), session.scenario())) {
         (true, _) => store.callback(|store, _| store.return_to_walkthrough()),
         // The run started with other rules than its scenario, so they share no branch.
-        (false, Some(id)) if walkthrough.is_narrated => store.callback(move |store, _| {
+        (false, Some(id)) if interruption(store).is_some() => store.callback(move |store, _| {
             store.open(&format!("#/p/{id}"));
             store.update_view(ViewChange::Play(false));
         }),
         (false, _) => return None,
     };
-    Some(button(store, "button step-return", "story.return", onclick))
+    Some(button(store, class, "story.return", onclick))
 }
 
 /// Renders the button that goes to the previous step, or to the start. It stays focusable when there is neither.
-fn back_button(store: &Store, previous: Option<Time>) -> Html {
-    let onclick = store.callback(move |store, _| {
-        if let Some(to) = previous {
-            store.navigate(Command::Seek { to });
-        }
-    });
-    let (title, is_disabled) = (store.word("story.back"), previous.is_none().then_some("true"));
+fn back_button(store: &Store, onclick: Option<Callback<MouseEvent>>) -> Html {
+    let title = store.word("story.back");
+    let is_disabled = onclick.is_none().then_some("true");
     html! {
         <button key="back" type="button" class="button button-icon" aria-label={title.clone()} {title} aria-disabled={is_disabled} {onclick}>
             { icon(Icon::StepBack) }
@@ -246,7 +285,9 @@ fn back_button(store: &Store, previous: Option<Time>) -> Html {
 /// Renders the button that plays to the next step, or skips to it if playback is under way or would not stop there.
 /// After the last step it plays and pauses.
 fn play_button(store: &Store, has_more: bool) -> Html {
-    let playing = store.read_view(|view| view.playing);
+    if !has_more {
+        return playback_button(store);
+    }
     // Playback may have passed a step since the button was rendered.
     let onclick = store.callback(move |store, _| {
         let playing = store.read_view(|view| view.playing);
@@ -254,16 +295,17 @@ fn play_button(store: &Store, has_more: bool) -> Html {
         let (walkthrough, now) = store.read(|session| (session.story(), session.now()));
         match walkthrough.lines.get(walkthrough.until(now).len()).filter(|_| skips) {
             Some(next) => store.navigate(Command::Seek { to: next.time }),
-            None if has_more => store.play_to_next_step(),
-            None => store.update_view(ViewChange::Play(!playing)),
+            None => store.play_to_next_step(),
         }
     });
-    let title = match (has_more, playing) {
-        (true, _) => "story.next",
-        (false, false) => "story.go-on",
-        (false, true) => "story.stop",
-    };
-    next_button(store, title, onclick)
+    next_button(store, "story.next", onclick)
+}
+
+/// Renders the button that plays and pauses after the last step.
+fn playback_button(store: &Store) -> Html {
+    let title = if store.read_view(|view| view.playing) { "story.stop" } else { "story.go-on" };
+    let toggle = |store: &Store, _| store.update_view(ViewChange::Play(!store.read_view(|view| view.playing)));
+    next_button(store, title, store.callback(toggle))
 }
 
 /// Renders the primary button. It is the same element whatever it does, so that it keeps the focus.

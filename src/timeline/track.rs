@@ -38,14 +38,19 @@ pub(crate) fn track_span(store: &Store, until: Time) -> Time {
     span(store.clock().pace().horizon(until), if is_on_script { NARRATED_SPAN_MIN } else { SPAN_MIN })
 }
 
-/// Returns the times of the walkthrough's steps on the current branch.
-fn step_times(store: &Store) -> Rc<[Time]> {
-    if !shows_steps(store) || store.read(|session| session.step_count()) == 0 {
-        return Rc::default();
+/// Returns the times of the written and the generated steps on a track that covers `span`.
+fn step_times(store: &Store, span: Time) -> Rc<[Time]> {
+    let mut times = Vec::new();
+    if shows_steps(store) && store.read(|session| session.step_count()) > 0 {
+        let walkthrough = store.read(|session| session.story());
+        let end = store.read(|session| session.interrupted_at());
+        times.extend(walkthrough.lines.iter().map(|line| line.time).filter(|time| end.is_none_or(|end| *time < end)));
     }
-    let walkthrough = store.read(|session| session.story());
-    let end = store.read(|session| session.interrupted_at());
-    walkthrough.lines.iter().map(|line| line.time).filter(|time| end.is_none_or(|end| *time < end)).collect()
+    store.read_generated(|steps| {
+        let moments = steps.chunk_by(|one, other| one.time == other.time).map(|steps| steps[0].time);
+        times.extend(moments.filter(|time| *time <= span));
+    });
+    times.into()
 }
 
 /// The track. It has dots for the walkthrough's steps, or else every notable event and an axis.
@@ -156,7 +161,7 @@ impl LayerBuilder<'_> {
         if !self.has_events {
             let troubles: Vec<_> = self.timeline.marks.iter().filter(|mark| is_trouble(mark.kind)).cloned().collect();
             let marks = symbols(&cluster(&troubles, self.span, self.width, |_| String::new()), self.span);
-            let steps = step_times(self.store);
+            let steps = step_times(self.store, self.span);
             let dot = |time: &Time| {
                 let radius = dot_radius(*time, &steps, self.span, self.width).to_string();
                 html! { <circle cx={percent(scaled_position(*time, self.span))} cy="50%" r={radius} /> }

@@ -15,7 +15,8 @@ use crate::ui::form::{choices, input_value, is_checked, label, primary_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Text};
-use consistory_session::SessionError;
+use consistory_session::narration::Step;
+use consistory_session::{SessionError, WalkthroughLine};
 use schedule::{Schedule, schedule};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -117,7 +118,7 @@ pub(crate) fn LectureExports() -> Html {
 fn StepsForm() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let exporter = use_exporter();
-    let steps = *use_memo((), |()| store.read(|session| session.all_steps().len()));
+    let steps = *use_memo((), |()| step_count(store));
     let buttons = html! {
         <>
             { button(store, "button", "lecture.steps-svg", exporter.start(store, Request::SvgSteps)) }
@@ -137,11 +138,31 @@ fn StepsForm() -> Html {
     }
 }
 
+/// Returns the generated steps of the part of the run that has been played.
+fn generated_lines(store: &Store) -> Vec<WalkthroughLine> {
+    let until = store.read(|session| session.timeline_outline().until);
+    store.read_generated(|steps| steps.iter().filter(|step| step.time <= until).map(Step::line).collect())
+}
+
+/// Returns the written steps, followed by the generated ones.
+fn narrated_lines(store: &Store) -> Vec<WalkthroughLine> {
+    let walkthrough = store.read(|session| session.story());
+    let generated = generated_lines(store);
+    let end = generated.first().map_or(Time::MAX, |line| line.time);
+    walkthrough.lines.into_iter().filter(|line| walkthrough.is_narrated && line.time < end).chain(generated).collect()
+}
+
+/// Returns the number of slides. Generated steps of the same time share one.
+fn step_count(store: &Store) -> usize {
+    if generated_lines(store).is_empty() {
+        return store.read(|session| session.all_steps().len());
+    }
+    narrated_lines(store).chunk_by(|one, other| one.time == other.time).count()
+}
+
 /// Returns the time of each narrated step, with the milliseconds that it takes to read.
 fn reading_pauses(store: &Store) -> Vec<(Time, u32)> {
-    let walkthrough = store.read(|session| session.story());
-    let lines = walkthrough.lines.iter().filter(|_| walkthrough.is_narrated);
-    lines.map(|line| (line.time, reading_ms(&store.text(&line.text)))).collect()
+    narrated_lines(store).iter().map(|line| (line.time, reading_ms(&store.text(&line.text)))).collect()
 }
 
 /// Describes how long an animation lasts.

@@ -65,16 +65,22 @@ impl Task {
     /// Produces the file in the user's language and theme, and downloads it.
     pub(super) async fn run(&self, store: &Store, request: &Request) -> Result<Saved, Stop> {
         self.yield_to_browser().await?;
+        let saved = store.read(|session| session.save(ViewState::default(), codec())).unwrap_or_default();
+        let mut copy = open_saved(&saved).map_err(|_| failed("lecture.not-copied"))?.session;
+        let generated = super::generated_lines(store);
+        if let Some(run) = copy.as_run_mut().filter(|_| !generated.is_empty()) {
+            run.adopt_steps(&generated, &|_, text| store.text(text));
+        }
         if !matches!(request, Request::Animation(_)) {
-            store.read(|session| Format::Slides.check(session))?;
+            Format::Slides.check(&*copy)?;
         }
         let wording = Wording { sentence: &|text| store.text(text), name: &|id| store.process_name(id) };
         let colours = dialog_colours().ok_or_else(|| failed("lecture.failed"))?;
         let selected = store.read_view(View::selected_process);
-        let slides = store.read(|session| Slides::new(session, selected, &wording, &colours))?;
-        let slides = slides.arranged(store.read_view(|view| view.arrangement));
-        let saved = store.read(|session| session.save(ViewState::default(), codec())).unwrap_or_default();
-        let mut copy = open_saved(&saved).map_err(|_| failed("lecture.not-copied"))?.session;
+        let own = store.read(|session| session.diagram(selected)?.arrangement());
+        let slides = Slides::new(&*copy, selected, &wording, &colours)?;
+        let slides =
+            slides.arranged(store.read_view(|view| view.arrangement).or(own.filter(|_| !generated.is_empty())));
         let (name, media_type, content) = match request {
             Request::SvgSteps | Request::PngSteps => {
                 let is_png = matches!(request, Request::PngSteps);

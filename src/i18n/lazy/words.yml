@@ -1000,3 +1000,29 @@ what-if.sweep: { en: "Sweep over many seeds", zh: "用多个种子扫描" }
 what-if.title: { en: "The same actions under…", zh: "同样的操作，不同的设置" }
 what-if.undo: { en: "Undo", zh: "撤销" }
 what-if.undone: { en: "Change undone.", zh: "已撤销更改。" }
+
+# The user's own run
+actions.own: { en: "Your actions", zh: "你的操作" }
+actions.upcoming: { en: "Still to come from the scenario", zh: "场景中还将发生" }
+actions.more: { en: "%{count} more", zh: "另有 %{count} 个" }
+actions.remove: { en: "Remove %{action}", zh: "移除 %{action}" }
+actions.at: { en: "At %{time}: %{action}. Click to remove it.", zh: "%{time}：%{action}。点击可移除。" }
+actions.skipped: { en: "At %{time}: %{action}. This no longer applies.", zh: "%{time}：%{action}。此操作已不再适用。" }
+actions.drop-all: { en: "Remove all", zh: "全部移除" }
+actions.restore: { en: "Restore %{count} scenario actions", zh: "恢复场景的 %{count} 个操作" }
+actions.restore-one: { en: "Restore 1 scenario action", zh: "恢复场景的 1 个操作" }
+caption.edit: { en: "Edit caption", zh: "编辑讲解" }
+caption.add: { en: "Add a step", zh: "添加一步" }
+caption.text: { en: "The caption of this step", zh: "这一步的讲解" }
+caption.kept: { en: "The link and the embed code under Share keep all steps.", zh: "“分享”中的链接和嵌入代码会保留所有步骤。" }
+caption.save: { en: "Save", zh: "保存" }
+caption.keep-own: { en: "Save, and keep only my steps", zh: "保存，并只保留我写的步骤" }
+caption.delete: { en: "Delete this step", zh: "删除这一步" }
+help.undo: { en: "Undo the last action; with Shift, redo it", zh: "撤销上一个操作；加 Shift 则重做" }
+reason.details: { en: "Details", zh: "详情" }
+reason.close: { en: "Close", zh: "关闭" }
+request.queued: { en: "%{client} is still waiting for a response, so this request will be queued.", zh: "%{client} 仍在等待响应，因此该请求将排入队列。" }
+request.new-client: { en: "Send from a new client", zh: "由新客户端发送" }
+request.new-client-beside: { en: "Send from a new client beside %{nodes}", zh: "由 %{nodes} 一侧的新客户端发送" }
+request.no-new-client: { en: "This run cannot get another client without changing its past. Use one of its clients, or set their number under Parameters.", zh: "此次模拟无法在不改变过去的前提下增加客户端。请使用现有的客户端，或在“参数”中设置客户端数量。" }
+story.earlier-step: { en: "At %{time}: %{step}", zh: "%{time}：%{step}" }

@@ -3,6 +3,7 @@
 use crate::store::loader::SqlReport;
 use crate::store::{Store, ViewChange};
 use consistory_kernel::ProcessId;
+use consistory_session::sandbox::Takeover;
 use consistory_session::{Command, SessionError};
 use consistory_sql::prompt::{self, Submission};
 use consistory_sql::results::{Console, Entry, console, describe, explain};
@@ -20,7 +21,7 @@ pub(crate) fn submit(store: &Store, client: ProcessId, text: &str) -> Result<Sql
             position = store.read(|session| console(session).map(Console::position))?;
             for edit in edits {
                 let sent_at = store.read(|session| session.now());
-                store.try_apply(Command::Edit(edit))?;
+                store.as_one_action(Takeover::Everything, || store.try_apply(Command::Edit(edit)))?;
                 while let Some(to) = store.read(|session| prompt::next_stop(session, sent_at)) {
                     store.try_apply(Command::Advance { to })?;
                 }

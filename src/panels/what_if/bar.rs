@@ -9,8 +9,8 @@ use crate::ui::elements::{aria_bool, text_button};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
 use crate::ui::lazy::ChosenSettings;
 use consistory_scene::Text;
-use consistory_session::Topics;
 use consistory_session::what_if::Control;
+use consistory_session::{Direction, Topics};
 use yew::prelude::*;
 
 /// The width that the buttons after the settings take, in unscaled CSS pixels.
@@ -85,8 +85,8 @@ fn status(store: &Store) -> Html {
     };
     let undo = match status {
         ReplayStatus::None | ReplayStatus::Computing => None,
-        ReplayStatus::Replayed(_) => Some("what-if.undo"),
-        ReplayStatus::Undone => Some("what-if.redo"),
+        ReplayStatus::Replayed(_) => Some(("what-if.undo", Direction::Back)),
+        ReplayStatus::Undone => Some(("what-if.redo", Direction::Forward)),
     };
     html! {
         <div class="settings-status">
@@ -94,8 +94,8 @@ fn status(store: &Store) -> Html {
             if status == ReplayStatus::Computing {
                 <progress aria-label={store.word("what-if.replaying")} />
             }
-            if let Some(title) = undo {
-                { text_button("settings-undo", "undo", store.word(title), store.callback(|store, _| store.undo_replay())) }
+            if let Some((title, direction)) = undo {
+                { text_button("settings-undo", "undo", store.word(title), store.callback(move |store, _| store.undo(direction))) }
             }
         </div>
     }

@@ -9,6 +9,7 @@ use crate::ui::elements::{style_of, symbol_button};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::icons::shape;
 use consistory_scene::{Arg, Editor, Rect, Text, Widget};
+use consistory_session::sandbox::Takeover;
 use consistory_session::typing::Change;
 use consistory_session::{EditCommand, Topics};
 use gloo::events::EventListener;
@@ -50,7 +51,8 @@ impl EditorField {
         let [client, node] = [editor.client, editor.node].map(|id| store.process_name(id));
         self.is_busy.set(true);
         let commands = store.read(|session| changes.map(|change| change.commands(&client, &node, session)));
-        if let Err(problem) = commands.into_iter().flatten().try_for_each(|command| store.try_apply(command)) {
+        let apply = || commands.into_iter().flatten().try_for_each(|command| store.try_apply(command));
+        if let Err(problem) = store.as_one_action(Takeover::Conflicting, apply) {
             store.show_problem(problem);
         }
         self.is_busy.set(false);

@@ -41,6 +41,7 @@ mod looping;
 mod narration;
 mod network_failures;
 mod onboarding;
+mod own_run;
 mod page_translation;
 mod partitions;
 mod persistence;
@@ -227,6 +228,9 @@ scenarios! {
         accessibility => accessibility::main_view_has_no_violations,
         steps => walkthrough::steps_go_back_and_on,
         interference => walkthrough::interfering_replaces_the_step,
+        own_actions => own_run::actions_are_listed_explained_and_undone,
+        own_captions => own_run::an_edited_caption_reaches_the_embed,
+        own_sql => own_run::typed_sql_replaces_the_script,
         panel_state => side_panel::panels_keep_their_state,
         story_pauses => playback::playback_pauses_at_story_lines,
         fast_forward => playback::idle_periods_are_fast_forwarded,

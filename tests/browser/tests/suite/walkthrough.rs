@@ -44,9 +44,9 @@ pub(crate) fn interfering_replaces_the_step(engine: Engine) {
     wait_for_step(&page, "Step 3 of 5.");
     page.click_on_card("n4", "Crash");
     browser.wait_until("the way back", || browser.has("button", "Back to the walkthrough").then_some(()));
+    wait_for_step(&page, "Step 1 of");
     let sentence = page.step_text();
-    assert!(!sentence.is_empty() && !sentence.starts_with("Step "), "the diagram's sentence: {sentence}");
-    assert!(!browser.has("button", "Next"));
+    assert!(sentence.contains("n4 (Leader) crashes."), "the generated step: {sentence}");
 
     // The description follows the run, also after a reload.
     browser.select("Speed", "1/10×");

@@ -1,0 +1,63 @@
+//! Offers to send a request from a new client, if the chosen one is busy or the network is partitioned.
+
+use crate::store::Store;
+use consistory_kernel::ProcessId;
+use consistory_scene::{Emphasis, Scene, Status, Text};
+use consistory_session::words::args::{list, nested};
+use consistory_session::{EditCommand, SessionError};
+use yew::prelude::*;
+
+/// The most nodes that name a side.
+const NAMED_MAX: usize = 5;
+
+/// The nodes on one side of the partition. Without a partition it is empty.
+pub(super) type Side = Vec<ProcessId>;
+
+/// Returns whether a client is waiting for a response, so that a further request is queued.
+pub(super) fn is_busy(store: &Store, client: ProcessId) -> bool {
+    store.read_run(|run| run.timeline().world().client(client).is_some_and(|state| state.pending.is_some()))
+        == Some(true)
+}
+
+/// Renders a button for each side on which a new client can be, where one is of use.
+pub(super) fn offer(store: &Store, scene: &Scene, client: ProcessId, send: &Callback<Side>) -> Html {
+    let mut sides = scene.sides();
+    for side in &mut sides {
+        side.retain(|id| scene.card(*id).is_some());
+    }
+    sides.retain(|side| !side.is_empty());
+    if sides.is_empty() && is_busy(store, client) {
+        sides.push(Side::new());
+    }
+    if sides.is_empty() || !store.is_full_page() {
+        return Html::default();
+    }
+    let button = |side: Side| {
+        let names = side.iter().take(NAMED_MAX).map(|id| Text::plain(store.process_name(*id)));
+        let label = match list(names.chain((side.len() > NAMED_MAX).then(|| Text::plain("…")))) {
+            Some(nodes) => Text::key("request.new-client-beside").with("nodes", nested(nodes)),
+            None => Text::key("request.new-client"),
+        };
+        html! { <button type="button" class="button" onclick={send.reform(move |_| side.clone())}>{ store.text(&label) }</button> }
+    };
+    html! { <div class="new-clients">{ for sides.into_iter().map(button) }</div> }
+}
+
+/// Replays the run with one more client, and sends an operation from it. Unless the user has chosen a `target` on its side,
+/// it goes to the leader there, or else to a running node.
+pub(super) fn send(
+    store: &Store,
+    side: &Side,
+    operation: String,
+    target: Option<ProcessId>,
+) -> Result<(), SessionError> {
+    let scene = store.read(|session| session.scene());
+    let is_near = |id: &ProcessId| side.is_empty() || side.contains(id);
+    let variant = store.read_run(|run| run.with_new_client(side.first().copied())).flatten();
+    let (variant, client) = variant.ok_or_else(|| SessionError::new(Text::key("request.no-new-client")))?;
+    let usual = variant.timeline().world().client(client).map(|state| state.target);
+    let running = scene.cards.iter().filter(|card| is_near(&card.id) && card.status == Status::Up);
+    let best = running.max_by_key(|card| (card.emphasis == Emphasis::Strong, Some(card.id) == usual));
+    let target = target.filter(is_near).or(best.map(|card| card.id));
+    store.act_in(variant, EditCommand::Invoke { client, operation, target })
+}

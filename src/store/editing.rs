@@ -1,0 +1,145 @@
+//! Edits the run. On the full page an edit is the user's action, which takes the run over from its script and can be undone.
+
+use super::undo::State;
+use super::{Store, ViewChange};
+use consistory_session::sandbox::{ActionId, Revision, Takeover};
+use consistory_session::{Command, EditCommand, LiveRun, Session, SessionError, Topics};
+
+/// An action that consists of several edits.
+#[derive(Clone, Copy)]
+pub(super) struct CompoundAction {
+    takeover: Takeover,
+    /// Its id, once the state before it has been recorded.
+    id: Option<ActionId>,
+}
+
+impl Store {
+    /// Returns whether the page shows a single run with its panels, rather than an embed, a comparison or the course.
+    pub(crate) fn is_full_page(&self) -> bool {
+        !self.settings().embedded && self.is_alone()
+    }
+
+    /// Returns whether the run is shown by itself, on the full page or in an embed.
+    pub(super) fn is_alone(&self) -> bool {
+        self.course().is_none() && !self.is_follower() && self.read(|session| session.as_contest().is_none())
+    }
+
+    /// Edits the run at the cursor. A problem becomes a notice.
+    pub(crate) fn edit(&self, edit: EditCommand) {
+        let is_fault = matches!(edit, EditCommand::Crash(..) | EditCommand::Partition(_));
+        match self.try_apply(Command::Edit(edit)) {
+            Ok(()) if is_fault && self.plays_after_fault() => self.update_view(ViewChange::Play(true)),
+            Ok(()) => {}
+            Err(problem) => self.show_problem(problem),
+        }
+    }
+
+    /// Applies a command and returns the problem, for a form that shows it itself.
+    pub(crate) fn try_apply(&self, command: Command) -> Result<(), SessionError> {
+        if let Command::Edit(edit) = command {
+            return self.try_edit(edit);
+        }
+        let topics = self.apply_up_to_question(command)?;
+        self.0.clock.pace().reset();
+        self.notify_topics(topics);
+        self.request_frame();
+        Ok(())
+    }
+
+    fn try_edit(&self, edit: EditCommand) -> Result<(), SessionError> {
+        let edit_handler = self.0.edit_handler.borrow().clone();
+        if let Some(edit_handler) = edit_handler {
+            edit_handler(edit);
+            return Ok(());
+        }
+        self.check_guard(Some(&edit))?;
+        let known = self.read(|session| session.setting_notices());
+        if self.is_full_page() {
+            self.act(edit)?;
+        } else {
+            self.apply_up_to_question(Command::Edit(edit))?;
+        }
+        // The effect of a parameter is shown beside it, in the parameters panel.
+        self.warn_about_settings(|notice| notice.is_statement && !known.contains(notice));
+        self.update_view(ViewChange::Edited(self.read(|session| session.now())));
+        self.announce_change();
+        Ok(())
+    }
+
+    /// Performs an edit as the user's action, or as a part of the compound one.
+    fn act(&self, edit: EditCommand) -> Result<(), SessionError> {
+        let compound = self.0.compound_action.get();
+        let CompoundAction { takeover, id } =
+            compound.unwrap_or(CompoundAction { takeover: Takeover::Conflicting, id: None });
+        let mut session = self.0.session.borrow_mut();
+        let Some(run) = session.as_run_mut() else { return Ok(()) };
+        let before = id.is_none().then(|| run.checkpoint());
+        let id = id.unwrap_or_else(|| run.new_action());
+        let steps = run.step();
+        // A command of several edits may fail after the first.
+        let result = run.act(id, edit, takeover);
+        if let Some(before) = before.filter(|_| run.step() != steps) {
+            self.0.undo.borrow_mut().record(State::Actions(Box::new(before)));
+            self.0.compound_action.set(compound.and(Some(CompoundAction { takeover, id: Some(id) })));
+        }
+        result
+    }
+
+    /// Makes the edits of `perform` one action, which is listed, removed and undone as a whole.
+    pub(crate) fn as_one_action<R>(&self, takeover: Takeover, perform: impl FnOnce() -> R) -> R {
+        self.0.compound_action.set(Some(CompoundAction { takeover, id: None }));
+        let result = perform();
+        self.0.compound_action.set(None);
+        result
+    }
+
+    /// Switches to a variant of the run and acts in it. Undo returns to the present run.
+    pub(crate) fn act_in(&self, mut variant: LiveRun, edit: EditCommand) -> Result<(), SessionError> {
+        variant.act(variant.new_action(), edit, Takeover::Conflicting)?;
+        let variation = self.variation();
+        let session = self.swap_run(Box::new(variant), true);
+        self.0.undo.borrow_mut().record(State::Run { session, variation, is_setting: false });
+        self.announce_change();
+        Ok(())
+    }
+
+    /// Removes or restores actions. A problem becomes a notice.
+    pub(crate) fn revise(&self, revision: Revision) {
+        if let Some(Err(problem)) = self.change_undoably(|run| run.revise(revision)) {
+            self.show_problem(problem);
+        }
+    }
+
+    /// Changes the run's actions or narration so that Undo takes it back. Returns `None` for a comparison.
+    pub(crate) fn change_undoably<R>(&self, change: impl FnOnce(&mut LiveRun) -> R) -> Option<R> {
+        let before = self.read_run(LiveRun::checkpoint)?;
+        let result = self.write_run(change);
+        self.0.undo.borrow_mut().record(State::Actions(Box::new(before)));
+        self.announce_new_past();
+        result
+    }
+
+    /// Changes the run without notifying anyone. Returns `None` for a comparison.
+    pub(crate) fn write_run<R>(&self, change: impl FnOnce(&mut LiveRun) -> R) -> Option<R> {
+        self.0.session.borrow_mut().as_run_mut().map(change)
+    }
+
+    /// Updates the page after a change that may have replaced events before the cursor.
+    pub(super) fn announce_new_past(&self) {
+        self.clear_caches();
+        self.cache_names();
+        self.update_view(ViewChange::Select(None));
+        self.announce_change();
+    }
+
+    /// Updates the page and the link after a change to the run.
+    pub(crate) fn announce_change(&self) {
+        // A loop would rewind the change before its effect is seen.
+        self.0.clock.pace().set_loop(None);
+        self.publish_link();
+        // An edited run needs a link, which the library encodes.
+        self.request_library(false);
+        self.notify_topics(Topics::ALL);
+        self.request_frame();
+    }
+}

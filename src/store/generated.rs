@@ -1,0 +1,139 @@
+//! The generated steps of the run: keeps a narrator ahead of the cursor, and moves from step to step.
+
+use super::pace::{Goal, pauses_at_lines, shows_steps};
+use super::replay::Version;
+use super::view::{SPEED_DEFAULT, SPEED_LONG};
+use super::{Store, ViewChange};
+use consistory_kernel::{StepId, Time};
+use consistory_session::narration::{Ending, Narrator, Step, unwritten};
+use consistory_session::{Command, Direction, LiveRun, Session, Topics};
+use gloo::timers::callback::Timeout;
+
+/// The number of events beyond the cursor that are narrated in one task.
+const EVENTS_PER_TASK: u32 = 2_000;
+
+/// The narrator of one version of the run.
+pub(super) struct Generated {
+    version: Version,
+    narrator: Narrator,
+    /// The index of the step that the user has gone to. Several steps can describe the same state.
+    chosen: Option<usize>,
+    /// The task that continues to look ahead.
+    task: Option<Timeout>,
+}
+
+/// Where the cursor is among the generated steps.
+pub(crate) struct Position {
+    /// The number of steps up to the cursor, and of all that are known.
+    pub(crate) number: usize,
+    pub(crate) count: usize,
+    pub(crate) previous: Option<Step>,
+    pub(crate) current: Option<Step>,
+    pub(crate) next: Option<Step>,
+    /// Why there is no next step, once that is certain.
+    pub(crate) ending: Option<Ending>,
+    /// Whether the user has pressed Next at the last step.
+    pub(crate) is_past_end: bool,
+}
+
+impl Generated {
+    fn position(&self, run: &LiveRun) -> Position {
+        let steps = unwritten(run, self.narrator.steps());
+        let reached = steps.partition_point(|step| step.after < run.step());
+        let is_at = |index: &usize| {
+            steps.get(*index).is_some_and(|step| StepId(step.after.0 + 1) == run.step() && step.time == run.now())
+        };
+        let number = self.chosen.filter(is_at).map_or(reached, |index| index + 1);
+        let numbered = |number: usize| steps.get(number.checked_sub(1)?).cloned();
+        Position {
+            number,
+            count: steps.len(),
+            previous: numbered(number.saturating_sub(1)),
+            current: numbered(number),
+            next: numbered(number + 1),
+            ending: self.narrator.ending(run).filter(|_| number == steps.len()),
+            is_past_end: self.chosen == Some(steps.len()) && number == steps.len(),
+        }
+    }
+}
+
+impl Store {
+    /// Reads the generated steps that are known so far.
+    pub(crate) fn read_generated<R>(&self, read: impl FnOnce(&[Step]) -> R) -> R {
+        let generated = self.0.generated.borrow();
+        let current = generated.as_ref().filter(|generated| Some(generated.version) == self.version());
+        let steps = current.and_then(|current| self.read_run(|run| unwritten(run, current.narrator.steps())));
+        read(steps.unwrap_or_default())
+    }
+
+    /// Narrates up to the cursor and beyond, and returns its position. Returns `None` if the run gets no generated steps, or
+    /// plays too fast for anyone to read them.
+    pub(crate) fn generated_position(&self) -> Option<Position> {
+        let (playing, speed) = self.read_view(|view| (view.playing, view.speed));
+        self.read_run(LiveRun::generated_from)??;
+        if playing && speed > SPEED_LONG || !self.is_alone() || !shows_steps(self) {
+            return None;
+        }
+        let version = self.version()?;
+        let position = self.read_run(|run| self.look_ahead(run, version))??;
+        // A user who has slowed playback down wants to see every message.
+        if let Some(next) = position.next.as_ref().filter(|_| playing && speed >= SPEED_DEFAULT && position.number > 0)
+        {
+            self.clock().pace().hurry_to(next.time);
+        }
+        Some(position)
+    }
+
+    fn look_ahead(&self, run: &LiveRun, version: Version) -> Option<Position> {
+        let mut slot = self.0.generated.borrow_mut();
+        if slot.as_ref().is_none_or(|known| known.version != version || !known.narrator.covers(run)) {
+            *slot = Some(Generated { version, narrator: Narrator::new(run)?, chosen: None, task: None });
+        }
+        let generated = slot.as_mut()?;
+        let known = generated.narrator.steps().len();
+        let is_done = generated.narrator.look_ahead(run, EVENTS_PER_TASK);
+        if !is_done || generated.narrator.steps().len() != known {
+            // The track draws the new steps, and the caption asks for its position again.
+            let store = self.downgrade();
+            generated.task = Some(Timeout::new(0, move || {
+                if let Some(store) = store.upgrade() {
+                    store.notify_topics(Topics::TIMELINE);
+                }
+            }));
+        }
+        Some(generated.position(run))
+    }
+
+    /// Goes to the next or the previous generated step.
+    pub(crate) fn move_by_generated_step(&self, direction: Direction) {
+        let Some(position) = self.generated_position() else { return };
+        let now = self.read(|session| session.now());
+        let playing = self.read_view(|view| view.playing);
+        let is_past = |step: &Step| step.time < now || position.is_past_end;
+        let (number, target) = match direction {
+            Direction::Forward => (position.number + 1, position.next),
+            Direction::Back if position.current.as_ref().is_some_and(is_past) => (position.number, position.current),
+            Direction::Back => (position.number.saturating_sub(1), position.previous),
+        };
+        if let Some(generated) = self.0.generated.borrow_mut().as_mut() {
+            generated.chosen = number.checked_sub(1);
+        }
+        let skips = playing || !pauses_at_lines(self) || self.settings().reduced_motion;
+        match target.map(|step| Goal { time: step.time, after: step.after }) {
+            Some(goal) if goal.time > now && !skips => self.play_to(goal),
+            Some(goal) => self.go_to(goal),
+            None if direction == Direction::Back => self.navigate(Command::Seek { to: self.last_written_step() }),
+            None => self.update_view(ViewChange::Play(false)),
+        }
+        self.notify_topics(Topics::FEED);
+    }
+
+    /// Returns the time of the last written step before the generated ones, or else 0.
+    fn last_written_step(&self) -> Time {
+        let last = |run: &LiveRun| {
+            let from = run.generated_from().filter(|_| run.step_count() > 0)?;
+            run.story().lines.iter().map(|line| line.time).rfind(|time| *time < from)
+        };
+        self.read_run(last).flatten().unwrap_or(0)
+    }
+}

@@ -1,0 +1,93 @@
+//! Undo and Redo, for actions, captions and settings alike.
+
+use super::replay::Variation;
+use super::{Store, ViewChange};
+use consistory_session::sandbox::Checkpoint;
+use consistory_session::{Direction, Session};
+
+/// The number of changes that can be undone.
+const DEPTH_MAX: usize = 200;
+/// How many of them may have replaced the run, each of which stays in memory.
+const RUNS_MAX: usize = 4;
+
+/// A state to return to.
+pub(super) enum State {
+    /// Other actions or captions in the same run.
+    Actions(Box<Checkpoint>),
+    /// Another run, with all its branches.
+    Run {
+        session: Box<dyn Session>,
+        variation: Option<Variation>,
+        /// Whether the change between the two runs is that of a setting.
+        is_setting: bool,
+    },
+}
+
+/// The states before and after the present one, the nearest last.
+#[derive(Default)]
+pub(super) struct UndoStacks {
+    earlier: Vec<State>,
+    later: Vec<State>,
+    /// Changes with every state.
+    pub(super) revision: u32,
+}
+
+impl UndoStacks {
+    /// Records the state before a change.
+    pub(super) fn record(&mut self, before: State) {
+        self.later.clear();
+        self.push(Direction::Back, before);
+        let runs = |states: &[State]| states.iter().filter(|state| matches!(state, State::Run { .. })).count();
+        while self.earlier.len() > DEPTH_MAX || runs(&self.earlier) > RUNS_MAX {
+            self.earlier.remove(0);
+        }
+    }
+
+    fn push(&mut self, direction: Direction, state: State) {
+        self.revision = self.revision.wrapping_add(1);
+        self.toward(direction).push(state);
+    }
+
+    fn toward(&mut self, direction: Direction) -> &mut Vec<State> {
+        if direction == Direction::Back { &mut self.earlier } else { &mut self.later }
+    }
+}
+
+impl Store {
+    /// Returns whether there is a change to undo, or with [`Direction::Forward`] one to redo.
+    pub(crate) fn can_undo(&self, direction: Direction) -> bool {
+        !self.0.undo.borrow_mut().toward(direction).is_empty()
+    }
+
+    /// Returns whether the next change to redo is an action or a caption, and not a setting.
+    pub(crate) fn has_undone_action(&self) -> bool {
+        self.0.undo.borrow().later.last().is_some_and(|state| !matches!(state, State::Run { is_setting: true, .. }))
+    }
+
+    /// Undoes the last change, or with [`Direction::Forward`] redoes the next.
+    pub(crate) fn undo(&self, direction: Direction) {
+        let is_undo = direction == Direction::Back;
+        let keep = |present| {
+            self.0.undo.borrow_mut().push(if is_undo { Direction::Forward } else { Direction::Back }, present);
+        };
+        let state = self.0.undo.borrow_mut().toward(direction).pop();
+        match state {
+            Some(State::Actions(checkpoint)) => {
+                self.update_view(ViewChange::Play(false));
+                self.write_run(|run| {
+                    keep(State::Actions(Box::new(run.checkpoint())));
+                    run.restore(*checkpoint);
+                });
+                self.announce_new_past();
+            }
+            Some(State::Run { session, variation, is_setting }) => {
+                let present = self.variation();
+                keep(State::Run { session: self.swap_run(session, true), variation: present, is_setting });
+                if let Some(variation) = variation.filter(|_| is_setting) {
+                    self.remember(variation, is_undo);
+                }
+            }
+            None => {}
+        }
+    }
+}

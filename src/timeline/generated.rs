@@ -1,0 +1,43 @@
+//! The caption in the part of a run that has generated steps.
+
+use super::narration::last_step_stay;
+use crate::store::loader::GeneratedCaption;
+use crate::store::{Store, View};
+use consistory_scene::{Arg, Text};
+use consistory_session::Direction;
+use consistory_session::narration::{Step, present_obstacle};
+use consistory_session::words::args::nested;
+
+/// Returns the caption at the cursor: the latest step, or after the last one why nothing follows.
+pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
+    let position = store.generated_position()?;
+    let now = store.read(|session| session.now());
+    let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
+    let is_old = position.current.as_ref().map_or(0, |step| step.time) + last_step_stay(speed) < now;
+    let is_over = position.next.is_none() && (position.is_past_end || is_old);
+    // Between steps, the figure's own sentence goes with the conflict that it shows.
+    let is_between = position.current.as_ref().is_none_or(|step| step.time < now) && !position.is_past_end;
+    let defers = is_between && (is_over || !playing) && shows_violation(store);
+    let step = position.current.as_ref().filter(|_| !is_over && !defers);
+    let text = match (step, position.ending) {
+        (Some(step), _) if playing || step.time == now => Some(step.text()),
+        (Some(step), _) => {
+            Some(Text::key("story.earlier-step").with("time", Arg::Time(step.time)).with("step", nested(step.text())))
+        }
+        (None, Some(ending)) if is_over && !defers => Some(ending.text(store.read_run(present_obstacle)?.as_ref())),
+        (None, _) => None,
+    };
+    let go = |direction| store.callback(move |store, _| store.move_by_generated_step(direction));
+    Some(GeneratedCaption {
+        text,
+        is_alert: step.is_some_and(Step::is_violation),
+        position: step.map(|_| [position.number, position.count]),
+        back: (now > 0 || position.number > 1 || position.is_past_end).then(|| go(Direction::Back)),
+        next: (position.next.is_some() || position.ending.is_some() && !is_over).then(|| go(Direction::Forward)),
+    })
+}
+
+fn shows_violation(store: &Store) -> bool {
+    let selected = store.read_view(View::selected_process);
+    store.read(|session| session.diagram(selected)).is_some_and(|diagram| diagram.recent_alert().is_some())
+}

@@ -1,0 +1,66 @@
+//! The user's actions take over the run, which then explains itself.
+
+use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
+
+fn wait_for_caption(page: &Page, part: &str) {
+    page.browser().wait_until(part, || page.step_text().contains(part).then_some(()));
+}
+
+pub(crate) fn actions_are_listed_explained_and_undone(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/stale-leader?t=300ms", site.address()));
+    let start = page.position();
+    page.click_on_card("n2", "Crash");
+    wait_for_caption(&page, "n2 crashes. n3, n4 and n5 can still form a quorum of 3.");
+    browser.click("button", "Remove c2: x = 2");
+    browser.click("button", "Next");
+    wait_for_caption(&page, "starts an election for term 2");
+    browser.click("button", "Request");
+    browser.click("button", "Send from a new client beside n3, n4, n5");
+    wait_for_caption(&page, "c3 sends");
+    browser.call_on(".client-name", "click()");
+    browser.call_on(".reason-beside", "tagName");
+    assert_eq!(violations(&browser), [""; 0]);
+
+    browser.click("button", "Remove crash n2");
+    page.wait_for_role("n2", "Follower");
+    for _ in 0..4 {
+        browser.press_chord(&Key::Control, 'z');
+    }
+    page.wait_for_position("the scenario's own run", |position| *position == start);
+    browser.click("button", "Redo");
+    wait_for_caption(&page, "n2 crashes.");
+    page.assert_no_errors();
+}
+
+pub(crate) fn an_edited_caption_reaches_the_embed(engine: Engine) {
+    const CAPTION: &str = "The <b>leader</b> is \"gone\".";
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start?t=200ms", site.address()));
+    page.click_on_card("n4", "Crash");
+    browser.click("button", "Edit caption");
+    browser.fill("The caption of this step", CAPTION);
+    browser.click("button", "Save, and keep only my steps");
+    wait_for_caption(&page, &format!("Step 1 of 1. {CAPTION}"));
+
+    page.command("Embed");
+    browser.call_on("#embed-iframe", "tagName");
+    let script = "return document.querySelector('#embed-iframe').value.split('\"')[1].replaceAll('&amp;', '&')";
+    let embed = Page::open(&browser, browser.execute(script, &[]).as_str().expect("an address"));
+    wait_for_caption(&embed, CAPTION);
+    embed.assert_no_errors();
+}
+
+pub(crate) fn typed_sql_replaces_the_script(engine: Engine) {
+    let (site, browser) = (sites::strict(), Browser::start(engine));
+    let page =
+        Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation/lost-update?t=79ms/0", site.address()));
+    browser.call_on(".prompt textarea", "focus()");
+    browser.send_keys("UPDATE t SET v=v+10 WHERE k='x'");
+    browser.press_key(&Key::Enter);
+    browser.call_on(".action-restore", "tagName");
+    wait_for_caption(&page, "c1 gets its result");
+    browser.click("button", "Next");
+    wait_for_caption(&page, "All nodes are running");
+    page.assert_no_errors();
+}

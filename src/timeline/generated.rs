@@ -5,7 +5,7 @@ use crate::store::loader::GeneratedCaption;
 use crate::store::{Store, View};
 use consistory_scene::{Arg, Text};
 use consistory_session::Direction;
-use consistory_session::narration::{Step, present_obstacle};
+use consistory_session::narration::{Step, present_state};
 use consistory_session::words::args::nested;
 
 /// Returns the caption at the cursor: the latest step, or after the last one why nothing follows.
@@ -24,7 +24,7 @@ pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
         (Some(step), _) => {
             Some(Text::key("story.earlier-step").with("time", Arg::Time(step.time)).with("step", nested(step.text())))
         }
-        (None, Some(ending)) if is_over && !defers => Some(ending.text(store.read_run(present_obstacle)?.as_ref())),
+        (None, Some(ending)) if is_over && !defers => Some(ending.text(store.read_run(present_state)?)),
         (None, _) => None,
     };
     let go = |direction| store.callback(move |store, _| store.move_by_generated_step(direction));

@@ -5,7 +5,7 @@ use crate::output::{CliError, Status, describe_problem, escape_line, note, print
 use crate::{halt, source};
 use consistory_protocol_api::notation::duration_text;
 use consistory_scene::Text;
-use consistory_session::narration::{present_obstacle, steps_until};
+use consistory_session::narration::{present_state, steps_until};
 use consistory_session::words::sentence;
 use consistory_session::{Opened, Session, open_run};
 use serde_json::json;
@@ -19,7 +19,7 @@ pub(crate) fn execute(arguments: &Explain) -> Result<Status, CliError> {
     let names = run.names();
     let translate = |text: &Text| sentence(arguments.language.into(), text, &|id| names.name(id));
     let steps = steps_until(&run, run.now());
-    let state = present_obstacle(&run).map(|reason| translate(&reason.text()));
+    let state = translate(&present_state(&run));
     if arguments.json {
         let steps: Vec<_> =
             steps.iter().map(|step| json!({ "time_us": step.time, "text": translate(&step.text()) })).collect();
@@ -27,7 +27,7 @@ pub(crate) fn execute(arguments: &Explain) -> Result<Status, CliError> {
     } else {
         let line = |label: &str, text: &str| format!("{label:>12}  {}\n", escape_line(text));
         let lines = steps.iter().map(|step| line(&duration_text(step.time), &translate(&step.text())));
-        print(&lines.chain(state.map(|state| line("end", &state))).collect::<String>())?;
+        print(&lines.chain([line("end", &state)]).collect::<String>())?;
     }
     if let Some(notice) = notice {
         note(&describe_problem(&notice));

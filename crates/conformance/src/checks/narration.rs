@@ -6,10 +6,10 @@ use crate::suite::Suite;
 use consistory_kernel::{
     AnyWorld, Edit, Fate, Journal, MS, OperationStage, ProcessId, ProcessStatus, StepId, StepKind, notes,
 };
-use consistory_protocol_api::MutantInfo;
 use consistory_protocol_api::blocks::why::{nodes, obstacle};
-use consistory_scene::{Arg, Text};
-use consistory_session::narration::{ChangeKind, Obstacles, Reason, Step, steps_until};
+use consistory_protocol_api::{AnySpec, MutantInfo};
+use consistory_scene::{Arg, Expectation, Text};
+use consistory_session::narration::{ChangeKind, Obstacles, Reason, Step, present_state, steps_until};
 use consistory_session::words::{Language, sentence, template};
 use consistory_session::{Command, LiveRun, Overrides, Session, Source, open_run};
 use std::collections::BTreeMap;
@@ -20,6 +20,9 @@ const ACTIONS: usize = 6;
 /// Each kind of defect is reported once, with the first step that has it.
 pub fn generated_steps_agree_with_random_play(suite: &Suite) -> Vec<String> {
     let mut found = BTreeMap::new();
+    if let Some(goal) = suite.spec.inspector().step_goal().filter(|_| goal_property(suite.spec).is_none()) {
+        found.insert("the goal is no liveness property", goal.property.to_owned());
+    }
     for (seed, mut play) in RandomPlay::series(suite.spec.id, SEEDS) {
         for _ in 0..ACTIONS {
             play.act();
@@ -33,6 +36,9 @@ pub fn generated_steps_agree_with_random_play(suite: &Suite) -> Vec<String> {
             if let Err(defect) = check(run, step) {
                 found.entry(defect).or_insert_with(|| format!("seed {seed}, {} us: {}", step.time, english(run, step)));
             }
+        }
+        if !is_complete(&present_state(run)) {
+            found.insert("the final state lacks a translation or an argument", format!("seed {seed}"));
         }
         let is_fault = |edit: &Edit| matches!(edit, Edit::Crash(..) | Edit::Partition(_) | Edit::Pause(_));
         let is_told = |event| steps.iter().any(|step| step.change.event == event);
@@ -127,12 +133,24 @@ fn has_happened(run: &LiveRun, world: &AnyWorld, step: &Step) -> bool {
         ChangeKind::Retried => record.kind == StepKind::Client && record.actor == process,
         ChangeKind::Lost => record.kind == StepKind::Lose && record.peer == process,
         ChangeKind::Situation(id) => run.setup().spec.inspector().situation(world).is_some_and(|own| own.id == id),
+        ChangeKind::Goal => is_goal_reached(run, world),
         ChangeKind::RuleSkipped(mutant) => world.has_mutant(mutant),
         ChangeKind::Violation(property) => {
             world.violations().iter().any(|own| own.property == property && own.step == event)
         }
         _ => false,
     }
+}
+
+fn is_goal_reached(run: &LiveRun, world: &AnyWorld) -> bool {
+    let spec = run.setup().spec;
+    goal_property(spec).is_some_and(|property| spec.eventually(world, property))
+}
+
+/// Returns the index of the liveness property that is the protocol's goal.
+fn goal_property(spec: &AnySpec) -> Option<usize> {
+    let goal = spec.inspector().step_goal()?;
+    spec.properties.iter().position(|own| own.id == goal.property && own.expectation == Expectation::Eventually)
 }
 
 fn holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -> bool {
@@ -145,6 +163,7 @@ fn holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -> bool 
         let mut records = (0..=step.after.0).rev().filter_map(|event| run.timeline().record(StepId(event)));
         records.any(|record| record.kind == kind && record.peer == from && record.actor == to)
     };
+    let has_crashed = |id| count_notes(run, id, [StepId(0), step.after], notes::is_crash) > 0;
     let are_real = |own: &Obstacles| {
         own.crashed.iter().all(|id| has_status(*id, ProcessStatus::Crashed))
             && own.absent.iter().all(|id| has_status(*id, ProcessStatus::Absent))
@@ -166,6 +185,19 @@ fn holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -> bool 
         Reason::Suspect(id, obstacles) => {
             are_real(obstacles) && blamed(obstacles).next().is_none() == obstacle(world, process, *id).is_none()
         }
+        Reason::Restarted(id) => has_status(*id, ProcessStatus::Up) && has_crashed(*id),
+        Reason::Goal(_) => is_goal_reached(run, world),
+        Reason::Dequeued { client, to, .. } => {
+            let pending = world.client(*client).and_then(|own| own.pending.as_ref());
+            pending.is_some_and(|pending| pending.asked == *to && pending.invoked_at == step.time)
+        }
+        Reason::Faults(faults) => {
+            let running = || nodes(world).filter(|id| has_status(*id, ProcessStatus::Up));
+            let are_connected = running().all(|one| running().all(|other| is_connected(one, other)));
+            nodes(world).all(|id| faults.crashed.contains(&id) == has_status(id, ProcessStatus::Crashed))
+                && nodes(world).all(|id| faults.paused.contains(&id) == has_status(id, ProcessStatus::Paused))
+                && (are_connected || faults.is_partitioned || faults.has_cuts)
+        }
         Reason::Situation(situation) => inspector.situation(world).as_ref() == Some(situation),
         Reason::Likewise(others) => {
             let is_same = |id: &str| matches!(step.change.kind, ChangeKind::Note(own) if own == id);
@@ -176,10 +208,7 @@ fn holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -> bool 
         Reason::Held(from, to) => {
             world.flights().any(|own| [own.from, own.to] == [*from, *to] && matches!(own.fate, Fate::Held { .. }))
         }
-        Reason::Forgotten(id) => {
-            has_message(StepKind::Deliver, process, *id)
-                && count_notes(run, *id, [StepId(0), step.after], notes::is_crash) > 0
-        }
+        Reason::Forgotten(id) => has_message(StepKind::Deliver, process, *id) && has_crashed(*id),
         Reason::Unanswered(id) => has_message(StepKind::Deliver, process, *id),
         Reason::Declined(id) => has_message(StepKind::Deliver, *id, process),
         Reason::Down(id) => has_status(*id, ProcessStatus::Crashed),

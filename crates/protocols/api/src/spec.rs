@@ -87,6 +87,8 @@ pub trait Render: Protocol<Message: StyledMessage> {
     }
     /// The notes that become steps of a generated walkthrough. Without any, those with a mark on the timeline do.
     const STEP_RULES: &'static [crate::steps::StepRule] = &[];
+    /// The liveness property for which a generated walkthrough says when it is reached, or that it is not.
+    const STEP_GOAL: Option<crate::steps::Goal> = None;
     /// Returns the situation that the nodes are in, if a textbook has a name for it.
     fn situation(_world: &World<Self>) -> Option<crate::steps::Situation> {
         None
@@ -158,7 +160,7 @@ pub trait Spec: Render + Protocol<Op: ClientOp> {
     const LISTS: &'static [ListParameter] = &[];
     /// The protocol's scenario commands (see [`Spec::order`]): an example of each, and the translation key of its
     /// narration. The narration can use the placeholders `all` (everything after the keyword), `first` (the first word
-    /// of that) and `rest`.
+    /// of that), `rest`, `second` (the first word of `rest`) and `last` (what follows that).
     const ORDERS: &'static [(&'static str, &'static str)] = &[];
     /// Commands that random fault injection issues occasionally. `?` stands for the name of a random node.
     const RANDOM_COMMANDS: &'static [&'static str] = Self::TRIED;

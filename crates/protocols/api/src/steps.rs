@@ -18,6 +18,8 @@ pub struct StepRule {
     pub wording: &'static str,
     /// A fact whose value is a code, and the key of the words that replace it.
     pub replacement: Option<(&'static str, &'static str)>,
+    /// Whether the note is also a step if another node has recorded it with the same facts.
+    pub is_per_node: bool,
 }
 
 /// What a note reports.
@@ -41,7 +43,7 @@ pub enum Meaning {
 impl StepRule {
     /// Reports a change of state.
     pub const fn event(note: &'static str) -> Self {
-        Self { note, meaning: Meaning::Event, wording: note, replacement: None }
+        Self { note, meaning: Meaning::Event, wording: note, replacement: None, is_per_node: false }
     }
 
     /// Reports an [attempt](Meaning::Attempt). The step adds which nodes cannot be reached.
@@ -63,6 +65,12 @@ impl StepRule {
     #[must_use]
     pub const fn worded(self, wording: &'static str) -> Self {
         Self { wording, ..self }
+    }
+
+    /// Reports the note for each node that records it, and not only for the first.
+    #[must_use]
+    pub const fn per_node(self) -> Self {
+        Self { is_per_node: true, ..self }
     }
 
     /// Shows words in place of a fact's value.
@@ -88,6 +96,30 @@ impl Situation {
     /// Returns a situation, unless no node is in it.
     pub fn of(id: &'static str, nodes: Vec<ProcessId>, text: Text) -> Option<Self> {
         (!nodes.is_empty()).then_some(Self { id, nodes, text })
+    }
+}
+
+/// A liveness property that the nodes reach in the background, such as the convergence of replicas.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Goal {
+    /// The id of the property.
+    pub property: &'static str,
+    /// The key of the sentence that says that the property holds now, without a full stop.
+    pub reached: &'static str,
+    /// The key of the sentence that says that it does not hold.
+    pub pending: &'static str,
+}
+
+impl Goal {
+    /// Describes a property with two sentences.
+    pub const fn new(property: &'static str, reached: &'static str, pending: &'static str) -> Self {
+        Self { property, reached, pending }
+    }
+
+    /// Describes the property that all replicas hold the same data, except those that have crashed.
+    pub const fn convergence(property: &'static str) -> Self {
+        Self::new(property, "step.converged", "step.diverged")
     }
 }
 

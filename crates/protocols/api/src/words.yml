@@ -365,3 +365,6 @@ conflict.went_back: { en: "%{key} goes back to an older version at %{node}", zh:
 conflict.before: { en: "before", zh: "之前" }
 conflict.after: { en: "after", zh: "之后" }
 step.timeouts: { en: "%{node} has timed out %{count} times", zh: "%{node} 已超时 %{count} 次" }
+step.converged: { en: "The replicas that are up now agree", zh: "未崩溃的副本现已一致" }
+step.diverged: { en: "The replicas still differ", zh: "各副本仍不一致" }
+step.stale_leader: { en: "%{node} is a stale leader: it has not heard of the higher epoch of %{leader}", zh: "%{node} 是过期的领导者：它还不知道 %{leader} 的更高纪元" }

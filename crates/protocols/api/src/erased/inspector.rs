@@ -7,7 +7,7 @@ use crate::anomaly_matrix::AnomalyMatrix;
 use crate::key_settings::KeySetting;
 use crate::operations::ErasedOps;
 use crate::settings::SettingNotes;
-use crate::steps::{Quorum, Situation, StepRule};
+use crate::steps::{Goal, Quorum, Situation, StepRule};
 use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
 use consistory_scene::{
     BarChart, Board, ColourScheme, Curve, Explanation, FeaturedPath, Field, Matrix, Metric, Subject,
@@ -108,6 +108,10 @@ pub trait DynInspector: Sync {
     fn step_rules(&self) -> &'static [StepRule] {
         &[]
     }
+    /// See [`crate::Render::STEP_GOAL`].
+    fn step_goal(&self) -> Option<Goal> {
+        None
+    }
     /// See [`crate::Render::situation`].
     fn situation(&self, _world: &AnyWorld) -> Option<Situation> {
         None
@@ -121,6 +125,10 @@ pub trait DynInspector: Sync {
 impl<P: Spec> DynInspector for Erased<P> {
     fn step_rules(&self) -> &'static [StepRule] {
         P::STEP_RULES
+    }
+
+    fn step_goal(&self) -> Option<Goal> {
+        P::STEP_GOAL
     }
 
     fn situation(&self, world: &AnyWorld) -> Option<Situation> {

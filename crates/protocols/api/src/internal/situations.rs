@@ -1,6 +1,6 @@
 //! Situations that several protocols with a leader share.
 
-use crate::blocks::replicated_log::{ReplicatedLog, leader};
+use crate::blocks::replicated_log::ReplicatedLog;
 use crate::blocks::why::{alive, node_text, number, obstacle};
 use crate::steps::Situation;
 use consistory_kernel::{ProcessId, World};
@@ -8,9 +8,16 @@ use consistory_scene::{Arg, Text};
 
 /// Finds a node that acts as leader although another has a higher epoch. `key` gets it as `node`, and that as `leader`.
 pub fn stale_leader<P: ReplicatedLog>(world: &World<P>, key: &'static str) -> Option<Situation> {
-    let (current, newest) = leader(world)?;
-    let (stale, _) = alive(world).find(|(_, node)| P::is_leader(node) && P::epoch(node).0 < P::epoch(newest).0)?;
-    Situation::of("stale-leader", vec![stale], node_text(key, stale).with("leader", Arg::Process(current)))
+    let leaders = alive(world).filter(|(_, node)| P::is_leader(node));
+    stale_among(leaders.map(|(id, node)| (id, P::epoch(node).0)), key)
+}
+
+/// Finds a [`stale_leader`], given the nodes that act as leader, each with its epoch.
+pub fn stale_among<E: Ord>(leaders: impl Iterator<Item = (ProcessId, E)>, key: &'static str) -> Option<Situation> {
+    let leaders: Vec<(ProcessId, E)> = leaders.collect();
+    let (current, newest) = leaders.iter().max_by_key(|(_, epoch)| epoch)?;
+    let &(stale, _) = leaders.iter().find(|(_, epoch)| epoch < newest)?;
+    Situation::of("stale-leader", vec![stale], node_text(key, stale).with("leader", Arg::Process(*current)))
 }
 
 /// Finds connected candidates of the highest term, none of which has won when all votes have arrived. `key` gets `term`.

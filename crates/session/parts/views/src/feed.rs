@@ -337,7 +337,8 @@ pub fn protocol_statement_text(spec: &'static AnySpec, order: &str) -> Text {
     // Several forms with one keyword differ in their last word.
     let exact = spec.command_forms(keyword).find(|(form, _)| form.ends_with(rest));
     let text = exact.or(spec.command_form(keyword)).map_or_else(|| Text::plain(order), |(_, key)| Text::key(key));
-    [("all", all), ("first", first), ("rest", rest)]
+    let (second, last) = rest.split_once(' ').unwrap_or((rest, ""));
+    [("all", all), ("first", first), ("rest", rest), ("second", second), ("last", last)]
         .into_iter()
         .fold(text, |text, (name, words)| text.with(name, Arg::Plain(words.to_owned())))
 }

@@ -6,12 +6,12 @@ use consistory_kernel::{ProcessId, Time, Violation, World};
 use consistory_protocol_api::blocks::cards::{count_badge, plain_card, timer_arc};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::numbers::{permille, round_to_u64, to_f64};
-use consistory_protocol_api::blocks::why::{explanation, obstacles};
+use consistory_protocol_api::blocks::why::{explanation, node_text, nodes, obstacle, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::internal::timeline_diagram::REDRAW_INTERVAL;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Situation, StepRule};
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::Chart;
 use consistory_scene::diagram::{Alert, Diagram};
@@ -29,6 +29,11 @@ impl Render for Checkpoints {
     const DIAGRAM_INTERVAL: Option<Time> = REDRAW_INTERVAL;
     const BOARD_TITLE: Option<&'static str> = Some("checkpoints.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        let missing = nodes(world).filter(|id| obstacle(world, MASTER, *id).is_some()).collect();
+        Situation::of("stalled", missing, node_text("checkpoints.step.stalled", MASTER))
+    }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, tone) = if node.state.is_none() && node.task.is_none() {

@@ -117,3 +117,6 @@ checkpoints.recovery-line.say.line: { en: "All have saved step %{step}, so the r
 checkpoints.recovery-line.say.crash: { en: "n1 crashes before it can save again, and loses steps 3 and 4. What n2 saves alone does not move the recovery line.", zh: "n1 还没再次保存就崩溃了，丢失第 3、4 步。只有 n2 保存，恢复线不会前移。" }
 checkpoints.recovery-line.say.back: { en: "n1 restarts, and m sends all workers back to the recovery line. They lose 2 steps; without the checkpoint, they would lose all 4.", zh: "n1 重启后，m 让所有工作节点都回到恢复线。它们丢失 2 步；如果没有检查点，4 步会全部丢失。" }
 checkpoints.recovery-line.say.again: { en: "The workers repeat steps 3 and 4. Try a checkpoint interval of 1 in Parameters: less work is lost, but more time goes into saving.", zh: "工作节点重算第 3、4 步。试着在“参数”中把检查点间隔设为 1：丢失的计算更少，但保存花的时间更多。" }
+
+# Generated walkthroughs
+checkpoints.step.stalled: { en: "Each step needs %{node} and all workers, so the job will stall without %{nodes}", zh: "每一步都需要 %{node} 和所有工作节点，因此缺少 %{nodes} 时作业会停滞" }

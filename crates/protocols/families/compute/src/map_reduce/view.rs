@@ -13,7 +13,7 @@ use consistory_protocol_api::blocks::why::{explanation, names, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chip, Table};
@@ -24,11 +24,12 @@ use core::cmp::Reverse;
 
 impl Render for MapReduce {
     const STEP_RULES: &'static [StepRule] = &[
-        StepRule::event("map-reduce.accepts"),
+        StepRule::event("map-reduce.accepts").worded("map-reduce.step.accepts"),
         StepRule::event("map-reduce.finished"),
         StepRule::event("map-reduce.ignores"),
         StepRule::suspicion("map-reduce.misses", "worker"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("finished", "map-reduce.step.reached", "map-reduce.step.pending"));
     const BOARD_TITLE: Option<&'static str> = Some("map-reduce.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -162,3 +162,8 @@ map-reduce.count-and-recover.say.reduce: { en: "Each reduce task adds up its pai
 map-reduce.count-and-recover.say.crash: { en: "In a second run, n3 crashes and the pairs of M3 are lost. Both reduce tasks wait, or they would count “to” and “be” only once.", zh: "第二次作业中 n3 崩溃，M3 的键值对随之丢失。两个 Reduce 任务都只能等待，否则“to”和“be”只会被计一次。" }
 map-reduce.count-and-recover.say.again: { en: "The reduce tasks give up, and the master has n1 run M3 again from its split. The other map outputs are kept.", zh: "Reduce 任务放弃等待，主控节点让 n1 从分片重新执行 M3。其他 Map 输出仍然保留。" }
 map-reduce.count-and-recover.say.end: { en: "The counts are the same as without the crash. Go back to the shuffle and crash another worker: which tasks run again?", zh: "统计结果与没有崩溃时相同。试试回到 Shuffle 阶段，让另一个工作节点崩溃：哪些任务会重新执行？" }
+
+# Generated walkthroughs
+map-reduce.step.reached: { en: "All output has been written", zh: "所有输出都已写入" }
+map-reduce.step.pending: { en: "The job is not complete", zh: "作业尚未完成" }
+map-reduce.step.accepts: { en: "%{node} learns that %{worker} has completed %{task}", zh: "%{node} 得知 %{worker} 已完成 %{task}" }

@@ -5,7 +5,7 @@ use super::view::tone;
 use super::{MajorityVote, properties};
 use crate::single_value;
 use consistory_kernel::{Map, NodeSet, ProcessId, Violation, World};
-use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
+use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number, obstacle};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::internal::quorum_diagram;
@@ -120,6 +120,22 @@ fn other_votes(world: &World<MajorityVote>, id: ProcessId, tallied: &[Option<i64
 fn can_be_won(world: &World<MajorityVote>, ranking: &[(i64, NodeSet)]) -> bool {
     let open: NodeSet = nodes(world).filter(|id| vote(world, *id).is_none()).collect();
     ranking.iter().any(|(_, voters)| (*voters | open).count() >= majority(world.node_count()))
+}
+
+/// Finds the processes that disagree while the vote that would decide is with a process that none of them can reach.
+pub(super) fn missing_vote(world: &World<MajorityVote>) -> Option<Situation> {
+    let ranking = ranking(world);
+    let has_voted = |id: &ProcessId| vote(world, *id).is_some();
+    let can_count = |counter: ProcessId| {
+        let reached = || nodes(world).filter(|id| obstacle(world, counter, *id).is_none());
+        let support = |voters: NodeSet| reached().filter(|id| voters.contains(*id) || !has_voted(id)).count();
+        ranking.iter().any(|(_, voters)| support(*voters) >= majority(world.node_count()).into())
+    };
+    if ranking.len() < 2 || alive(world).any(|(id, node)| node.decision.is_some() || can_count(id)) {
+        return None;
+    }
+    let voters = alive(world).map(|(id, _)| id).filter(has_voted).collect();
+    Situation::of("missing-vote", voters, Text::key("majority-vote.step.missing_vote"))
 }
 
 /// Finds the voters of a vote that no value can win any more.

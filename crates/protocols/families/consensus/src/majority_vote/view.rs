@@ -18,7 +18,7 @@ use consistory_scene::{Arg, Card, Emphasis, Explanation, Field, Sign, Strip, Sub
 impl Render for MajorityVote {
     const STEP_RULES: &'static [StepRule] = &[
         StepRule::event("majority-vote.decides"),
-        StepRule::timeout("majority-vote.reminds"),
+        StepRule::attempt("majority-vote.reminds", "majority-vote.step.repeated"),
         StepRule::event("majority-vote.votes.again"),
         StepRule::event("majority-vote.votes.client"),
     ];
@@ -28,7 +28,7 @@ impl Render for MajorityVote {
     }
 
     fn situation(world: &World<Self>) -> Option<Situation> {
-        diagram::split_vote(world)
+        diagram::split_vote(world).or_else(|| diagram::missing_vote(world))
     }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

@@ -237,3 +237,5 @@ majority-vote.deciding-vote.say.decided: { en: "n1 and n3 now count two votes fo
 
 # Generated walkthroughs
 majority-vote.step.split_vote: { en: "The vote is split among %{nodes}, so no value can get a majority any more", zh: "%{nodes} 的选票被瓜分，任何值都无法再获得多数票" }
+majority-vote.step.missing_vote: { en: "The votes differ, so no value has a majority among the processes that %{nodes} can reach", zh: "各方投票不同，因此在 %{nodes} 能联系到的进程中，没有哪个值获得多数票" }
+majority-vote.step.repeated: { en: "%{node} has asked for the missing votes %{count} times", zh: "%{node} 已 %{count} 次请求缺少的投票" }

@@ -28,7 +28,7 @@ impl Render for Paxos {
         StepRule::event("paxos.gives_up"),
         StepRule::event("paxos.learns"),
         StepRule::event("paxos.is_told"),
-        StepRule::timeout("paxos.asks"),
+        StepRule::attempt("paxos.asks", "paxos.step.repeated"),
     ];
     const EPOCHS: Option<EpochName> = Some(EpochName { word: "paxos.round", number: "round" });
 

@@ -664,3 +664,4 @@ paxos.step.ballots: { en: "%{node} has started %{count} ballots", zh: "%{node} �
 paxos.step.adopts: { en: "%{node} must propose %{value}: one of its promises reports that value, so it may have been chosen", zh: "%{node} 必须提议 %{value}：有承诺报告了该值，它可能已被选定" }
 paxos.step.is_free: { en: "%{node} proposes %{value}, because none of its quorum of promises reports an accepted value", zh: "%{node} 提议 %{value}，因为法定人数的承诺都没有报告已接受的值" }
 paxos.step.duel: { en: "%{nodes} are duelling proposers: each new ballot makes the acceptors reject the one before it", zh: "%{nodes} 是相互竞争的提议者：每个新的提案编号都使接受者拒绝前一个" }
+paxos.step.repeated: { en: "%{node} has queried the acceptors %{count} times", zh: "%{node} 已查询接受者 %{count} 次" }

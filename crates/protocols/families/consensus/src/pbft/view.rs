@@ -12,10 +12,10 @@ use consistory_protocol_api::blocks::cards::{
 use consistory_protocol_api::blocks::kv::Op;
 use consistory_protocol_api::blocks::labels::{named, named_list, named_text};
 use consistory_protocol_api::blocks::log_view::{self, LogView};
-use consistory_protocol_api::blocks::why::{nodes, number};
+use consistory_protocol_api::blocks::why::{nodes, number, obstacle};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::{Quorum, StepRule};
+use consistory_protocol_api::steps::{Quorum, Situation, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Card, Cell, Emphasis, Explanation, Field, Matrix, Sign, Strip, Subject, Text, Tone};
@@ -28,9 +28,9 @@ const NULL_TONE: Tone = Tone::Epoch(2);
 
 impl Render for Pbft {
     const STEP_RULES: &'static [StepRule] = &[
-        StepRule::event("pbft.proposes"),
+        StepRule::event("pbft.proposes").worded("pbft.step.proposes"),
         StepRule::event("pbft.committed"),
-        StepRule::event("pbft.equivocates"),
+        StepRule::event("pbft.equivocates").worded("pbft.step.equivocates"),
         StepRule::timeout("pbft.times_out"),
         StepRule::event("pbft.primary"),
         StepRule::event("pbft.installs"),
@@ -41,6 +41,18 @@ impl Render for Pbft {
     ];
     const CALLOUTS: &'static [(&'static str, &'static str)] = &[(notes::PRIMARY, "diagram.callout.primary")];
     const EPOCHS: Option<EpochName> = Some(VIEW);
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        let size = super::quorum(world.node_count());
+        let byzantine = world.byzantine_nodes();
+        let correct = || nodes(world).filter(|id| !byzantine.contains(*id));
+        let has_quorum = |id| correct().filter(|other| obstacle(world, id, *other).is_none()).count() >= size.into();
+        if correct().any(has_quorum) {
+            return None;
+        }
+        let text = Text::key("pbft.step.no_correct_quorum").with("size", number(size));
+        Situation::of("no-correct-quorum", byzantine.nodes().collect(), text)
+    }
 
     fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
         Some(Quorum::new(nodes(world), super::quorum(world.node_count())))

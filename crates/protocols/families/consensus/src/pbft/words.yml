@@ -273,3 +273,8 @@ pbft.byzantine-agreement.say.prepare: { en: "So each backup waits for prepares t
 pbft.byzantine-agreement.say.commit: { en: "n2 and n4 have prepared x = 1, and say so in a commit. If the timers beside their names ran out, they would ask for a new primary.", zh: "n2 和 n4 已准备好 x = 1，并用 Commit 告知其他副本。如果名字旁的计时器到期，它们就会要求更换主节点。" }
 pbft.byzantine-agreement.say.execute: { en: "A quorum of commits proves that enough replicas know x = 1 for any later primary to keep it. n1, n2 and n4 execute it and reply.", zh: "达到法定人数的 Commit 证明已有足够多的副本知道 x = 1，以后的主节点都必须保留它。n1、n2 和 n4 执行并回复。" }
 pbft.byzantine-agreement.say.done: { en: "One reply could be a lie, so c1 accepted only matching ones; n3 has executed nothing. Open “Three generals” to see the same lie succeed.", zh: "一条回复可能是假的，所以 c1 收到相同的回复后才接受了结果；n3 什么也没有执行。打开“三位将军”，看看同样的谎言如何得逞。" }
+
+# Generated walkthroughs
+pbft.step.proposes: { en: "%{node} assigns sequence number %{sequence} to a request", zh: "%{node} 为一个请求分配序号 %{sequence}" }
+pbft.step.equivocates: { en: "%{node} is Byzantine, and tells %{to} a different request", zh: "%{node} 是拜占庭节点，它告诉 %{to} 另一个请求" }
+pbft.step.no_correct_quorum: { en: "Without the Byzantine %{nodes}, no %{size} replicas can reach each other, so progress is not guaranteed", zh: "除去拜占庭节点 %{nodes}，没有 %{size} 个副本能相互通信，因此无法保证进展" }

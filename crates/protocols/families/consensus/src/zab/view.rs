@@ -3,6 +3,7 @@
 use super::history::Disk;
 use super::message::{Message, Method, Outcome, Packet};
 use super::server::{Node, Role, Server, Timer};
+use super::spec::leaders;
 use super::tree::{Change, Transaction};
 use super::worker::Step;
 use super::{Zab, diagram, why};
@@ -14,8 +15,9 @@ use consistory_protocol_api::blocks::log_view::{self, LogView};
 use consistory_protocol_api::blocks::register;
 use consistory_protocol_api::blocks::why::{node_text, nodes};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::situations::stale_among;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::{Quorum, StepRule};
+use consistory_protocol_api::steps::{Quorum, Situation, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, Spec, in_words, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -26,11 +28,11 @@ pub(super) const EPOCH: EpochName = EpochName { word: "zab.epoch", number: "epoc
 
 impl Render for Zab {
     const STEP_RULES: &'static [StepRule] = &[
-        StepRule::timeout("zab.stops.no_leader"),
+        StepRule::attempt("zab.stops.no_leader", "zab.step.repeated"),
         StepRule::timeout("zab.stops.no_quorum"),
         StepRule::event("zab.leader"),
-        StepRule::event("zab.proposes"),
-        StepRule::event("zab.commits"),
+        StepRule::event("zab.proposes").worded("zab.step.proposes"),
+        StepRule::event("zab.commits").worded("zab.step.commits"),
         StepRule::event("zab.truncates"),
         StepRule::event("zab.installs"),
         StepRule::suspicion("zab.expires", "worker"),
@@ -38,6 +40,11 @@ impl Render for Zab {
         StepRule::event("zab.learns_expiry"),
     ];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        let serving = leaders(world).filter(|(_, server, _)| server.is_serving());
+        stale_among(serving.map(|(id, _, leader)| (id, leader.epoch)), "step.stale_leader")
+    }
 
     fn needed_quorum(world: &World<Self>) -> Option<Quorum> {
         Some(Quorum::majority(world.config().servers(world.node_count())))

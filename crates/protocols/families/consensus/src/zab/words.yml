@@ -290,3 +290,8 @@ zab.sync-and-broadcast.say.propose: { en: "All histories agree. n2 gives c1's wr
 zab.sync-and-broadcast.say.acknowledge: { en: "n1 and n3 store 2.2 and send an Ack. Either one makes a quorum with n2.", zh: "n1 和 n3 存储 2.2 并发回 Ack。其中任何一个都能与 n2 构成法定人数。" }
 zab.sync-and-broadcast.say.commit: { en: "n2 commits 2.2 and responds to c1. n1 and n3 learn of it from a Commit. Now crash n2: which server takes over?", zh: "n2 提交 2.2 并响应 c1。n1 和 n3 收到 Commit 后才会得知。现在让 n2 崩溃：哪台服务器会接管？" }
 zab.sync-and-broadcast.say.truncate: { en: "The new leader n2's history wins. Its Trunc tells n3 to cut off everything after 1.2, or else n3 alone would apply the uncommitted x = 9.", zh: "以新领导者 n2 的历史为准。它用 Trunc 让 n3 截掉 1.2 之后的全部内容，否则只有 n3 会应用未提交的 x = 9。" }
+
+# Generated walkthroughs
+zab.step.proposes: { en: "%{node} proposes transaction %{epoch}.%{counter} to its followers", zh: "%{node} 向跟随者提议事务 %{epoch}.%{counter}" }
+zab.step.commits: { en: "%{node} commits transaction %{epoch}.%{counter}", zh: "%{node} 提交事务 %{epoch}.%{counter}" }
+zab.step.repeated: { en: "%{node} has lost its leader %{count} times", zh: "%{node} 已 %{count} 次与领导者失去连接" }

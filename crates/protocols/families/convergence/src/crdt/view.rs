@@ -11,7 +11,7 @@ use consistory_protocol_api::blocks::why::{
 };
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::actors;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{ClientOp, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Editor, Emphasis, Explanation, Field, Strip, Subject, Text, Widget};
@@ -24,6 +24,7 @@ impl<D: Datatype> Render for Crdt<D> {
         StepRule::event("crdt.waits"),
         StepRule::event("crdt.renames"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::convergence("agreement"));
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -12,7 +12,7 @@ use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::versions::Version;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, names, node_text, nodes, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
     Arg, Board, Card, Cell, Emphasis, Explanation, Field, LineStyle, Plot, Strip, Subject, Text, Tone, Widget,
@@ -26,6 +26,7 @@ impl Render for DataSync {
         StepRule::event("data-sync.discards"),
         StepRule::event("data-sync.refuses"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::convergence("agreement"));
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -16,7 +16,7 @@ use consistory_protocol_api::blocks::statistics::NodeBitSet;
 use consistory_protocol_api::blocks::why::number;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -41,10 +41,11 @@ const fn bucket_look(says: &'static str, tone: u8) -> NodeStyle {
 impl Render for Epidemics {
     const STEP_RULES: &'static [StepRule] = &[
         StepRule::event("epidemics.writes"),
-        StepRule::event("epidemics.hears"),
+        StepRule::event("epidemics.hears").per_node(),
         StepRule::event("epidemics.stops").worded("epidemics.step.stops"),
         StepRule::event("epidemics.forgets"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::convergence("agreement"));
     const LOOKS: &'static [NodeStyle] = &[
         NodeStyle { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeGlyph::Point },
         NodeStyle { says: "epidemics.role.hears", tone: State::Infective.tone(), sign: NodeGlyph::Hollow },

@@ -7,7 +7,7 @@ use consistory_protocol_api::blocks::cards::{plain_card, process_text, text_fiel
 use consistory_protocol_api::blocks::why::{alive, explanation, node_text, nodes, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::{Situation, StepRule};
+use consistory_protocol_api::steps::{Goal, Situation, StepRule};
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -20,6 +20,7 @@ impl Render for Election {
         StepRule::event("election.wins"),
         StepRule::event("election.follows"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("agreed", "election.step.reached", "election.step.pending"));
     const BOARD_TITLE: Option<&'static str> = Some("election.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[

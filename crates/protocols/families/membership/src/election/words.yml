@@ -132,3 +132,5 @@ election.highest-survives.say.agreed: { en: "All the others now follow node 90. 
 # Generated walkthroughs
 election.step.elections: { en: "%{node} has started %{count} elections", zh: "%{node} 已发起 %{count} 次选举" }
 election.step.split_brain: { en: "%{nodes} each act as leader: a split brain", zh: "%{nodes} 各自充当领导者：出现脑裂" }
+election.step.reached: { en: "The nodes that are up now agree on the leader", zh: "未崩溃的节点现已就领导者达成一致" }
+election.step.pending: { en: "Not every node follows the highest ID that is up", zh: "并非每个节点都跟随未崩溃节点中 ID 最大的那个" }

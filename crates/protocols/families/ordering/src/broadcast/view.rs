@@ -9,14 +9,15 @@ use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, names, node_text, nodes, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{ClientOp, Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone};
 
 impl Render for Broadcast {
     const STEP_RULES: &'static [StepRule] =
-        &[StepRule::event("broadcast.holds"), StepRule::event("broadcast.delivers")];
+        &[StepRule::event("broadcast.holds"), StepRule::event("broadcast.delivers").per_node()];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("agreement", "broadcast.step.reached", "broadcast.step.pending"));
     const BOARD_TITLE: Option<&'static str> = Some("broadcast.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -134,3 +134,7 @@ broadcast.causal-delivery.say.delivered: { en: "n2 receives m1 and delivers it, 
 broadcast.causal-delivery.say.reply: { en: "n2 replies with m2, whose vector counts what n2 has delivered from each node. Its first entry, 1, says that m2 depends on m1.", zh: "n2 用 m2 回复，其向量是 n2 已交付的各节点的消息数。第一项为 1，表明 m2 依赖 m1。" }
 broadcast.causal-delivery.say.held: { en: "m2 reaches n3 first, and would show a reply without its question. Its vector starts with 1 and n3's with 0, so n3 holds m2 back.", zh: "m2 先到达 n3，此时交付就会只见回复、不见问题。它的向量第一项是 1，而 n3 的是 0，于是 n3 暂缓交付 m2。" }
 broadcast.causal-delivery.say.released: { en: "m1 arrives, and n3 delivers m1 and then m2, like all the others. Choose FIFO order in Parameters to see the reply come first.", zh: "m1 到达，n3 与其他节点一样先交付 m1，再交付 m2。试着在“参数”中选择 FIFO 序，回复就会先出现。" }
+
+# Generated walkthroughs
+broadcast.step.reached: { en: "The nodes that are up have now delivered the same messages", zh: "未崩溃的节点现已交付相同的消息" }
+broadcast.step.pending: { en: "A message has not been delivered everywhere", zh: "仍有消息未在所有节点交付" }

@@ -11,7 +11,7 @@ use consistory_protocol_api::blocks::why::{
 };
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -24,12 +24,14 @@ const PARTS: [&str; 2] = ["chandy-lamport.balance", "chandy-lamport.in_flight"];
 
 impl Render for ChandyLamport {
     const STEP_RULES: &'static [StepRule] = &[
-        StepRule::event("chandy-lamport.records"),
+        StepRule::event("chandy-lamport.records").per_node(),
         StepRule::event("chandy-lamport.catches"),
         StepRule::event("chandy-lamport.counts"),
         StepRule::event("chandy-lamport.busy"),
         StepRule::event("chandy-lamport.no_channel"),
     ];
+    const STEP_GOAL: Option<Goal> =
+        Some(Goal::new("complete", "chandy-lamport.step.reached", "chandy-lamport.step.pending"));
     const BOARD_TITLE: Option<&'static str> = Some("chandy-lamport.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

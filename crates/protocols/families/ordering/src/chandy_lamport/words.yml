@@ -75,7 +75,7 @@ chandy-lamport.parameter.scripted: { en: "Scripted (no automatic messages)", zh:
 chandy-lamport.parameter.channels: { en: "Channels", zh: "通道" }
 chandy-lamport.says.command: { en: "A statement of the scenario, which the node carries out.", zh: "场景中的语句，由该节点执行。" }
 chandy-lamport.order.deposit: { en: "%{rest} is deposited at %{first}", zh: "在 %{first} 存入 %{rest}" }
-chandy-lamport.order.send: { en: "%{first} sends a payment (receiver and amount: %{rest})", zh: "%{first} 发起转账（收款方和金额：%{rest}）" }
+chandy-lamport.order.send: { en: "%{first} is told to pay %{last} to %{second}", zh: "要求 %{first} 向 %{second} 转账 %{last}" }
 chandy-lamport.order.snapshot: { en: "%{first} initiates a snapshot", zh: "%{first} 发起快照" }
 
 # Properties and mutants
@@ -140,3 +140,7 @@ chandy-lamport.markers.say.start: { en: "n1 records its balance, 100, and sends 
 chandy-lamport.markers.say.caught: { en: "The 20 left n2 before the cut and reaches n1 after it, so no recorded balance has it. n1 records it as in flight.", zh: "这 20 在割之前离开 n2，在割之后到达 n1，不在任何已记录的余额中。n1 把它记为在途。" }
 chandy-lamport.markers.say.marker: { en: "On the marker, n2 records 30 and sends a marker back. Channels are FIFO, so it tells n1 that no earlier payment is still to come.", zh: "n2 收到标记后记录 30，并回发一个标记。通道是 FIFO 的，所以 n1 收到它就知道不会再有更早的转账。" }
 chandy-lamport.markers.say.sum: { en: "The snapshot is complete: 100 + 30 + 20 = 150. In Rules, turn off recording the incoming channels, and see the 20 go missing.", zh: "快照完成：100 + 30 + 20 = 150。试着在“规则”中禁用对入站通道的记录，这 20 就会被漏掉。" }
+
+# Generated walkthroughs
+chandy-lamport.step.reached: { en: "No snapshot is in progress any more", zh: "已没有进行中的快照" }
+chandy-lamport.step.pending: { en: "A snapshot is still incomplete", zh: "仍有快照未完成" }

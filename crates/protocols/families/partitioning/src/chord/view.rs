@@ -12,7 +12,7 @@ use consistory_protocol_api::blocks::numbers::round_to_u64;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, names, node_text, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{Glyph, Names, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -31,6 +31,7 @@ impl Render for Chord {
         StepRule::event("chord.found_id"),
         StepRule::event("chord.stored"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("ideal", "chord.step.reached", "chord.step.pending"));
     const BOARD_TITLE: Option<&'static str> = dht::BOARD_TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = dht::LOOKS;

@@ -186,3 +186,7 @@ chord.hop-by-hop.say.first: { en: "Which node owns key 56? Of all its fingers, n
 chord.hop-by-hop.say.second: { en: "Node 35 does the same. Its longest finger is past key 56, so it asks node 52.", zh: "节点 35 照此办理。它最远的指针已越过键 56，因此它询问节点 52。" }
 chord.hop-by-hop.say.owner: { en: "Each key belongs to the next node clockwise. Key 56 lies between node 52 and its successor, so node 60 owns it.", zh: "每个键都属于顺时针方向的下一个节点。键 56 位于节点 52 与其后继之间，因此属于节点 60。" }
 chord.hop-by-hop.say.end: { en: "Two hops led from node 1 to node 52, just before key 56; going through every node would take six. Try selecting a node to see its fingers.", zh: "从节点 1 到键 56 之前的节点 52 只用了两跳；经过每个节点则需要六跳。试试选中一个节点，查看它的指针。" }
+
+# Generated walkthroughs
+chord.step.reached: { en: "All successors and predecessors are now correct", zh: "所有后继和前驱现在都已正确" }
+chord.step.pending: { en: "Some pointers or keys of the ring are still out of date", zh: "环上仍有指针或键未更新" }

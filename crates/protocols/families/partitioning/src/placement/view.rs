@@ -11,7 +11,7 @@ use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::why::{explanation, node_text, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{Glyph, Render, metrics, names_of};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::diagram::{Chip, Table};
@@ -25,6 +25,7 @@ impl Render for Placement {
         StepRule::event("placement.announces").worded("placement.step.announces"),
         StepRule::event("placement.takes").worded("placement.step.takes"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("placed", "placement.step.reached", "placement.step.pending"));
     const BOARD_TITLE: Option<&'static str> = Some("placement.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

@@ -10,7 +10,7 @@ use consistory_protocol_api::blocks::labels::{named, named_list};
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{ClientOp, Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
@@ -27,6 +27,7 @@ impl Render for Cache {
         StepRule::event("cache.stores"),
         StepRule::event("cache.expires"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("converged", "cache.step.reached", "cache.step.pending"));
     const DIAGRAM_INTERVAL: Option<Time> = Some(5 * MS);
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
     consistory_protocol_api::released_names!(BOARD_TITLE);

@@ -261,3 +261,7 @@ cache.two-copies.say.delete: { en: "n1 writes 2 to db, so cache is stale until t
 cache.two-copies.say.slow: { en: "For the next read, n2 gets 2 from db, but this time its Set is slow. Meanwhile n1 writes 3 to db.", zh: "下一次读取时，n2 从 db 读到 2，但这次它的 Set 很慢。与此同时，n1 向 db 写入 3。" }
 cache.two-copies.say.race: { en: "The Delete of n1 has reached cache before the Set of n2, and found nothing to remove.", zh: "n1 的 Delete 比 n2 的 Set 先到达 cache，没有条目可删。" }
 cache.two-copies.say.stale: { en: "db has 3, but c2 reads 2 from cache until the next write. Try the strategy “Leases” in Parameters, which rejects the late value.", zh: "db 中是 3，但在下次写入之前，c2 从 cache 读到的都是 2。试试“参数”中的“租约”策略，它会拒绝迟到的值。" }
+
+# Generated walkthroughs
+cache.step.reached: { en: "No copy differs from the database any more", zh: "已没有与数据库不一致的副本" }
+cache.step.pending: { en: "A copy still differs from the database", zh: "仍有副本与数据库不一致" }

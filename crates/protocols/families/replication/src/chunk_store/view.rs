@@ -11,7 +11,7 @@ use consistory_protocol_api::blocks::why::{alive, explanation, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{Glyph, Render, metrics, names_of};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -24,6 +24,7 @@ const CELLS: &str = "chunk-store.cells";
 impl Render for ChunkStore {
     const STEP_RULES: &'static [StepRule] =
         &[StepRule::suspicion("chunk-store.misses", "server"), StepRule::event("chunk-store.stores")];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("repaired", "chunk-store.step.reached", "chunk-store.step.pending"));
     const BOARD_TITLE: Option<&'static str> = Some("chunk-store.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
     const LOOKS: &'static [NodeStyle] = &[

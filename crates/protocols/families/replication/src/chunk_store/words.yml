@@ -127,3 +127,7 @@ chunk-store.two-failures.say.repair: { en: "The master no longer hears from n4, 
 chunk-store.two-failures.say.copy: { en: "Chunk 1 travels directly from n3 to n2. The data never passes through the master.", zh: "数据块 1 直接从 n3 传到 n2，数据从不经过主控节点。" }
 chunk-store.two-failures.say.repaired: { en: "n2 now has new replicas of chunk 1 and chunk 4. Every chunk is in both racks again.", zh: "n2 有了数据块 1 和数据块 4 的新副本。每个数据块又都分布在两个机架上了。" }
 chunk-store.two-failures.say.end: { en: "n3 loses its disk too, and only the repair has saved chunk 1 and chunk 4. Try a repair bandwidth of 1 MB/s in Parameters.", zh: "n3 的磁盘也坏了，数据块 1 和数据块 4 全靠刚才的修复才得以保全。试试在“参数”中把修复带宽设为 1 MB/s。" }
+
+# Generated walkthroughs
+chunk-store.step.reached: { en: "Every surviving chunk now has the target number of replicas", zh: "每个幸存的数据块现在都达到了目标副本数" }
+chunk-store.step.pending: { en: "Some chunks do not have the target number of replicas", zh: "仍有数据块的副本数与目标不符" }

@@ -126,7 +126,7 @@ pub(super) fn broker(world: &World<Kafka>, id: ProcessId) -> Option<&Broker> {
     world.node(id)?.broker()
 }
 
-fn brokers(world: &World<Kafka>) -> impl Iterator<Item = (ProcessId, &Broker)> {
+pub(super) fn brokers(world: &World<Kafka>) -> impl Iterator<Item = (ProcessId, &Broker)> {
     alive(world).filter_map(|(id, node)| Some((id, node.broker()?)))
 }
 

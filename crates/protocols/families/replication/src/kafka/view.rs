@@ -4,7 +4,7 @@ use super::broker::Role;
 use super::log::{Log, Record};
 use super::message::{Fetched, Message, Metadata};
 use super::node::{Disk, Node, Timer};
-use super::spec::{broker, leader};
+use super::spec::{broker, brokers, leader};
 use super::{BROKERS_MAX, CONTROLLER, Config, Kafka, diagram, why};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::cards::{arc, field, first_entries, or_dash, plain_card, sign, word_field};
@@ -13,8 +13,9 @@ use consistory_protocol_api::blocks::register::Op;
 use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::log_diagram::in_flight;
+use consistory_protocol_api::internal::situations::stale_among;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Situation, StepRule};
 use consistory_protocol_api::{ClientOp, EpochName, Glyph, Render, Spec};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -33,8 +34,8 @@ impl Render for Kafka {
         StepRule::event("kafka.elects_eligible"),
         StepRule::event("kafka.elects_last_leader"),
         StepRule::event("kafka.elects_unclean"),
-        StepRule::event("kafka.joins_isr"),
-        StepRule::event("kafka.leaves_isr"),
+        StepRule::event("kafka.joins_isr").worded("kafka.step.joins_isr"),
+        StepRule::event("kafka.leaves_isr").worded("kafka.step.leaves_isr"),
         StepRule::event("kafka.offline"),
         StepRule::event("kafka.truncates"),
         StepRule::event("kafka.deduplicates"),
@@ -43,6 +44,11 @@ impl Render for Kafka {
     ];
     const EPOCHS: Option<EpochName> = Some(EPOCH);
     const DIAGRAM_INTERVAL: Option<consistory_kernel::Time> = Some(5 * consistory_kernel::MS);
+
+    fn situation(world: &World<Self>) -> Option<Situation> {
+        let leaders = brokers(world).filter(|(_, broker)| broker.leader().is_some());
+        stale_among(leaders.map(|(id, broker)| (id, broker.replica.metadata.leader_epoch)), "step.stale_leader")
+    }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (metadata, role, emphasis) = match node {

@@ -296,3 +296,7 @@ kafka.eligible-leaders.say.eligible: { en: "n2 and then n3 have left the ISR. n1
 kafka.eligible-leaders.say.crashed: { en: "n1 has crashed and lost y = 2, and the ISR is empty. The controller sees only missing heartbeats, so n1 and n3 are both eligible.", zh: "n1 崩溃并丢失了 y = 2，ISR 已经为空。控制器只知道心跳中断了，所以 n1 和 n3 都可当选。" }
 kafka.eligible-leaders.say.unclean: { en: "n1 is back first. It may have lost records in its crash, so the controller no longer counts it as eligible.", zh: "n1 最先恢复。它可能在崩溃时丢失了记录，所以控制器不再认为它可以当选。" }
 kafka.eligible-leaders.say.recovered: { en: "The network has healed, and the controller has elected n3. n1 has fetched y = 2 from it.", zh: "网络恢复后，控制器选出了 n3。n1 已从它那里拉取到 y = 2。" }
+
+# Generated walkthroughs
+kafka.step.leaves_isr: { en: "The controller removes %{broker} from the in-sync replicas (ISR)", zh: "控制器把 %{broker} 移出同步副本（ISR）" }
+kafka.step.joins_isr: { en: "The controller adds %{broker} to the in-sync replicas (ISR)", zh: "控制器把 %{broker} 加入同步副本（ISR）" }

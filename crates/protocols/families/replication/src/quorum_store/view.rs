@@ -15,7 +15,7 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{ClientOp, Glyph, Render, process_name};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{
@@ -35,6 +35,7 @@ impl Render for QuorumStore {
         StepRule::event("quorum-store.purged"),
         StepRule::event("quorum-store.read.siblings"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::convergence("agreement"));
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let operation = pending_operation(node);

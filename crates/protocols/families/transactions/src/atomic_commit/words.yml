@@ -199,3 +199,5 @@ transaction.step.work_timeout: { en: "%{node} times out waiting for the particip
 transaction.step.blocked: { en: "%{nodes} are blocked: they have voted yes, and can neither commit nor abort without %{awaited}", zh: "%{nodes} 被阻塞：它们已投赞成票，没有 %{awaited} 就既不能提交也不能中止" }
 transaction.step.blocked_one: { en: "%{nodes} is blocked: it has voted yes, and can neither commit nor abort without %{awaited}", zh: "%{nodes} 被阻塞：它已投赞成票，没有 %{awaited} 就既不能提交也不能中止" }
 transaction.step.request_timeout: { en: "%{node} times out waiting for the vote request, and aborts on its own because it has not voted", zh: "%{node} 等待投票请求超时；它尚未投票，因此单方面中止" }
+transaction.step.asks: { en: "%{node} has voted yes and does not know the decision, so it asks for it", zh: "%{node} 已投赞成票但不知道决定，于是发起查询" }
+transaction.step.asked: { en: "%{node} has asked for a decision %{count} times", zh: "%{node} 已查询决定 %{count} 次" }

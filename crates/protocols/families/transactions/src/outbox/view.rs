@@ -11,7 +11,7 @@ use consistory_protocol_api::blocks::register::Reply;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{Glyph, Render, metrics};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Explanation, Field, Sign, Subject, Text, Tone};
@@ -23,6 +23,7 @@ impl Render for Outbox {
         StepRule::event("outbox.applies"),
         StepRule::event("outbox.skips"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("all-applied", "outbox.step.reached", "outbox.step.pending"));
     const BOARD_TITLE: Option<&'static str> = replica_table::TITLE;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {

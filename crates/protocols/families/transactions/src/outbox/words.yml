@@ -206,3 +206,7 @@ outbox.conflict.database: { en: "in the database", zh: "在数据库中" }
 outbox.conflict.broker: { en: "at the broker", zh: "在消息代理上" }
 outbox.conflict.consumer: { en: "at the consumer", zh: "在消费者处" }
 outbox.conflict.committed: { en: "committed in db", zh: "在数据库中提交" }
+
+# Generated walkthroughs
+outbox.step.reached: { en: "The event of every committed write has now been applied", zh: "每个已提交写入的事件现在都已应用" }
+outbox.step.pending: { en: "The event of a committed write has not been applied", zh: "仍有已提交写入的事件未被应用" }

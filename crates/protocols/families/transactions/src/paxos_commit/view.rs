@@ -29,7 +29,7 @@ impl Render for PaxosCommit {
         StepRule::timeout("transaction.work_timeout").worded("transaction.step.work_timeout"),
         StepRule::event("transaction.learns"),
         StepRule::event("transaction.queues").worded("transaction.step.queues"),
-        StepRule::timeout("paxos-commit.asks"),
+        StepRule::attempt("paxos-commit.asks", "transaction.step.asked").worded("transaction.step.asks"),
         StepRule::timeout("paxos-commit.silence"),
         StepRule::timeout("paxos-commit.ballot_fails"),
         StepRule::event("paxos-commit.takes_over"),

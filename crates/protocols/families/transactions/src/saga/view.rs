@@ -12,7 +12,7 @@ use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, names, nodes, number, obstacles};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::message_style::StyledMessage;
-use consistory_protocol_api::steps::StepRule;
+use consistory_protocol_api::steps::{Goal, StepRule};
 use consistory_protocol_api::{ClientOp, Glyph, Render};
 use consistory_scene::diagram::{Alert, Diagram};
 use consistory_scene::{Board, Card, Cell, Emphasis, Explanation, Field, Sign, Strip, Subject, Text, Tone, Widget};
@@ -26,14 +26,15 @@ impl Message {
 
 impl Render for Saga {
     const STEP_RULES: &'static [StepRule] = &[
-        StepRule::event("saga.does").worded("saga.step.does"),
-        StepRule::event("saga.reserves").worded("saga.step.reserves"),
+        StepRule::event("saga.does").worded("saga.step.does").per_node(),
+        StepRule::event("saga.reserves").worded("saga.step.reserves").per_node(),
         StepRule::event("saga.refuses").worded("saga.step.refuses"),
-        StepRule::timeout("saga.turns_back").worded("saga.step.turns_back"),
-        StepRule::event("saga.compensates").worded("saga.step.compensates"),
-        StepRule::event("saga.cancels").worded("saga.step.cancels"),
+        StepRule::attempt("saga.turns_back", "saga.step.repeated").worded("saga.step.turns_back"),
+        StepRule::event("saga.compensates").worded("saga.step.compensates").per_node(),
+        StepRule::event("saga.cancels").worded("saga.step.cancels").per_node(),
         StepRule::event("saga.fails").worded("saga.step.fails"),
     ];
+    const STEP_GOAL: Option<Goal> = Some(Goal::new("settled", "saga.step.reached", "saga.step.pending"));
     const BOARD_TITLE: Option<&'static str> = Some("saga.held");
     consistory_protocol_api::released_names!(BOARD_TITLE);
 

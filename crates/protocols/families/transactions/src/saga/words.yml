@@ -205,3 +205,6 @@ saga.step.turns_back: { en: "%{node} aborts the transaction, and starts to roll 
 saga.step.compensates: { en: "%{node} compensates its step, because the transaction is being rolled back", zh: "事务正在回滚，%{node} 补偿自己的步骤" }
 saga.step.cancels: { en: "%{node} cancels its reservation, because the transaction is being rolled back", zh: "事务正在回滚，%{node} 取消自己的预留" }
 saga.step.fails: { en: "%{node} fails to roll back its step", zh: "%{node} 未能回滚自己的步骤" }
+saga.step.reached: { en: "No transaction is unfinished any more", zh: "已没有未结束的事务" }
+saga.step.pending: { en: "A transaction is still unfinished", zh: "仍有事务未结束" }
+saga.step.repeated: { en: "%{node} has aborted %{count} transactions", zh: "%{node} 已中止 %{count} 个事务" }

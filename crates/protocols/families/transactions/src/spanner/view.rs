@@ -30,7 +30,7 @@ impl Render for Spanner {
         StepRule::event("spanner.commits"),
         StepRule::event("spanner.read_waits"),
         StepRule::event("spanner.wounds"),
-        StepRule::timeout("spanner.retries"),
+        StepRule::attempt("spanner.retries", "spanner.step.repeated"),
         StepRule::timeout("spanner.abandons"),
     ];
     const DIAGRAM_INTERVAL: Option<Time> = Some(MS);

@@ -283,3 +283,6 @@ spanner.uncertain-clocks.say.early: { en: "Now the wait is turned off. x1 confir
 spanner.uncertain-clocks.say.missed: { en: "So c2 gets the old x = 1 from x1, and misses a finished write. Try letting c2 read x again, now that s has passed.", zh: "于是 c2 从 x1 读到旧值 x = 1，错过了已完成的写入。现在 s 已经过去，试试让 c2 再读一次 x。" }
 spanner.uncertain-clocks.say.passed: { en: "Now even the earliest time of x1 has passed s, so s is certainly in the past. x1 commits and answers c1.", zh: "现在连 x1 的最早时间也越过了 s，可见 s 必定已经过去。x1 提交并答复 c1。" }
 spanner.uncertain-clocks.say.before: { en: "c2 starts after c1 has finished. But y1 has a better clock, and its latest time, %{read}, is still before s.", zh: "c2 在 c1 完成后才开始。但 y1 的时钟更准，它的最晚时间 %{read} 仍在 s 之前。" }
+
+# Generated walkthroughs
+spanner.step.repeated: { en: "%{node} has retried transactions %{count} times", zh: "%{node} 已重试事务 %{count} 次" }

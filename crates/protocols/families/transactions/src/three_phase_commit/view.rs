@@ -37,7 +37,7 @@ impl Render for ThreePhaseCommit {
         StepRule::event("three-phase-commit.decides.uncertain"),
         StepRule::suspicion("three-phase-commit.suspects", "suspected"),
         StepRule::timeout("three-phase-commit.ignores_failed"),
-        StepRule::timeout("three-phase-commit.asks_decision"),
+        StepRule::attempt("three-phase-commit.asks_decision", "transaction.step.asked"),
         StepRule::event("three-phase-commit.takes_over"),
         StepRule::event("three-phase-commit.rule.aborted"),
         StepRule::event("three-phase-commit.rule.committable"),

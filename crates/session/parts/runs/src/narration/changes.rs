@@ -1,18 +1,18 @@
 //! Finds the changes that one event has made, and are worth a step.
 
 use super::facts::{Change, ChangeKind, Reason};
-use super::folding::{Fold, Folding, ToldNote, Topic};
+use super::folding::{Attempts, Fold, Folding, ToldNote, Topic};
 use super::reasons::{Present, Request};
 use super::wording::processes;
 use consistory_kernel::{
     AnyWorld, Body, DiskOutcome, Edit, Fact, Journal, MarkKind, MessageAction, NoteRecord, OperationStage, Outcome,
-    ProcessId, RuleState, StepId, StepKind, StepRecord, notes,
+    ProcessId, ProcessStatus, Recipients, RuleState, StepId, StepKind, StepRecord, notes,
 };
 use consistory_protocol_api::blocks::why::{node_text, number};
 use consistory_protocol_api::diagram::sides;
 use consistory_protocol_api::steps::{Meaning, StepRule};
 use consistory_protocol_api::{AnySpec, Names};
-use consistory_resources::words::args::nested;
+use consistory_resources::words::args::{nested, plain};
 use consistory_scene::{Arg, Emphasis, Text};
 use consistory_views::feed::{edit_text, kind_name, note_text};
 
@@ -35,6 +35,10 @@ pub(super) enum Question {
     Sending {
         is_queued: bool,
     },
+    /// Which queued request the client sends now.
+    NextRequest,
+    /// Why the node does not execute a command.
+    Command,
     /// Whether the node can get on.
     Progress,
     /// What has hindered the node.
@@ -52,12 +56,14 @@ impl Candidate {
             Question::None => None,
             Question::Stop => present.remaining_quorum().or_else(|| present.stopped(process)),
             Question::Partition => present.remaining_quorum().or_else(|| present.partitioned()),
-            Question::Repair => present.remaining_quorum().or_else(|| present.faults()),
+            Question::Repair => present.remaining_quorum().or_else(|| Some(present.faults())),
             Question::Sending { is_queued: true } => Some(Reason::Busy(process)),
             Question::Sending { is_queued: false } => present.unreachable(process, [present.request(process)?.asked]),
             Question::Progress => present.lacks_quorum(process),
             Question::Hindrance => present.hindrance(process, 0),
-            Question::Suspicion(suspect) => Some(Reason::Suspect(*suspect, present.obstacles(process, [*suspect]))),
+            Question::Suspicion(suspect) => Some(present.suspicion(process, *suspect)),
+            Question::NextRequest => present.dequeued(process),
+            Question::Command => present.stopped(process),
             Question::Wait(request) => present.wait(request),
             Question::Loss(to) => present.unreachable(process, [*to]),
         }
@@ -81,6 +87,9 @@ pub(super) fn action_text(spec: &'static AnySpec, names: Names, world: &AnyWorld
             let kind = kind_name(spec, flight.body.kind(), flight.to.0 >= names.nodes());
             replaced(edit_text(spec, edit, names), "message", nested(name.with("kind", kind)))
         }),
+        Edit::Order(order) if is_for_paused_node(world, edit) => {
+            Some(Text::key("step.command_waits").with("command", plain(&order.text)))
+        }
         Edit::Rule(_, state) => Some(Text::key(match state {
             RuleState::On => "kernel.rule.on",
             RuleState::Off => "kernel.rule.off",
@@ -88,6 +97,14 @@ pub(super) fn action_text(spec: &'static AnySpec, names: Names, world: &AnyWorld
         _ => None,
     };
     described.or_else(|| Some(edit_text(spec, edit, names)))
+}
+
+/// Returns whether an edit is a command that waits at a paused node.
+fn is_for_paused_node(world: &AnyWorld, edit: &Edit) -> bool {
+    let Edit::Order(order) = edit else { return false };
+    let Recipients::Node(node) = order.whom else { return false };
+    edit.byzantine_fault().is_none()
+        && world.process(node).is_some_and(|process| process.status == ProcessStatus::Paused)
 }
 
 pub(super) fn replaced(mut text: Text, name: &'static str, value: Arg) -> Text {
@@ -125,6 +142,7 @@ impl Event<'_> {
             },
             Edit::Crash(..) | Edit::Pause(_) => Question::Stop,
             Edit::Partition(_) => Question::Partition,
+            Edit::Order(_) if is_for_paused_node(self.present.world, edit) => Question::Command,
             Edit::Restart(_) | Edit::Resume(_) | Edit::Heal | Edit::Mend(..) | Edit::Calm => Question::Repair,
             _ => Question::None,
         };
@@ -170,17 +188,21 @@ impl Event<'_> {
         facts.retain(|(_, fact)| !matches!(fact, Fact::Time(_)));
         let question = match rule.meaning {
             Meaning::Attempt { repeated } => {
-                match folding.attempt(note.key, actor, || self.present.hindrance(actor, 0).is_some()) {
+                match folding.attempt(note.key, actor, self.record.time, || self.present.hindrance(actor, 0).is_some())
+                {
                     Fold::Tell => Question::Hindrance,
-                    Fold::Summarise(count) => {
+                    Fold::Summarise(Attempts { count, first }) => {
                         let kind = ChangeKind::Repeated { note: note.key, count, since: folding.since };
                         let text = node_text(repeated, actor).with("count", number(count));
+                        let text = Text::key("step.since").with("time", Arg::Time(first)).with("text", nested(text));
                         return Some(self.candidate(actor, kind, text, Question::Hindrance));
                     }
                     Fold::Omit => return None,
                 }
             }
-            _ if !folding.admits_note(ToldNote { id: note.key, node: actor, facts: facts.clone() }) => return None,
+            _ if !folding.admits_note(ToldNote { id: note.key, node: actor, facts: facts.clone() }, rule) => {
+                return None;
+            }
             Meaning::Suspicion { suspect } => match facts.iter().find(|(name, _)| *name == suspect) {
                 Some((_, Fact::Process(other))) => Question::Suspicion(*other),
                 _ => Question::None,
@@ -213,9 +235,9 @@ impl Event<'_> {
         let (text, question) = match outcome {
             Outcome::Ok(reply) => {
                 let text = node_text("step.completes", request.client).with("from", Arg::Process(self.record.peer));
-                (text.with("result", nested(self.present.spec.answered(&request.op, reply))), Question::None)
+                (text.with("result", nested(self.present.spec.answered(&request.op, reply))), Question::NextRequest)
             }
-            Outcome::Failed => (about("step.fails"), Question::None),
+            Outcome::Failed => (about("step.fails"), Question::NextRequest),
             Outcome::Unknown => (about("step.gives_up"), waiting()),
         };
         Some(self.candidate(request.client, ChangeKind::Completed, text, question))

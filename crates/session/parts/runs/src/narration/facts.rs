@@ -64,6 +64,8 @@ pub enum ChangeKind {
     Lost,
     /// The nodes have got into the situation with this id.
     Situation(&'static str),
+    /// The protocol's [goal](consistory_protocol_api::steps::Goal) has been reached.
+    Goal,
     /// The event would have been different with the rule that this mutant disables.
     RuleSkipped(u8),
     /// The property with this index has been violated.
@@ -84,6 +86,19 @@ pub enum Reason {
     Quorum(Vec<ProcessId>, u16),
     /// The true state of a suspected node.
     Suspect(ProcessId, Obstacles),
+    /// A suspected node did crash, and has restarted.
+    Restarted(ProcessId),
+    /// The protocol's goal has been reached, as the sentence with this key says.
+    Goal(&'static str),
+    /// The client has sent the next request of its queue.
+    Dequeued {
+        /// The client.
+        client: ProcessId,
+        /// The node to which it has sent the request.
+        to: ProcessId,
+        /// The caption of the operation.
+        operation: Text,
+    },
     /// The situation that the nodes are in.
     Situation(Situation),
     /// These nodes have done the same at the same time.
@@ -108,6 +123,8 @@ pub enum Reason {
     Paused(ProcessId),
     /// The network is partitioned.
     Partitioned,
+    /// These faults are in force.
+    Faults(Faults),
     /// All nodes are running and connected.
     Healthy,
     /// The rule that the mutant with this id disables would have acted.
@@ -130,6 +147,20 @@ pub struct Obstacles {
     pub cut_off: Vec<ProcessId>,
     /// Whether only a partition cuts them off, and no single link.
     pub is_partition: bool,
+}
+
+/// The faults that are in force in the whole cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Faults {
+    /// The nodes that have crashed.
+    pub crashed: Vec<ProcessId>,
+    /// The nodes that are paused.
+    pub paused: Vec<ProcessId>,
+    /// Whether a partition separates any processes.
+    pub is_partitioned: bool,
+    /// Whether any single link is cut.
+    pub has_cuts: bool,
 }
 
 /// Why a walkthrough has no further step.

@@ -1,11 +1,14 @@
 //! Counts what a walkthrough has told since the last action, so that it does not repeat itself.
 
-use consistory_kernel::{Fact, Map, ProcessId, StepId};
+use consistory_kernel::{Fact, Map, ProcessId, StepId, Time};
+use consistory_protocol_api::steps::StepRule;
 
 /// How often one topic is told between two actions.
 const TOLD_MAX: u32 = 3;
 /// The number of a node's attempts at which they are summed up. Later ones are left out.
 const FOLDED_AT: u32 = 4;
+/// How often after an action the goal is evaluated at every opportunity. That can take a pass over all data.
+const GOAL_CHECKS: u32 = 256;
 
 /// What a step can be about.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,14 +22,24 @@ pub(super) enum Topic {
     /// Those that have not.
     Failure,
     Retry,
+    Goal,
     Loss,
 }
 
 /// What becomes of an attempt.
 pub(super) enum Fold {
     Tell,
-    Summarise(u32),
+    /// It is summed up with the earlier ones.
+    Summarise(Attempts),
     Omit,
+}
+
+/// A node's attempts of one kind since the last action.
+#[derive(Clone, Copy)]
+pub(super) struct Attempts {
+    pub(super) count: u32,
+    /// The time of the first.
+    pub(super) first: Time,
 }
 
 /// A note that has been told.
@@ -41,7 +54,7 @@ pub(super) struct Folding {
     /// The event of that action.
     pub(super) since: StepId,
     counts: Map<Topic, u32>,
-    attempts: Map<(&'static str, ProcessId), u32>,
+    attempts: Map<(&'static str, ProcessId), Attempts>,
     notes: Vec<ToldNote>,
     /// The receivers of the lost messages since the last fault or repair.
     known_losses: Vec<ProcessId>,
@@ -49,6 +62,8 @@ pub(super) struct Folding {
     losses: Vec<ProcessId>,
     /// The retried operations, by client and serial number.
     retries: Vec<(ProcessId, u32)>,
+    /// How often the goal could have been evaluated.
+    goal_checks: u32,
     /// Whether anything has been left out since the last step.
     pub(super) has_omitted: bool,
 }
@@ -63,6 +78,7 @@ impl Folding {
             known_losses: Vec::new(),
             losses: Vec::new(),
             retries: Vec::new(),
+            goal_checks: 0,
             has_omitted: false,
         }
     }
@@ -81,10 +97,10 @@ impl Folding {
         *count <= limit
     }
 
-    /// Does the same for a note, which is no news if another node has noted the same.
-    pub(super) fn admits_note(&mut self, note: ToldNote) -> bool {
-        let is_known =
-            self.notes.iter().any(|told| told.id == note.id && told.facts == note.facts && told.node != note.node);
+    /// Does the same for a note. By default, it is no news if another node has noted the same.
+    pub(super) fn admits_note(&mut self, note: ToldNote, rule: &StepRule) -> bool {
+        let is_known = !rule.is_per_node
+            && self.notes.iter().any(|told| told.id == note.id && told.facts == note.facts && told.node != note.node);
         self.has_omitted |= is_known;
         let is_admitted = !is_known && self.admits(Topic::Note(note.id));
         if is_admitted {
@@ -113,13 +129,26 @@ impl Folding {
         is_admitted
     }
 
+    /// Returns whether the goal should be evaluated now. After the first [`GOAL_CHECKS`] times, the intervals double.
+    pub(super) fn is_goal_due(&mut self) -> bool {
+        self.goal_checks = self.goal_checks.saturating_add(1);
+        self.goal_checks <= GOAL_CHECKS || self.goal_checks.is_power_of_two()
+    }
+
     /// Counts an attempt of a node. If a fault makes it hopeless, only the first is told.
-    pub(super) fn attempt(&mut self, id: &'static str, node: ProcessId, is_hopeless: impl FnOnce() -> bool) -> Fold {
-        let count = self.attempts.entry((id, node)).or_default();
-        *count = count.saturating_add(1);
-        let count = *count;
+    pub(super) fn attempt(
+        &mut self,
+        id: &'static str,
+        node: ProcessId,
+        time: Time,
+        is_hopeless: impl FnOnce() -> bool,
+    ) -> Fold {
+        let attempts = self.attempts.entry((id, node)).or_insert(Attempts { count: 0, first: time });
+        attempts.count = attempts.count.saturating_add(1);
+        let attempts = *attempts;
+        let count = attempts.count;
         if count == FOLDED_AT && self.admits(Topic::Summary(id)) {
-            return Fold::Summarise(count);
+            return Fold::Summarise(attempts);
         }
         if (count == 1 || count < FOLDED_AT && !is_hopeless()) && self.admits(Topic::Note(id)) {
             return Fold::Tell;

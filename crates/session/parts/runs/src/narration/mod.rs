@@ -14,7 +14,7 @@ mod selection;
 mod violation;
 mod wording;
 
-pub use facts::{Change, ChangeKind, Ending, Obstacles, Reason, Step};
+pub use facts::{Change, ChangeKind, Ending, Faults, Obstacles, Reason, Step};
 pub use narrator::{Narrator, steps_until, unwritten};
-pub use selection::{Answer, answer, present_obstacle};
+pub use selection::{Answer, answer, present_state};
 pub use wording::sentence;

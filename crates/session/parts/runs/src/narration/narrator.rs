@@ -19,7 +19,7 @@ use std::collections::VecDeque;
 /// How many events before the cursor, and after it, are narrated at most.
 const WINDOW: u32 = 20_000;
 /// For how long after the cursor and the last step a further step is looked for.
-const QUIET: Time = 5_000 * MS;
+pub(super) const QUIET: Time = 5_000 * MS;
 
 /// Returns the steps of the current branch from its start up to a time.
 pub fn steps_until(run: &LiveRun, time: Time) -> Vec<Step> {
@@ -53,6 +53,8 @@ pub struct Narrator {
     candidates: Vec<(Candidate, Vec<ProcessId>)>,
     /// The situation that was last told.
     situation: Option<Situation>,
+    /// Whether the protocol's goal was not reached when it was last evaluated.
+    is_goal_pending: bool,
     /// Whether a violation's walkthrough has only the steps that lead to it. The user's own run keeps all.
     focuses_on_violation: bool,
     /// Whether such a violation has ended the walkthrough, until the next action.
@@ -77,6 +79,7 @@ impl Narrator {
             folding: Folding::new(player.world.steps()),
             candidates: Vec::new(),
             situation: None,
+            is_goal_pending: false,
             focuses_on_violation: run.action_list().own.is_empty(),
             is_concluded: false,
             steps: Vec::new(),
@@ -241,16 +244,22 @@ impl Narrator {
         } else {
             candidates.retain(|(candidate, _)| candidate.change.kind != ChangeKind::Lost);
         }
+        candidates.dedup_by(|(one, _), (other, _)| one.change.text == other.change.text);
         let present = self.present();
         let time = present.world.time();
         let situation = present.situation();
-        let mut steps = Vec::new();
+        let mut steps: Vec<Step> = Vec::new();
         for (candidate, others) in candidates {
-            let reason = candidate.reason(&present).or((!others.is_empty()).then_some(Reason::Likewise(others)));
+            let is_new = |reason: &Reason| steps.iter().all(|step| step.reason.as_ref() != Some(reason));
+            let reason = candidate.reason(&present).filter(is_new);
+            let reason = reason.or((!others.is_empty()).then_some(Reason::Likewise(others)));
             steps.push(Step { time, after: last, change: candidate.change, reason });
         }
         if let Some(situation) = situation {
             self.mention(situation, last, &mut steps);
+        }
+        if self.folding.is_goal_due() {
+            self.mention_goal(last, &mut steps);
         }
         self.folding.has_omitted &= steps.is_empty();
         self.steps.append(&mut steps);
@@ -275,6 +284,23 @@ impl Narrator {
             let change = Change::new(last, process, ChangeKind::Situation(situation.id), situation_text(&situation));
             let reason = self.present().hindrance(process, 0);
             steps.push(Step { time: self.player.world.time(), after: last, change, reason });
+        }
+    }
+
+    /// Says so if the protocol's goal has just been reached, in the last of the new steps or in one of its own.
+    fn mention_goal(&mut self, last: StepId, steps: &mut Vec<Step>) {
+        let Some((goal, is_reached)) = self.present().goal() else { return };
+        let was_pending = std::mem::replace(&mut self.is_goal_pending, !is_reached);
+        // A goal does not count crashed nodes, so a crash can reach it.
+        let is_by_action = steps.iter().any(|step| step.change.kind == ChangeKind::Action);
+        if !is_reached || !was_pending || is_by_action || !self.folding.admits(Topic::Goal) {
+            return;
+        }
+        if let Some(step) = steps.last_mut().filter(|step| step.reason.is_none()) {
+            step.reason = Some(Reason::Goal(goal.reached));
+        } else if let Some(record) = self.journal.step(last) {
+            let change = Change::new(last, record.actor, ChangeKind::Goal, Text::key(goal.reached));
+            steps.push(Step { time: record.time, after: last, change, reason: None });
         }
     }
 

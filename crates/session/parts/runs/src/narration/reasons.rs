@@ -1,18 +1,20 @@
 //! Finds what stands in the way of a node or a request, from the world and its recent events.
 
-use super::facts::{Obstacles, Reason};
+use super::facts::{Faults, Obstacles, Reason};
 use consistory_kernel::{
     AnyWorld, Body, Fate, Journal, Opaque, ProcessId, ProcessStatus, StepId, StepKind, StepRecord, Time, notes,
 };
 use consistory_protocol_api::blocks::why::{nodes, obstacle};
-use consistory_protocol_api::steps::{Quorum, Situation};
+use consistory_protocol_api::steps::{Goal, Quorum, Situation};
 use consistory_protocol_api::{AnyInspector, AnySpec};
 use std::collections::{BTreeSet, VecDeque};
 
 /// The number of recent events that are consulted.
 pub(super) const RECENT_MAX: u32 = 4_000;
-/// In a larger cluster, no situation is looked for: that would take a pass over all nodes after each event.
+/// In a larger cluster, no situation or goal is looked for: that would take a pass over all nodes after each event.
 const SITUATION_NODES_MAX: u16 = 64;
+/// The most nodes whose messages are searched for the fault that hinders one of them.
+const FOLLOWED_MAX: usize = 8;
 
 /// An event, with what only its notes tell.
 #[derive(Clone, Copy)]
@@ -74,6 +76,13 @@ impl Present<'_> {
         self.answers.filter(|_| self.world.node_count() <= SITUATION_NODES_MAX)?.situation(self.world)
     }
 
+    /// Returns the protocol's goal, and whether it is reached.
+    pub(super) fn goal(&self) -> Option<(Goal, bool)> {
+        let goal = self.answers.filter(|_| self.world.node_count() <= SITUATION_NODES_MAX)?.step_goal()?;
+        let property = self.spec.properties.iter().position(|property| property.id == goal.property)?;
+        Some((goal, self.spec.eventually(self.world, property)))
+    }
+
     /// Returns the protocol's quorum, unless a disabled rule may have changed it.
     pub(super) fn quorum(&self) -> Option<Quorum> {
         let has_mutant = (0..).zip(self.spec.mutants).any(|(number, _)| self.world.has_mutant(number));
@@ -125,17 +134,35 @@ impl Present<'_> {
         is_news.then_some(Reason::Quorum(first, quorum.size))
     }
 
-    /// Names the faults that are in force, as one running node meets them.
-    pub(super) fn faults(&self) -> Option<Reason> {
-        let members = || nodes(self.world).filter(|id| self.status(*id) != ProcessStatus::Absent);
-        let Some(first) = members().find(|id| self.status(*id) == ProcessStatus::Up) else {
-            return self.stopped(members().next()?);
+    /// Names the faults that are in force, or says that there are none.
+    pub(super) fn faults(&self) -> Reason {
+        let with_status = |status| nodes(self.world).filter(|id| self.status(*id) == status).collect();
+        let faults = Faults {
+            crashed: with_status(ProcessStatus::Crashed),
+            paused: with_status(ProcessStatus::Paused),
+            is_partitioned: self.partitioned().is_some(),
+            has_cuts: self.world.network().cuts().next().is_some(),
         };
-        let network = self.world.network();
-        self.unreachable(first, members()).or_else(|| match network.cuts().next() {
-            Some((from, to)) => self.unreachable(from, [to]),
-            None if network.groups().is_empty() => Some(Reason::Healthy),
-            None => self.partitioned(),
+        if faults == Faults::default() { Reason::Healthy } else { Reason::Faults(faults) }
+    }
+
+    /// Says whether a node is right to suspect another.
+    pub(super) fn suspicion(&self, node: ProcessId, suspect: ProcessId) -> Reason {
+        let obstacles = self.obstacles(node, [suspect]);
+        if obstacles.is_empty() && self.recent.iter().any(|event| event.crashed == Some(suspect)) {
+            return Reason::Restarted(suspect);
+        }
+        Reason::Suspect(suspect, obstacles)
+    }
+
+    /// Names the request that a client has just taken from its queue. A workload's requests are no news.
+    pub(super) fn dequeued(&self, client: ProcessId) -> Option<Reason> {
+        let request = self.request(client)?;
+        let has_workload = self.world.client(client)?.workload.is_some();
+        (!has_workload).then(|| Reason::Dequeued {
+            client,
+            to: request.asked,
+            operation: self.spec.caption(&request.op),
         })
     }
 
@@ -160,23 +187,48 @@ impl Present<'_> {
         self.recent.iter().rev().take_while(move |event| event.record.time >= time)
     }
 
-    /// Says which faults have kept a node from getting on since a time.
+    /// Says which faults have hindered a node since a time: those between it and its peers, or else between these and theirs.
     pub(super) fn hindrance(&self, node: ProcessId, since: Time) -> Option<Reason> {
         if self.quorum().is_some() {
             return self.lacks_quorum(node);
         }
-        let lost = self.since(since).map(|event| event.record);
-        let lost = lost.filter(|record| record.kind == StepKind::Lose && record.detail != Body::CLIENT_KIND);
-        let affected: BTreeSet<ProcessId> = lost.flat_map(|record| [record.actor, record.peer]).collect();
-        // A paused node loses no message.
-        let involved =
-            nodes(self.world).filter(|id| affected.contains(id) || self.status(*id) == ProcessStatus::Paused);
-        self.unreachable(node, involved)
+        let mut involved = vec![node];
+        for index in 0..FOLLOWED_MAX {
+            let from = *involved.get(index)?;
+            let mut peers = self.peers(from, since);
+            if let Some(reason) = self.unreachable(from, peers.iter().copied()) {
+                return Some(reason);
+            }
+            peers.retain(|peer| !involved.contains(peer));
+            involved.extend(peers.into_iter().take(FOLLOWED_MAX));
+        }
+        None
+    }
+
+    /// Returns the nodes to or from which a node has had a message since a time, whether or not that has arrived.
+    fn peers(&self, node: ProcessId, since: Time) -> BTreeSet<ProcessId> {
+        let records = self.since(since).map(|event| event.record);
+        let ended = records.filter(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose));
+        let in_flight = self.world.flights().map(|flight| [flight.from, flight.to]);
+        let links = ended.map(|record| [record.peer, record.actor]).chain(in_flight);
+        links.filter(|link| link.contains(&node)).flatten().filter(|id| id.0 < self.world.node_count()).collect()
     }
 
     /// Says why a request has had no result.
     pub(super) fn wait(&self, request: &Request) -> Option<Reason> {
+        match (self.wait_at_asked_nodes(request), self.remaining_quorum()) {
+            // No other node could complete the request either.
+            (Some(Reason::Unreachable(_)), general @ Some(Reason::NoQuorum(_))) => general,
+            (reason, _) => reason,
+        }
+    }
+
+    /// Says what has become of a request at the nodes to which it was sent.
+    fn wait_at_asked_nodes(&self, request: &Request) -> Option<Reason> {
         let Request { client, asked, invoked_at, .. } = *request;
+        if self.status(asked) == ProcessStatus::Paused {
+            return self.unreachable(client, [asked]);
+        }
         let mut responded: Vec<ProcessId> =
             self.world.flights().filter(|flight| flight.to == client).map(|flight| flight.from).collect();
         let mut crashed = Vec::new();
@@ -215,6 +267,13 @@ impl Present<'_> {
             .or_else(|| self.held())
             .or(lost.map(|event| Reason::Lost(event.record.peer, event.record.actor)))
             .unwrap_or(Reason::Unanswered(node))
+    }
+
+    /// Names the last message between nodes that was lost.
+    pub(super) fn last_loss(&self) -> Option<Reason> {
+        let mut records = self.since(0).map(|event| event.record);
+        let lost = records.find(|record| record.kind == StepKind::Lose && record.detail != Body::CLIENT_KIND)?;
+        Some(Reason::Lost(lost.peer, lost.actor))
     }
 
     pub(super) fn held(&self) -> Option<Reason> {

@@ -3,7 +3,7 @@
 use super::changes::replaced;
 use super::facts::Reason;
 use super::reasons::{PastEvent, Present, RECENT_MAX, Request};
-use super::wording::sentence;
+use super::wording::{followed_by, sentence};
 use crate::api::Session;
 use crate::live::LiveRun;
 use consistory_kernel::{Fate, Flight, MessageId, ProcessId, StepId, StepKind, notes};
@@ -44,17 +44,30 @@ pub fn answer(run: &LiveRun, selection: Selection) -> Option<Answer> {
     })
 }
 
-/// Returns what stands in the way at the cursor, or that nothing does.
-pub fn present_obstacle(run: &LiveRun) -> Option<Reason> {
+/// Says what is still waiting at the cursor and why, or else which faults are in force.
+pub fn present_state(run: &LiveRun) -> Text {
     with_present(run, |present| {
+        if let Some(situation) = present.situation() {
+            return followed_by(Reason::Situation(situation).text(), Some(&present.faults()));
+        }
         let mut requests = present.world.process_ids().filter_map(|id| present.request(id));
-        let situation = present.situation().map(Reason::Situation);
-        situation
-            .or_else(|| requests.find_map(|request| present.wait(&request)))
-            .or_else(|| present.held())
-            .or_else(|| present.remaining_quorum())
-            .or_else(|| present.faults())
+        let waiting =
+            requests.find_map(|request| Some(followed_by(waits(present, &request), Some(&present.wait(&request)?))));
+        waiting.unwrap_or_else(|| {
+            let reason = present.held().unwrap_or_else(|| present.faults());
+            match present.goal() {
+                Some((goal, false)) => {
+                    let loss = present.last_loss().filter(|_| reason == Reason::Healthy);
+                    followed_by(sentence(Text::key(goal.pending)), Some(&loss.unwrap_or(reason)))
+                }
+                _ => followed_by(reason.text(), present.remaining_quorum().as_ref()),
+            }
+        })
     })
+}
+
+fn waits(present: &Present<'_>, request: &Request) -> Text {
+    sentence(node_text("step.waits", request.client).with("operation", nested(present.spec.caption(&request.op))))
 }
 
 fn recent_steps(run: &LiveRun) -> impl DoubleEndedIterator<Item = StepId> {
@@ -69,12 +82,11 @@ fn with_present<T>(run: &LiveRun, read: impl FnOnce(&Present<'_>) -> T) -> T {
 }
 
 fn about_request(present: &Present<'_>, request: &Request) -> Answer {
-    let state = node_text("step.waits", request.client).with("operation", nested(present.spec.caption(&request.op)));
     let is_own =
         |flight: &&Flight| flight.fate == Fate::Travelling && [flight.from, flight.to].contains(&request.client);
     let travelling = present.world.flights().find(is_own).map(|flight| Reason::InFlight(flight.from, flight.to));
     let reason = present.wait(request).or(travelling);
-    Answer { state: sentence(state), reason: reason.as_ref().map(Reason::text) }
+    Answer { state: waits(present, request), reason: reason.as_ref().map(Reason::text) }
 }
 
 /// Returns the protocol's main claim about a subject, with an obstacle or else the claim's first fact.

@@ -3,16 +3,21 @@
 use super::changes::worded;
 use super::facts::{Change, ChangeKind, Reason, Step};
 use super::player::Player;
+use super::reasons::Present;
 use consistory_kernel::{AnyWorld, Journal, Map, ProcessId, StepId, StepKind, StepRecord, Violation, notes};
 use consistory_protocol_api::blocks::why::node_text;
 use consistory_protocol_api::{AnyInspector, AnySetup};
+use consistory_resources::words::args::count;
 use consistory_scene::{Arg, Text};
 use consistory_views::feed::{kind_name, note_text};
+use std::collections::VecDeque;
 
 /// The number of steps before a violation that its walkthrough aims at.
 const CAUSES_MAX: usize = 7;
 /// The number of the nodes' own steps that it keeps however many actions there are.
 const EVENTS_MIN: usize = 3;
+/// The fewest actions that are worth folding into one step.
+const FOLDED_MIN: usize = 3;
 
 /// A violation with the events before it.
 pub(super) struct Analysis<'a> {
@@ -140,6 +145,24 @@ impl<'a> Analysis<'a> {
                 is_kept
             });
         }
+        self.fold_first_actions(steps);
+    }
+
+    /// Shortens a long walkthrough: its first actions become one step, which names the faults that they leave in force.
+    fn fold_first_actions(&self, steps: &mut Vec<Step>) {
+        let leading = steps.iter().take_while(|step| step.change.kind == ChangeKind::Action).count();
+        let folded = leading.min((steps.len() + 1).saturating_sub(CAUSES_MAX));
+        if folded < FOLDED_MIN {
+            return;
+        }
+        steps.drain(..folded - 1);
+        let summary = &mut steps[0];
+        let mut player = self.start.clone();
+        player.play_to(StepId(summary.after.0 + 1), &mut Journal::disabled());
+        let present =
+            Present { spec: self.setup.spec, answers: self.answers, world: &player.world, recent: &VecDeque::new() };
+        summary.change.text = Text::key("step.first_actions").with("count", count(folded));
+        summary.reason = Some(present.faults());
     }
 
     /// Returns the last event of each process that can have affected the nodes of the violation, or that a client has seen.

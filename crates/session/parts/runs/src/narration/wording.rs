@@ -1,8 +1,9 @@
 //! Puts facts into sentences.
 
-use super::facts::{ChangeKind, Ending, Obstacles, Reason, Step};
+use super::facts::{ChangeKind, Ending, Faults, Obstacles, Reason, Step};
+use super::narrator::QUIET;
 use crate::api::WalkthroughLine;
-use consistory_kernel::ProcessId;
+use consistory_kernel::{MS, ProcessId};
 use consistory_protocol_api::blocks::why::{node_text, number};
 use consistory_protocol_api::steps::Situation;
 use consistory_resources::words::args::{count, list, nested, plain};
@@ -32,8 +33,8 @@ impl Step {
 }
 
 impl Ending {
-    /// Says that nothing more will happen, and what stands in the way.
-    pub fn text(self, reason: Option<&Reason>) -> Text {
+    /// Says that nothing more will happen, followed by the [present state](super::present_state).
+    pub fn text(self, state: Text) -> Text {
         let key = match self {
             Self::Idle => "step.end.idle",
             Self::Routine => "step.end.routine",
@@ -41,7 +42,7 @@ impl Ending {
             Self::Violation => return Text::key("step.end.violation"),
             Self::Halted => return Text::key("kernel.limit.says"),
         };
-        followed_by(Text::key(key), reason)
+        pair("step.sentences", Text::key(key).with("seconds", plain(QUIET / (1_000 * MS))), state)
     }
 }
 
@@ -57,6 +58,12 @@ impl Reason {
                 Text::key("step.quorum").with("nodes", processes(nodes)).with("size", number(*size))
             }
             Self::Suspect(suspect, obstacles) => between(obstacles.verdict(), &obstacles.from, suspect),
+            Self::Restarted(node) => node_text("step.suspect.restarted", *node),
+            Self::Goal(key) => Text::key(key),
+            Self::Dequeued { client, to, operation } => {
+                between("step.dequeued", client, to).with("operation", nested(operation.clone()))
+            }
+            Self::Faults(faults) => faults.text(),
             Self::Situation(situation) => situation_text(situation),
             Self::Likewise(nodes) => Text::key("step.likewise").with("nodes", processes(nodes)),
             Self::Busy(client) => node_text("step.busy", *client),
@@ -72,6 +79,22 @@ impl Reason {
             Self::Healthy => Text::key("step.healthy"),
             Self::RuleSkipped(mutant) => Text::key("step.rule_skipped").with("mutant", plain(mutant)),
         })
+    }
+}
+
+impl Faults {
+    fn text(&self) -> Text {
+        let stopped = |nodes: &[ProcessId], one, several| {
+            let key = if nodes.len() == 1 { one } else { several };
+            (!nodes.is_empty()).then(|| Text::key(key).with("nodes", processes(nodes)))
+        };
+        let clauses = [
+            stopped(&self.crashed, "step.faults.crashed_one", "step.faults.crashed"),
+            stopped(&self.paused, "step.faults.paused_one", "step.faults.paused"),
+            self.is_partitioned.then(|| Text::key("step.faults.partition")),
+            self.has_cuts.then(|| Text::key("step.faults.cuts")),
+        ];
+        Text::key("step.faults").with("faults", joined("step.clauses", clauses.into_iter().flatten().collect()))
     }
 }
 
@@ -118,7 +141,7 @@ pub fn sentence(text: Text) -> Text {
     Text::key("step.sentence").with("text", nested(text))
 }
 
-fn followed_by(first: Text, reason: Option<&Reason>) -> Text {
+pub(super) fn followed_by(first: Text, reason: Option<&Reason>) -> Text {
     match reason {
         Some(reason) => pair("step.sentences", first, reason.text()),
         None => first,

@@ -2,8 +2,8 @@
 
 use super::sandbox::{act, open_text, wait};
 use consistory_kernel::{MS, ProcessId};
-use consistory_scene::{Sign, Text};
-use consistory_session::narration::{Ending, Narrator, answer, steps_until};
+use consistory_scene::{Arg, Sign, Text};
+use consistory_session::narration::{Ending, Narrator, answer, present_state, steps_until};
 use consistory_session::what_if::{Actions, Changes, complete};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{LiveRun, Selection, Session};
@@ -57,12 +57,14 @@ fn hopeless_elections_are_folded_however_the_work_is_divided() {
     let narrator = narrate(&run, 7);
     assert_eq!(narrator.steps(), narrate(&run, u32::MAX).steps());
     let later = narrator.steps().iter().filter(|step| step.time > 100 * MS);
+    let first = later.clone().next().expect("an election").time;
+    let first = say(&run, &Text::key("plain").with("text", Arg::Time(first)));
     let obstacle = "n3 needs a quorum of 2, but cannot reach n1 and n2 (beyond the partition).";
     assert_eq!(
         later.map(|step| say(&run, &step.text())).collect::<Vec<_>>(),
         [
             format!("n3 starts an election for term 2: its election timeout has elapsed. {obstacle}"),
-            format!("n3 has started 4 elections. {obstacle}")
+            format!("n3 has started 4 elections since {first}. {obstacle}")
         ]
     );
     assert_eq!(narrator.ending(&run), Some(Ending::Repetition));
@@ -122,4 +124,44 @@ fn outcomes_report_the_blocking_that_the_figure_draws() {
     };
     assert!(is_blocked("crash tm\nrun 5ms\nrestart tm"));
     assert!(!is_blocked(""));
+}
+
+#[test]
+fn an_obstacle_lasts_until_the_run_is_replayed_without_every_fault_that_it_names() {
+    let mut run = open_text(RAFT);
+    for action in ["crash n2", "partition {n2}", "crash n3", "client c1 via n1 write x 2"] {
+        act(&mut run, action);
+    }
+    wait(&mut run, 50);
+    for blamed in ["or n2 (crashed, and beyond the partition).", "or n2 (beyond the partition)."] {
+        let reason = why(&run, Selection::Process(ProcessId(3)));
+        assert!(reason.ends_with(blamed), "{reason}");
+        run.revise(run.action_list().own[0].removal).expect("the fault can be removed");
+    }
+    assert!(told(&run).concat().contains("c1 gets its result"));
+}
+
+#[test]
+fn only_the_nodes_that_a_request_needs_are_blamed() {
+    let run = open_text("protocol cache\npause n2\ncrash db\nclient c1 via n1 write x 5\nrun 90ms\ncursor 90ms");
+    assert_eq!(say(&run, &present_state(&run)), "c1 waits for the result of “x = 5”. n1 cannot reach db (crashed).");
+}
+
+#[test]
+fn replicas_are_said_to_differ_until_they_converge() {
+    let mut run = open_text("protocol crdt-counter\npartition {n1}\nclient c1 add 1\nrun 1s\ncursor 1s");
+    assert_eq!(say(&run, &present_state(&run)), "The replicas still differ. For now, the network is partitioned.");
+    assert!(!told(&run).concat().contains("now agree"));
+    act(&mut run, "heal");
+    wait(&mut run, 3_000);
+    assert!(told(&run).concat().contains("now agree"));
+}
+
+#[test]
+fn the_first_actions_of_a_long_counterexample_are_one_step() {
+    let earlier = "crash n3\nrestart n3\n".repeat(6);
+    let steps = told(&open_text(&format!(
+        "protocol raft\nset nodes=3 latency=const:10ms\nmutant vote-twice\n{earlier}timeout n1\nat 1ms timeout n2\nrun 500ms"
+    )));
+    assert!(steps.len() == 8 && steps[0].starts_with("10 earlier"), "{steps:#?}");
 }

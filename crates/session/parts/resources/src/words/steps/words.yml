@@ -15,6 +15,7 @@ step.sentence: { en: "%{text}.", zh: "%{text}。" }
 step.sentences: { en: "%{one} %{other}", zh: "%{one}%{other}" }
 step.and: { en: "%{one} and %{other}", zh: "%{one} 和 %{other}" }
 step.or: { en: "%{one} or %{other}", zh: "%{one}以及 %{other}" }
+step.clauses: { en: "%{one}, and %{other}", zh: "%{one}，%{other}" }
 step.more: { en: "%{count} more", zh: "另外 %{count} 个" }
 step.group: { en: "%{nodes} (%{state})", zh: "%{nodes}（%{state}）" }
 step.state.both: { en: "%{one}, and %{other}", zh: "%{one}，且%{other}" }
@@ -37,6 +38,9 @@ step.message: { en: "“%{kind}” from %{node} to %{to}", zh: "%{kind}（%{node
 step.lost: { en: "The %{kind} message from %{node} to %{to} is lost", zh: "%{node} 发往 %{to} 的 %{kind} 消息丢失" }
 step.arrived: { en: "The %{kind} message from %{node} has reached %{to}", zh: "%{node} 的 %{kind} 消息已到达 %{to}" }
 step.writes_lost: { en: "Acknowledged writes are lost (%{count} in all), because the latest leader does not have them", zh: "%{count} 个已确认的写入丢失，因为最新的领导者没有它们" }
+step.command_waits: { en: "The command “%{command}” has to wait", zh: "命令“%{command}”需要等待" }
+step.first_actions: { en: "%{count} earlier requests, faults or repairs lead to this state", zh: "此前的 %{count} 次请求、故障或修复导致了当前状态" }
+step.since: { en: "%{text} since %{time}", zh: "从 %{time} 起，%{text}" }
 step.acts: { en: "%{node} takes a step", zh: "%{node} 执行一步" }
 step.boots: { en: "The nodes start", zh: "各节点启动" }
 
@@ -51,6 +55,15 @@ step.suspect.absent: { en: "%{node} is right: %{to} has left", zh: "%{node} 判�
 step.suspect.cut_off: { en: "This is a false suspicion: %{to} has not crashed, but is cut off from %{node}", zh: "这是误判：%{to} 没有崩溃，只是与 %{node} 不通" }
 step.suspect.paused: { en: "This is a false suspicion: %{to} is only paused, which %{node} cannot tell from a crash", zh: "这是误判：%{to} 只是暂停，而 %{node} 无法把它与崩溃区分开" }
 step.suspect.running: { en: "This is a false suspicion: %{to} is running, and %{node} can reach it now", zh: "这是误判：%{to} 正在运行，%{node} 现在也能联系到它" }
+step.suspect.restarted: { en: "%{node} crashed earlier, but is running again", zh: "%{node} 之前崩溃过，但现已重新运行" }
+step.dequeued: { en: "%{node} now sends the queued “%{operation}” to %{to}", zh: "%{node} 接着向 %{to} 发送排队中的“%{operation}”" }
+step.faults: { en: "For now, %{faults}", zh: "目前，%{faults}" }
+step.faults.crashed_one: { en: "%{nodes} is down", zh: "%{nodes} 已崩溃" }
+step.faults.crashed: { en: "%{nodes} are down", zh: "%{nodes} 已崩溃" }
+step.faults.paused_one: { en: "%{nodes} is paused", zh: "%{nodes} 已暂停" }
+step.faults.paused: { en: "%{nodes} are paused", zh: "%{nodes} 已暂停" }
+step.faults.partition: { en: "the network is partitioned", zh: "网络处于分区状态" }
+step.faults.cuts: { en: "a link is cut", zh: "有链路被切断" }
 step.likewise: { en: "The same happens at %{nodes}", zh: "%{nodes} 也是如此" }
 step.busy: { en: "%{node} sends one request at a time, and is still waiting for an earlier one", zh: "%{node} 一次只发送一个请求，而它还在等待之前的请求" }
 step.was_lost: { en: "A message from %{node} to %{to} was lost", zh: "一条 %{node} 发往 %{to} 的消息已丢失" }
@@ -60,14 +73,14 @@ step.forgotten: { en: "%{node} received the request, but crashed before it respo
 step.unanswered: { en: "%{node} has received the request, but has not responded yet", zh: "%{node} 已收到请求，但尚未响应" }
 step.declined: { en: "%{node} has responded, but that did not complete the request", zh: "%{node} 已响应，但请求并未因此完成" }
 step.down: { en: "Messages to %{node} are lost until it restarts", zh: "在 %{node} 重启之前，发给它的消息都会丢失" }
-step.paused: { en: "Messages to %{node} wait until it resumes", zh: "在 %{node} 恢复之前，发给它的消息都要等待" }
+step.paused: { en: "%{node} handles no message or timer until it resumes", zh: "%{node} 在恢复之前不处理任何消息或计时器" }
 step.partitioned: { en: "No message passes between the sides until the partition heals", zh: "分区恢复之前，两侧之间的消息都无法通过" }
 step.healthy: { en: "All nodes are running and can reach each other", zh: "所有节点都在运行，且能相互通信" }
 
 # After the last step
 step.end.idle: { en: "Nothing more will happen by itself.", zh: "不会再自行发生任何事。" }
-step.end.routine: { en: "Only routine messages and timers follow.", zh: "接下来只有例行的消息和计时器。" }
-step.end.repetition: { en: "Nothing new follows, only more events like the earlier ones.", zh: "接下来没有新情况，只有与之前类似的事件。" }
+step.end.routine: { en: "The next %{seconds} s have only routine events.", zh: "接下来 %{seconds} 秒内只有例行事件。" }
+step.end.repetition: { en: "The next %{seconds} s have only events like the earlier ones.", zh: "接下来 %{seconds} 秒内只有与之前类似的事件。" }
 step.end.violation: { en: "The walkthrough ends with this violation. Press Play to let the run go on.", zh: "讲解到这次违反为止。点按“播放”可继续模拟。" }
 
 # Beside a selection

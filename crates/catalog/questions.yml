@@ -85,6 +85,7 @@
   zh:
     title: "带过期时间的分布式锁安全吗？"
     summary: "单靠锁并不安全：持有者可能一直暂停到锁过期，随后覆盖下一个持有者的写入。应让每次读取和写入都带上防护令牌（fencing token），由存储拒绝旧的持有者。"
+  keywords: ["Redis lock", "Redis 锁"]
 
 - id: failover
   address: "#/p/primary-backup/lost-write"

@@ -58,6 +58,7 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
             <UnlessAssigned>{ track(store) }</UnlessAssigned>
             { challenge.map(|challenge| html! { <h2>{ store.word(challenge.title) }</h2> }) }
             <p>{ text(challenge.map_or("workspace.draft", |challenge| challenge.task)) }</p>
+            { draft_offer(workspace) }
             { challenge.map(|challenge| goals(workspace, challenge)) }
             <p>{ text(workspace.workload().contract()) }</p>
             { challenge.map_or_else(|| options(workspace), |challenge| help(workspace, challenge)) }
@@ -75,6 +76,13 @@ pub(super) fn view(workspace: &Rc<Workspace>) -> Html {
             <p>{ text("workspace.elsewhere") }</p>
         </div>
     }
+}
+
+/// Renders the button that starts a challenge from the user's draft for its workload.
+fn draft_offer(workspace: &Rc<Workspace>) -> Option<Html> {
+    let draft = workspace.workload_draft()?;
+    let onclick = workspace.callback(move |workspace, _| _ = workspace.report(workspace.replace_source(&draft)));
+    Some(html! { <p>{ button(&workspace.store, "button", "workspace.use-draft", onclick) }</p> })
 }
 
 /// Renders a challenge's goals, and marks those that the last test has met.

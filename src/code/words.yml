@@ -31,6 +31,7 @@ workspace.no-logs: { en: "Nothing has been logged up to this moment. Use `consol
 
 # The task
 workspace.task: { en: "Task", zh: "任务" }
+workspace.use-draft: { en: "Start from my draft for this workload", zh: "从我为此工作负载写的草稿开始" }
 workspace.draft: { en: "Write a node, watch it run, and test it under faults. Each workload has its own draft. The seed picks the requests, faults and delays.", zh: "编写一个节点，观察它的行为，并在故障下测试。每种工作负载各有一份草稿。请求、故障和延迟由种子决定。" }
 workspace.hand-in: { en: "Hand in this program", zh: "提交此程序" }
 workspace.hand-in.note: { en: "It holds your code as it is now, which is tested again when it is graded. The file from “Save” works too.", zh: "其中是你当前的代码，批改时会重新测试。也可以提交点击“保存”得到的文件。" }

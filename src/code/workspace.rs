@@ -141,7 +141,7 @@ impl Workspace {
         self.dispatch(Event::Edited(source));
     }
 
-    fn replace_source(&self, source: &str) -> Result<(), SessionError> {
+    pub(super) fn replace_source(&self, source: &str) -> Result<(), SessionError> {
         self.editor.as_ref().ok_or_else(|| problem("workspace.no-editor"))?.replace(source);
         self.dispatch(Event::Replaced);
         Ok(())
@@ -155,6 +155,17 @@ impl Workspace {
         if web_sys::window().is_some_and(is_confirmed) {
             self.report(self.replace_source(&self.starter(self.store.language())));
         }
+    }
+
+    /// Returns the user's own program for a challenge's workload, for as long as the challenge has its starter code.
+    pub(super) fn workload_draft(&self) -> Option<String> {
+        let Address::Challenge(challenge) = &*self.address else { return None };
+        let language = self.store.language();
+        if self.source != challenge.starter(language) {
+            return None;
+        }
+        let draft = stored_record(&self.store, &Address::Draft(challenge.workload)).attempt;
+        (!draft.is_empty() && draft != self.source && draft != challenge.workload.starter(language)).then_some(draft)
     }
 
     pub(super) fn save(&self) {

@@ -117,7 +117,7 @@ distributed-lock:
   zh:
     names: ["分布式锁", "锁服务"]
     definition: "让同一时刻只有一个节点使用某个资源的服务。它以租约的形式授予锁，使崩溃的持有者无法一直占用。"
-  keywords: ["mutual exclusion", "mutex", "Chubby", "Redlock", "互斥"]
+  keywords: ["mutual exclusion", "mutex", "Chubby", "Redlock", "Redis lock", "Redis 锁", "互斥"]
 
 fencing-token:
   run: "#/p/leases/fenced?t=475.878ms"

@@ -124,10 +124,11 @@ majority:
   run: "#/p/majority-vote/decides?t=50ms"
   en:
     names: ["Majority", "majority quorum"]
-    definition: "More than half of all nodes, including those that are down. Any two majorities have a node in common."
+    definition: "More than half of all nodes, including those that are down. Any two majorities share a node, and four nodes tolerate no more failures than three."
   zh:
     names: ["多数派", "过半数"]
-    definition: "超过全部节点（包括已停机的节点）半数的一组节点。任意两个多数派至少有一个公共节点。"
+    definition: "超过全部节点（包括已停机的节点）半数的一组节点。任意两个多数派至少有一个公共节点，而四个节点能容忍的故障并不比三个多。"
+  keywords: ["odd number of nodes", "even number of servers", "奇数个节点", "节点数是奇数"]
 
 quorum-intersection:
   run: "#/p/quorum-store/read-and-write?t=177.844ms"

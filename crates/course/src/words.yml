@@ -8,7 +8,7 @@ course.essay.task-open: { en: "Not done yet", zh: "尚未完成" }
 course.essay.open: { en: "Open", zh: "打开" }
 course.essay.skip: { en: "Skip the question", zh: "跳过问题" }
 course.essay.answer-first: { en: "Answer or skip the question to change the settings.", zh: "回答或跳过问题后即可更改设置。" }
-course.essay.reset: { en: "Reset", zh: "复原" }
+course.essay.reset: { en: "Reset", zh: "重置" }
 course.essay.sweep: { en: "Open the sweep", zh: "打开批量模拟" }
 course.next-lesson: { en: "Next lesson", zh: "下一课" }
 course.practice: { en: "Challenges and exercises", zh: "挑战和练习" }

@@ -17,6 +17,7 @@ use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, chosen_settings, lazy};
 use consistory_course::essay::Column;
 use consistory_course::{Illustration, Panel, Step};
+use consistory_kernel::Edit;
 use consistory_scene::figure::Viewport;
 use consistory_session::{Command, SessionError, Topics};
 use std::cell::Cell;
@@ -109,6 +110,7 @@ pub(super) fn LiveFigure(FigureProps { section, frame }: &FigureProps) -> Html {
     let span = player.span.clone().map(|span| if span.is_empty() { 0..span.end } else { span }).unwrap_or_default();
     let is_changed = player.phase == Phase::Free;
     use_effect_with((is_changed, store.clone()), |(is_changed, store)| _ = is_changed.then(|| speed_up(store)));
+    use_playback_after_healing(store, is_changed);
     let widens = !is_changed && outcome.is_some_and(|outcome| *outcome != step.whole_clip(None));
     let start = span.start;
     let on_replay = store.callback(move |store, _| {
@@ -159,6 +161,21 @@ pub(super) fn LiveFigure(FigureProps { section, frame }: &FigureProps) -> Html {
 /// Raises the speed for the reader's own faults, whose effects follow only after timeouts.
 fn speed_up(store: &Store) {
     store.update_view(ViewChange::Speed(store.read_view(|view| view.speed).max(SPEED_LONG)));
+}
+
+/// Starts playback when the reader heals the network, which shows no effect until time passes.
+#[hook]
+fn use_playback_after_healing(store: &Store, is_changed: bool) {
+    let healing = store.read_run(|run| {
+        let (step, _, edit) = run.timeline().edits().last()?;
+        (is_changed && matches!(edit, Edit::Heal)).then_some(step)
+    });
+    let store = store.clone();
+    use_effect_with(healing.flatten(), move |healing| {
+        if healing.is_some() && store.has_unplayed_edit() && !store.settings().reduced_motion {
+            store.update_view(ViewChange::Play(true));
+        }
+    });
 }
 
 /// Renders the buttons that change the run, or the one that skips its open question.

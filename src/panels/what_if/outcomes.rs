@@ -40,7 +40,8 @@ pub(crate) fn Outcomes() -> Html {
     let outcomes: Vec<Outcome> = rows().filter_map(|row| results.of(&row.changes)?.ok()).collect();
     let end = outcomes.iter().map(|outcome| outcome.end).min();
     let is_narrow = rows().all(|row| text_width(&short(store, &row.label)) <= NARROW_LABEL);
-    let table = Table { store, results: &results, outcomes: &outcomes, end };
+    let current = rows().find(|row| row.is_current()).and_then(|row| results.of(&row.changes)?.ok());
+    let table = Table { store, results: &results, outcomes: &outcomes, current, end };
     let opener = |title, panel| {
         button(store, "button button-small", title, store.callback(move |store, _| store.choose_panel(Some(panel))))
     };

@@ -8,7 +8,7 @@ use crate::ui::icons::{Icon, icon};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Severity, Text};
 use consistory_session::comparison::ComparisonRun;
-use consistory_session::what_if::{Changes, ControlKind, Group, Outcome, Row};
+use consistory_session::what_if::{Changes, ControlKind, Cost, Finding, Group, Outcome, Row};
 use consistory_session::words::args::{nested, plain};
 use consistory_session::{Opened, ViewState};
 use wasm_bindgen_futures::spawn_local;
@@ -20,6 +20,8 @@ pub(super) struct Table<'a> {
     pub(super) results: &'a Results,
     /// The outcomes that have been computed.
     pub(super) outcomes: &'a [Outcome],
+    /// The outcome of the run on the screen, once it has been computed.
+    pub(super) current: Option<Outcome>,
     /// The end of the shortest of their runs.
     pub(super) end: Option<Time>,
 }
@@ -66,11 +68,6 @@ impl Table<'_> {
     /// Renders what went wrong and what it cost. A longer run says so, because it had more time for messages.
     fn outcome(&self, outcome: &Outcome) -> Html {
         let store = self.store;
-        let costs = outcome.costs.iter().map(|cost| {
-            Text::key("what-if.cost")
-                .with("name", plain(short(store, &cost.name)))
-                .with("value", nested(cost.value.clone()))
-        });
         let longer =
             (Some(outcome.end) != self.end).then(|| Text::key("what-if.longer").with("time", Arg::Time(outcome.end)));
         let is_reached_elsewhere = |name: &&Text| self.outcomes.iter().any(|other| !other.unreached.contains(name));
@@ -82,17 +79,33 @@ impl Table<'_> {
                     <span class={if outcome.findings.is_empty() { "outcome-good" } else { "outcome-safe" }}>{ store.word("what-if.good") }</span>
                 }
                 for finding in &outcome.findings {
-                    <span class={if finding.severity == Severity::Damage { "outcome-damage" } else { "outcome-setback" }}>
-                        { store.text(&finding.text) }
-                    </span>
+                    { self.finding(finding) }
                 }
                 <span class="outcome-costs">
-                    for remark in costs.chain(longer).chain(unreached) {
+                    for cost in &outcome.costs {
+                        { self.cost(cost) }
+                    }
+                    for remark in longer.into_iter().chain(unreached) {
                         <span>{ store.text(&remark) }</span>
                     }
                 </span>
             </>
         }
+    }
+
+    /// Renders a finding, which stands out unless every row has it.
+    fn finding(&self, finding: &Finding) -> Html {
+        let severity = if finding.severity == Severity::Damage { "outcome-damage" } else { "outcome-setback" };
+        let differs = self.outcomes.iter().any(|other| !other.findings.contains(finding));
+        html! { <span class={classes!(severity, differs.then_some("outcome-differs"))}>{ self.store.text(&finding.text) }</span> }
+    }
+
+    /// Renders a cost, which stands out if the run on the screen has another.
+    fn cost(&self, cost: &Cost) -> Html {
+        let name = plain(short(self.store, &cost.name));
+        let text = Text::key("what-if.cost").with("name", name).with("value", nested(cost.value.clone()));
+        let differs = self.current.as_ref().is_some_and(|current| !current.costs.contains(cost));
+        html! { <span class={differs.then_some("outcome-differs")}>{ self.store.text(&text) }</span> }
     }
 }
 

@@ -5,7 +5,7 @@ use crate::store::Store;
 use consistory_grading::Kind;
 use consistory_scene::figure::{Figure, Font, HINT_HEIGHT_MIN};
 use consistory_scene::{Arg, Text};
-use consistory_session::Rule;
+use consistory_session::{Rule, TOUR};
 use yew::prelude::*;
 
 /// The most disabled rules whose effects are described. More are only named.
@@ -34,13 +34,15 @@ pub(crate) fn hint(store: &Store, figure: &Figure, gesture: Gesture) -> Html {
     html! { <p key="hint" class="stage-hint">{ hint }</p> }
 }
 
-/// Renders the suggestion to draw a partition. The style sheet shows it while the mouse is over the view.
+/// Renders the suggestion to draw a partition. Outside the tour, the style sheet shows it only while the mouse is over the view.
 fn partition_hint(store: &Store) -> Html {
     let scene = store.read(|session| session.scene());
     if !store.is_full_page() || !scene.groups.is_empty() || scene.cards.len() < 2 {
         return Html::default();
     }
-    html! { <p key="hint" class="stage-suggestion">{ store.word("stage.hint-partition") }</p> }
+    let is_tour = store.read(|session| session.scenario()) == Some(TOUR);
+    let class = classes!("stage-suggestion", is_tour.then_some("stage-suggestion-lasting"));
+    html! { <p key="hint" {class}>{ store.word("stage.hint-partition") }</p> }
 }
 
 /// Renders the warning that names the disabled rules, unless all are in force.

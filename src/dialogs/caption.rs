@@ -1,88 +1,143 @@
-//! The form that writes, changes or deletes the step at the cursor.
+//! The form that writes, changes and deletes the captions of a run's steps.
 
-use crate::i18n;
-use crate::store::{Store, ViewChange};
+use crate::i18n::{self, milliseconds};
+use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::button;
-use crate::ui::form::primary_button;
+use crate::ui::form::is_checked;
 use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon_button};
+use consistory_kernel::Time;
+use consistory_scene::{Arg, Text};
+use consistory_session::WalkthroughLine;
 use consistory_session::narration::Step;
 use consistory_session::sandbox::CaptionEdit;
 use consistory_session::scenario::CustomText;
 use consistory_session::words::Language;
+use std::collections::BTreeMap;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// A text field with the caption at the cursor, if there is one.
+/// How many steps before the cursor, and how many after it, have a field.
+const NEIGHBOURS: usize = 30;
+
+/// The texts that the user has changed, by the time of their step. An empty one deletes the step.
+type Drafts = BTreeMap<Time, String>;
+
+/// A step as it was when the form opened.
+#[derive(Default)]
+struct Row {
+    time: Time,
+    text: String,
+    /// Whether the user has written it.
+    is_own: bool,
+    is_at_cursor: bool,
+}
+
+/// A text field for each step, and an empty one if there is no step at the cursor.
 #[component]
 pub(super) fn CaptionForm() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let original = use_memo((), |()| caption_at_cursor(store));
-    let draft = use_state_eq(|| (*original).clone());
-    let now = store.read(|session| session.now());
-    let written = CustomText::typed(store.language(), &draft).map(|text| CaptionEdit::Write(now, text));
-    let is_complete = written.is_some();
-    let edit =
-        |edits: Vec<CaptionEdit>| store.callback(move |store, ()| spawn_local(apply(store.clone(), edits.clone())));
-    let save = edit(Vec::from_iter(written.clone()));
-    let keep_own = edit(written.into_iter().chain([CaptionEdit::DeleteUnedited]).collect());
-    let save_by_key = save.clone();
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Enter" && !event.is_composing() && is_complete {
-            event.prevent_default();
-            save_by_key.emit(());
-        }
-    });
-    let typed = draft.setter();
-    let oninput = Callback::from(move |event: InputEvent| {
-        typed.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
-    });
+    let rows = use_memo((), |()| rows(store));
+    let drafts = use_state_eq(Drafts::new);
+    let keeps_only_own = use_state_eq(|| false);
+
+    let edit_of = |(time, text): (&Time, &String)| match CustomText::typed(store.language(), text) {
+        Some(text) => CaptionEdit::Write(*time, text),
+        None => CaptionEdit::Delete(*time),
+    };
+    let edits: Vec<_> =
+        drafts.iter().map(edit_of).chain(keeps_only_own.then_some(CaptionEdit::DeleteUnedited)).collect();
+    let save = store.callback(move |store, next| spawn_local(apply(store.clone(), edits.clone(), next)));
+    let toggle = keeps_only_own.setter();
+    let onchange = Callback::from(move |event: Event| toggle.set(is_checked(&event)));
     html! {
-        <div class="caption-form">
-            <textarea
-                id="caption-text"
-                class="input"
-                rows="4"
-                autofocus=true
-                maxlength={CustomText::TYPED_MAX.to_string()}
-                aria-label={store.word("caption.text")}
-                value={(*draft).clone()}
-                {oninput}
-                {onkeydown}
-            />
-            <p class="note">{ store.word("caption.kept") }</p>
+        <div class={classes!("caption-form", keeps_only_own.then_some("caption-only-own"))}>
+            <p class="note">{ store.word("caption.how") }</p>
+            <ol class="caption-rows">
+                for row in &*rows {
+                    { field(store, row, &drafts) }
+                }
+            </ol>
+            <label class="caption-choice">
+                <input type="checkbox" checked={*keeps_only_own} {onchange} />
+                { store.word("caption.keep-own") }
+            </label>
             <div class="actions">
-                { primary_button(store, "caption.save", is_complete, None, save.reform(drop)) }
-                if is_complete {
-                    { button(store, "button", "caption.keep-own", keep_own.reform(drop)) }
-                }
-                if !original.is_empty() {
-                    { button(store, "button", "caption.delete", edit(vec![CaptionEdit::Delete(now)]).reform(drop)) }
-                }
+                { button(store, "button button-primary", "caption.save", save.reform(|_| None)) }
+                { button(store, "button", "caption.save-embed", save.reform(|_| Some(Dialog::Embed))) }
             </div>
         </div>
     }
 }
 
-/// Returns the sentences that a caption at the cursor would replace.
-fn caption_at_cursor(store: &Store) -> String {
-    let now = store.read(|session| session.now());
-    let generated = store.generated_position().and_then(|position| position.current).filter(|step| step.time == now);
-    let walkthrough = store.read(|session| session.story());
-    let lines = walkthrough.lines.into_iter().filter(|line| walkthrough.is_narrated && line.time == now);
-    let written = lines.map(|line| line.text).filter(|text| generated.is_none() || CustomText::is_custom(text));
-    written.chain(generated.as_ref().map(Step::text)).map(|text| store.text(&text)).collect::<Vec<_>>().join(" ")
+/// Renders a step's time, its text field and the button that empties that.
+fn field(store: &Store, row: &Row, drafts: &UseStateHandle<Drafts>) -> Html {
+    let time = row.time;
+    let is_own = row.is_own || drafts.contains_key(&time);
+    let value = drafts.get(&time).unwrap_or(&row.text).clone();
+    let drafts = drafts.clone();
+    let write = Callback::from(move |text| {
+        let mut changed = Drafts::clone(&drafts);
+        changed.insert(time, text);
+        drafts.set(changed);
+    });
+    let oninput = write.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    // Typing replaces a text that is not the user's.
+    let select = Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select());
+    html! {
+        <li class={classes!(is_own.then_some("caption-own"))}>
+            <span class="note" aria-hidden="true">{ milliseconds(store.language(), time) }</span>
+            <textarea
+                class="input"
+                autofocus={row.is_at_cursor}
+                maxlength={CustomText::TYPED_MAX.to_string()}
+                placeholder={store.word("caption.none")}
+                aria-label={store.text(&Text::key("caption.text").with("time", Arg::Time(time)))}
+                onfocus={(!is_own).then_some(select)}
+                {value}
+                {oninput}
+            />
+            { icon_button(store, Icon::Close, "caption.delete", write.reform(|_| String::new())) }
+        </li>
+    }
 }
 
-/// Makes the steps that the page shows the run's own, and changes them.
-async fn apply(store: Store, edits: Vec<CaptionEdit>) {
+fn generated_lines(store: &Store) -> Vec<WalkthroughLine> {
+    store.read_generated(|steps| steps.iter().map(Step::line).collect())
+}
+
+/// Returns the steps around the cursor. The lines of one time are one step.
+fn rows(store: &Store) -> Vec<Row> {
+    // Fast playback leaves the steps ungenerated until they are asked for.
+    store.generated_position();
+    let now = store.read(|session| session.now());
+    let generated = generated_lines(store);
+    let captions = store.read_run(|run| run.step_captions(&generated, &|_, text| store.text(text))).unwrap_or_default();
+    let row_of = |lines: &[(Time, CustomText)]| Row {
+        time: lines[0].0,
+        text: lines.iter().map(|(_, text)| store.text(&text.text())).collect::<Vec<_>>().join(" "),
+        is_own: lines.iter().any(|(_, text)| !text.is_bilingual()),
+        is_at_cursor: lines[0].0 == now,
+    };
+    let mut rows: Vec<Row> = captions.chunk_by(|one, other| one.0 == other.0).map(row_of).collect();
+    let cursor = rows.partition_point(|row| row.time < now);
+    if !rows.iter().any(|row| row.is_at_cursor) {
+        rows.insert(cursor, Row { time: now, is_at_cursor: true, ..Row::default() });
+    }
+    rows.truncate(cursor + NEIGHBOURS + 1);
+    rows.split_off(cursor.saturating_sub(NEIGHBOURS))
+}
+
+/// Makes the steps that the page shows the run's own, and changes them. Then opens the `next` dialog, if there is one.
+async fn apply(store: Store, edits: Vec<CaptionEdit>, next: Option<Dialog>) {
     let version = store.version();
     // The other steps keep both languages. If this download fails, they are in English.
     store.loader().load_language(Language::Chinese).await;
     if store.version() != version {
         return;
     }
-    let lines: Vec<_> = store.read_generated(|steps| steps.iter().map(Step::line).collect());
+    let lines = generated_lines(&store);
     let names = store.read(i18n::process_names);
     let own = store.read(|session| session.diagram(None)?.arrangement());
     let arrangement = store.read_view(|view| view.arrangement).or(own);
@@ -96,5 +151,5 @@ async fn apply(store: Store, edits: Vec<CaptionEdit>) {
             run.edit_caption(edit);
         }
     });
-    store.update_view(ViewChange::CloseDialog);
+    store.update_view(next.map_or(ViewChange::CloseDialog, ViewChange::Open));
 }

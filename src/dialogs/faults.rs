@@ -3,6 +3,7 @@
 use super::fault_injection::FaultInjectionForm;
 use super::links::Links;
 use super::partition::Partition;
+use super::quick_partition::QuickPartition;
 use super::shapes::Shapes;
 use super::slowness::{LinkForm, NodeForm};
 use crate::panels::action::{clock_rate, edit_button, process_actions};
@@ -106,5 +107,10 @@ pub(crate) fn Faults() -> Html {
     };
     // The forms hold the names of nodes, so they start again when those change.
     let names: String = store.read(|session| session.scene()).cards.iter().map(|card| card.name.as_str()).collect();
-    tabs(&row, &on_select, html! { <key={names}>{ content }</> })
+    html! {
+        <>
+            <QuickPartition />
+            { tabs(&row, &on_select, html! { <key={names}>{ content }</> }) }
+        </>
+    }
 }

@@ -18,6 +18,7 @@ mod modal;
 mod new_client;
 mod no_link;
 mod partition;
+mod quick_partition;
 mod range_fields;
 mod request;
 mod shapes;
@@ -34,7 +35,6 @@ pub(crate) use modal::SiteHeader;
 
 use crate::panels::widgets::widget;
 use crate::store::{Dialog, Store, ViewChange};
-use crate::timeline::actions::caption_title;
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
 use crate::ui::tabs::{TabRow, tabs};
@@ -62,7 +62,7 @@ pub(crate) fn Dialogs() -> Html {
     let (title, class, content) = match dialog {
         Dialog::Share => ("share.title", None, html! { <Share /> }),
         Dialog::Embed => ("embed.title", None, html! { <Embed /> }),
-        Dialog::Caption => (caption_title(store), Some("dialog-narrow"), html! { <CaptionForm /> }),
+        Dialog::Caption => ("header.captions", None, html! { <CaptionForm /> }),
         Dialog::Help => ("help.title", None, html! { <Help /> }),
         Dialog::Legend => ("legend.title", Some("dialog-beside"), html! { <Legend /> }),
         Dialog::Faults => ("faults.title", Some("dialog-beside"), html! { <Faults /> }),

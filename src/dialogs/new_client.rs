@@ -13,6 +13,12 @@ const NAMED_MAX: usize = 5;
 /// The nodes on one side of the partition. Without a partition it is empty.
 pub(super) type Side = Vec<ProcessId>;
 
+/// Lists the first nodes of a side, unless it is empty.
+pub(super) fn side_names(store: &Store, side: &[ProcessId]) -> Option<Text> {
+    let names = side.iter().take(NAMED_MAX).map(|id| Text::plain(store.process_name(*id)));
+    list(names.chain((side.len() > NAMED_MAX).then(|| Text::plain("…"))))
+}
+
 /// Returns whether a client is waiting for a response, so that a further request is queued.
 pub(super) fn is_busy(store: &Store, client: ProcessId) -> bool {
     store.read_run(|run| run.timeline().world().client(client).is_some_and(|state| state.pending.is_some()))
@@ -33,8 +39,7 @@ pub(super) fn offer(store: &Store, scene: &Scene, client: ProcessId, send: &Call
         return Html::default();
     }
     let button = |side: Side| {
-        let names = side.iter().take(NAMED_MAX).map(|id| Text::plain(store.process_name(*id)));
-        let label = match list(names.chain((side.len() > NAMED_MAX).then(|| Text::plain("…")))) {
+        let label = match side_names(store, &side) {
             Some(nodes) => Text::key("request.new-client-beside").with("nodes", nested(nodes)),
             None => Text::key("request.new-client"),
         };

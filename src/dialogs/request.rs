@@ -31,7 +31,9 @@ impl Draft {
         let forms = store.read(|session| session.forms());
         // Prefer an operation that writes, if the protocol has one.
         let operation = forms.iter().find(|form| !form.starts_with("read")).or(forms.first())?;
-        Some(Self { client: client.id, operation: (*operation).to_owned(), target })
+        // The tasks of a lesson name their values.
+        let distinct = store.read_run(|run| run.distinct_operation(operation)).filter(|_| store.is_full_page());
+        Some(Self { client: client.id, operation: distinct.unwrap_or_else(|| (*operation).to_owned()), target })
     }
 
     fn send(&self, store: &Store) -> Result<(), SessionError> {

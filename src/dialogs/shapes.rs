@@ -74,9 +74,14 @@ pub(super) fn Shapes() -> Html {
     if nodes.len() < 2 {
         return Html::default();
     }
+    let node_title = match form.value(0).as_str() {
+        "halves" => "shape.node-majority",
+        "alone" => "shape.node-alone",
+        _ => "shape.node",
+    };
     let fields = vec![
         Field::list("shape-kind", "shape.kind", keyword_options(store, &SHAPES)),
-        Field::list("shape-node", "shape.node", nodes),
+        Field::list("shape-node", node_title, nodes),
     ];
     form.view(store, "shape.title", fields, &[("shape.apply", partition_statements)])
 }

@@ -165,6 +165,12 @@ pub(crate) fn Share() -> Html {
     html! {
         <>
             { links }
+            <div class="actions share-more">
+                { button(store, "button", "embed.title", store.action(ViewChange::Open(Dialog::Embed))) }
+                if store.is_full_page() {
+                    { button(store, "button", "header.captions", store.action(ViewChange::Open(Dialog::Caption))) }
+                }
+            </div>
             <CopyField ..text />
             <Downloads />
             { challenge_offer(store) }

@@ -11,6 +11,7 @@ header.catalog: { en: "Catalog", zh: "目录" }
 header.search: { en: "Search", zh: "搜索" }
 header.faults: { en: "Faults", zh: "故障" }
 header.request: { en: "Request", zh: "请求" }
+header.captions: { en: "Write captions", zh: "编写讲解" }
 header.embed: { en: "Embed", zh: "嵌入" }
 header.share: { en: "Share link", zh: "分享链接" }
 header.share-short: { en: "Share", zh: "分享" }

@@ -2,6 +2,7 @@
 //! This affects only the clock, never the run.
 
 use super::time_range::TimeRange;
+use super::view::SPEED_DEFAULT;
 use super::{Store, ViewChange};
 use crate::browser::url::{is_autoplay_on, param};
 use consistory_kernel::{StepId, Time};
@@ -184,6 +185,12 @@ impl Pace {
             next_pause.zip(left_ms).and_then(|(step, left_ms)| FastForward::to_deadline(now, step, speed, left_ms));
         let hurry = self.hurry.get().filter(|(step, _)| next_pause.is_none_or(|pause| *step <= pause));
         self.hurry.set(hurry.map(|(step, left_ms)| (step, left_ms - frame_ms)));
+        if let Some((step, left_ms)) = hurry.filter(|_| self.goal.get().is_none() && leaves_time_to_read(store))
+            && let Some(slower) = reading_speed(now, step, speed, left_ms)
+        {
+            self.is_fast_forwarding.set(false);
+            return (slower, step);
+        }
         let hurry = hurry.and_then(|(step, left_ms)| FastForward::to_deadline(now, step, speed, left_ms));
         let fastest =
             idle.into_iter().chain(approach).chain(hurry).max_by(|one, other| one.speed.total_cmp(&other.speed));
@@ -226,6 +233,19 @@ impl Pace {
         };
         Timeout::new(time, resume).forget();
     }
+}
+
+/// Returns whether playback slows down between generated steps that follow each other closely.
+fn leaves_time_to_read(store: &Store) -> bool {
+    let usual = SPEED_DEFAULT + usize::from(store.read(|session| session.speed_offset()));
+    store.settings().pauses_at_lines && store.read_view(|view| view.speed) <= usual
+}
+
+/// Returns the speed at which it takes `left_ms` of real time to get from `now` to `step`, if that is below `speed`.
+fn reading_speed(now: Time, step: Time, speed: f64, left_ms: f64) -> Option<f64> {
+    #[expect(clippy::cast_precision_loss, reason = "a run is far shorter than 2^52 microseconds")]
+    let distance = step.saturating_sub(now) as f64;
+    (distance > 0.0 && distance < speed * left_ms).then(|| distance / left_ms)
 }
 
 /// Returns the time at which a loop restarts: just after its end, so that playback still pauses at a line there.
@@ -337,6 +357,14 @@ mod tests {
     #[test]
     fn a_near_step_is_played_at_normal_speed() {
         assert_eq!(approach(50 * MS, 10.0, 10.0), [10.0; 500]);
+    }
+
+    #[test]
+    fn only_a_step_that_would_come_too_soon_slows_playback_down() {
+        assert_eq!(super::reading_speed(MS, 7 * MS, 10.0, 3_000.0), Some(2.0));
+        assert_eq!(super::reading_speed(MS, 50 * MS, 10.0, 3_000.0), None);
+        assert_eq!(super::reading_speed(MS, 7 * MS, 10.0, -5.0), None, "the time to read is over");
+        assert_eq!(super::reading_speed(MS, MS, 10.0, 3_000.0), None, "the step has been reached");
     }
 
     #[test]

@@ -80,7 +80,7 @@ pub(crate) fn caption_button(store: &Store, class: &'static str) -> Html {
 }
 
 /// Returns the key of the words for writing a caption at the cursor.
-pub(crate) fn caption_title(store: &Store) -> &'static str {
+fn caption_title(store: &Store) -> &'static str {
     let now = store.read(|session| session.now());
     let is_generated =
         store.generated_position().and_then(|position| position.current).is_some_and(|step| step.time == now);
@@ -127,10 +127,13 @@ fn chips(store: &Store, actions: &[ListedAction]) -> Html {
 /// Renders the button that puts the scenario's dropped actions back. Its tooltip names the first of them.
 fn restore_button(store: &Store, dropped: &[Text]) -> Option<Html> {
     let title = store.text(&list(dropped.iter().take(PAGE).cloned())?);
-    let key = if dropped.len() == 1 { "actions.restore-one" } else { "actions.restore" };
+    let label = match dropped {
+        [only] => Text::key("actions.restore-one").with("action", nested(only.clone())),
+        _ => Text::key("actions.restore").with("count", count(dropped.len())),
+    };
     Some(html! {
         <button type="button" class="action-link action-restore" {title} onclick={revision(store, Revision::RestoreAll)}>
-            { store.text(&Text::key(key).with("count", count(dropped.len()))) }
+            { store.text(&label) }
         </button>
     })
 }

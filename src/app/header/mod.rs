@@ -105,6 +105,7 @@ fn more_menu(store: &Store, content: Content, layout: Layout, linked: &[Entry]) 
         Entry::Search => is_phone,
         Entry::Home | Entry::Share => content == Content::Run && is_phone,
         Entry::Embed => content == Content::Run,
+        Entry::Captions => content == Content::Run && store.is_full_page(),
         Entry::Legend => has_run,
         Entry::Fullscreen => has_run && fullscreen::is_available(),
         _ => !linked.contains(entry),
@@ -115,7 +116,7 @@ fn more_menu(store: &Store, content: Content, layout: Layout, linked: &[Entry]) 
     };
     let items = row(vec![
         group(&[&[Entry::Home][..], &Entry::SECTIONS, &[Entry::Search]].concat()),
-        group(&[Entry::Share, Entry::Embed, Entry::Legend, Entry::Fullscreen]),
+        group(&[Entry::Share, Entry::Embed, Entry::Captions, Entry::Legend, Entry::Fullscreen]),
         group(&[Entry::Language, Entry::Theme, Entry::Help]),
     ]);
     let (symbol, class) = if layout == Layout::Wide { (Icon::More, "button-quiet") } else { (Icon::Menu, "") };

@@ -97,6 +97,8 @@ embed.story: { en: "Show the walkthrough below the cluster view", zh: "在集群
 embed.title: { en: "Embed this run", zh: "嵌入此次模拟" }
 faults.align: { en: "Align timers", zh: "对齐计时器" }
 faults.cut: { en: "Cut %{from} → %{to}", zh: "切断 %{from} → %{to}" }
+faults.cut-off: { en: "Partition %{node} (%{role}) from %{others}", zh: "用分区把 %{node}（%{role}）与 %{others} 隔开" }
+faults.drag: { en: "To draw a partition, drag a line between the nodes. On a touch screen, press and hold first.", zh: "在节点之间拖出一条线即可画出分区。使用触摸屏时请先长按。" }
 faults.divide-needs: { en: "Use at least two groups.", zh: "请至少使用两个组。" }
 faults.divide: { en: "Partition network", zh: "制造网络分区" }
 faults.everyone: { en: "reaches all groups", zh: "可达所有分组" }
@@ -397,6 +399,8 @@ shape.chain: { en: "Chain: only neighbours connect", zh: "链式：仅相邻节�
 shape.halves: { en: "Majority and minority", zh: "多数派与少数派" }
 shape.kind: { en: "Topology", zh: "拓扑" }
 shape.node: { en: "Centre or first node", zh: "中心或起点" }
+shape.node-alone: { en: "Isolated node", zh: "被隔离的节点" }
+shape.node-majority: { en: "First node of the majority", zh: "多数派的第一个节点" }
 shape.star: { en: "Star: only one node reaches all (quorum loss)", zh: "星形：仅一个节点可达全部（失去法定人数）" }
 shape.title: { en: "Partition presets", zh: "预设分区" }
 storm.begin: { en: "Start fault injection", zh: "开始故障注入" }
@@ -1003,20 +1007,22 @@ what-if.undone: { en: "Change undone.", zh: "已撤销更改。" }
 
 # The user's own run
 actions.own: { en: "Your actions", zh: "你的操作" }
-actions.upcoming: { en: "Still to come from the scenario", zh: "场景中还将发生" }
+actions.upcoming: { en: "Still to come", zh: "还将发生" }
 actions.more: { en: "%{count} more", zh: "另有 %{count} 个" }
 actions.remove: { en: "Remove %{action}", zh: "移除 %{action}" }
 actions.at: { en: "At %{time}: %{action}. Click to remove it.", zh: "%{time}：%{action}。点击可移除。" }
 actions.skipped: { en: "At %{time}: %{action}. This no longer applies.", zh: "%{time}：%{action}。此操作已不再适用。" }
 actions.drop-all: { en: "Remove all", zh: "全部移除" }
 actions.restore: { en: "Restore %{count} scenario actions", zh: "恢复场景的 %{count} 个操作" }
-actions.restore-one: { en: "Restore 1 scenario action", zh: "恢复场景的 1 个操作" }
+actions.restore-one: { en: "Restore the scenario's “%{action}”", zh: "恢复场景中的“%{action}”" }
 caption.edit: { en: "Edit caption", zh: "编辑讲解" }
 caption.add: { en: "Add a step", zh: "添加一步" }
-caption.text: { en: "The caption of this step", zh: "这一步的讲解" }
-caption.kept: { en: "The link and the embed code under Share keep all steps.", zh: "“分享”中的链接和嵌入代码会保留所有步骤。" }
+caption.how: { en: "Each caption is a step of the animation. Type over any of them; the run's link and embed code keep them.", zh: "每条讲解是动画中的一步。可以直接改写任意一条，模拟的链接和嵌入代码会保留它们。" }
+caption.text: { en: "Caption at %{time}", zh: "%{time} 处的讲解" }
+caption.none: { en: "No step here. Type to add one.", zh: "此处没有步骤，输入文字即可添加。" }
 caption.save: { en: "Save", zh: "保存" }
-caption.keep-own: { en: "Save, and keep only my steps", zh: "保存，并只保留我写的步骤" }
+caption.save-embed: { en: "Save and embed", zh: "保存并嵌入" }
+caption.keep-own: { en: "Keep only the steps that I have written", zh: "只保留我写的步骤" }
 caption.delete: { en: "Delete this step", zh: "删除这一步" }
 help.undo: { en: "Undo the last action; with Shift, redo it", zh: "撤销上一个操作；加 Shift 则重做" }
 reason.details: { en: "Details", zh: "详情" }

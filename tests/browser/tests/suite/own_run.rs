@@ -39,11 +39,12 @@ pub(crate) fn an_edited_caption_reaches_the_embed(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start?t=200ms", site.address()));
     page.click_on_card("n4", "Crash");
     browser.click("button", "Edit caption");
-    browser.fill("The caption of this step", CAPTION);
-    browser.click("button", "Save, and keep only my steps");
+    browser.fill("Caption at 200.0 ms", CAPTION);
+    browser.click("checkbox", "Keep only the steps that I have written");
+    assert_eq!(violations(&browser), [""; 0]);
+    browser.click("button", "Save and embed");
     wait_for_caption(&page, &format!("Step 1 of 1. {CAPTION}"));
 
-    page.command("Embed");
     browser.call_on("#embed-iframe", "tagName");
     let script = "return document.querySelector('#embed-iframe').value.split('\"')[1].replaceAll('&amp;', '&')";
     let embed = Page::open(&browser, browser.execute(script, &[]).as_str().expect("an address"));

@@ -181,3 +181,15 @@ fn a_link_keeps_edited_captions_and_the_arrangement() {
     run.edit_caption(CaptionEdit::DeleteUnedited);
     assert_eq!(run.step_count(), 1);
 }
+
+#[test]
+fn forms_propose_an_unused_value_and_a_minority_around_the_leader() {
+    let mut run =
+        open_text("protocol raft\nset nodes=5 clients=1 latency=const:10ms\ntimeout n2\nrun 100ms\ncursor 100ms");
+    act(&mut run, "client c1 write x 1");
+    assert_eq!(run.distinct_operation("write x 1"), "write x 2");
+    act(&mut run, "crash n5");
+    let sides = run.leader_partition().expect("n2 leads");
+    let names = sides.map(|side| side.iter().map(|id| run.names().name(*id)).collect::<Vec<_>>().join(" "));
+    assert_eq!(names, ["n2 n5", "n1 n3 n4"]);
+}

@@ -35,12 +35,14 @@ impl LiveRun {
         self.narration().any(|(_, caption)| matches!(caption, Caption::Own(_)))
     }
 
-    /// Makes the written steps of the current branch, followed by `generated` ones, the run's own narration. This detaches
-    /// the run from its gallery scenario.
-    pub fn adopt_steps(&mut self, generated: &[WalkthroughLine], translate: &dyn Fn(Language, &Text) -> String) {
-        let mut captions = Narration::new();
-        let mut add =
-            |time, texts: Vec<CustomText>| captions.extend(texts.into_iter().map(|text| (time, Caption::Own(text))));
+    /// Returns the written steps of the current branch, followed by `generated` ones, as texts that a link can carry.
+    pub fn step_captions(
+        &self,
+        generated: &[WalkthroughLine],
+        translate: &dyn Fn(Language, &Text) -> String,
+    ) -> Vec<(Time, CustomText)> {
+        let mut captions = Vec::new();
+        let mut add = |time, texts: Vec<CustomText>| captions.extend(texts.into_iter().map(|text| (time, text)));
         let end = self.generated_from().unwrap_or(Time::MAX);
         for (time, caption) in self.narration() {
             match caption {
@@ -54,6 +56,14 @@ impl LiveRun {
         for step in generated.chunk_by(|one, other| one.time == other.time) {
             add(step[0].time, CustomText::captions(step.iter().map(|line| &line.text), translate));
         }
+        captions
+    }
+
+    /// Makes the [captions of the steps](Self::step_captions) the run's own narration. This detaches the run from its gallery
+    /// scenario.
+    pub fn adopt_steps(&mut self, generated: &[WalkthroughLine], translate: &dyn Fn(Language, &Text) -> String) {
+        let steps = self.step_captions(generated, translate);
+        let captions: Narration = steps.into_iter().map(|(time, text)| (time, Caption::Own(text))).collect();
         self.simulate_script(captions.last().map_or(0, |(time, _)| *time));
 
         let plan = self.plan();

@@ -9,6 +9,7 @@ mod clients;
 mod list;
 mod plan;
 mod revise;
+mod suggestions;
 
 pub use act::Takeover;
 pub use captions::CaptionEdit;

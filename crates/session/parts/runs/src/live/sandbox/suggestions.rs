@@ -1,0 +1,39 @@
+//! The request and the partition that the page's forms propose.
+
+use crate::api::Session;
+use crate::live::LiveRun;
+use consistory_kernel::{Edit, ProcessId};
+use consistory_scene::{Card, Emphasis, Status};
+use std::collections::BTreeSet;
+
+#[doc(hidden)]
+impl LiveRun {
+    /// Returns an example operation such as `write x 1`, with a value that tells it apart from the run's other requests.
+    pub fn distinct_operation(&self, example: &str) -> String {
+        let text_of = |(_, edit): (_, Edit)| match edit {
+            Edit::Invoke { op, .. } => Some(self.setup.spec.op_text(&op)),
+            _ => None,
+        };
+        let used: BTreeSet<String> = self.all_edits().into_iter().filter_map(text_of).collect();
+        let sets_value = example.starts_with("write ") || example.starts_with("propose ");
+        let unused = example.rsplit_once(' ').filter(|_| sets_value).and_then(|(start, value)| {
+            let values = value.parse().ok()?..u32::MAX;
+            values.map(|value| format!("{start} {value}")).find(|operation| !used.contains(operation))
+        });
+        unused.unwrap_or_else(|| example.to_owned())
+    }
+
+    /// Returns the sides of a partition: the largest minority, which starts with the leader or else a candidate, and the other
+    /// nodes. Nodes that are not running join the leader first, so that the other side keeps its majority.
+    pub fn leader_partition(&self) -> Option<[Vec<ProcessId>; 2]> {
+        let scene = self.scene();
+        let running = |emphasis| scene.cards.iter().find(|card| card.emphasis == emphasis && card.status == Status::Up);
+        let leader = running(Emphasis::Strong).or_else(|| running(Emphasis::Tentative))?;
+        let mut members: Vec<&Card> = scene.cards.iter().filter(|card| card.status != Status::Absent).collect();
+        members.sort_by_key(|card| (card.id != leader.id, card.status == Status::Up, card.id < leader.id));
+        let mut minority: Vec<ProcessId> = members.iter().map(|card| card.id).collect();
+        let mut others = minority.split_off((members.len() - 1) / 2);
+        others.sort_unstable();
+        (!minority.is_empty() && scene.crowd.is_none()).then_some([minority, others])
+    }
+}

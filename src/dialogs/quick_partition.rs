@@ -1,0 +1,41 @@
+//! The top of the fault dialog: one button for the partition that most people want to see.
+
+use super::new_client::side_names;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::text_button;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Text};
+use consistory_session::words::args::nested;
+use consistory_session::{EditCommand, LiveRun, Topics};
+use yew::prelude::*;
+
+/// The button that puts the leader into a minority, and how to draw any other partition.
+#[component]
+pub(super) fn QuickPartition() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE));
+    if !store.is_full_page() || store.read(|session| session.scene().cards.len() < 2) {
+        return Html::default();
+    }
+    html! {
+        <div class="quick-partition">
+            { leader_button(store) }
+            <p class="note">{ store.word("faults.drag") }</p>
+        </div>
+    }
+}
+
+/// Renders the button. It closes the dialog, which covers the figure on a phone.
+fn leader_button(store: &Store) -> Option<Html> {
+    let sides = store.read_run(LiveRun::leader_partition)??;
+    let leader = *sides[0].first()?;
+    let role = store.read(|session| session.scene()).card(leader)?.role.clone();
+    let label = Text::key("faults.cut-off")
+        .with("node", Arg::Process(leader))
+        .with("role", nested(role))
+        .with("others", nested(side_names(store, &sides[1])?));
+    let onclick = store.callback(move |store, _| {
+        store.update_view(ViewChange::CloseDialog);
+        store.edit(EditCommand::Partition(sides.to_vec()));
+    });
+    Some(text_button("button", "partition", store.text(&label), onclick))
+}

@@ -38,7 +38,7 @@ pub(crate) fn a_setting_replays_the_users_actions(engine: Engine) {
     wait_for(&browser, ACKS, "all");
 
     page.set_fragment("#/p/kafka/acks-one?t=0ms&panel=12");
-    wait_for(&browser, FIRST_ROWS, "outcome-damage,outcome-damage,outcome-good");
+    wait_for(&browser, FIRST_ROWS, "outcome-damage outcome-differs,outcome-damage outcome-differs,outcome-good");
     assert_eq!(layout_problems(&browser), [""; 0]);
     browser.click("button", "Open “all” side by side*");
     wait_for(&browser, "String(document.querySelectorAll('.versus-run').length)", "2");

@@ -4,9 +4,12 @@
 
 mod essays;
 mod laboratory;
+mod narration;
 mod programs;
+mod responses;
 mod scripts;
 mod settings;
+mod setup;
 
 use std::time::Duration;
 
@@ -16,6 +19,7 @@ use scripts::{
     TYPE_QUERIES, ZOOM_OUT,
 };
 use serde_json::{Value, json};
+use setup::{LONG_RUN, disable_service_worker, open_paused};
 
 /// The number of frames over which a median is taken.
 const FRAMES: usize = 300;
@@ -196,12 +200,6 @@ fn own_history_ms() {
     }
 }
 
-/// The service worker starts after a delay and downloads the whole page for offline use, which would distort a benchmark.
-fn disable_service_worker(browser: &Browser) {
-    let source = "delete Navigator.prototype.serviceWorker;";
-    browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
-}
-
 /// Prints how many HTTP requests a first visit makes until the run plays and the network is idle, the HTML included.
 fn count_requests(name: &str, query_and_fragment: &str) {
     let site = sites::strict();
@@ -231,13 +229,6 @@ fn requests_cap_comparison() {
     if is_enabled() {
         count_requests("requests_cap_comparison", "?lang=en&stops=0#/vs/cap");
     }
-}
-
-/// Opens a build of the page, paused and without narration stops, and waits for its background downloads.
-fn open_paused<'browser>(browser: &'browser Browser, address: &str, fragment: &str) -> Page<'browser> {
-    let page = Page::open(browser, &format!("{address}?lang=en&stops=0&autoplay=0{fragment}"));
-    browser.execute_async(NETWORK_IDLE, &[]);
-    page
 }
 
 /// Starts or pauses playback. The button has this class in every released build.
@@ -346,16 +337,6 @@ fn raft_frames() {
     }
 }
 
-/// Three clients that hardly pause, and a few faults a second.
-const LONG_RUN: &str = "protocol raft
-set nodes=5 clients=3 seed=1 latency=1ms..2ms
-workload c1 read=1 write=1 think=1ms
-workload c2 read=1 write=1 think=1ms
-workload c3 read=1 write=1 think=1ms
-inject-faults faults=10000
-run 1s
-";
-
 /// Plays a busy run at the highest speed up to the limit of two million events. The targets are at least 45 frames a
 /// second and at most 400 MB.
 #[test]
@@ -456,6 +437,24 @@ fn essays() {
 fn setting_ms() {
     if is_enabled() {
         settings::change();
+    }
+}
+
+/// The time from an action to its generated caption. The target is 100 ms.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn caption_ms() {
+    if is_enabled() {
+        narration::first_action();
+    }
+}
+
+/// The frame rate with generated steps, also after 100,000 events. The target is 50 frames a second.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn narrated_fps() {
+    if is_enabled() {
+        narration::playback();
     }
 }
 

@@ -1,0 +1,63 @@
+//! The benchmarks of generated steps.
+
+use crate::print;
+use crate::responses::{for_each_protocol, open_introduction, seek_late};
+use crate::setup::{LONG_RUN, disable_service_worker, open_paused};
+use consistory_browser_tests::{Browser, Engine, Frames, sites};
+use std::time::Duration;
+
+/// The number of events after which the frame rate is measured again.
+const LATE_EVENTS: u64 = 100_000;
+
+/// Crashes a running node. Returns the milliseconds until the generated caption has been painted.
+const TIME_CRASH: &str = "const [done] = arguments;
+    const buttons = [...document.querySelectorAll('.card-actions button')];
+    const crash = buttons.find((button) => button.textContent === 'Crash');
+    const caption = () => document.querySelector('.step-text').textContent;
+    const before = caption();
+    const start = performance.now();
+    crash.click();
+    const isShown = () => caption() !== before && caption().startsWith('Step ');
+    const check = () => (isShown() ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(check));
+    requestAnimationFrame(check);";
+
+fn time_crash(browser: &Browser) -> f64 {
+    browser.call_on(".card-up", "focus()");
+    browser.settle();
+    browser.execute_async(TIME_CRASH, &[]).as_f64().expect("a time in milliseconds")
+}
+
+/// Crashes a node late in every protocol's introduction, as the first action in the page.
+pub(crate) fn first_action() {
+    for_each_protocol("caption_ms", |browser| {
+        open_introduction(browser);
+        seek_late(browser);
+        time_crash(browser)
+    });
+}
+
+/// Crashes a node of a busy run and plays on with generated steps: near its start, and after [`LATE_EVENTS`].
+pub(crate) fn playback() {
+    let site = sites::strict();
+    let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(10));
+    disable_service_worker(&browser);
+    let page = open_paused(&browser, &site.address(), "");
+    page.open_scenario(LONG_RUN);
+    for (name, events) in [("early", 1), ("late", LATE_EVENTS)] {
+        browser.select("Speed", "10×");
+        while page.position().steps < events {
+            page.play();
+            Frames::record(&browser, Duration::from_millis(500));
+            page.pause();
+        }
+        print(&format!("narrated_{name}_caption_ms"), time_crash(&browser), "ms");
+        for speed in ["1/100×", "1/10×"] {
+            browser.select("Speed", speed);
+            page.play();
+            let frames = Frames::record(&browser, Duration::from_secs(8));
+            let unit = format!("frames/s at {speed}, up to event {}", page.pause().steps);
+            print(&format!("narrated_{name}_fps"), frames.rate(), &unit);
+        }
+    }
+    page.assert_no_errors();
+}

@@ -1,0 +1,55 @@
+//! Measures how quickly the page responds to an input, for every protocol.
+
+use crate::laboratory::wait_for;
+use crate::print;
+use consistory_browser_tests::{Browser, Engine, Page, scenarios, sites};
+use std::time::Duration;
+
+/// A protocol that is slower is measured several times, because the browser's own compiler delays some frames.
+const REPEATED_ABOVE_MS: f64 = 80.0;
+const SAMPLES: usize = 5;
+
+/// Opens each protocol in a newly loaded page, and calls `time`, which returns milliseconds. Prints the median protocol's time
+/// and the five slowest.
+pub(crate) fn for_each_protocol(name: &str, time: impl Fn(&Browser) -> f64) {
+    let site = sites::cacheable();
+    let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(20));
+    let mut protocols: Vec<String> =
+        scenarios().iter().filter_map(|(id, _)| Some(id.split_once('/')?.0.to_owned())).collect();
+    protocols.dedup();
+    let mut loads = 0;
+    let mut measure = |protocol: &str| {
+        // Another query makes the browser load the page again.
+        loads += 1;
+        let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&{loads}#/p/{protocol}", site.address()));
+        wait_for(&browser, ".setting");
+        let milliseconds = time(&browser);
+        page.assert_no_errors();
+        milliseconds
+    };
+    let mut times: Vec<(f64, &str)> = Vec::new();
+    for protocol in &protocols {
+        let mut samples = vec![measure(protocol)];
+        if samples[0] > REPEATED_ABOVE_MS {
+            samples.extend((1..SAMPLES).map(|_| measure(protocol)));
+        }
+        samples.sort_by(f64::total_cmp);
+        times.push((samples[samples.len() / 2], protocol));
+    }
+    times.sort_by(|one, other| other.0.total_cmp(&one.0));
+    print(&format!("{name}_median"), times[times.len() / 2].0, "ms");
+    for (time, protocol) in &times[..5] {
+        print(&format!("{name}_slowest"), *time, &format!("ms ({protocol})"));
+    }
+}
+
+/// Switches to the introduction of the open protocol.
+pub(crate) fn open_introduction(browser: &Browser) {
+    browser.call_on("#scenario-menu button", "click()");
+}
+
+/// Moves the cursor to four fifths of the run.
+pub(crate) fn seek_late(browser: &Browser) {
+    browser.settle();
+    browser.drag_along("slider", "Simulation time", [0.5, 0.8]);
+}

@@ -1,0 +1,28 @@
+//! How the benchmarks prepare the page and its run.
+
+use crate::scripts::NETWORK_IDLE;
+use consistory_browser_tests::{Browser, Page};
+use serde_json::json;
+
+/// Three clients that hardly pause, and a few faults a second.
+pub(crate) const LONG_RUN: &str = "protocol raft
+set nodes=5 clients=3 seed=1 latency=1ms..2ms
+workload c1 read=1 write=1 think=1ms
+workload c2 read=1 write=1 think=1ms
+workload c3 read=1 write=1 think=1ms
+inject-faults faults=10000
+run 1s
+";
+
+/// The service worker starts after a delay and downloads the whole page for offline use, which would distort a benchmark.
+pub(crate) fn disable_service_worker(browser: &Browser) {
+    let source = "delete Navigator.prototype.serviceWorker;";
+    browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
+}
+
+/// Opens a build of the page, paused and without narration stops, and waits for its background downloads.
+pub(crate) fn open_paused<'browser>(browser: &'browser Browser, address: &str, fragment: &str) -> Page<'browser> {
+    let page = Page::open(browser, &format!("{address}?lang=en&stops=0&autoplay=0{fragment}"));
+    browser.execute_async(NETWORK_IDLE, &[]);
+    page
+}

@@ -114,7 +114,7 @@ paxos-commit.proposes: { en: "%{node} has promises from a majority for ballot %{
 paxos-commit.accepts: { en: "%{node} accepts %{leader}'s proposals in ballot %{round}.%{leader} for every instance of %{txn}", zh: "%{node} 在 %{txn} 的每个实例中接受 %{leader} 编号为 %{round}.%{leader} 的提案" }
 paxos-commit.refuses: { en: "%{node} rejects %{from}'s proposal for %{txn}: it has promised ballot %{round}.%{leader}", zh: "%{node} 拒绝 %{from} 对 %{txn} 的提案：它已承诺提案编号 %{round}.%{leader}" }
 paxos-commit.is_refused: { en: "%{node} is rejected by %{from}, which has promised the higher ballot %{round}.%{leader} for %{txn}", zh: "%{node} 被 %{from} 拒绝：后者已为 %{txn} 承诺更大的提案编号 %{round}.%{leader}" }
-paxos-commit.ballot_fails: { en: "Ballot %{round}.%{node} of %{txn} times out; acceptors that responded: %{answered}", zh: "%{txn} 中编号为 %{round}.%{node} 的提案超时；已响应的接受者：%{answered} 个" }
+paxos-commit.ballot_fails: { en: "Ballot %{round}.%{node} of %{txn} times out; acceptors that responded without refusing: %{answered}", zh: "%{txn} 中编号为 %{round}.%{node} 的提案超时；已响应且未拒绝的接受者：%{answered} 个" }
 
 # Notes: the decision
 paxos-commit.decides.commit: { en: "%{node} learns in ballot %{round} that every instance of %{txn} has chosen prepared: commit", zh: "%{node} 获知 %{txn} 的每个实例都已选定“已准备”（提案编号 %{round}）：提交" }

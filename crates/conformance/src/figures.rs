@@ -18,7 +18,8 @@ use std::collections::BTreeMap;
 /// - `phone` and `small-phone`
 /// - `tablet`: a window of 1024 × 768 with a side panel open
 ///
-/// In each, the view also contains the diagram's note, as it does beside a lesson.
+/// These views include the note, which is the explanatory sentence that accompanies a diagram. The page draws the note
+/// inside the view when it shows a lesson.
 pub const VIEWS: [(&str, Viewport); 5] = [
     ("page", Viewport::new(1440.0, 646.0).without_buttons()),
     ("embed", Viewport::new(760.0, 430.0)),
@@ -43,8 +44,8 @@ pub(crate) const PHONE_SCREEN: (&str, Viewport) = ("390x844", page(390.0, 540.0)
 pub(crate) const DESKTOP_SCREEN: (&str, Viewport) = ("1440x900", DESKTOP_VIEWPORT);
 pub(crate) const DESKTOP_VIEWPORT: Viewport = page(1440.0, 646.0);
 
-/// Returns those of `views` that are to be checked in `language`. A quick test run checks only a sample of the
-/// combinations of view and language. `turn` is a counter that shifts the sample, so that successive calls cover all.
+/// Returns the views to check in `language`. A quick test run checks only a sample of the combinations of view and
+/// language. `turn` is a counter that shifts the sample, so that successive calls cover every combination.
 pub(crate) fn sampled_views<T: Copy>(turn: usize, language: Language, views: &[T]) -> Vec<T> {
     let combinations = views.iter().flat_map(|view| LANGUAGES.map(|language| (*view, language)));
     let sampled = sampling::in_turn(turn, combinations).into_iter();

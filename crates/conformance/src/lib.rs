@@ -6,10 +6,10 @@
 //! ```
 //!
 //! `UPDATE_EXPECT=1 cargo test transcripts` writes each scenario's transcript into its file. After that, `cargo test`
-//! checks the following, as it does for the built-in protocols.
+//! checks the requirements in the table below, as it does for the built-in protocols.
 //!
-//! A mutant disables one rule of the protocol. The oracle judges a run by its results alone. A tape is the record of a
-//! run's random draws.
+//! The table uses three terms. A mutant disables one rule of the protocol. The oracle judges a run by its results
+//! alone. A tape is the record of a run's random draws.
 //!
 //! | subject | requirement |
 //! |---|---|
@@ -18,7 +18,7 @@
 //! | settings | Each parameter, and each fault of a clock or disk, changes some run, unless `Spec::setting_notes` says otherwise. |
 //! | extremes | Nothing panics outside the failure model, or at the limits of the parameters. |
 //! | replays | A run's seed, tape, scenario text and link each reproduce it. |
-//! | scenarios | Each meets its expectations and matches its transcript. Without a statement marked `# repair`, an expectation fails. |
+//! | scenarios | Each meets its expectations and matches its transcript. Each statement marked `# repair` is needed: removing it makes an expectation fail. |
 //! | diagrams | Nothing overlaps or is cut off, from a phone to a desktop, in both languages. Each message has an arrow and a short label. |
 //! | texts | The translations are complete, and the legend is unambiguous. |
 //!
@@ -81,6 +81,7 @@ macro_rules! generic_tests {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! tests_of_suites {
+    // The ordinary checks and the strict ones.
     (strict $suites:expr) => {
         $crate::tests_of_suites!($suites);
         $crate::tests_of_suites! { $suites;
@@ -89,6 +90,7 @@ macro_rules! tests_of_suites {
             steps::the_wording_of_a_step_does_not_change_its_diagram
         }
     };
+    // The ordinary checks.
     ($suites:expr) => {
         $crate::tests_of_suites! { $suites;
             diagrams::diagrams_are_legible_throughout_every_scenario
@@ -111,6 +113,7 @@ macro_rules! tests_of_suites {
             violations::violations_under_random_faults_have_their_own_sentence
         }
     };
+    // The two rules above use this one to define a test for each listed check.
     ($suites:expr; $($module:ident::$check:ident)+) => {
         $(
             #[test]

@@ -23,7 +23,7 @@ pub(crate) struct RandomPlay {
 }
 
 impl RandomPlay {
-    /// Starts a play of a protocol for each seed from 1 to `seeds`, and returns each with its seed. A quick test run
+    /// Returns a `RandomPlay` of a protocol for each seed from 1 to `seeds`, paired with its seed. A quick test run
     /// uses fewer seeds, and `CONSISTORY_PLAY_SEEDS` overrides the number.
     pub(crate) fn series(protocol: &'static str, seeds: u64) -> impl Iterator<Item = (u64, Self)> {
         let seeds = std::env::var("CONSISTORY_PLAY_SEEDS")
@@ -69,7 +69,9 @@ impl RandomPlay {
         for _ in 0..EVENTS_MAX {
             let Some(next) = self.session.next_event() else { return };
             if !self.session.scene().flights.is_empty() {
-                return self.advance(self.session.now().midpoint(next));
+                // Stop halfway to the next event, before the message can arrive.
+                self.advance(self.session.now().midpoint(next));
+                return;
             }
             self.advance(next);
         }
@@ -94,15 +96,18 @@ impl RandomPlay {
         self.requests += 1;
         let setup = self.session.setup();
         let spec = setup.spec;
+        // `orders` has an example of each scenario statement that the protocol defines.
         let protocol_statements =
             spec.orders.iter().map(|(form, _)| *form).chain(spec.random_commands().iter().copied());
         // The candidates, each with one statement per line.
         let mut forms: Vec<String> = protocol_statements.map(str::to_owned).collect();
+        // If the protocol has no scripts, use the session's example of each client operation.
         let scripts = if spec.random_scripts().is_empty() { self.session.forms() } else { spec.random_scripts() };
         for client in 1..=setup.clients {
             for script in scripts {
                 // In a script, `#` stands for a unique value, and `; ` separates the operations.
                 let script = script.replace('#', &self.requests.to_string());
+                // For example, `write x 1; read x` becomes the lines `client c1 write x 1` and `client c1 read x`.
                 let script = format!("client c{client} {}", script.replace("; ", &format!("\nclient c{client} ")));
                 // Each script is offered on the key y as well as on x.
                 forms.push(script.replace(" x", " y"));

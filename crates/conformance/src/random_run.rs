@@ -38,7 +38,7 @@ impl<'a> RandomRun<'a> {
 
     /// Returns whether anything ever differs from another run.
     pub(crate) fn differs(&mut self, other: RandomRun<'_>) -> bool {
-        self.differs_by(other, Observation::ne)
+        self.differs_by(other, |one, other| one != other)
     }
 
     /// Advances both runs in lockstep. Returns `true` once their observations differ, or `false` once either run is
@@ -59,7 +59,8 @@ impl<'a> RandomRun<'a> {
     /// Returns the observation after the action with this index, or `None` if the run ends before it.
     fn observation_after(&mut self, action: usize) -> Option<&Observation> {
         while self.observations.len() <= action && !self.is_over {
-            self.is_over = !self.advance();
+            let goes_on = self.advance();
+            self.is_over = !goes_on;
             self.observations.push(self.observe());
         }
         self.observations.get(action)
@@ -96,6 +97,7 @@ impl<'a> RandomRun<'a> {
     /// Makes every client send one of the protocol's random scripts. If it has none, one client sends a random
     /// operation.
     fn invoke(&mut self) {
+        // This client is used only if the protocol has no scripts.
         let client = self.draw_process(self.setup.nodes, self.setup.clients);
         let scripts = self.setup.spec.random_scripts();
         if !scripts.is_empty() {
@@ -130,7 +132,8 @@ impl<'a> RandomRun<'a> {
             self.execute(extra);
         }
         let spec = self.setup.spec;
-        // A `set` statement would change the configuration under test.
+        // `orders` has an example of each scenario statement that the protocol defines. The `set` statements are left
+        // out, because they would change the configuration under test.
         let protocol_statements: Vec<&str> = spec
             .orders
             .iter()

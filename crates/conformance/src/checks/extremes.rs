@@ -13,6 +13,8 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 const EVENTS_PER_RUN_MIN: u64 = 20;
 /// The number of random statements in each run.
 const STATEMENTS_PER_RUN: usize = 40;
+/// A run halts after this many events.
+const EVENTS_MAX: u32 = 5_000;
 
 /// The statements that are drawn besides the ordinary faults and the protocol's own. `?` stands for a node.
 const MORE_STATEMENTS: &[&str] = &[
@@ -56,14 +58,16 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
     setup.seed = seed;
     let ordinary_nodes = [1, 2, 3, 6][draw(4)];
     setup.nodes = (spec.control_nodes() + ordinary_nodes).min(spec.nodes_max);
-    setup.limits.steps = 5_000;
+    setup.limits.steps = EVENTS_MAX;
     if !spec.mutants.is_empty() {
-        // Half of the runs have a mutant, which disables one rule of the protocol. `setup.mutants` is a bit mask.
+        // A mutant disables one rule of the protocol, and `setup.mutants` has one bit per mutant. The number is drawn
+        // from twice the range, so that half of the runs have no mutant.
         let number = draw(2 * spec.mutants.len());
         setup.mutants = if number < spec.mutants.len() { 1 << number } else { 0 };
     }
     for parameter in spec.parameters() {
         let extreme = match parameter.kind {
+            // Numbers are capped at 1,000, even if their range goes higher.
             ParameterKind::Number(min, max) => Setting::Number([min, max.min(1_000)][draw(2)]),
             ParameterKind::Duration(min, max) => Setting::Duration([min, max][draw(2)]),
             ParameterKind::Ratio(max) => Setting::Ratio([0, 1, max][draw(3)]),
@@ -85,6 +89,7 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
         let node = ProcessId(draw(setup.nodes.into()).try_into().expect("they are few"));
         execute(&setup, &mut world, statements[draw(statements.len())], node);
         let inspector = spec.inspector();
+        let first_property = 0;
         // The results do not matter, only that computing them does not panic.
         let _ = (
             scene_builder::scene(spec, &world),
@@ -92,7 +97,7 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
             inspector.curve(&world, world.time()),
             inspector.why(&world, Subject::Node(node)),
             inspector.node_fields(&world, node),
-            spec.eventually(&world, 0),
+            spec.eventually(&world, first_property),
         );
         let wait = [0, 10, 200][draw(3)] * MS;
         world.run_to(Moment::after(world.time() + wait), &mut journal);

@@ -8,7 +8,7 @@ use consistory_session::words::Language;
 use consistory_session::{LiveRun, Session};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most characters in a label. The limit just admits the longest name of a Kafka error.
+/// The maximum number of characters in a label. It is chosen so that the longest name of a Kafka error fits.
 const LENGTH_MAX: usize = 28;
 
 /// The messages seen in the runs of a protocol, by the English name of their kind.

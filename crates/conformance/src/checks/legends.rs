@@ -12,6 +12,7 @@ pub fn message_styles_are_unique(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
     for (position, entry) in entries.iter().enumerate() {
         if let Some(other) = entries[..position].iter().find(|other| style(other) == style(entry)) {
+            // `says.key` is the translation key of an entry's description.
             defects.push(format!(
                 "the messages of `{}` and `{}` look the same; give one another letter or shape",
                 other.says.key, entry.says.key

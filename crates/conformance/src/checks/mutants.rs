@@ -13,7 +13,7 @@ use consistory_sampling as sampling;
 use consistory_scene::Expectation;
 use consistory_session::Session;
 
-/// The number of seeds within which an oracle must reject a run of some mutant.
+/// The number of seeds to try with each mutant. The oracle must reject at least one of these runs.
 const ORACLE_SEEDS: u64 = 1_000;
 
 /// Requires a mutant for each safety property, because the property's check is untested without one.
@@ -51,18 +51,19 @@ pub fn the_oracle_rejects_a_mutant_without_the_monitor(suite: &Suite) -> Vec<Str
             }
         }
     }
+    // No mutant changes a result that the oracle checks, so the oracle is too weak.
     vec![format!(
         "the oracle rejects no mutant in {ORACLE_SEEDS} runs; make `Spec::oracle` check a result that one changes"
     )]
 }
 
-/// Searches for a violation of the property that the mutant with this number names.
+/// Searches for a run in which a mutant breaks the property that it names. `number` is the mutant's index in the spec.
 fn search(spec: &'static AnySpec, number: usize) -> Result<Counterexample, String> {
     let id = spec.mutants[number].breaks;
-    let Some((property, _)) = (0_u8..).zip(spec.properties).find(|(_, property)| property.id == id) else {
+    let Some((property_index, _)) = (0_u8..).zip(spec.properties).find(|(_, property)| property.id == id) else {
         return Err(format!("is said to break `{id}`; name one of `Spec::PROPERTIES` instead"));
     };
-    let target = SearchTarget { mutants: 1 << number, property: Some(property), disks: DiskFaults::Kept };
+    let target = SearchTarget { mutants: 1 << number, property: Some(property_index), disks: DiskFaults::Kept };
     let result = find_counterexample(spec, target, |runs| runs < IncrementalSearch::RUNS_MAX);
     let Some(counterexample) = result.catch else {
         return Err(format!(
@@ -71,7 +72,7 @@ fn search(spec: &'static AnySpec, number: usize) -> Result<Counterexample, Strin
             IncrementalSearch::RUNS_MAX
         ));
     };
-    assert_eq!(counterexample.property, property);
+    assert_eq!(counterexample.property, property_index);
     assert!(counterexample.run.edits.len() <= counterexample.edits_before, "shrinking added edits");
     Ok(counterexample)
 }

@@ -26,6 +26,7 @@ const ACTIONS: usize = 6;
 /// Checks the steps of runs with random actions. Each kind of defect is reported once, with the first step that has it.
 pub fn generated_steps_agree_with_random_play(suite: &Suite) -> Vec<String> {
     let mut defects = BTreeMap::new();
+    // A protocol may give its narration a goal. The goal must be one of the protocol's liveness properties.
     if let Some(goal) = suite.spec.inspector().step_goal()
         && goal_property(suite.spec).is_none()
     {
@@ -69,9 +70,9 @@ pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &
     let run = &open_run(Source::Text(text), &Overrides::default()).expect("a counterexample opens").session;
     let steps = steps_until(run, run.timeline().tip().time());
     let names_rule = steps.iter().any(|step| step.reason == Some(Reason::RuleSkipped(mutant.id)));
-    // The disabled rule is the cause only if enabling it changes the violations. One of PBFT's mutants, for example,
-    // only admits more faults, so its run has the same violations with the rule. The setting `mutant=-ID` enables the
-    // rule.
+    // The narration must name the disabled rule if that rule causes the violation, and must not name it otherwise.
+    // To find out, replay the scenario with the rule enabled (the setting `mutant=-ID`). If the same violations still
+    // occur, the rule is not their cause. This happens with one mutant of PBFT, which merely allows more faults.
     let with_rule =
         Overrides { settings: vec![("mutant".to_owned(), format!("-{}", mutant.id))], ..Overrides::default() };
     let violation_steps =
@@ -114,6 +115,7 @@ fn check(run: &LiveRun, step: &Step) -> Result<(), &'static str> {
 fn is_translatable(text: &Text) -> bool {
     LANGUAGES.iter().all(|language| {
         let Some(template) = template(*language, text.key) else { return false };
+        // A placeholder has the form `%{name}`.
         let mut placeholders = template.split("%{").skip(1).map(|rest| rest.split('}').next().unwrap_or_default());
         placeholders.all(|name| match text.arg(name) {
             Some(Arg::Text(inner)) => is_translatable(inner),
@@ -124,8 +126,8 @@ fn is_translatable(text: &Text) -> bool {
     })
 }
 
-/// Counts the notes that a process has recorded from event `first` through event `last`, and whose id `is_wanted`
-/// accepts.
+/// Counts the notes that a process has recorded from event `first` through event `last`. `is_wanted` selects the notes
+/// by their ids.
 fn count_notes(
     run: &LiveRun,
     process: ProcessId,
@@ -213,7 +215,7 @@ fn reason_holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -
     let voters = || inspector.needed_quorum(world).into_iter().flat_map(|quorum| quorum.members.nodes());
     let has_quorum =
         |id, size: &u16| voters().filter(|voter| is_connected(world, id, *voter)).count() >= usize::from(*size);
-    // Whether a message has been delivered or lost (as `kind` says) between two processes, up to this step.
+    // Whether the run up to this step has an event of this kind (a delivery or a loss) for a message `from` → `to`.
     let has_message = |kind, from, to| {
         let mut records = (0..=step.after.0).rev().filter_map(|event| run.timeline().record(StepId(event)));
         records.any(|record| record.kind == kind && record.peer == from && record.actor == to)
@@ -228,7 +230,7 @@ fn reason_holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -
             members.iter().any(|id| has_quorum(*id, size))
                 && members.iter().all(|id| has_status(world, *id, ProcessStatus::Up))
         }
-        // The step must name obstacles exactly if the suspected node is unreachable.
+        // The step must blame a fault if the suspected node is unreachable, and must blame none if it is reachable.
         Reason::Suspect(id, obstacles) => {
             let blames_nothing = blamed(obstacles).next().is_none();
             let is_reachable = obstacle(world, process, *id).is_none();
@@ -261,8 +263,10 @@ fn reason_holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -
         Reason::Held(from, to) => world
             .flights()
             .any(|flight| flight.from == *from && flight.to == *to && matches!(flight.fate, Fate::Held { .. })),
+        // The node `id` has received a request from the step's process.
         Reason::Forgotten(id) => has_message(StepKind::Deliver, process, *id) && has_crashed(*id),
         Reason::Unanswered(id) => has_message(StepKind::Deliver, process, *id),
+        // The step's process has received a response from the node `id`.
         Reason::Declined(id) => has_message(StepKind::Deliver, *id, process),
         Reason::Down(id) => has_status(world, *id, ProcessStatus::Crashed),
         Reason::Paused(id) => has_status(world, *id, ProcessStatus::Paused),
@@ -278,7 +282,8 @@ fn blamed(obstacles: &Obstacles) -> impl Iterator<Item = ProcessId> {
     [&obstacles.crashed, &obstacles.absent, &obstacles.paused, &obstacles.cut_off].into_iter().flatten().copied()
 }
 
-/// Returns whether each blamed node can be reached once the faults that the step names for it have been repaired.
+/// Returns whether `obstacles` is complete. To check this, repair the listed faults of each blamed node in a copy of
+/// the world. The node must then be reachable.
 fn are_the_only_faults(world: &AnyWorld, obstacles: &Obstacles) -> bool {
     blamed(obstacles).all(|id| {
         let repairs = [

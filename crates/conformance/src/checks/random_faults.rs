@@ -1,7 +1,7 @@
 //! Soak tests: many runs with random faults and without a mutant, in which every property must hold.
 //!
 //! A `Sometimes` property is a situation that some run must reach. An edit is an injected fault, repair or request. A
-//! property is excused when the run has left the conditions under which the property is promised.
+//! protocol promises a property only under certain conditions. Outside these conditions, the property is "excused".
 
 use crate::scenarios::open_listed;
 use crate::suite::Suite;
@@ -22,7 +22,8 @@ const OPERATIONS_PER_RUN_MIN: u64 = 2;
 /// The runs must average more edits than this, or else they test too little.
 const EDITS_PER_RUN_MIN: u64 = 20;
 
-/// Checks that no property is violated, that each is evaluated often or reached, and that the runs do enough work.
+/// Checks that no property is violated, and that the runs test enough. The runs must evaluate the properties often,
+/// reach every `Sometimes` property, and contain enough operations and edits.
 pub fn properties_hold_and_are_reached_under_random_faults(suite: &Suite) -> Vec<String> {
     let spec = suite.spec;
     let seeds = sampling::count(SEEDS);
@@ -33,14 +34,14 @@ pub fn properties_hold_and_are_reached_under_random_faults(suite: &Suite) -> Vec
     let mut reached = 0;
     for seed in 1..=seeds {
         let no_mutants = 0;
-        let (report, evaluated) = match soak_with_coverage(spec, seed, no_mutants) {
+        let (report, run_coverage) = match soak_with_coverage(spec, seed, no_mutants) {
             Ok(passed) => passed,
             Err(error) => {
                 let advice = "Fix the protocol, or narrow `Spec::FAILURE_MODEL`. This scenario reproduces the run:";
                 return vec![format!("{error}. {advice}\n{}", error.run.text())];
             }
         };
-        coverage.merge(&evaluated);
+        coverage.merge(&run_coverage);
         operations += report.counters.operations_ok;
         edits += report.edits as u64;
         if seed <= SEEDS_TO_REACH {

@@ -48,10 +48,13 @@ pub fn diagrams_are_readable_at_every_step(suite: &Suite) -> Vec<String> {
     defects
 }
 
-/// Checks the step at the cursor on every screen. `turn` selects the sample of screens and languages.
+/// Checks the step at the cursor on every screen.
+///
+/// A quick test run checks only a sample of the screens and languages. `turn` is a counter that varies this sample.
 fn step_defects(suite: &Suite, step_name: &str, session: &dyn Session, caption: &Text, turn: usize) -> Vec<String> {
     let snapshot = Snapshot::of(session, None);
     let mut defects = Vec::new();
+    // The last screen is the largest.
     let [.., (largest_screen, largest_viewport)] = SCREENS;
     for language in LANGUAGES {
         let screens = sampled_views(turn, language, &SCREENS);
@@ -149,8 +152,9 @@ fn problems(
 fn is_too_short(track: &Track, layout: &Layout) -> bool {
     let flight = &track.message.flight;
     let is_inside_card = |id, point| layout.rect(id).is_some_and(|card| card.expanded(-CARD_INSET).contains(point));
-    let is_between_rows =
-        is_inside_card(flight.from, track.route.at(0.0)) && is_inside_card(flight.to, track.route.at(1.0));
+    let start = track.route.at(0.0);
+    let end = track.route.at(1.0);
+    let is_between_rows = is_inside_card(flight.from, start) && is_inside_card(flight.to, end);
     let length_min = if is_between_rows { ROW_ROUTE_MIN } else { ROUTE_LENGTH_MIN };
     flight.from != flight.to && track.route.extent() < length_min - LENGTH_TOLERANCE
 }
@@ -171,6 +175,7 @@ pub(super) fn collisions(
     // The boxes of the cards, of the texts, and of the labels so far.
     let mut occupied: Vec<Rect> =
         layout.boxes().map(|(_, card)| *card).chain(drawing.covered.iter().copied()).collect();
+    // The gap between two boxes is negative if they overlap.
     let covers = |occupied: &[Rect], rect: Rect| occupied.iter().any(|area| area.gap(rect) < 0.0);
     for label in &layer.labels {
         report("a label covers a text or a card", covers(&occupied, label.rect).then(|| label.text.clone()));

@@ -10,6 +10,7 @@ use consistory_protocol_api::AnySpec;
 use consistory_sampling as sampling;
 use consistory_session::{Session, ViewState, codec, open, scenario};
 
+/// The number of runs to replay.
 const SEEDS: u64 = 60;
 
 const ADVICE: &str = "Take time and randomness only from `Cx`, iterate over no `HashMap` or `HashSet`, and parse each \
@@ -33,10 +34,11 @@ fn never_stop(_: &AnyWorld) -> bool {
 
 /// Returns a run with random faults, a mutant and lost disks, to cover everything that a run can contain.
 fn faulty_run(spec: &'static AnySpec, seed: u64) -> Run {
-    // The seeds cycle through no mutant (0) and each of the protocol's mutants.
-    let mutant = u32::try_from(seed % (spec.mutants.len() as u64 + 1)).expect("few mutants");
-    let mutants = if mutant == 0 { 0 } else { 1 << (mutant - 1) };
-    let mut injector = FaultInjector::new(spec, seed, mutants, DiskFaults::SometimesLost);
+    // A mutant disables one rule of the protocol. The seeds cycle through the choices: 0 means no mutant, and n means
+    // the nth mutant.
+    let choice = u32::try_from(seed % (spec.mutants.len() as u64 + 1)).expect("few mutants");
+    let mutant_mask = if choice == 0 { 0 } else { 1 << (choice - 1) };
+    let mut injector = FaultInjector::new(spec, seed, mutant_mask, DiskFaults::SometimesLost);
     injector.inject(&never_stop);
     injector.heal();
     injector.run_until(300 * MS, never_stop);
@@ -63,8 +65,8 @@ fn check_run(run: &Run, seed: u64) -> Result<(), String> {
 
 /// Checks that the run's seed reproduces `digest`, and that the tape recorded from that seed does too.
 fn check_tape(run: &Run, seed: u64, digest: u64) -> Result<(), String> {
-    let (recorded, executed) = run.execute_with(Chooser::recording(seed), never_stop);
-    if recorded.digest() != digest || executed.edits.len() != run.edits.len() {
+    let (recorded, repeated_run) = run.execute_with(Chooser::recording(seed), never_stop);
+    if recorded.digest() != digest || repeated_run.edits.len() != run.edits.len() {
         return Err("the same seed gives another run".to_owned());
     }
     let tape = recorded.into_chooser().into_tape().expect("it was recording");

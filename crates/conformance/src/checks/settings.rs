@@ -1,5 +1,7 @@
-//! Checks that each parameter and each fault of a clock or a disk changes some run. If one of the protocol's notes
-//! (`Spec::setting_notes`) says that a setting has no effect, it must change no run instead.
+//! Checks that each parameter and each fault of a clock or a disk changes some run.
+//!
+//! A protocol can declare exceptions with notes (`Spec::setting_notes`). A note may say that a setting is ignored, and
+//! then the setting must not change any run. A note may also say that a parameter's value is limited to another value.
 
 use crate::random_run::RandomRun;
 use crate::suite::Suite;
@@ -129,6 +131,7 @@ fn samples(parameter: &AnyParameter, default: &Setting) -> Vec<Setting> {
         // A ratio is in parts per million.
         (ParameterKind::Ratio(max), _) => [0, max.min(1_000_000) / 2, max].map(Setting::Ratio).to_vec(),
         (ParameterKind::Choice(choices), _) => (0..).take(choices.len()).map(Setting::Number).collect(),
+        // The only remaining kind of parameter is a latency.
         _ => vec![Setting::Latency(Some(Latency::Constant(37 * MS)))],
     }
 }
@@ -166,7 +169,7 @@ fn notes(setup: &AnySetup) -> SettingNotes {
 }
 
 /// Compares the protocol's note about a parameter or statement with its runs, and describes the mismatch if there is
-/// one. `changes_run` says whether the setting changes the run with a seed.
+/// one. `changes_run(seed)` returns whether the setting makes a difference in the run of that seed.
 fn mismatch(setup: &AnySetup, subject: &str, changes_run: impl FnMut(u64) -> bool) -> Option<&'static str> {
     match notes(setup).get(subject) {
         Some(note) if note.is_ignored() => {

@@ -41,33 +41,36 @@ pub fn the_wording_of_a_step_does_not_change_its_diagram(suite: &Suite) -> Vec<S
 
 /// Returns the first defect of the step at the cursor.
 fn defect(session: &LiveRun, caption: &Text) -> Option<String> {
+    // Only the step's `focus` is needed here, so nothing has to be translated.
     let step = Step::of(caption, &|_| String::new());
     let Some(subjects) = step.focus() else {
         return Some("end its `say` with `focus` and what it is about, or with `focus all`".to_owned());
     };
     let snapshot = Snapshot::of(session, None);
-    let [(original, english), (_, chinese)] = LANGUAGES.map(|language| {
+    // Draw the step in each language. `english` and `chinese` are what the two figures show apart from their texts.
+    let [(english_figure, english), (_, chinese)] = LANGUAGES.map(|language| {
         with_wording(session, language, |wording| {
             let figure = snapshot.figure(DESKTOP_VIEWPORT, wording);
             let state = State::of(&snapshot, &figure, wording);
             (figure, state)
         })
     });
-    if let Some(unknown) = subjects.iter().find(|subject| !is_known(session, &original, subject)) {
+    if let Some(unknown) = subjects.iter().find(|subject| !is_known(session, &english_figure, subject)) {
         return Some(format!("`focus {unknown}` names no process, message or named element of the diagram"));
     }
     if english != chinese {
         return Some(format!("the languages differ: {english:?} and {chinese:?}"));
     }
+    // Draw the step again with `REWORDED` as its caption. The drawing must stay the same.
     with_wording(session, Language::English, |wording| {
-        let sentence = |translated: &Text| {
-            if translated == caption { REWORDED.to_owned() } else { (wording.sentence)(translated) }
+        let sentence = |text: &Text| {
+            if text == caption { REWORDED.to_owned() } else { (wording.sentence)(text) }
         };
         let reworded = Wording { sentence: &sentence, name: wording.name };
         let figure = snapshot.figure(DESKTOP_VIEWPORT, &reworded);
-        let is_same = figure.drawings().eq(original.drawings())
-            && snapshot.focus(&figure, &reworded) == snapshot.focus(&original, wording)
-            && snapshot.messages(&figure, &reworded).drawing == snapshot.messages(&original, wording).drawing;
+        let is_same = figure.drawings().eq(english_figure.drawings())
+            && snapshot.focus(&figure, &reworded) == snapshot.focus(&english_figure, wording)
+            && snapshot.messages(&figure, &reworded).drawing == snapshot.messages(&english_figure, wording).drawing;
         (!is_same).then(|| "another wording changes the diagram".to_owned())
     })
 }

@@ -56,9 +56,13 @@ pub fn a_repair_that_a_caption_credits_is_needed(suite: &Suite) -> Vec<String> {
                 defects.push(format!("{place}: no `say` follows; remove the comment `{REPAIR}`"));
                 continue;
             };
-            let expectations = lines[say + 1..].iter().take_while(|line| line.starts_with("expect ")).count();
-            let without_repair = [&lines[..repair], &lines[repair + 1..=say + expectations]].concat().join("\n");
-            if open_scenario(&without_repair).expect(&without_repair).unmet.is_empty() {
+            let expectation_count = lines[say + 1..].iter().take_while(|line| line.starts_with("expect ")).count();
+            let last_line = say + expectation_count;
+            let before_repair = &lines[..repair];
+            let after_repair = &lines[repair + 1..=last_line];
+            let without_repair = [before_repair, after_repair].concat().join("\n");
+            let unmet_expectations = open_scenario(&without_repair).expect(&without_repair).unmet;
+            if unmet_expectations.is_empty() {
                 defects.push(format!("{place}: the next step also holds without this repair; `expect` its outcome"));
             }
         }
@@ -85,12 +89,13 @@ fn compare(path: &Path, item: &GalleryItem, transcript: &str) -> Result<(), Stri
     Err(format!("the transcript has changed. {advice}\n{}", first_difference(&file.transcript, transcript)))
 }
 
-/// Describes the events of a run that `expect event` does not accept.
+/// Checks that a scenario could refer to each note of a run with the statement `expect event KEY`. Returns a defect
+/// for each key that the statement rejects.
 fn unknown_event_defects(run: &LiveRun) -> Vec<String> {
     let path = run.timeline().path();
     let keys: BTreeSet<_> = path.iter().flat_map(|segment| segment.journal.notes()).map(|note| note.key).collect();
-    let start = run.setup().record().expect("it has run before");
-    let unknown = keys.into_iter().filter(|key| scenario::expect(&start, &format!("event {key}")).is_err());
+    let new_recording = run.setup().record().expect("it has run before");
+    let unknown = keys.into_iter().filter(|key| scenario::expect(&new_recording, &format!("event {key}")).is_err());
     unknown.map(|key| format!("the event `{key}` is unknown to `expect event`; add it to words.yml")).collect()
 }
 
@@ -105,16 +110,17 @@ fn captioned_transcript(item: &GalleryItem, run: &mut LiveRun) -> String {
     let steps = if story.is_narrated { story.lines } else { Vec::new() };
     for step in &steps {
         run.seek_to_step(step.time).expect("a time of the run");
-        let shown_edits = run.timeline().world().edits();
+        let edits_before_step = run.timeline().world().edits();
         while let Some(line) = lines.peek() {
             let mut words = line.split_whitespace();
             let time = words.next().and_then(parse_duration).expect("a line starts with its time");
             let actor = words.next().expect("a line has an actor");
-            // An edit (a scripted fault or request) has `--` as its actor. It may have the same time as the step and
-            // still come after it, so count the edits that the step includes.
+            // An edit (a scripted fault or request) has `--` as its actor. An edit may have the same time as the step
+            // and still come after the step. So stop copying edits once all edits before the step have been copied.
             let is_edit = actor == "--";
-            let is_later_edit = is_edit && copied_edits == shown_edits;
-            if time > step.time || actor == "end" || is_later_edit {
+            let is_later_edit = is_edit && copied_edits == edits_before_step;
+            let is_end_of_run = actor == "end";
+            if time > step.time || is_end_of_run || is_later_edit {
                 break;
             }
             if is_edit {

@@ -15,9 +15,10 @@ use std::collections::BTreeSet;
 pub fn translations_are_complete(suite: &Suite) -> Vec<String> {
     let spec = suite.spec;
     let mut defects: Vec<String> = declared_keys(spec).into_iter().filter_map(untranslated).collect();
+    // Besides its description (`says`), each mutant has a text for the rule that it disables.
     defects.extend(spec.mutants.iter().filter_map(|mutant| untranslated(&format!("{}.rule", mutant.says))));
-    for words in spec.words {
-        for ((key, english), (_, chinese)) in words.en.entries().zip(words.zh.entries()) {
+    for table in spec.words {
+        for ((key, english), (_, chinese)) in table.en.entries().zip(table.zh.entries()) {
             if placeholders(english) != placeholders(chinese) {
                 defects.push(format!("give both texts of `{key}` in words.yml the same placeholders"));
             }
@@ -35,7 +36,8 @@ pub(super) fn untranslated(key: &str) -> Option<String> {
     LANGUAGES.into_iter().any(is_missing).then(|| format!("give `{key}` an `en` and a `zh` text in words.yml"))
 }
 
-/// Returns the translation keys that a protocol's spec refers to. Fields such as `says` and `beyond` hold keys.
+/// Returns the translation keys that a protocol's spec refers to. The field `says` is the key of a description.
+/// The field `beyond` is the key of a caveat, which says when a property fails by design.
 fn declared_keys(spec: &AnySpec) -> BTreeSet<&'static str> {
     let mut keys = BTreeSet::from([spec.title, spec.summary]);
     for parameter in spec.parameters() {

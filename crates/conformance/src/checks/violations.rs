@@ -28,7 +28,8 @@ const SEEDS: u64 = 30;
 /// a run is not minimal, and may violate another property before the one that the mutant names.
 pub fn violations_under_random_faults_have_their_own_sentence(suite: &Suite) -> Vec<String> {
     let spec = suite.spec;
-    // Reaching a resource limit is a violation without a property.
+    // Returns the id of the violated property. It is `None` if the run has only reached a resource limit, which the
+    // kernel also records as a violation.
     let property_of =
         |violation: &Violation| spec.properties.get(usize::from(violation.property)).map(|property| property.id);
     // For each property and mutant, the first seed whose violation has no alert.
@@ -40,7 +41,7 @@ pub fn violations_under_random_faults_have_their_own_sentence(suite: &Suite) -> 
             injector.inject(&|world: &AnyWorld| world.violations().iter().any(is_expected));
             let violations = injector.world().violations().to_vec();
             let run = injector.into_run();
-            // Check the first violation, and the first later one of the property that the mutant names.
+            // Check up to two violations: the run's first one, and the next one that breaks the mutant's own property.
             let later_expected = violations.iter().skip(1).find(|violation| is_expected(violation));
             for violation in [violations.first(), later_expected].into_iter().flatten() {
                 let Some(property) = property_of(violation) else { continue };
@@ -97,10 +98,12 @@ fn defects(suite: &Suite, name: &str, session: &LiveRun) -> Vec<String> {
         problems.insert("the sentence names no evidence; return an alert from `Render::violation`".to_owned());
     }
     let snapshot = Snapshot::of(session, None);
+    // A quick test run checks only a sample of the views. The number of the current event varies this sample.
+    let turn = session.step().0 as usize;
     for language in LANGUAGES {
         with_wording(session, language, |wording| {
             println!("{name}: {}", (wording.sentence)(sentence));
-            for (view, viewport) in sampled_views(session.step().0 as usize, language, &VIEWS) {
+            for (view, viewport) in sampled_views(turn, language, &VIEWS) {
                 let figure = snapshot.figure(viewport, wording);
                 problems.extend(figure.defects().iter().map(|defect| format!("{view}: {defect}; {ROOM_ADVICE}")));
                 if !marks_evidence(&figure) {
@@ -137,6 +140,7 @@ fn protocol_alert(run: &LiveRun) -> Option<Alert> {
     spec.violation(&run.timeline().world_after(violation.step)?, violation)
 }
 
+/// Returns whether a figure has a red border or a violation mark. The key of a mark starts with `violation/`.
 fn marks_evidence(figure: &Figure) -> bool {
     let is_red_border = |shape: &Shape| shape.is_border && matches!(shape.stroke, Some((Ink::Tone(Tone::Bad), _)));
     figure.items().any(|item| item.key.starts_with("violation/") || item.shapes.iter().any(is_red_border))
@@ -149,7 +153,7 @@ fn shows_two_facts(figure: &Figure) -> bool {
     count("conflict/") == 2 || count("violation/") >= 2
 }
 
-/// Returns the value that both facts of a conflict show, if they show the same one with "≠" between them.
+/// Detects a conflict that makes no sense, such as "7 ≠ 7". Returns the repeated value.
 fn repeated_value(figure: &Figure) -> Option<&str> {
     let item = |key: &str| figure.items().find(|item| item.key == key);
     // A fact has two lines: its title and its value.
@@ -160,8 +164,8 @@ fn repeated_value(figure: &Figure) -> Option<&str> {
     (claims_unequal && first == second).then_some(first.as_str())
 }
 
-/// Checks the suite's [implications](Suite::implications): a run that violates one of their safety properties must
-/// have reached one of the associated reachability properties.
+/// Checks the suite's [implications](Suite::implications). For example, a run that violates "election-safety" must
+/// also have reached "leader-elected".
 fn unmet_implications(suite: &Suite, session: &dyn Session) -> Vec<String> {
     let checks = session.checks();
     let findings = session.findings();

@@ -13,13 +13,14 @@ fn every_comparison_opens_and_replays() {
         let (_, text) = find(item.id).expect("it is listed");
         let comparison = Comparison::parse(text).unwrap_or_else(|error| panic!("{}: {error:?}", item.id));
         assert_eq!(comparison.print(), text, "{} is written as it is printed", item.id);
-        let protocols: Vec<&str> = comparison.contestants.iter().map(|side| side.protocol.as_str()).collect();
+        let protocols: Vec<&str> =
+            comparison.contestants.iter().map(|contestant| contestant.protocol.as_str()).collect();
         assert_eq!(protocols, item.protocols);
         for language in [Language::English, Language::Chinese] {
             assert!(template(language, item.title).is_some() && template(language, item.summary).is_some());
         }
         let address = format!("#/vs/{}", item.id);
-        // `open_gallery`, which opens only single scenarios, cannot open a comparison.
+        // A comparison needs the function `open`. The lighter `open_gallery` handles only single scenarios.
         assert!(needs_full_open(&address));
         let mut session = open(&address).unwrap_or_else(|error| panic!("{address}: {error:?}")).session;
         assert_eq!(session.link(ViewState::default(), codec()), address);
@@ -33,12 +34,12 @@ fn every_comparison_opens_and_replays() {
         let contest = session.as_contest().expect("a comparison");
         for entry in contest.entries() {
             let run = entry.session.borrow();
-            let RunSummary { operations: summary, own: protocol_metrics, .. } = RunSummary::from_session(&**run);
+            let RunSummary { operations, own: protocol_metrics, .. } = RunSummary::from_session(&**run);
             // A protocol without clients has no operations, so its own metrics measure its work.
             let work = if run.scene().clients.is_empty() {
                 protocol_metrics.iter().filter_map(|metric| metric.value).sum()
             } else {
-                summary.ok + summary.failed + summary.unknown + summary.pending
+                operations.ok + operations.failed + operations.unknown + operations.pending
             };
             assert!(work > 0, "{}: no work reaches {:?}", item.id, entry.name);
         }

@@ -27,7 +27,8 @@ fn the_path_grows_with_a_lookup_and_stays_when_it_ends() {
 
         // There is only one lookup, so the mean is its number of hops, in thousandths.
         let mean = session.figures().into_iter().find(|metric| metric.id() == "mean_hops_milli");
-        let hops = i64::try_from(mean.and_then(|metric| metric.value).expect("a hop count") / 1_000).expect("a few");
+        let thousandths = mean.and_then(|metric| metric.value).expect("a hop count");
+        let hops = i64::try_from(thousandths / 1_000).expect("a few");
         assert!(last.note.args.contains(&("hops", Arg::Number(hops))), "{last:?} has {hops} hops");
     }
 }

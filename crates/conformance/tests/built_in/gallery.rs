@@ -40,12 +40,15 @@ fn assert_needs_no_translations_of_another_protocol(item: &GalleryItem, session:
     let spec = spec_of(item.protocol).unwrap();
     session.apply(Command::Seek { to: session.timeline().until }).unwrap();
     let with_details = false;
-    // The translation keys are the quoted strings with a dot in the debug output of what the page shows.
+    // To find the translation keys, format everything that the page shows with `Debug`. Any quoted string that contains
+    // a dot may be a key.
     let shown = format!("{:?}", (session.scene(), session.feed(200, with_details), session.board()));
     let keys: BTreeSet<&str> = shown.split('"').filter(|text| text.contains('.')).collect();
+    // The page loads the tables that all protocols share, and the tables of this protocol.
     let tables = [words::WORDS].iter().chain(spec.words).chain(spec.inspector().words);
     for key in keys {
-        let is_loaded = tables.clone().any(|words| words.template("en", key).is_some());
+        let is_loaded = tables.clone().any(|table| table.template("en", key).is_some());
+        // This function searches the tables of all protocols.
         let is_translation_key = words::template("en", key).is_some();
         assert!(is_loaded || !is_translation_key, "{} shows {key}", item.id);
     }

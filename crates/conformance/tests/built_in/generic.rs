@@ -11,6 +11,9 @@ use std::path::{Path, PathBuf};
 /// Pairs of a safety property and some reachability properties. A run that violates the safety property must have
 /// reached at least one of the reachability properties. Otherwise the page's list of properties would contradict
 /// itself, as in "a committed entry was lost" beside "no entry is committed".
+///
+/// If a safety property is listed twice, both rows apply: a run that violates "atomicity" must have reached both
+/// "committed" and "aborted".
 const IMPLICATIONS: &[(&str, &[&str])] = &[
     ("election-safety", &["leader-elected"]),
     ("leader-completeness", &["entry-committed"]),

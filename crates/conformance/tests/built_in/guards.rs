@@ -1,6 +1,6 @@
-//! Checks the steps of the gallery's walkthroughs. Each step needs a guard: an `expect` or `await` at its instant,
-//! which fails if the run stops doing what the caption says. The step must also show the messages and values that its
-//! caption names.
+//! Checks the steps of the gallery's walkthroughs. Each step needs a guard: an `expect` or `await` statement at the
+//! same simulated time as the step. The guard fails if the run stops doing what the caption says. The step must also
+//! show the messages and values that its caption names.
 
 use consistory_scene::Text;
 use consistory_scene::figure::Viewport;
@@ -27,7 +27,7 @@ struct Step {
 }
 
 impl Step {
-    /// Returns whether a guard says that there is no message of a kind.
+    /// Returns whether one of the guards starts with `expect not message KIND`.
     fn denies(&self, kind: &str) -> bool {
         self.guards.iter().any(|guard| guard.split(' ').take(4).eq(["expect", "not", "message", kind]))
     }
@@ -51,11 +51,14 @@ fn steps_of(item: &GalleryItem) -> Vec<Step> {
     steps
 }
 
-/// Returns the lines at the instant of the `say` with this index. They start at the last line that lets time pass, or
-/// at the previous `say` if that is later, and end with the expectations that follow this `say`.
+/// Returns the lines that belong to the same instant as the `say` with this index.
+///
+/// To find the start, go back to the nearest line that lets time pass or that is another `say`. The lines end with the
+/// expectations that directly follow this `say`.
 fn instant_of<'l, 't>(lines: &'l [Line<'t>], say: usize) -> &'l [Line<'t>] {
     let is_start = |index: &usize| {
         let line = &lines[*index];
+        // `Run(1..)` is a `run` statement with a duration above zero.
         let lets_time_pass = line.at.is_some() || matches!(line.statement, Statement::Run(1..) | Statement::Await(..));
         let is_earlier_say = *index < say && matches!(line.statement, Statement::Say(_));
         lets_time_pass || is_earlier_say
@@ -66,8 +69,8 @@ fn instant_of<'l, 't>(lines: &'l [Line<'t>], say: usize) -> &'l [Line<'t>] {
     &lines[start..=say + following_expectations]
 }
 
-/// Returns whether a line is evidence for a caption. Expecting that a property holds is not, since it holds in most
-/// runs.
+/// Returns whether a line is a guard. `expect PROPERTY holds` does not count: a property holds in most runs, so this
+/// statement says nothing about the caption.
 fn is_guard(line: &Line<'_>) -> bool {
     match &line.statement {
         Statement::Expect(expected) => !matches!(expected, Expected::Holds(_)),

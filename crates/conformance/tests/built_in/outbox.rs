@@ -1,5 +1,5 @@
-//! Tests when the protocol `outbox` reports an event as lost (committed but never applied by the consumer) or as a
-//! phantom (published but never committed).
+//! Tests how the protocol `outbox` detects lost events and phantom events. A lost event is committed, but the consumer
+//! never applies it. A phantom event is published, but never committed.
 
 use consistory_session::Session;
 use consistory_session_testing::{check_scenario, open_address};
@@ -85,6 +85,7 @@ fn two_transactions_in_place_of_one_lose_an_event_only_in_a_crash() {
     for (mutant, crash) in
         [("id-first", "at 110ms crash consumer; restart consumer"), ("insert-late", "at 50ms crash service")]
     {
+        // `check` pastes the strategy into its script before the client's write, so further setup can be appended.
         let strategy = format!("outbox-idempotent; mutant {mutant}; set retry=10ms");
         check(&strategy, "run 1s; expect applied 1; expect lost 0");
         check(&strategy, &format!("{crash}; run 1s; expect applied 0; expect lost 1"));

@@ -16,6 +16,7 @@ fn item<'a>(figure: &'a Figure, key: &str) -> &'a Item {
     figure.items().find(|item| item.key == key).expect(key)
 }
 
+/// Returns the colour that fills an item.
 fn fill(figure: &Figure, key: &str) -> Ink {
     let (ink, _) = item(figure, key).shapes[0].fill.expect(key);
     ink
@@ -39,6 +40,7 @@ fn an_abort_points_at_the_unseen_write_and_fits_a_narrow_pane() {
     let figure = figure(&*session, None, PHONE, Language::English);
     assert_eq!(texts(&figure, "link/4/7"), ["not in T2's snapshot"]);
     assert!(texts(&figure, "statement/7")[0].starts_with("ERROR: could not serialize access"));
+    // A shared viewport is one of several panes side by side, as in a comparison.
     let (narrow, _) = step("isolation/two-deposits", 4, Viewport::new(229.0, 420.0).shared());
     assert_eq!(texts(&narrow, "statement/5"), ["update x 120", "waited"]);
 }
@@ -55,6 +57,7 @@ fn requests_queue_at_a_paused_server() {
 #[test]
 fn a_result_has_the_colour_of_the_version_that_was_read() {
     let (figure, _) = step("isolation/two-deposits", 4, PHONE);
+    // `statement/3/0` is the result of statement 3, which has read version 1 of the row and not version 2.
     assert_eq!(fill(&figure, "statement/3/0"), fill(&figure, "version/1"));
     assert_ne!(fill(&figure, "statement/3/0"), fill(&figure, "version/2"));
 }
@@ -79,6 +82,7 @@ fn a_queued_request_is_drawn_equally_wide_under_every_policy() {
 #[test]
 fn the_copy_of_a_chunk_travels_along_the_column_of_that_chunk() {
     let (copying, layer) = step("chunk-store/two-failures", 4, PHONE);
+    // Server 3 copies chunk 0 to server 2. The figure labels this chunk "1", and gives it the colour `Epoch(1)`.
     assert_eq!(fill(&copying, "replica/3/0"), Ink::Tone(Tone::Epoch(1)));
     let column = item(&copying, "replica/2/0").bounds.scaled(copying.drawing.scale);
     let copy = layer.tracks.iter().find(|track| !track.is_background).expect("a chunk in flight");
@@ -89,15 +93,17 @@ fn the_copy_of_a_chunk_travels_along_the_column_of_that_chunk() {
     assert_eq!(texts(&repaired, "replica/2/0"), ["1"]);
 }
 
+/// A task's key is `task/{worker}/{task}`. Tasks 0 to 2 are the map tasks M1 to M3, and task 3 is the reduce task R1.
 #[test]
 fn a_phone_shows_the_input_of_a_map_task_that_is_repeated_after_a_crash() {
     let (figure, _) = step("map-reduce/count-and-recover", 7, PHONE);
     assert_eq!(texts(&figure, "task/3/2").join(" "), "M3 “to be” lost");
     assert_eq!(texts(&figure, "task/1/2").join(" "), "M3 “to be” again be: 1 to: 1");
-    // A count has the same colour in the map task as in the reduce task.
+    // M3's output for R1 (`task/1/2/3`) has the same colour as the first line of R1 (`task/1/3/0`).
     assert_eq!(fill(&figure, "task/1/2/3"), fill(&figure, "task/1/3/0"));
 }
 
+/// `task/1/3` and `task/2/3` are the attempts of workers 1 and 2 at the same task, the reduce task R1.
 #[test]
 fn only_the_committed_attempt_of_a_reduce_task_has_the_counts() {
     let (figure, _) = step("map-reduce/late", 2, PHONE);

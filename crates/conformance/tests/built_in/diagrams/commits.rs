@@ -39,6 +39,7 @@ fn a_participant_is_blocked_from_the_crash_until_it_learns_the_decision() {
 #[test]
 fn the_labels_of_earlier_message_rounds_stay_in_view_after_a_long_wait() {
     let mut rounds = texts(&desktop("two-phase-commit/crash-after-votes", 4), "commit/trail/");
+    // The figure lists the latest round first.
     rounds.reverse();
     assert_eq!(rounds, ["VoteReq", "yes", "DecisionReq", "abort"]);
 }
@@ -47,11 +48,14 @@ fn the_labels_of_earlier_message_rounds_stay_in_view_after_a_long_wait() {
 fn a_commit_shows_the_messages_and_forced_writes_that_its_caption_counts() {
     let figure = desktop("paxos-commit/commit", 6);
     // The client's request and its response are not among the counted messages.
-    // A message's key ends with `(sender's lane, …)/receiver's lane`, and the client has lane 0.
-    let is_of_client = |key: &str| key.contains("(0, ") || key.ends_with("/0");
-    let trails = figure.items().filter(|item| item.key.starts_with("commit/message/") && !is_of_client(&item.key));
-    assert_eq!(trails.count(), 14);
-    assert_eq!(figure.items().filter(|item| item.key.contains("/record/")).count(), 5);
+    // A message's key has the form `commit/message/(SENDER, …)/RECEIVER`, where both processes are given by their lane
+    // numbers. The client has lane 0.
+    let is_from_client = |key: &str| key.contains("(0, ");
+    let is_to_client = |key: &str| key.ends_with("/0");
+    let messages = figure.items().filter(|item| item.key.starts_with("commit/message/"));
+    assert_eq!(messages.filter(|item| !is_from_client(&item.key) && !is_to_client(&item.key)).count(), 14);
+    let forced_writes = figure.items().filter(|item| item.key.contains("/record/"));
+    assert_eq!(forced_writes.count(), 5);
 }
 
 #[test]
@@ -72,6 +76,7 @@ fn an_outage_has_the_same_width_in_every_pane_of_a_comparison() {
             format!("protocol {protocol}\nset latency=const:10ms\nclient c1 txn write x 1\nat 45ms crash tm\nrun 1s");
         let mut session = consistory_session::open_scenario(&text).expect(&text).session;
         super::seek(&mut *session, 1_000_000);
+        // A shared viewport is one of several panes side by side.
         let figure = figure(&*session, None, page(320.0, 340.0).shared(), Language::English);
         bounds(&figure, "state/0/Crashed")[0].width
     });
@@ -81,6 +86,7 @@ fn an_outage_has_the_same_width_in_every_pane_of_a_comparison() {
 #[test]
 fn the_acceptors_hold_the_votes() {
     let figure = desktop("paxos-commit/votes-survive", 4);
+    // `data/N` is the data on the card of process N. The acceptor 3 has both votes, and the acceptor 5 has none.
     assert_eq!(texts(&figure, "data/3/"), ["rm1 ✓", "rm2 ✓"]);
     assert_eq!(texts(&figure, "data/5/"), ["acceptor"]);
     assert!(figure.drawing.description.iter().any(|line| line == "majority: a1, a2"));
@@ -106,6 +112,7 @@ fn a_saga_runs_from_left_to_right_in_the_order_of_its_steps() {
 #[test]
 fn a_read_is_shown_at_the_saga_step_whose_write_it_saw() {
     let figure = desktop("saga/forward-and-back", 7);
+    // `seen/N` lists the reads that have seen the write of the step on process N.
     assert_eq!(texts(&figure, "seen/1"), ["c2 read x = 3"]);
     assert_eq!(texts(&figure, "seen/2").concat(), "");
 }

@@ -11,6 +11,9 @@ use consistory_scene::figure::{Figure, Ink, MessageContext, MessageLayer};
 use consistory_scene::{Rect, Tone};
 use consistory_session::words::Language;
 
+/// The empty prefix, with which `texts` selects every item.
+const ALL_KEYS: &str = "";
+
 /// A scenario that ends while the coordinator's `Work` message travels towards a partition that will stop it.
 const STOPPED_WORK: &str = "protocol three-phase-commit
     set nodes=3 clients=1 latency=const:20ms
@@ -31,6 +34,7 @@ fn a_crashed_tail_serves_no_reads() {
     assert!(!Picture::after(&format!("{running}\ncrash n3\nrun 1ms"), DESKTOP).says("serves reads"));
 }
 
+/// The "committed line" marks how far the logs are committed. A server that is still catching up must not determine it.
 #[test]
 fn a_joining_server_does_not_move_the_committed_line_back() {
     let text = "protocol chain-replication
@@ -49,11 +53,14 @@ fn a_joining_server_does_not_move_the_committed_line_back() {
     assert!(!owners.is_empty() && owners.iter().all(|owner| *owner == "3"), "{owners:?}");
 }
 
+/// A partition is drawn as a band along the time axis. The band must be longer if a restart happens before the
+/// partition heals, so that the restart is drawn within the band.
 #[test]
 fn a_healed_partition_still_spans_the_restarts_during_it() {
     let width = |actions: &str| {
         let text =
             format!("protocol chandy-lamport\nset nodes=2 scripted=on\ncrash n1\nat 10ms partition {{n1}}\n{actions}");
+        // This is the band of the first partition, between the lanes of processes 0 and 1.
         Picture::after(&format!("{text}\nrun 1ms"), DESKTOP).item("partition/0/before-1").width
     };
     let with_restart_inside = width("at 20ms restart n1\nat 30ms heal");
@@ -64,7 +71,7 @@ fn a_healed_partition_still_spans_the_restarts_during_it() {
 #[test]
 fn a_new_head_takes_writes_only_once_it_has_the_new_chain() {
     let (figure, _) = step("chain-replication/head", 1, DESKTOP);
-    let texts = texts(&figure, "");
+    let texts = texts(&figure, ALL_KEYS);
     assert!(texts.iter().any(|text| text == "Middle"));
     assert!(texts.iter().all(|text| text != "takes writes"));
 }
@@ -114,7 +121,10 @@ fn a_label_stands_beside_an_arrow_that_it_would_hide() {
         let layer = Picture::after(STOPPED_WORK, viewport).layer;
         let label = layer.labels.iter().find(|label| label.text.contains("Work")).expect("the message has a label");
         let track = layer.track(label.messages[0]).expect("the message has an arrow");
-        let middle = track.route.at(0.0).toward(track.cross().expect("the partition stops it"), 0.5);
+        // The arrow ends at a cross, where the partition stops the message.
+        let start = track.route.at(0.0);
+        let end = track.cross().expect("the partition stops it");
+        let middle = start.toward(end, 0.5);
         assert!(!label.rect.contains(middle), "{label:?}");
     }
 }
@@ -127,8 +137,10 @@ fn the_tint_covers_the_members_of_its_side_and_reaches_the_partition_line() {
     assert!(picture.tint().encloses(members));
     let line = Rect::around_points(&picture.partition.lines[0].points);
     assert!(picture.tint().expanded(1.0).encloses(line));
-    // The tint extends no more than one card's height beyond the members.
-    assert!(members.expanded(picture.card(0).height).union(line.expanded(1.0)).encloses(picture.tint()));
+    // The tint extends at most one card's height beyond the members, and at most one pixel beyond the line.
+    let card_height = picture.card(0).height;
+    let allowed_area = members.expanded(card_height).union(line.expanded(1.0));
+    assert!(allowed_area.encloses(picture.tint()));
 }
 
 /// The queue extends to the right of its server, so the tinted side of the partition must nearly reach the right edge.
@@ -220,7 +232,7 @@ fn a_conflict_shows_the_entry_that_a_replica_applied_before_it_restarted() {
 #[test]
 fn a_value_that_has_just_been_written_is_named() {
     let (figure, _) = step("leases/fenced", 2, DESKTOP);
-    assert!(texts(&figure, "").contains(&"counter = 3".to_owned()));
+    assert!(texts(&figure, ALL_KEYS).contains(&"counter = 3".to_owned()));
 }
 
 #[test]
@@ -260,7 +272,7 @@ fn a_replica_marks_an_update_as_missing_until_the_partition_heals() {
 }
 
 #[test]
-fn a_schedule_has_real_sql_and_the_statement_that_gets_no_response() {
+fn the_list_of_statements_shows_their_sql_and_marks_an_unanswered_statement() {
     let text = "protocol isolation
         set latency=const:5ms
         client c1 begin
@@ -278,7 +290,7 @@ fn a_schedule_has_real_sql_and_the_statement_that_gets_no_response() {
 #[test]
 fn during_a_view_change_the_phases_of_the_next_view_are_not_drawn() {
     let (figure, _) = step("pbft/view-change", 2, DESKTOP);
-    let texts = texts(&figure, "");
+    let texts = texts(&figure, ALL_KEYS);
     assert!(texts.contains(&"view change".to_owned()) && !texts.contains(&"reply".to_owned()));
 }
 
@@ -294,16 +306,17 @@ fn the_bracket_of_a_quorum_is_an_obstacle_for_the_label_of_a_partition() {
     let Figure { layout, drawing, .. } = &picture.figure;
     let obstacles = MessageLayer::obstacles(&[], &MessageContext::new(layout, drawing, &|_| String::new()));
     let bracket = picture.item("bracket/0");
-    // Obstacles are the boxes that labels avoid. A line is represented by many small ones.
-    let line = bracket.expanded(-bracket.height / 4.0);
-    assert!(obstacles.iter().filter(|obstacle| line.contains(obstacle.centre)).count() > 10);
+    // Obstacles are the boxes that labels avoid. The bracket's line must be covered by many small obstacles. Shrink the
+    // bracket's box to the middle half of its height, and count the obstacles there.
+    let middle_strip = bracket.expanded(-bracket.height / 4.0);
+    assert!(obstacles.iter().filter(|obstacle| middle_strip.contains(obstacle.centre)).count() > 10);
 }
 
 #[test]
 fn only_one_node_is_shown_as_holding_the_lock_or_as_having_the_total() {
     let occurrences = |id, number, words: &str| {
         let (figure, _) = step(id, number, DESKTOP);
-        texts(&figure, "").iter().filter(|text| *text == words).count()
+        texts(&figure, ALL_KEYS).iter().filter(|text| *text == words).count()
     };
     assert_eq!(occurrences("zab/expired-session", 3, "Holds lock"), 1);
     assert_eq!(occurrences("crdt-counter/naive", 1, "total: 11"), 1);
@@ -325,7 +338,7 @@ fn a_partition_moves_its_sides_apart_in_a_row_and_in_a_ring() {
 }
 
 #[test]
-fn nothing_must_be_resent_to_a_crashed_tail() {
+fn no_server_is_told_to_resend_updates_to_a_crashed_tail() {
     let start = "protocol chain-replication
         set latency=const:10ms heartbeat=40ms
         client c1 via n1 write x 1
@@ -352,7 +365,8 @@ fn votes_for_every_value_are_counted() {
         client c4 via n4 propose 4
         run 40ms";
     let picture = Picture::after(text, DESKTOP);
-    // "1/3 for 3" means one of the three required votes for the value 3.
+    // "1/3 for 3" means one of the three required votes for the value 3. The votes for values that do not fit
+    // in the figure are added up, as in "1 for other values".
     assert!(picture.says("1/3 for 3") && picture.says("1 for other values"));
 }
 

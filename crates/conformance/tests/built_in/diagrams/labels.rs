@@ -31,6 +31,7 @@ fn a_response_shows_its_result_in_flight_and_on_arrival() {
 
 #[test]
 fn a_list_has_as_many_items_as_fit() {
+    // The range `1..1` is empty, and the range `1..` is endless.
     assert_eq!(named_list("Delete", 1..1), Text::plain("Delete"));
     assert_eq!(named_list("Delete", 1..4), Text::plain("Delete 1, 2, 3"));
     assert_eq!(named_list("Delete", 1..), Text::plain("Delete 1, 2, 3, 4, 5, …"));

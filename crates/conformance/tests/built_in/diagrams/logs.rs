@@ -88,7 +88,8 @@ fn rows_are_aligned_and_the_user_can_ask_for_a_ring() {
     assert!(left_edge_count(Some(Arrangement::Ring)) > 3);
 }
 
-/// Returns the transitions between a scenario's successive events that animate an item whose key starts with `key`.
+/// Computes the transition at each event of a scenario. Returns only the transitions that animate an item whose key
+/// starts with `key`.
 fn transitions(id: &str, key: &str) -> Vec<Transition> {
     let mut session = paused_at(id, 0);
     let until = session.timeline().until;
@@ -104,7 +105,8 @@ fn transitions(id: &str, key: &str) -> Vec<Transition> {
     transitions
 }
 
-/// Names the motion of each sprite with a key, by comparing it at the start and near the end of a transition.
+/// Describes how the sprites of the item `key` move, as in "lands, falls". Each sprite is compared at the start of the
+/// transition (phase 0) and just before its end (phase 0.99).
 fn motions(transition: &Transition, key: &str) -> String {
     let sprites_at =
         |phase| -> Vec<Sprite<'_>> { transition.sprites(phase).filter(|sprite| sprite.item.key == key).collect() };
@@ -142,9 +144,11 @@ fn appending_committing_and_replacing_an_entry_are_animated() {
 
 #[test]
 fn the_length_of_a_transition_depends_on_playback_time_and_not_on_simulated_time() {
-    // Counts the frames with a transition, if frames are `interval` µs of the run apart and each lasts `duration_ms`.
+    // Exports an animation, and counts the frames that show a transition. Each frame advances the run by `interval` µs
+    // of simulated time, and is displayed for `duration_ms` of playback time.
     let count = |interval, duration_ms| {
         let mut session = run("protocol raft\nset nodes=1\nat 400ms client c1 write x 1\nrun 900ms\n");
+        // The wording borrows its session, so it cannot come from `session`, which is changed below.
         let session_for_wording = paused_at("raft/start", 0);
         with_wording(&*session_for_wording, Language::English, |wording| {
             let colours = colours();
@@ -187,6 +191,7 @@ fn words_have_the_colours_of_what_they_name() {
     let caption = "n1 keeps x = 9 for c1 during the partition, and term 2 has begun.";
     let links = figure.vocabulary.links(caption);
     let words: Vec<(&str, Tone)> = links.iter().map(|link| (&caption[link.range.clone()], link.tone)).collect();
+    // `Tone::nth(n)` is the colour of term n. The write x = 9 belongs to term 1.
     let expected = [
         ("n1", Tone::Neutral),
         ("x = 9", Tone::nth(1)),
@@ -203,8 +208,9 @@ fn words_have_the_colours_of_what_they_name() {
     assert_eq!(lit.map(|item| item.key.as_str()).collect::<Vec<_>>(), ["log/0/3", "log/1/3"]);
 }
 
-/// Returns the relative luminance of an sRGB colour plus 0.05. WCAG defines contrast as the ratio of two such values.
-fn luminance(channels: [f64; 3]) -> f64 {
+/// Returns L + 0.05, where L is the relative luminance of an sRGB colour. The formula and its constants are from WCAG,
+/// which defines the contrast of two colours as (L1 + 0.05) / (L2 + 0.05).
+fn offset_luminance(channels: [f64; 3]) -> f64 {
     let linear = |value: f64| if value <= 0.040_45 { value / 12.92 } else { ((value + 0.055) / 1.055).powf(2.4) };
     let [red, green, blue] = channels.map(linear);
     0.2126 * red + 0.7152 * green + 0.0722 * blue + 0.05
@@ -215,18 +221,22 @@ fn dimmed_text_has_a_contrast_ratio_of_at_least_three_on_every_dimmed_background
     let sheet = include_str!("../../../../../styles/tokens.css");
     assert!(sheet.contains(&format!("--dimmed: {};", Focus::DIMMED_OPACITY)));
     assert!(sheet.contains(&format!("--dimmed-line: {};", Focus::DIMMED_LINE_OPACITY)));
+    // The declaration of a CSS colour variable contains both `--light, #RRGGBB` and `--dark, #RRGGBB`.
     for theme in ["--light, #", "--dark, #"] {
-        // Reads the hexadecimal colour that follows the theme's marker in a variable's declaration.
+        // Returns the red, green and blue of a variable in this theme, each from 0 to 1.
         let colour = |name: &str| {
             let (_, declared) = sheet.split_once(&format!("--{name}: ")).expect(name);
             let (_, digits) = declared.split_once(theme).expect(name);
-            [0, 2, 4].map(|at| f64::from(u8::from_str_radix(&digits[at..at + 2], 16).expect(name)) / 255.0)
+            let channels = [&digits[0..2], &digits[2..4], &digits[4..6]];
+            channels.map(|hex| f64::from(u8::from_str_radix(hex, 16).expect(name)) / 255.0)
         };
         for tone in Tone::NAMES {
             let fill = colour(&format!("tone-{tone}"));
             let card = colour("card");
-            let blended = [0, 1, 2].map(|at| card[at] + Focus::DIMMED_OPACITY * (fill[at] - card[at]));
-            let ratio = luminance(blended) / luminance(colour("ink-faint"));
+            // A dimmed fill is translucent, so the card shows through.
+            let blended =
+                [0, 1, 2].map(|channel| card[channel] + Focus::DIMMED_OPACITY * (fill[channel] - card[channel]));
+            let ratio = offset_luminance(blended) / offset_luminance(colour("ink-faint"));
             assert!(ratio.max(1.0 / ratio) >= 3.0, "{tone}, {theme}: {ratio}");
         }
     }
@@ -256,11 +266,12 @@ fn a_partition_is_one_straight_line_at_which_messages_end() {
         titles.sort();
         assert_eq!(titles, ["2 of 5: no majority", "3 of 5: a majority"]);
 
+        // Route the messages again with the partition line. A message that the partition dooms must end at the line.
         let translate = |_: &Text| "label".to_owned();
-        let mut playback = MessageContext::new(&figure.layout, &figure.drawing, &translate);
-        playback.partition = &lines;
+        let mut context = MessageContext::new(&figure.layout, &figure.drawing, &translate);
+        context.partition = &lines;
         let messages: Vec<_> = layer.tracks.into_iter().map(|track| track.message).collect();
-        let layer = MessageLayer::new(&messages, &playback);
+        let layer = MessageLayer::new(&messages, &context);
         let doomed = layer.tracks.iter().filter(|track| matches!(track.message.flight.fate, Fate::Doomed { .. }));
         let distances: Vec<f64> = doomed.map(|track| extent.distance(track.position(1.0))).collect();
         assert!(!distances.is_empty() && distances.iter().all(|distance| *distance < 6.0), "{distances:?}");
@@ -270,6 +281,7 @@ fn a_partition_is_one_straight_line_at_which_messages_end() {
 #[test]
 fn a_quorum_has_seats_and_a_set_of_replicas_a_bracket() {
     let (figure, _) = step("raft/stale-leader", 3, DESKTOP);
+    // `seats/2/` selects the seats on the card of process 2, the new leader n3.
     assert_eq!(texts(&figure, "seats/2/")[..3], ["n3", "n4", "n5"]);
     let (figure, _) = step(consistory_session::find("kafka").expect("a protocol").id, 1, DESKTOP);
     let bracket = figure.items().find(|item| item.key.starts_with("bracket/")).expect("a bracket");
@@ -295,6 +307,7 @@ fn a_partition_that_a_horizontal_line_can_show_moves_no_card() {
 fn a_client_is_connected_to_its_entry_until_that_is_committed() {
     let find = |figure: &Figure, key: &str| figure.items().find(|item| item.key == key).map(|item| item.bounds);
     let (figure, _) = step("primary-backup/lagging-backup", 1, DESKTOP);
+    // `request/3` is the vertical line from the client, which is process 3, to its entry in the primary's log.
     let line = find(&figure, "request/3").expect("a line");
     let entry = find(&figure, &Entry::key(ProcessId(0), 3)).expect("an entry");
     assert!(line.width < 0.1 && (line.centre.x - entry.centre.x).abs() < 0.1, "{line:?}, {entry:?}");
@@ -318,10 +331,12 @@ fn a_response_goes_around_the_other_rows() {
 
 #[test]
 fn a_follower_shows_the_committed_entry_that_it_lacks_or_that_conflicts_with_its_own() {
+    // Returns the texts at an index of n3's log, in the first step of a scenario.
     let slot = |id, index| {
         let (figure, _) = step(id, 1, DESKTOP);
         texts(&figure, &Entry::key(ProcessId(2), index))
     };
+    // "1.3" is the id (zxid) of the follower's own entry.
     assert_eq!(slot("zab/sync-and-broadcast", 3), ["1.3", "x = 9 · conflicts"]);
     assert_eq!(slot("raft/log-replication", 3), ["lacks", "y = 4"]);
     assert!(slot("raft/log-replication", 4).is_empty(), "entry 4 is not committed");
@@ -344,8 +359,10 @@ fn an_acknowledgement_is_ticked_and_a_stale_value_is_not() {
     seek(&mut *opened.session, 300_000);
     let (_, page_view) = VIEWS[0];
     let figure = figure(&*opened.session, None, page_view, Language::English);
+    // A face is the drawing on a process's card. c1 has its write acknowledged, and c2 has read a stale value.
     let is_ticked = |(id, _): &(ProcessId, _)| {
-        figure.face(*id).expect("a client").drawing.items[0].texts.iter().any(|line| line.text == "✓")
+        let card_texts = &figure.face(*id).expect("a client").drawing.items[0].texts;
+        card_texts.iter().any(|line| line.text == "✓")
     };
     assert_eq!(figure.layout.clients.iter().map(is_ticked).collect::<Vec<_>>(), [true, false]);
 }
@@ -367,6 +384,7 @@ fn zab_shows_which_server_has_committed() {
 #[test]
 fn a_refused_pre_vote_does_not_give_the_term_as_its_reason() {
     let (_, layer) = step("raft-production/rejoin", 3, DESKTOP);
+    // Both other servers refuse. Their labels end with "pre-vote", without a term after it.
     let refusals = layer.labels.iter().filter(|label| label.text.ends_with("pre-vote"));
     assert_eq!(refusals.count(), 2, "{:?}", layer.labels);
 }

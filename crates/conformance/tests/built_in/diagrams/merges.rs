@@ -37,7 +37,9 @@ fn carried(id: &str, number: usize) -> Vec<String> {
 #[test]
 fn a_message_shows_the_state_that_it_will_deliver() {
     assert_eq!(carried("crdt-counter/count-per-replica", 3), ["5", "0"]);
+    // Each element of the set has a tag. The tag `n1:1` is the first add by n1.
     assert_eq!(carried("crdt-set/tags", 5), ["milk", "n1:1", "milk", "n2:1"]);
+    // The message inserts "r", with the id `3.n2`, after the character with the id `2.n1`.
     assert_eq!(carried("crdt-text/character-ids", 4), ["after", "2.n1", "r", "3.n2"]);
     // The first message of a synchronisation carries the hash at the root of the sender's tree.
     let syncing = figure("data-sync/eight-entries", 2);
@@ -48,15 +50,20 @@ fn a_message_shows_the_state_that_it_will_deliver() {
 fn only_what_a_message_will_change_is_previewed() {
     let merging = figure("crdt-counter/count-per-replica", 3);
     assert_eq!(texts(&merging, "value/"), ["5", "5 → 7"]);
-    // Of the second replica's two counts, only that of the first replica will change.
+    // A count's key is `state/{replica}/{node that counted}/{whether it counts decrements}`. Replica 1 stores a count
+    // for each of the two nodes. Only the count of node 0 will change.
     assert!(is_dashed(&merging, "state/1/0/false") && !is_dashed(&merging, "state/1/1/false"));
+    // A state that arrives a second time changes nothing.
     assert_eq!(texts(&figure("crdt-counter/count-per-replica", 4), "value/"), ["5", "7 → 7"], "a repeated state");
+    // The naive counter sends totals, so the two replicas will overwrite each other.
     assert_eq!(texts(&figure("crdt-counter/naive", 1), "value/"), ["11 → 12", "12 → 11"], "totals overwrite");
+    // Nothing is previewed if a partition will stop the messages.
     assert!(!super::described("crdt-counter/ten-and-one", 156_000).contains('→'), "a partition stops the states");
 }
 
 #[test]
 fn a_losing_write_and_a_tombstone_stay_in_view() {
+    // In a register, a write's key is `state/{replica}/{writer}/{number of the write}`.
     assert_eq!(texts(&figure("crdt-register/timestamps", 3), "state/1/0/1/title"), ["40.0 ms < 140.0 ms"]);
     assert_eq!(texts(&figure("crdt-register/timestamps", 5), "state/0/0/"), ["x = 1", "at 40.0 ms", "discarded"]);
     assert_eq!(texts(&figure("crdt-set/add-wins", 3), "state/0/"), ["milk", "n1:1", "tombstone", "milk", "n2:1"]);
@@ -65,6 +72,8 @@ fn a_losing_write_and_a_tombstone_stay_in_view() {
 #[test]
 fn concurrent_inserts_are_drawn_as_branches_with_the_higher_id_on_top() {
     let merged = figure("crdt-text/milk-and-eggs", 3);
+    // A character's id consists of a counter and its writer. Its key is `state/{replica}/{counter}/{writer}`. The first
+    // letters of "milk" and "eggs" both have the counter 5.
     let [milk, eggs] = ["state/0/5/1", "state/0/5/0"].map(|key| item(&merged, key).bounds);
     assert!(milk.bottom() < eggs.top());
     // Both branches start at the space after which the two words were inserted.
@@ -98,7 +107,7 @@ fn an_entry_is_outdated_by_a_write_but_not_by_corruption() {
 }
 
 #[test]
-fn the_bytes_sent_have_the_scale_of_a_full_copy() {
+fn the_bars_for_the_bytes_sent_and_for_a_full_copy_have_the_same_scale() {
     let end = figure("data-sync/eight-entries", 6);
     let [sent, copy] = ["cost/sent", "cost/copy"].map(|key| item(&end, key).bounds.width);
     let header_bytes = 28;
@@ -122,6 +131,7 @@ fn the_state_of_a_busy_run_fits_its_cards() {
     ];
     let mut defects = Vec::new();
     for (protocol, settings) in setups {
+        // In a workload, `cas` makes the set remove an element, and makes the text erase a character.
         let mix = if matches!(protocol, "crdt-register" | "data-sync") { "write=1" } else { "write=2 cas=1" };
         for nodes in [1, 2, 3, 5, 9] {
             let workloads = [1, 2, 3].map(|client| format!("workload c{client} {mix} keys=4 think=10ms\n")).concat();

@@ -80,18 +80,18 @@ fn step(id: &str, number: usize, viewport: Viewport) -> (Figure, MessageLayer) {
     })
 }
 
-/// Returns the texts of the items whose keys have a prefix.
+/// Returns the texts of the items whose keys start with `prefix`.
 fn texts(figure: &Figure, prefix: &str) -> Vec<String> {
     let items = figure.items().filter(|item| item.key.starts_with(prefix));
     items.flat_map(|item| &item.texts).map(|line| line.text.clone()).collect()
 }
 
-/// Returns the bounds of the items whose keys have a prefix.
+/// Returns the bounds of the items whose keys start with `prefix`.
 fn bounds(figure: &Figure, prefix: &str) -> Vec<Rect> {
     figure.items().filter(|item| item.key.starts_with(prefix)).map(|item| item.bounds).collect()
 }
 
-/// Returns the text alternative of a scenario's diagram at a time.
+/// Returns the description that a screen reader gets of a scenario's diagram at `time`.
 fn described(id: &str, time: Time) -> String {
     figure(&*paused_at(id, time), None, PAGE, Language::English).drawing.description.join("\n")
 }
@@ -141,15 +141,15 @@ fn a_large_cluster_agrees_with_its_curve_and_its_scenario() {
         let measured = session.curve().expect("a curve").measured;
         let (_, informed) = measured.iter().rfind(|(at, _)| *at <= time).expect("the update is written");
         assert_eq!(susceptible + informed, 10_000, "at {time}");
-        // The alternative colouring with index 1 must give the same counts.
+        // A large cluster can be coloured by other aspects of its nodes. Aspect 1 must give the same counts.
         assert_eq!(session.large_cluster_by(1).expect("an aspect").counts()[..2], [susceptible, *informed]);
     }
 
     let session = paused_at("chunk-store/hundred-helpers", 40_060);
     let scene = session.scene();
     let cluster = scene.crowd.as_ref().expect("a large cluster");
-    // `nodes` has an index into `looks` for each node.
+    // `looks` lists the different ways to draw a node. For each node, `nodes` has an index into that list.
     let is_down = |look: &u8| cluster.looks[usize::from(*look)].sign == consistory_scene::NodeGlyph::Cross;
-    let (crashed, _) = (0..).zip(&cluster.nodes).find(|(_, look)| is_down(look)).expect("a crashed server");
-    assert_eq!(session.names().name(ProcessId(crashed)), "n50");
+    let (crashed_id, _) = (0..).zip(&cluster.nodes).find(|(_, look)| is_down(look)).expect("a crashed server");
+    assert_eq!(session.names().name(ProcessId(crashed_id)), "n50");
 }

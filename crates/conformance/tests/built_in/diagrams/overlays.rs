@@ -21,7 +21,8 @@ fn states(figure: &Figure) -> Vec<&str> {
     faces.filter_map(|face| face.drawing.items[0].texts.last()).map(|line| &*line.text).collect()
 }
 
-/// Returns the ends, such as `n1-n4`, of the lines whose keys start with `kind`.
+/// Returns the pairs of nodes that lines of one kind connect. For the kind `trail/`, the key `trail/n1-n4` gives
+/// `n1-n4`. A key with a further `/` belongs to a part of a line, and is skipped.
 fn lines<'a>(figure: &'a Figure, kind: &str) -> Vec<&'a str> {
     figure.items().filter_map(|item| item.key.strip_prefix(kind)).filter(|ends| !ends.contains('/')).collect()
 }
@@ -37,6 +38,7 @@ fn swim_shows_one_probe_and_each_opinion_of_its_target() {
         let (figure, layer) = step("swim/one-probe", 4, view);
         assert_eq!(states(&figure), ["n4 alive", "n4 suspect", "n4 alive", "Paused", "n4 alive"]);
         assert_eq!(labels(&layer), ["Ping: n4 suspect"]);
+        // The Ping that spreads the suspicion must be the only labelled message.
         let (_, layer) = step("swim/one-probe", 5, view);
         assert_eq!(labels(&layer), ["Ping: n4 suspect"], "no other probe hides the news");
     }
@@ -89,7 +91,8 @@ fn a_lookup_travels_along_a_labelled_finger() {
 fn the_length_of_a_bar_is_proportional_to_the_xor_distance() {
     let (figure, _) = step("kademlia/ever-closer", 4, DESKTOP);
     assert_eq!(texts(&figure, "subtree/"), ["bucket 000x", "bucket 01xx", "bucket 1xxx"]);
-    // n5, n6 and n7 are at distances 4, 2 and 1, which are written at the ends of their bars.
+    // Processes 4, 5 and 6 are at the distances 4, 2 and 1. The distance is the third text on a card. It is written at
+    // the end of the bar, so its position tells where the bar ends.
     let bar_end = |id| figure.face(ProcessId(id)).expect("a card").drawing.items[0].texts[2].baseline.x;
     let [end_of_4, end_of_2, end_of_1] = [4, 5, 6].map(bar_end);
     let unit = end_of_2 - end_of_1;
@@ -100,7 +103,7 @@ fn the_length_of_a_bar_is_proportional_to_the_xor_distance() {
 fn only_the_keys_on_the_new_arc_move() {
     for view in VIEWS {
         let (figure, _) = step("placement/one-arc", 3, view);
-        // Only the items for the stored keys have the prefix `k`.
+        // The prefix `k` selects the items that draw the stored keys, and no other items.
         let keys = texts(&figure, "k");
         assert_eq!(keys, ["pear 19 → n4", "plum 28 → n4", "apple 3", "kiwi 43", "fig 62", "lime 71", "date 90"]);
         assert_eq!(texts(&figure, "ring/centre").join(" "), "2 of 7 keys move");

@@ -52,7 +52,7 @@ impl Picture {
         self.figure.layout.rect(ProcessId(index)).expect("the node has a card")
     }
 
-    /// Returns the box of the diagram's item with a key, in CSS pixels.
+    /// Returns the box of the item with this key, in CSS pixels.
     pub(super) fn item(&self, key: &str) -> Rect {
         self.figure.items().find(|item| item.key == key).expect(key).bounds.scaled(self.figure.drawing.scale)
     }

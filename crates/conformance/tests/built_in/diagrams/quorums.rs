@@ -14,13 +14,13 @@ fn bounds(figure: &Figure, key: &str) -> Rect {
     figure.items().find(|item| item.key == key).expect(key).bounds.scaled(figure.drawing.scale)
 }
 
-/// Returns the texts of the items with a prefix, at a step of a walkthrough.
+/// Returns the texts of the items whose keys start with `prefix`, at a step of a walkthrough.
 fn step_texts(id: &str, number: usize, viewport: Viewport, prefix: &str) -> Vec<String> {
     let (figure, _) = step(id, number, viewport);
     texts(&figure, prefix)
 }
 
-/// Returns the numbers of the nodes whose cards are above an item.
+/// Returns the numbers of the nodes whose cards are above an item. The node n1, which is process 0, has the number 1.
 fn nodes_above(figure: &Figure, key: &str) -> Vec<u16> {
     let span = bounds(figure, key);
     let above = figure.layout.cards.iter().filter(|(_, card)| (span.left()..span.right()).contains(&card.centre.x));
@@ -69,6 +69,7 @@ fn a_preference_list_has_a_bracket_only_if_it_leaves_out_some_nodes() {
 #[test]
 fn a_ballot_shows_the_reported_value_and_the_one_that_it_replaces() {
     let (figure, _) = step("paxos/chosen-value-survives", 6, PHONE);
+    // "2.n3" is the ballot: round 2 of n3. The proposer wanted 8, but an acceptor has reported 7.
     assert_eq!(texts(&figure, "coordinator/2"), ["propose 7", "in 2.n3, instead of 8"]);
 }
 
@@ -102,6 +103,7 @@ fn no_partition_line_separates_an_operation_from_its_node() {
 
 #[test]
 fn a_card_counts_only_the_votes_that_have_arrived() {
+    // The card of process 2 has a row of votes for each value. A row lists its voters, followed by its label.
     let tally = |number| step_texts("majority-vote/deciding-vote", number, DESKTOP, "seats/2/");
     assert_eq!(tally(2), ["tally for 7", "tally for 8"]);
     assert_eq!(tally(3), ["n1", "tally for 7", "n3", "tally for 8"]);

@@ -20,6 +20,7 @@ fn accept_messages_are_labelled_on_their_routes_and_start_at_the_proposer() {
     labels.sort_unstable();
     labels.dedup();
     assert_eq!(labels, ["Accept 1.n1: 7"]);
+    // Four messages are in flight, each drawn as a dot. Several messages may share one label.
     assert_eq!(layer.labels.iter().map(|label| label.messages.len()).sum::<usize>(), 4, "a label stands for each dot");
     for label in &layer.labels {
         let route = layer.track(label.messages[0]).expect("a track").route;
@@ -40,6 +41,7 @@ fn a_message_travels_along_an_arrow_that_the_diagram_already_has() {
     for (protocol, number) in [("load-balancing", 2), ("broadcast", 2)] {
         let item = consistory_session::gallery().iter().find(|item| item.protocol == protocol).expect(protocol);
         let (_, layer) = step(item.id, number, DESKTOP);
+        // A track is "carried" if the diagram itself draws the track's arrow.
         assert!(layer.tracks.iter().any(Track::is_carried), "{protocol}");
     }
 }
@@ -66,13 +68,15 @@ fn a_quorum_in_two_rows_is_one_shape_with_one_label() {
     let rows = Block::column(ids.chunks(3).map(|row| Block::processes(row.to_vec()).padded()));
     let region = Region::new(ids, Text::plain("quorum"), Tone::Good).banded_below();
     let diagram = Diagram::new(rows).cards(CardDetail::Name).region(region);
-    let figure = Figure::new(&scene, Some(&diagram), Viewport::new(270.0, 700.0), "", &|_| "quorum".to_owned());
+    let caption = "";
+    let figure = Figure::new(&scene, Some(&diagram), Viewport::new(270.0, 700.0), caption, &|_| "quorum".to_owned());
     let regions: Vec<_> = figure.drawing.items.iter().filter(|item| item.key.starts_with("region/Below")).collect();
     let [region] = regions[..] else { panic!("{regions:?}") };
     // Each subpath starts with the SVG command `M`.
     let subpaths = region.shapes[0].path.matches('M').count();
     assert_eq!((subpaths, region.texts.len()), (1, 1));
     let cards: Vec<_> = figure.layout.cards.iter().map(|(_, card)| *card).collect();
+    // The first and the last card are in different rows, and the region encloses both rows.
     assert!(cards[0].bottom() < cards[4].top() && cards.iter().all(|card| region.bounds.encloses(*card)));
 }
 
@@ -122,6 +126,7 @@ fn messages_pass_above_a_row_of_replicas() {
             let (figure, layer) = step(id, number, viewport);
             let (_, first_card) = figure.layout.cards[0];
             let top = first_card.top();
+            // The y axis points down, so the lowest midpoint of a route has the largest y.
             let lowest = layer.tracks.iter().map(|track| track.route.at(0.5).y).reduce(f64::max).expect("a message");
             assert!(lowest < top, "{id} at {screen}: {lowest} is below {top}");
         }

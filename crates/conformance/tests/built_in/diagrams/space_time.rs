@@ -17,9 +17,11 @@ fn item<'a>(figure: &'a Figure, key: &str) -> &'a Item {
 #[test]
 fn the_causal_past_leaves_out_concurrent_events() {
     let (figure, _) = step("clocks/happened-before", 4, DESKTOP);
+    // `lanes/cut` is the shaded area that contains the causal past of the event f.
     let past = item(&figure, "lanes/cut").bounds;
     assert!(past.encloses(item(&figure, "event/0/1").bounds));
     assert!(past.gap(item(&figure, "event/2/2").bounds) > 0.0);
+    // The event e shows its Lamport time and its vector clock.
     assert_eq!(texts(&figure, "event/2/2"), ["e: 2", "[0 0 2]", "concurrent with f"]);
 }
 
@@ -49,8 +51,8 @@ fn a_broadcast_that_is_held_back_says_what_it_waits_for() {
 #[test]
 fn a_message_in_flight_heads_for_the_place_of_its_receipt() {
     let (_, layer) = step("broadcast/causal-delivery", 2, DESKTOP);
-    let (end, _) = step("broadcast/causal-delivery", 5, DESKTOP);
-    let receipt = item(&end, "event/2/4").bounds.scaled(end.drawing.scale);
+    let (later_figure, _) = step("broadcast/causal-delivery", 5, DESKTOP);
+    let receipt = item(&later_figure, "event/2/4").bounds.scaled(later_figure.drawing.scale);
     let arrow_tip = layer.tracks[0].route.at(1.0);
     assert!(receipt.contains(arrow_tip));
 }
@@ -64,6 +66,7 @@ fn a_snapshot_shows_the_payment_that_crosses_its_cut_and_whether_its_total_is_ri
         let (figure, _) = step(id, number, PHONE);
         assert!(texts(&figure, "lanes/message/").contains(&payment.to_owned()), "{id}");
         assert_eq!(texts(&figure, "total"), ["150"]);
+        // `Ink::Upon(tone)` is the colour of a text on a background of that tone.
         assert_eq!(item(&figure, "total").texts[0].ink, Ink::Upon(tone));
     }
 }
@@ -71,6 +74,7 @@ fn a_snapshot_shows_the_payment_that_crosses_its_cut_and_whether_its_total_is_ri
 #[test]
 fn only_matching_prepares_fill_the_seats_of_a_replica() {
     let (figure, _) = step("pbft/byzantine-agreement", 4, PHONE);
+    // `seats/Prepare/N` shows the Prepare messages that process N has collected: a status, and then their senders.
     assert_eq!(texts(&figure, "seats/Prepare/1"), ["prepared", "n2", "n4"]);
     assert_eq!(texts(&figure, "seats/Prepare/2"), ["1 of 2", "n3", "no match"]);
     // The two replicas have prepared different requests, which have different colours.

@@ -36,6 +36,7 @@ fn after(text: &str) -> Figure {
 fn a_message_in_flight_crosses_the_present_from_lane_to_lane() {
     for (view, viewport) in VIEWS {
         let (figure, layer) = step("leases/late-write", 5, viewport);
+        // W is the letter of a write message.
         let write = layer.tracks.iter().find(|track| track.message.flight.letter == 'W').expect(view);
         let [sent, received] = [0.0, 1.0].map(|part| write.route.at(part));
         assert!((sent.x..received.x).contains(&bounds(&figure, "leases/present").centre.x), "{view}");
@@ -49,6 +50,7 @@ fn labels_of_past_events_end_before_the_present() {
     for (view, viewport) in VIEWS {
         let (figure, _) = step("leases/fenced", 3, viewport);
         let trails = figure.drawing.items.iter().map(|item| &*item.key).filter(|key| key.contains("/trail/"));
+        // A trail is the line that a past message has left. `bounds` accepts a key as well as a text.
         let rejection_label = "rejected: 1 < 2";
         for key in trails.chain([rejection_label]) {
             assert!(bounds(&figure, key).right() <= bounds(&figure, "leases/present").left(), "{view}: {key}");
@@ -59,9 +61,9 @@ fn labels_of_past_events_end_before_the_present() {
 #[test]
 fn a_timeout_is_a_false_positive_unless_the_peer_has_crashed() {
     let (figure, _) = step("heartbeats/silence", 6, DESKTOP);
-    for (verdict, truth) in [("false positive", "paused"), ("crash detected", "crashed")] {
-        let truth = bounds(&figure, truth);
-        assert!((truth.left()..truth.right()).contains(&bounds(&figure, verdict).left()), "{verdict}");
+    for (verdict, peer_state) in [("false positive", "paused"), ("crash detected", "crashed")] {
+        let interval = bounds(&figure, peer_state);
+        assert!((interval.left()..interval.right()).contains(&bounds(&figure, verdict).left()), "{verdict}");
     }
 }
 
@@ -77,6 +79,7 @@ fn lost_work_spans_the_steps_after_the_recovery_line() {
 fn the_recovery_line_stays_in_view() {
     let (figure, _) = step("checkpoints/all-go-back", 3, PHONE);
     assert_eq!(texts(&figure, "job/cut/"), ["recovery line"]);
+    // If the line is older than the visible time span, its label stays in view and gets an arrow.
     assert_eq!(texts(&after("protocol checkpoints\nset every=100\nrun 3s"), "job/cut/"), ["← recovery line"]);
 }
 

@@ -1,7 +1,7 @@
 //! Where figures show the facts of a violation.
 //!
 //! A mutant disables one rule of a protocol. A violation is explained by a conflict: a box with two contradictory
-//! facts, `conflict/0` and `conflict/1`. The line `evidence/N` leads from fact N to the card of the node that shows it.
+//! facts, `conflict/0` and `conflict/1`. The line `evidence/N` connects fact N to the card of the node concerned.
 
 use super::picture::{DESKTOP, Picture};
 use super::texts;
@@ -13,13 +13,14 @@ fn counterexample(protocol: &str, mutant: &str, seed: u32) -> String {
     let spec = SPECS.iter().find(|spec| spec.id == protocol).expect(protocol);
     let number = spec.mutants.iter().position(|info| info.id == mutant).expect(mutant);
     let broken = spec.mutants[number].breaks;
-    let property = (0..).zip(spec.properties).find(|(_, property)| property.id == broken).map(|(index, _)| index);
-    let target = SearchTarget { mutants: 1 << number, property, disks: DiskFaults::Kept };
+    let property_index = (0..).zip(spec.properties).find(|(_, property)| property.id == broken).map(|(index, _)| index);
+    let target = SearchTarget { mutants: 1 << number, property: property_index, disks: DiskFaults::Kept };
     let outcome = Search::new(spec, target).starting_at(seed).run(|runs| runs < 2_000);
     outcome.catch.expect("the mutant is caught").text()
 }
 
-/// If it opened after further events with the same time, the violation would be described as "Earlier".
+/// Further events may have the same time as the violation. If the counterexample opened after these events, the figure
+/// would label the violation as "Earlier".
 #[test]
 fn a_counterexample_opens_exactly_at_its_violation() {
     for mutant in ["vote-twice", "add-up", "decide-early"] {

@@ -11,10 +11,10 @@ fn read(text: &str) -> Result<LogHistory, ParseError> {
     reader.finish_logs()
 }
 
-/// Returns the invocation and the completion of an operation. `end` is the type of the completion.
-fn operation(process: u8, function: &str, argument: &str, end: &str, result: &str) -> String {
+/// Returns the invocation and the completion of an operation. `outcome` is `ok`, `fail` or `info`.
+fn operation(process: u8, function: &str, argument: &str, outcome: &str, result: &str) -> String {
     let record = |kind, value| format!("{{:process {process} :type :{kind} :f :{function} :value {value}}}\n");
-    record("invoke", argument) + &record(end, result)
+    record("invoke", argument) + &record(outcome, result)
 }
 
 /// Returns a send that is acknowledged at an offset.
@@ -32,8 +32,15 @@ fn assign(function: &str, keys: &str) -> String {
     operation(9, function, keys, "ok", keys)
 }
 
-/// Returns the name of the anomaly, or else the key of the summary.
+/// Returns an `assign` that moves the consumer back to the start of the log.
+fn seek_to_beginning() -> String {
+    // The text after `[7]` becomes a further field of the record.
+    assign("assign", "[7] :seek-to-beginning? true")
+}
+
+/// Returns the name of the anomaly. If there is no anomaly, returns the translation key of the summary.
 fn result(operations: &[String]) -> &'static str {
+    // A later poll might still return a message that is missing so far.
     let is_settled = false;
     let result = read(&operations.concat()).unwrap().check(is_settled);
     result.anomaly.unwrap_or(result.summary.key)
@@ -41,6 +48,7 @@ fn result(operations: &[String]) -> &'static str {
 
 #[test]
 fn each_anomaly_has_jepsens_name() {
+    // The log has the messages 10, 11 and 12 at the offsets 0, 1 and 4.
     let three_sends = send(0, 0, 10) + &send(0, 1, 11) + &send(0, 4, 12);
     let refused = operation(1, "send", "[[:send 7 13]]", "fail", "[[:send 7 13]]");
     for (expected, rest) in [
@@ -67,7 +75,7 @@ fn a_consumer_may_poll_a_message_again_only_after_it_has_lost_its_position() {
     assert_eq!(poll_twice(assign("assign", "[7 8]")), "nonmonotonic-poll");
     for between in [
         assign("assign", "[8]") + &assign("assign", "[7]"),
-        assign("assign", "[7] :seek-to-beginning? true"),
+        seek_to_beginning(),
         assign("subscribe", "[7]"),
         operation(9, "crash", "nil", "info", "nil"),
     ] {
@@ -77,7 +85,8 @@ fn a_consumer_may_poll_a_message_again_only_after_it_has_lost_its_position() {
 
 #[test]
 fn an_unpolled_message_is_unseen_only_after_a_final_poll() {
-    let final_poll = assign("assign", "[7] :seek-to-beginning? true") + &poll("");
+    // A final poll reads the log again from its start.
+    let final_poll = seek_to_beginning() + &poll("");
     assert_eq!(result(&[send(0, 0, 10), final_poll.clone()]), "unseen");
     assert_eq!(result(&[final_poll, send(0, 0, 10)]), "log.not-yet");
     let is_settled = true;

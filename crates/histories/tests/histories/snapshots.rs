@@ -1,5 +1,7 @@
-//! A schedule can have results that snapshot isolation allows, but start and commit times that it forbids. A note then
-//! says so. In a schedule, `b`, `e`, `c` and `a` stand for begin, end, commit and abort.
+//! Snapshot isolation may allow the values that a schedule reads, and yet forbid the order in which its transactions
+//! start and commit. The parser then adds a note.
+//!
+//! In a schedule, `b`, `e`, `c` and `a` stand for begin, end, commit and abort.
 
 use crate::{holds, notes, parsed};
 use consistory_checks::Model;
@@ -7,29 +9,29 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 /// The note that two concurrent transactions write the same item.
-const WRITERS: Option<&str> = Some("note.first-committer");
+const WRITE_CONFLICT: &str = "note.first-committer";
 /// The note that a read does not return the value in its transaction's snapshot.
-const READ: Option<&str> = Some("note.snapshot-read");
+const WRONG_READ: &str = "note.snapshot-read";
 
 /// Returns the key of the note, if any, that says why snapshot isolation forbids a schedule.
 fn objection(text: &str) -> Option<&'static str> {
-    notes(&parsed(text)).into_iter().find(|key| [WRITERS, READ].contains(&Some(key)))
+    notes(&parsed(text)).into_iter().find(|key| [WRITE_CONFLICT, WRONG_READ].contains(key))
 }
 
 #[test]
 fn a_note_objects_to_the_timing_of_a_schedule_whose_results_are_possible() {
     for (text, expected) in [
-        ("w1[x] w2[x] c1 c2", WRITERS),
-        ("w1[x] w2[x]", WRITERS),
-        ("b2 w1[x] c1 w2[x] c2", WRITERS),
-        ("r2[y] w1[x] c1 w2[x] c2", WRITERS),
-        ("w1[x] e1 w2[x] c1 c2", WRITERS),
+        ("w1[x] w2[x] c1 c2", Some(WRITE_CONFLICT)),
+        ("w1[x] w2[x]", Some(WRITE_CONFLICT)),
+        ("b2 w1[x] c1 w2[x] c2", Some(WRITE_CONFLICT)),
+        ("r2[y] w1[x] c1 w2[x] c2", Some(WRITE_CONFLICT)),
+        ("w1[x] e1 w2[x] c1 c2", Some(WRITE_CONFLICT)),
         ("w1[x] c1 w2[x] c2", None),
         ("w1[x] w2[x] c1 a2", None),
         ("w1[x] w2[y] w1[x] c1 c2", None),
-        ("w1[x] r2[x] c1 c2", READ),
-        ("b2 w1[x] c1 r2[x] c2", READ),
-        ("w1[x1] c1 r2[x0] c2", READ),
+        ("w1[x] r2[x] c1 c2", Some(WRONG_READ)),
+        ("b2 w1[x] c1 r2[x] c2", Some(WRONG_READ)),
+        ("w1[x1] c1 r2[x0] c2", Some(WRONG_READ)),
         ("w1[x] r2[x] c1 a2", None),
         ("w1[x1] r2[x0] c1 r2[x0] c2", None),
         ("w1[x] c1 r2[x] w2[x] r2[x] c2", None),

@@ -6,7 +6,7 @@ use consistory_sampling as sampling;
 use proptest::prelude::*;
 use std::fmt::Write;
 
-/// Characters that have no meaning in the notations, or only in pairs.
+/// Characters that mean nothing on their own. Some, such as brackets, have a meaning as a pair.
 const SIGNS: &str = "?!*+\\@$%^&~<>\"`()[]{}|‖✓";
 /// Characters that can be part of a name, a number or a step.
 const LETTERS: &str = "acqw7值";
@@ -16,35 +16,44 @@ const WORDS: [&str; 8] = ["then", "not", "42", "q2", "lock1[x]", "rc1[x]", "R()"
 /// A transaction's number, `R` or `W`, and an item.
 type Access = (usize, String, String);
 
+/// Writes all accesses in one line. `cell` formats an access.
+fn listed(accesses: &[Access], cell: fn(&Access) -> String) -> String {
+    accesses.iter().map(cell).collect::<Vec<_>>().join(" ")
+}
+
+/// Writes a row for each of the two transactions, with a column for each access. `cell` formats an access.
+fn rows(accesses: &[Access], label: char, cell: fn(&Access) -> String) -> String {
+    let mut text = String::new();
+    for row in 1..=2 {
+        let _ = write!(text, "{label}{row}:");
+        for access in accesses {
+            let (number, ..) = access;
+            let cell_or_gap = if *number == row { cell(access) } else { String::new() };
+            let _ = write!(text, " {cell_or_gap:12}");
+        }
+        text = text.trim_end().to_owned() + "\n";
+    }
+    text
+}
+
 /// Writes the same accesses in each notation.
 fn layouts(accesses: &[Access]) -> [String; 5] {
-    // All accesses in one line.
-    let listed = |cell: fn(&Access) -> String| accesses.iter().map(cell).collect::<Vec<_>>().join(" ");
-    // One row for each of the two transactions, with a column for each access.
-    let rows = |label: char, cell: fn(&Access) -> String| {
-        let mut text = String::new();
-        for row in 1..=2 {
-            let cell_or_gap =
-                |access @ (number, ..): &Access| if *number == row { cell(access) } else { String::new() };
-            let cells = accesses.iter().map(cell_or_gap);
-            let _ = write!(text, "{label}{row}:");
-            for cell in cells {
-                let _ = write!(text, " {cell:12}");
-            }
-            text = text.trim_end().to_owned() + "\n";
-        }
-        text
-    };
     [
-        listed(|(number, action, item)| format!("{action}{number}[{item}]")),
-        listed(|(number, action, item)| format!("T{number}:{action}({item})")),
-        rows('T', |(_, action, item)| format!("{action}({item})")),
-        rows('P', |(number, action, item)| format!("{action}({item}){number}")),
-        rows('P', |(number, action, item)| format!("|-{action}({item}){number}-|")),
+        listed(accesses, |(number, action, item)| format!("{action}{number}[{item}]")),
+        listed(accesses, |(number, action, item)| format!("T{number}:{action}({item})")),
+        rows(accesses, 'T', |(_, action, item)| format!("{action}({item})")),
+        // The steps of a process need values. The transaction's number serves as the value.
+        rows(accesses, 'P', |(number, action, item)| format!("{action}({item}){number}")),
+        rows(accesses, 'P', |(number, action, item)| format!("|-{action}({item}){number}-|")),
     ]
 }
 
-/// Returns what is read after an insertion, or `None` if the text is refused.
+/// Splits a text into strings of one character.
+fn characters(text: &str) -> impl Iterator<Item = &str> {
+    text.matches(|_: char| true)
+}
+
+/// Inserts a string into a text, and parses the result. Returns `None` if the parser refuses it.
 fn with_insertion(text: &str, offset: usize, inserted: &str) -> Option<ParsedHistory> {
     let text = [&text[..offset], inserted, &text[offset..]].concat();
     read(text.as_bytes(), &ReadOptions::new("")).ok()
@@ -67,14 +76,13 @@ proptest! {
         for text in layouts(&accesses) {
             let original = crate::parsed(&text);
             for offset in 0..=text.len() {
-                // Splits a text into strings of one character.
-                let characters = |list: &'static str| list.split_inclusive(|_| true);
                 let words = WORDS.map(|word| format!(" {word} "));
                 // Before a colon, words become a part of the row's name.
                 let is_in_label = text[offset..].lines().next().is_some_and(|rest| rest.contains(':'));
                 let words: &[String] = if is_in_label { &[] } else { &words };
                 for inserted in characters(SIGNS).chain(words.iter().map(String::as_str)) {
                     let Some(changed) = with_insertion(&text, offset, inserted) else { continue };
+                    // `in P` can turn `W1[x]` into `W1[x in P]`. A note then says that `P` is a predicate.
                     let is_predicate = changed.notes.iter().any(|note| note.key == "note.predicate");
                     let is_reported = is_quoted(&changed, inserted.trim()) || is_predicate;
                     prop_assert!(is_reported, "{inserted:?} at {offset} in\n{text}");

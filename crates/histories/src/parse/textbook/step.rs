@@ -7,8 +7,8 @@ use crate::parse::record::{Origin, Record};
 use crate::{Format, Message, ParseError};
 use std::ops::Range;
 
-/// The names of the actions. A name may be abbreviated to its first letter, which then means the first action in this
-/// list that has it.
+/// The names of the actions. A name may be abbreviated to its first letter. If two names share that letter, the earlier
+/// name wins: `r` means `read`, not `rollback`.
 const ACTIONS: [(&str, Action); 7] = [
     ("read", Action::Read),
     ("write", Action::Write),
@@ -34,12 +34,12 @@ pub(super) struct Step<'t> {
     start: Cursor<'t>,
     pub(super) text: &'t str,
     pub(super) action: Action,
-    /// The number of its transaction or process, or an empty string.
+    /// The number of the step's transaction or process. It is empty if the step has no number.
     pub(super) number: &'t str,
     /// The items that it reads or writes. A read or write has at least one, and any other action has none.
     pub(super) operands: Vec<Operand<'t>>,
     pub(super) spelling: Spelling,
-    /// The columns that it takes on a screen, including its interval bars.
+    /// The screen columns that the step occupies, including any bars that show its duration, as in `|-W(x)1-|`.
     pub(super) columns: Range<usize>,
 }
 
@@ -51,13 +51,14 @@ pub(super) struct Operand<'t> {
     pub(super) predicate: Option<&'t str>,
 }
 
-/// How the value of a step is written. Two spellings are ambiguous, and the rest of the history decides their meaning.
+/// How the value of a step is written. `Pair` and `Suffix` are ambiguous, so the rest of the history decides what they
+/// mean.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Spelling {
     Unambiguous,
-    /// `[x,y]`, in which `y` is stored as the value, but may be a second item.
+    /// `[x,y]`. The parser stores `y` as the value of `x`, but `y` may turn out to be a second item.
     Pair,
-    /// `(x)a`, in which `a` may be a mistyped step.
+    /// `(x)a`. The parser stores `a` as the value of `x`, but `a` may be a typo for a next step, such as `a1`.
     Suffix,
 }
 
@@ -84,6 +85,7 @@ impl<'t> Step<'t> {
         if action.has_operands() {
             let closing = opening_bracket(scanner).ok_or_else(|| start.error("textbook.step"))?;
             if step.parse_operands(scanner).is_none() || !scanner.eat(&[closing]) {
+                // The error quotes the step up to the first closing bracket.
                 step.text = start.rest().split_inclusive([')', ']']).next().unwrap_or_default();
                 return Err(step.error("textbook.operands"));
             }
@@ -126,9 +128,9 @@ impl<'t> Step<'t> {
         if is_one_of(item, &["insert", "delete", "update"]) {
             item = name(&mut ahead)?;
         }
-        let is_member = ahead.eat(&["∈"]) || is_one_of(name(&mut ahead)?, &["in", "into", "to", "from"]);
+        let has_preposition = ahead.eat(&["∈"]) || is_one_of(name(&mut ahead)?, &["in", "into", "to", "from"]);
         let predicate = name(&mut ahead)?;
-        if !is_member || self.action != Action::Write {
+        if !has_preposition || self.action != Action::Write {
             return None;
         }
         *scanner = ahead;
@@ -160,26 +162,17 @@ impl<'t> Step<'t> {
         let [operand @ Operand { value: None, predicate: None, .. }] = &mut self.operands[..] else { return };
         let mut ahead = *scanner;
         ahead.spaces();
-        let has_sign = ahead.eat(&["=", ":"]);
-        let has_arrow = !has_sign && ahead.eat(&["->", "→"]);
+        let has_assignment = ahead.eat(&["=", ":"]);
+        let has_arrow = !has_assignment && ahead.eat(&["->", "→"]);
         ahead.spaces();
-        if !has_sign && !has_arrow {
-            // Without a sign or an arrow, the value must follow the bracket directly.
+        if !has_assignment && !has_arrow {
+            // Without `=`, `:` or an arrow, the value must follow the bracket directly.
             ahead = *scanner;
         }
         // What follows may be the next step instead of a value: steps need no spaces between them, and an arrow may
         // separate them too.
-        let is_step = |mut rest: Scanner<'t>| {
-            let Some(next) = Operator::parse(&mut rest) else { return false };
-            if next.action.has_operands() {
-                return opening_bracket(&mut rest).is_some();
-            }
-            // A word such as `c` or `commit` could also be a value. It is a step in `w1(x)c1` and in `W(x) → commit`.
-            let are_both_numbered = is_numbered && !next.number.is_empty();
-            let is_word_after_arrow = has_arrow && !next.is_abbreviated;
-            are_both_numbered || is_word_after_arrow
-        };
-        if !has_sign && is_step(ahead) {
+        let is_step = |rest| begins_next_step(rest, is_numbered, has_arrow);
+        if !has_assignment && is_step(ahead) {
             return;
         }
         let start = ahead;
@@ -220,10 +213,10 @@ impl<'t> Step<'t> {
         ParseError::at(self.start.position(), message)
     }
 
-    /// Returns a record in Jepsen's format, located at this step. `words` are the values of its fields `process`,
-    /// `type` and `f`, and `more` has its other fields.
-    pub(super) fn record(&self, words: [&str; 3], more: Vec<(&str, Form<'static>)>) -> Result<Record, ParseError> {
-        let fields = ["process", "type", "f"].into_iter().zip(words.map(text)).chain(more);
+    /// Returns a record in Jepsen's format, located at this step. `header` has the values of the record's fields
+    /// `process`, `type` and `f`. `more` has the remaining fields.
+    pub(super) fn record(&self, header: [&str; 3], more: Vec<(&str, Form<'static>)>) -> Result<Record, ParseError> {
+        let fields = ["process", "type", "f"].into_iter().zip(header.map(text)).chain(more);
         let origin = Origin { start: self.start, text: self.text, format: Format::Table, names_processes: true };
         Record::parse(&Form::Map(fields.map(|(name, value)| (text(name), value)).collect()), &origin)
     }
@@ -231,7 +224,10 @@ impl<'t> Step<'t> {
 
 impl Action {
     fn parse(word: &str) -> Option<Self> {
-        let is_named = |name: &str| name.eq_ignore_ascii_case(word) || name[..1].eq_ignore_ascii_case(word);
+        let is_named = |name: &str| {
+            let first_letter = &name[..1];
+            name.eq_ignore_ascii_case(word) || first_letter.eq_ignore_ascii_case(word)
+        };
         ACTIONS.into_iter().find(|(name, _)| is_named(name)).map(|(_, action)| action)
     }
 
@@ -252,7 +248,8 @@ impl<'t> Operator<'t> {
             scanner.spaces();
         }
         let letters = scanner.take(|next| next.is_ascii_alphabetic());
-        // When text is copied from a typeset page, `R` with the subscript `T1` becomes `RT1`.
+        // When text is copied from a typeset page, `R` with the subscript `T1` becomes `RT1`. So if the letters name
+        // no action, they must be an action followed by that `T`.
         let has_fused_subscript = prefix.is_none() && Action::parse(letters).is_none();
         let word = if has_fused_subscript { letters.strip_suffix('T')? } else { letters };
         let action = Action::parse(word)?;
@@ -268,6 +265,18 @@ impl<'t> Operator<'t> {
         }
         Some(Self { action, number, is_abbreviated: word.len() == 1 })
     }
+}
+
+/// Returns whether the text after a step's brackets is the next step, rather than a value.
+fn begins_next_step(mut rest: Scanner<'_>, follows_numbered_step: bool, follows_arrow: bool) -> bool {
+    let Some(next) = Operator::parse(&mut rest) else { return false };
+    if next.action.has_operands() {
+        return opening_bracket(&mut rest).is_some();
+    }
+    // A word such as `c` or `commit` could also be a value. It is a step in `w1(x)c1` and in `W(x) → commit`.
+    let are_both_numbered = follows_numbered_step && !next.number.is_empty();
+    let is_word_after_arrow = follows_arrow && !next.is_abbreviated;
+    are_both_numbered || is_word_after_arrow
 }
 
 /// Reads `1`, `T1` or either in braces, and returns the number.
@@ -301,7 +310,7 @@ pub(super) fn begins_numbered_step(mut scanner: Scanner<'_>) -> bool {
     Operator::parse(&mut scanner).is_some_and(|operator| !operator.number.is_empty())
 }
 
-/// Iterates over the beginnings of the runs of ASCII letters.
+/// Yields a scanner at the start of each word. A word is a sequence of ASCII letters.
 fn words(mut scanner: Scanner<'_>) -> impl Iterator<Item = Scanner<'_>> {
     std::iter::from_fn(move || {
         scanner.take(|next| !next.is_ascii_alphabetic());
@@ -330,7 +339,7 @@ fn name<'t>(scanner: &mut Scanner<'t>) -> Option<&'t str> {
 fn value<'t>(scanner: &mut Scanner<'t>) -> Option<&'t str> {
     let start = *scanner;
     if let Some(quote) = ["\"", "'"].into_iter().find(|quote| scanner.eat(&[quote])) {
-        scanner.take(|next| !quote.contains(next));
+        scanner.take(|next| !quote.starts_with(next));
         return scanner.eat(&[quote]).then(|| scanner.since(start));
     }
     let digit_follows = |sign: char, scanner: &Scanner<'_>| {

@@ -12,7 +12,7 @@ pub(super) struct Version<'s> {
     pub(super) item: &'s str,
     /// The number of the transaction that wrote it.
     pub(super) writer: &'s str,
-    /// Which of that transaction's writes of the item it is, from 1.
+    /// 1 for the transaction's first write of the item, 2 for its second write, and so on.
     pub(super) ordinal: Option<usize>,
 }
 
@@ -20,18 +20,23 @@ impl<'s> Version<'s> {
     /// Splits a name such as `x2`, `x2.1` or `xinit`. Returns `None` if it does not end like a version.
     pub(super) fn parse(name: &'s str) -> Option<Self> {
         let (before_number, last_number) = split_number(name);
-        // In `x2.1` the last number is the ordinal, and the item and the writer precede the dot.
-        let before_ordinal = before_number.strip_suffix('.').map(split_number).filter(|(_, writer)| !writer.is_empty());
-        let (item, writer) = match name.strip_suffix(INITIAL) {
-            Some(item) => (item, INITIAL),
-            None => before_ordinal.unwrap_or((before_number, last_number)),
+        // `x2.1` has the item and the writer before a dot, and the ordinal after it.
+        let before_dot = before_number.strip_suffix('.').map(split_number).filter(|(_, writer)| !writer.is_empty());
+        let has_ordinal = before_dot.is_some();
+        let (item, writer) = if let Some(item) = name.strip_suffix(INITIAL) {
+            (item, INITIAL)
+        } else if let Some(item_and_writer) = before_dot {
+            item_and_writer
+        } else {
+            // In `x2` the last number is the writer.
+            (before_number, last_number)
         };
         let item = item.trim_end_matches('_');
         if item.is_empty() || writer.is_empty() {
             return None;
         }
-        // An ordinal that cannot be parsed becomes one that no write has.
-        let ordinal = before_ordinal.is_some().then(|| last_number.parse().unwrap_or(usize::MAX));
+        // An ordinal that cannot be parsed becomes `usize::MAX`, which matches no write.
+        let ordinal = has_ordinal.then(|| last_number.parse().unwrap_or(usize::MAX));
         Some(Self { item, writer: without_zeros(writer), ordinal })
     }
 

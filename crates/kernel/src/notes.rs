@@ -50,7 +50,7 @@ pub const HALTED: &str = "kernel.halted";
 /// The prefix of the ids of all the kernel's notes.
 const NAMESPACE: &str = "kernel.";
 
-/// Returns whether the kernel records the note with this id, rather than a protocol.
+/// Returns whether a note comes from the kernel, and not from a protocol.
 pub fn is_from_kernel(id: &str) -> bool {
     id.starts_with(NAMESPACE)
 }

@@ -6,7 +6,7 @@
 use crate::fork::Fork;
 use crate::shrink::Shrinker;
 use crate::{DiskFaults, FaultInjector, Run};
-use consistory_kernel::{AnyWorld, Time};
+use consistory_kernel::{AnyWorld, StepId, Time};
 
 /// The random continuations of a run. Their faults are within the protocol's failure model.
 pub struct Continuations {
@@ -14,8 +14,8 @@ pub struct Continuations {
 }
 
 impl Continuations {
-    /// Returns the continuations from the end of a run. If the run's last edit is at its end time, they start right
-    /// after that edit.
+    /// Returns the continuations from the end of a run. If an edit happens at the very time at which the run ends, the
+    /// continuations start right after the last such edit.
     pub fn of(run: &Run) -> Self {
         let timeline = run.timeline();
         let last_edit = timeline.edits().last().filter(|(_, moment, _)| moment.time == run.until);
@@ -27,6 +27,7 @@ impl Continuations {
     /// the final world, and the whole run.
     pub fn execute(&self, seed: u32, end: Time, stop: &impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Run) {
         let mut injector = FaultInjector::continuing(self.fork.clone(), seed, end, DiskFaults::Kept);
+        // So far the seed determines only the injected faults. Make it determine latencies and timeouts too.
         injector.reseed(seed);
         let fault_limit = None;
         injector.inject_within(fault_limit, stop);
@@ -42,7 +43,8 @@ impl Continuations {
         }
         let never_stop = |_: &AnyWorld| false;
         let (world, _) = run.execute(never_stop);
-        let steps_per_attempt = world.steps().0.max(1);
+        let StepId(step_count) = world.steps();
+        let steps_per_attempt = step_count.max(1);
         let attempts = steps_max / steps_per_attempt;
         // The edits of the original run must stay, and so must the edit that gives the continuation its seed.
         let is_reseeded = run.edits.get(original_edits).is_some_and(|(_, edit)| edit.new_seed().is_some());

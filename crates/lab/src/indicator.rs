@@ -50,13 +50,15 @@ impl<'a> Indicator<'a> {
     /// Returns whether this indicator is 1 at the end of a run, or `None` if the protocol has no such property.
     pub(crate) fn evaluate(self, timeline: &Recording) -> Option<bool> {
         let world = timeline.tip();
-        let index =
-            |id| (0_u8..).zip(timeline.spec.properties).find(|(_, property)| property.id == id).map(|(index, _)| index);
+        let index_of = |id| {
+            let (index, _) = (0_u8..).zip(timeline.spec.properties).find(|(_, property)| property.id == id)?;
+            Some(index)
+        };
         Some(match self {
             Self::AnyViolated => first_violated(timeline.spec, world).is_some(),
-            Self::Violated(id) => is_violated(world, index(id)?),
-            // `reached` has one bit for each property.
-            Self::Reached(id) => (world.reached() >> index(id)?) & 1 == 1,
+            Self::Violated(id) => is_violated(world, index_of(id)?),
+            // `reached` is a bit mask, in which bit `i` stands for the property with index `i`.
+            Self::Reached(id) => (world.reached() >> index_of(id)?) & 1 == 1,
         })
     }
 }

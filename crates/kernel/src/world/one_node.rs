@@ -5,20 +5,22 @@ use crate::flight::Slab;
 use crate::{ProcessId, ProcessStatus};
 
 impl AnyWorld {
-    /// Returns the run's `initial` world with the present time, parameters and rules, and with node `id` as it is now.
+    /// Returns a copy of the run's `initial` world in which only node `id` is up to date. The time, the parameters and
+    /// the rules are the present ones too.
     ///
     /// Any scene that a protocol draws from the result depends only on that node. The result has no messages, and must
     /// not be executed.
     #[doc(hidden)]
     #[must_use]
     pub fn with_only_node(&self, id: ProcessId, initial: &Self) -> Self {
-        let mut world = initial.with_flights(Slab::default());
+        let no_messages = Slab::default();
+        let mut world = initial.with_flights(no_messages);
         world.is_node_view = true;
         world.core.time = self.core.time;
         world.core.mutants = self.core.mutants;
         world.machines.copy_node(&*self.machines, id);
-        // The world counts its absent processes (non-members). Replace the node's initial share of that count with its
-        // present one.
+        // The world counts its absent processes (non-members). Correct that count if the node has joined or left
+        // since the start.
         let one_if_absent = |world: &Self| u16::from(world.core.processes[id].status == ProcessStatus::Absent);
         world.core.processes.absent = initial.core.processes.absent + one_if_absent(self) - one_if_absent(initial);
         *world.core.processes.get_mut(id) = self.core.processes[id].clone();

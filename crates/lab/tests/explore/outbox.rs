@@ -15,15 +15,17 @@ const COLUMNS: [Bounds; 4] = [
     Bounds { operations: 1, crashes: 1, timeouts: 1, messages: 12 },
 ];
 
-/// Describes the shortest failure, after checking that it replays, or returns a dash if the whole space has none.
+/// Returns a cell of the table: the property and the length of the shortest failure within the bounds. The cell is a
+/// dash if there is no failure. Also checks that the failure's scenario replays.
 fn shortest_failure(strategy: &str, bounds: Bounds) -> String {
     let mut setup = SPEC.defaults();
     parameters::set(&mut setup, "strategy", strategy).expect(strategy);
     let states_max = 2_000_000;
-    let result = explore_protocol(setup, bounds, states_max, &mut |_| true);
+    let result = explore_protocol(setup, bounds, states_max, &mut |_progress| true);
     let Some(text) = result.scenario else {
         assert!(result.explored.complete, "{strategy}: {:?}", result.explored);
-        // With a timeout, the search must reach every reachability property, such as an event published twice.
+        // Finding no failure means little if the bounds are too tight. So if they allow a timeout, the search must
+        // reach every reachability property, such as a duplicate of a published event.
         assert!(bounds.timeouts == 0 || result.explored.unreached.is_empty(), "the bounds must allow a duplicate");
         return "–".to_owned();
     };

@@ -11,12 +11,12 @@ use consistory_session::views::feed::note_text;
 use consistory_session::words::args::{list, nested};
 use consistory_session::{LiveRun, Session, message_label};
 
-/// The most notes of one event that a caption has.
+/// A caption shows at most this many of an event's notes.
 const NOTES_MAX: usize = 2;
 
 impl History {
-    /// Returns sentences about the node's event at this instant, or else its latest notable event. The first sentence
-    /// names the input, and the others say what the node did.
+    /// Describes the node's event at this instant. If there is none, describes its latest notable event. The first
+    /// sentence names the input, and the further sentences say what the node did.
     pub fn caption(&self, run: &LiveRun) -> Vec<Text> {
         let Some(event) = self.past(run).iter().rfind(|event| event.is_notable || event.time == run.now()) else {
             return vec![Text::key("node-view.routine").with("node", Arg::Process(self.node))];
@@ -44,6 +44,7 @@ impl History {
         let text = match &event.input {
             Input::Start => Text::key("node-view.starts"),
             Input::Message(flight) => {
+                // A node does not "receive" a message that it has sent to itself.
                 let key = if flight.from == self.node { "node-view.handles" } else { "node-view.receives" };
                 Text::key(key).with("message", nested(self.label(run, flight))).with("from", Arg::Process(flight.from))
             }
@@ -65,7 +66,7 @@ impl History {
         message_label(run.timeline(), &self.own_world(run.timeline().world()), flight)
     }
 
-    /// Returns the name of the timer that fires in a step, and was armed in the step `cause`.
+    /// Returns the name of the timer that fires in `step`. `cause` is the step that armed the timer.
     fn timer_name(&self, run: &LiveRun, step: StepId, cause: StepId) -> Option<Text> {
         let rerun = run.timeline().rerun_from(step)?;
         self.own_state(run, rerun.world()).timer_armed_in(cause)
@@ -80,8 +81,8 @@ impl History {
         node_notes.take(NOTES_MAX).map(|note| note_text(run.setup().spec, journal, note)).collect()
     }
 
-    /// Returns a clause that names one message that an event has sent, with all its receivers. A message that is not
-    /// routine is preferred. Returns `None` if the event has sent nothing.
+    /// Returns a clause such as "n1 sends X to n2 and n3". If the event has sent several kinds of message, the clause
+    /// names only one, preferably not a routine one. Returns `None` if the event has sent nothing.
     fn sent_text(&self, run: &LiveRun, event: &Event) -> Option<Text> {
         let notable = event.sent.iter().find(|flight| !is_routine(run.setup().spec, flight));
         let label = self.label(run, notable.or(event.sent.first())?);

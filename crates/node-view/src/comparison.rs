@@ -1,4 +1,4 @@
-//! Decides whether a node can tell two runs apart.
+//! Decides whether a node can tell two runs apart. A run's cursor is the moment that the user sees.
 
 use crate::event::Event;
 use crate::history::History;
@@ -17,7 +17,7 @@ pub struct Distinction {
 }
 
 impl Distinction {
-    /// Compares the histories of a node in two runs whose cursors are at the same time. `names` are those of the runs.
+    /// Compares the histories of a node in two runs whose cursors are at the same time. `names` are the runs' names.
     pub fn of(runs: [(&History, &LiveRun); 2], names: [&Text; 2]) -> Self {
         let [(one, one_run), (other, other_run)] = runs;
         let node = Arg::Process(one.node);
@@ -32,7 +32,7 @@ impl Distinction {
                 let text = Text::key("node-view.differs").with("time", Arg::Time(event.time));
                 text.with("input", nested(history.input_text(run, event))).with("run", nested(names[run_index].clone()))
             }
-            Some(Difference::Draw(event)) => Text::key("node-view.differs.draw").with("time", Arg::Time(event.time)),
+            Some(Difference::Detail(event)) => Text::key("node-view.differs.draw").with("time", Arg::Time(event.time)),
             None => Text::key("node-view.differs.somehow"),
         };
         Self { is_possible: true, sentence: sentence.with("node", node) }
@@ -42,8 +42,8 @@ impl Distinction {
 enum Difference<'a> {
     /// One run (0 or 1) has an input that the other run lacks.
     Input { run_index: usize, event: &'a Event },
-    /// The inputs have the same time and description, but a random draw or a detail of the message differs.
-    Draw(&'a Event),
+    /// The inputs have the same time and description, but a random number or a field of the message differs.
+    Detail(&'a Event),
 }
 
 /// Returns the first difference between the node's events in two runs. Returns `None` if there is none, if the runs
@@ -60,8 +60,9 @@ fn first_difference<'a>(runs: [(&'a History, &LiveRun); 2]) -> Option<Difference
         (Some(one), Some(other))
             if one.time == other.time && first.input_text(first_run, one) == second.input_text(second_run, other) =>
         {
-            Some(Difference::Draw(one))
+            Some(Difference::Detail(one))
         }
+        // Otherwise the earlier of the two inputs is reported.
         (Some(one), Some(other)) if other.time < one.time => Some(Difference::Input { run_index: 1, event: other }),
         (Some(one), _) => Some(Difference::Input { run_index: 0, event: one }),
         (None, Some(other)) => Some(Difference::Input { run_index: 1, event: other }),

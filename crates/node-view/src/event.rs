@@ -10,7 +10,7 @@ use consistory_scene::Sign;
 use core::hash::Hash;
 use core::mem::discriminant;
 
-/// An input of the node, and what it sent in response.
+/// An input of the node, and the messages that the node sent in response.
 pub(crate) struct Event {
     pub(crate) step: StepId,
     pub(crate) time: Time,
@@ -50,7 +50,9 @@ impl Condition {
     fn of(world: &AnyWorld, node: ProcessId) -> Self {
         let mut timing = Digest::default();
         let process = world.process(node);
-        process.map(|process| (process.skew_ppm, process.jumped, process.slow, process.disk_delay)).hash(&mut timing);
+        let clock_and_speed =
+            process.map(|process| (process.skew_ppm, process.jumped, process.slow, process.disk_delay));
+        clock_and_speed.hash(&mut timing);
         for timer in world.armed_timers(node) {
             timing.word(timer.fires_at);
         }
@@ -83,6 +85,7 @@ impl Observer {
         for flight in &sent {
             (flight.to, flight.body.digest()).hash(&mut digest);
         }
+        // The event is attributed to the last of the initial boots, whichever node that was.
         let step = StepId(initial.steps().0.saturating_sub(1));
         let event = Event { step, time: 0, input: Input::Start, sent, digest: digest.value(), is_notable: true };
         (Self { node, condition, digest }, event)
@@ -91,10 +94,11 @@ impl Observer {
     /// Executes the next step, and returns it as an event if it is an input of the node.
     pub(crate) fn step(&mut self, timeline: &Recording, rerun: &mut Rerun<'_>) -> Result<Option<Event>, Ended> {
         let step = rerun.world().steps();
-        // A delivery removes its message from the world, so copy the messages to this node before the step. That is not
-        // needed if the step is known to happen at another process.
+        // A delivery removes its message from the world, so copy the messages to this node before the step. A step
+        // that is not recorded yet might happen at any process.
         let mut arriving = Vec::new();
-        if timeline.record(step).is_none_or(|record| record.actor == self.node) {
+        let may_happen_to_node = timeline.record(step).is_none_or(|record| record.actor == self.node);
+        if may_happen_to_node {
             arriving.extend(rerun.world().flights().filter(|flight| flight.to == self.node).cloned());
         }
         let mut journal = Journal::from_step(step).with_tracing();
@@ -107,7 +111,8 @@ impl Observer {
         let happens_to_node = record.actor == self.node;
         let input = match record.kind {
             StepKind::Deliver if happens_to_node => {
-                let flight = arriving.into_iter().find(|flight| flight.id == MessageId(record.item)).ok_or(Ended)?;
+                let delivered = MessageId(record.item);
+                let flight = arriving.into_iter().find(|flight| flight.id == delivered).ok_or(Ended)?;
                 (flight.from, flight.body.digest()).hash(&mut self.digest);
                 Input::Message(flight)
             }
@@ -142,15 +147,17 @@ pub fn sent_by(world: &AnyWorld, node: ProcessId, first: StepId) -> Vec<Flight> 
     let outgoing =
         world.flights().filter(|flight| flight.from == node && flight.to != node && flight.copy_of.is_none());
     let mut sent: Vec<Flight> = outgoing.filter(|flight| flight.cause >= first).cloned().collect();
-    // The order in which the world stores them depends on the other nodes' messages.
+    // Sort them, because the order in which the world stores messages depends on what the other nodes have sent.
     sent.sort_unstable_by_key(|flight| flight.id);
     sent
 }
 
-/// Returns whether a message between nodes is periodic, or a response that refuses nothing.
+/// Returns whether a message is routine traffic between nodes. Periodic messages are routine, and so are all responses
+/// except refusals.
 pub(crate) fn is_routine(spec: &AnySpec, flight: &Flight) -> bool {
     let Some(message) = flight.body.message() else { return false };
     let drawn = draw_flight(spec, flight);
-    let is_accepting_response = drawn.is_response() && drawn.sign != Sign::Minus;
-    spec.is_periodic(message) || is_accepting_response
+    let is_refusal = drawn.sign == Sign::Minus;
+    let is_routine_response = drawn.is_response() && !is_refusal;
+    spec.is_periodic(message) || is_routine_response
 }

@@ -2,17 +2,17 @@
 //! traffic, such as heartbeats.
 //!
 //! The cursor is the moment that the user sees, and the tip is the end of what has been simulated. An edit forks a run
-//! into branches.
+//! into branches. A history observes a step by executing it again, to find out whether the node has an input in it.
 
 use crate::event::{Event, Input, Observer};
 use consistory_kernel::{AnyWorld, BranchId, Flight, MS, Map, ProcessId, ProcessStatus, StepId, Time};
 use consistory_scene::{MarkKind, Text, TimelineMark, TimelineView};
 use consistory_session::{LiveRun, Session};
 
-/// A history holds up to this many events after the cursor. Once it has more than twice as many before the cursor, it
-/// drops this many of the oldest.
+/// Limits the size of a history. It keeps at most `WINDOW` events after the cursor, and `2 * WINDOW` events before the
+/// cursor. Older events are dropped, `WINDOW` at a time.
 const WINDOW: usize = 4_096;
-/// How much time past the observed part of a run is searched for the next notable event.
+/// The search for the next notable event looks at most this far past the last observed step.
 const SEARCH_TIME: Time = 10_000 * MS;
 /// The greatest number of steps in that search.
 const SEARCH_STEPS: u32 = 50_000;
@@ -70,7 +70,7 @@ impl Event {
     }
 }
 
-/// Identifies a branch up to a step.
+/// Identifies the first steps of a run, by their number and their digest.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Prefix {
     steps: StepId,
@@ -99,7 +99,7 @@ pub struct History {
     /// The steps that have been observed.
     observed: Prefix,
     /// The branch and its tip at the last update.
-    source: Option<(BranchId, Prefix)>,
+    last_tip: Option<(BranchId, Prefix)>,
 }
 
 impl History {
@@ -126,7 +126,7 @@ impl History {
             dropped: 0,
             earlier: Contacts::default(),
             observed: prefix,
-            source: None,
+            last_tip: None,
         })
     }
 
@@ -134,12 +134,13 @@ impl History {
     pub fn update(&mut self, run: &LiveRun) {
         let timeline = run.timeline();
         let tip = timeline.tip();
-        let source = Some((timeline.current(), Prefix::of(tip)));
+        let current_tip = Some((timeline.current(), Prefix::of(tip)));
         // The cursor may have moved back among the dropped events.
         let covers_cursor = self.dropped == 0 || self.count_before_cursor(run) > 0;
+        // More steps are observed only when at least half of the window after the cursor has been used up.
         let events_ahead = self.events.len() - self.count_before_cursor(run);
-        let is_far_enough = self.observed.steps == tip.steps() || events_ahead > WINDOW / 2;
-        if self.source == source && covers_cursor && is_far_enough {
+        let has_enough_ahead = self.observed.steps == tip.steps() || events_ahead > WINDOW / 2;
+        if self.last_tip == current_tip && covers_cursor && has_enough_ahead {
             return;
         }
         let mut rerun = timeline.rerun_from(self.observed.steps);
@@ -164,7 +165,7 @@ impl History {
             }
         }
         self.observed = Prefix::of(rerun.world());
-        self.source = source;
+        self.last_tip = current_tip;
     }
 
     fn drop_oldest(&mut self, count: usize) {
@@ -184,7 +185,8 @@ impl History {
         &self.events[..self.count_before_cursor(run)]
     }
 
-    /// Returns the node's next event, if it is the very next step of the run and at most a microsecond away.
+    /// Returns the node's next event, if it is about to happen. The event must be the very next step of the run. It may
+    /// be one microsecond away, because an exercise stops that long before the event that it asks about.
     pub(crate) fn imminent(&self, run: &LiveRun) -> Option<&Event> {
         self.events
             .get(self.count_before_cursor(run))
@@ -204,7 +206,7 @@ impl History {
         self.past(run).last().map_or(0, |event| event.digest)
     }
 
-    /// Returns the last notable event before the cursor, other than one that has just happened.
+    /// Returns the last notable event before the cursor. An event that has just happened is skipped.
     pub fn previous(&self, run: &LiveRun) -> Option<Position> {
         let is_current = |event: &Event| event.time == run.now() && event.step.0 + 1 == run.step().0;
         self.past(run).iter().rfind(|event| event.is_notable && !is_current(event)).map(Event::position)

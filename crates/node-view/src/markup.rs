@@ -1,6 +1,7 @@
 //! Writes a [`NodeView`] as HTML, for `styles/node-view.css`.
 //!
-//! A card is a protocol's drawing of one node. Its strip is a row of cells, such as the entries of a log.
+//! A card is a protocol's drawing of one node. Its strip is a row of cells, such as the entries of a log. A peer is
+//! any other node, or a client.
 
 use crate::state::{Entry, quorum_text};
 use crate::view::{LastMessage, NodeView, Peer};
@@ -81,12 +82,12 @@ impl NodeView {
             li.node-peer.node-client[peer.is_client] {
                 p.node-peer-name { b { (peer.name) } " " span { (translate(&heard)) } }
                 @if let Some(message) = &peer.received {
-                    p class={ "node-link node-received " (link_classes(message)) } {
+                    p class={ "node-link node-received " (message_classes(message)) } {
                         span.sr-only { (translate(&Text::key("node-view.received"))) " " } (pill(message, translate))
                     }
                 }
                 @if let Some(message) = &peer.sent {
-                    p class={ "node-link node-sent " (link_classes(message)) } {
+                    p class={ "node-link node-sent " (message_classes(message)) } {
                         (pill(message, translate)) " "
                         small { (translate(&self.age(message.time, "node-view.sent-now", "node-view.sent"))) }
                     }
@@ -106,7 +107,8 @@ impl NodeView {
     }
 }
 
-/// Writes the strip of a card: the entries of its log, or its other items.
+/// Writes the strip of a card: the entries of its log, or its other items. A log entry shows its full title, and any
+/// other item only its short label.
 fn cells(strip: &Strip, entries: &[Entry], translate: Translate<'_>) -> Markup {
     let list_item = |cell: &Cell| {
         let title = translate(&cell.title);
@@ -132,7 +134,7 @@ fn pill(message: &LastMessage, translate: Translate<'_>) -> Markup {
     html! { span.node-message.node-response[message.is_response] { (translate(&message.label)) } }
 }
 
-fn link_classes(message: &LastMessage) -> String {
+fn message_classes(message: &LastMessage) -> String {
     tone_class(message.tone) + if message.is_latest { " node-latest" } else { "" }
 }
 

@@ -33,7 +33,8 @@ impl NodeState {
                 fields.push(field.clone());
             }
         }
-        let timers = timers::take(spec.id, &own_world, &card, &mut fields);
+        // A field that shows a timer's deadline is moved from `fields` to `timers`.
+        let timers = timers::extract(spec.id, &own_world, &card, &mut fields);
         // Some protocols draw a single value in the style of a log. A protocol has a real log only if its inspector
         // offers the table that compares all nodes' logs (the matrix).
         let has_log = inspector(spec.id).is_some_and(|inspector| inspector.matrix(&own_world).is_some());
@@ -82,7 +83,7 @@ impl NodeState {
     pub fn rows(&self) -> Vec<Field> {
         let log = list(self.entries().iter().map(Entry::text));
         let mut rows = self.facts();
-        // The first row is the role, which here also gets the card's badge, such as its term.
+        // The first row is the role. Add the card's badge to it, as in "Leader, term 2".
         let parts = [self.card.shown_role(), self.card.badge.clone()];
         if let Some(role) = list(parts.into_iter().filter(|part| *part != Text::plain(""))) {
             rows[0].value = role;
@@ -109,11 +110,14 @@ pub struct Entry {
 impl Entry {
     fn of(spec: &AnySpec, cell: &Cell) -> Self {
         // In a protocol that has terms, a cell's label is the number of its term.
-        let epoch = spec.epoch.zip(cell.label.parse().ok()).map(|(name, number)| name.of(number));
+        let epoch = match (spec.epoch, cell.label.parse()) {
+            (Some(epoch_name), Ok(number)) => Some(epoch_name.of(number)),
+            _ => None,
+        };
         Self { index: cell.index, title: cell.title.clone(), epoch }
     }
 
-    /// Returns its index, with its term.
+    /// Returns the entry's position in the log, as in "3, term 2".
     pub(crate) fn place(&self) -> Text {
         match &self.epoch {
             Some(epoch) => {
@@ -130,8 +134,8 @@ impl Entry {
 
 /// Says how far a node is from the quorum that it is collecting.
 pub(crate) fn quorum_text(card: &Card) -> Option<Text> {
-    let dots = card.dots?;
-    Some(Text::key("node-view.quorum").with("have", plain(dots.have)).with("quorum", plain(dots.quorum)))
+    let votes = card.dots?;
+    Some(Text::key("node-view.quorum").with("have", plain(votes.have)).with("quorum", plain(votes.quorum)))
 }
 
 /// Returns the fields of a message between nodes. A message to or from a client has none, because its label shows all

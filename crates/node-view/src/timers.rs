@@ -1,7 +1,8 @@
 //! Finds the names of a node's timers.
 //!
-//! A protocol's inspector may declare a timer's name. Otherwise the name is taken from a field of the node's state, or
-//! from the countdown (the arc) on its card, that shows the same deadline.
+//! A protocol's inspector may declare a timer's name. Otherwise the timer's deadline is looked up among the fields of
+//! the node's state, and then in the countdown (the arc) on its card. The timer takes the name of the field or
+//! countdown that shows its deadline.
 
 use consistory_kernel::{AnyWorld, StepId, Time};
 use consistory_scene::{Arg, Card, Field, Text, TimerArc};
@@ -9,20 +10,20 @@ use consistory_session::inspector;
 
 /// An armed timer.
 pub(crate) struct Timer {
-    /// Its name, and when it was armed and fires.
+    /// The timer's name, the time at which it was armed, and its deadline.
     pub(crate) arc: TimerArc,
     /// The step that armed it.
     pub(crate) cause: StepId,
 }
 
-/// Returns the timers of a node, the next one first. Removes from `fields` those that show a timer's deadline.
-pub(crate) fn take(protocol: &str, world: &AnyWorld, card: &Card, fields: &mut Vec<Field>) -> Vec<Timer> {
+/// Returns the timers of a node, sorted by deadline. Also removes each field that shows a timer's deadline.
+pub(crate) fn extract(protocol: &str, world: &AnyWorld, card: &Card, fields: &mut Vec<Field>) -> Vec<Timer> {
     let mut timers = Vec::new();
-    let mut on_card = card.timer.clone();
+    let mut card_arc = card.timer.clone();
     for armed in world.armed_timers(card.id) {
         let index = fields.iter().position(|field| has_time(field, armed.fires_at));
         let from_field = index.map(|index| fields.remove(index).name);
-        let from_card = on_card.take_if(|arc| arc.fires_at == armed.fires_at).map(|arc| arc.name);
+        let from_card = card_arc.take_if(|arc| arc.fires_at == armed.fires_at).map(|arc| arc.name);
         let declared = inspector(protocol).and_then(|inspector| inspector.timer_name(&armed.timer));
         let name = declared.or(from_field).or(from_card).unwrap_or_else(|| Text::key("node-view.timer"));
         let arc = TimerArc { name, armed_at: armed.armed_at, fires_at: armed.fires_at };

@@ -1,4 +1,4 @@
-//! [`NodeView`]: what a node knows at the cursor.
+//! [`NodeView`]: what a node knows at the cursor, which is the moment that the user sees.
 
 use crate::event::Event;
 use crate::history::{Contact, History};
@@ -50,6 +50,7 @@ impl History {
     }
 
     /// Returns what the node knows as its next input arrives: with the message, but before the node has acted on it.
+    /// An exercise shows this view when it asks what the node will decide.
     pub fn view_of_decision(&self, run: &LiveRun) -> NodeView {
         self.view_with(run, self.imminent(run))
     }

@@ -14,7 +14,7 @@ use consistory_session_testing::{open_address, selected_specs};
 use std::collections::BTreeSet;
 
 /// The number of times at which two runs are compared after a fault.
-const INSTANTS: Time = 12;
+const INSTANTS: u32 = 12;
 
 fn open(item: &GalleryItem) -> LiveRun {
     open_address(&format!("#/p/{}", item.id)).session
@@ -41,7 +41,8 @@ fn copy(run: &LiveRun) -> LiveRun {
     crate::open(&run.scenario_text())
 }
 
-/// Returns faults that `viewer` cannot notice directly. A node that is alone can only be cut off from its clients.
+/// Returns faults that `viewer` cannot notice directly: a partition that isolates it, and faults of up to two other
+/// nodes. In a cluster of one node, the partition only separates the viewer from the clients.
 fn remote_faults(run: &LiveRun, viewer: ProcessId) -> Vec<EditCommand> {
     let processes: Vec<ProcessId> = run.timeline().world().process_ids().collect();
     let peers = processes.iter().copied().filter(|id| *id != viewer && id.0 < run.setup().nodes);
@@ -64,7 +65,7 @@ fn compare(original: &mut LiveRun, viewer: ProcessId, fault: &EditCommand, at: T
     let mut histories = [&*original, &faulty].map(|run| History::of(run, viewer).expect("it is a node"));
     let mut compared = 0;
     // The runs are compared 0, 1, 3, 7, … ms after the fault, up to about two seconds.
-    for delay_ms in (0..INSTANTS).map(|instant| (1 << instant) - 1) {
+    for delay_ms in (0..INSTANTS).map(|instant| Time::pow(2, instant) - 1) {
         let time: Time = at + delay_ms * MS;
         let mut runs = [&mut *original, &mut faulty];
         for (history, run) in histories.iter_mut().zip(&mut runs) {
@@ -88,9 +89,10 @@ fn a_remote_fault_leaves_the_view_unchanged_until_the_inputs_differ() {
     let mut defects = Vec::new();
     for spec in selected_specs() {
         let mut compared = 0;
-        for (turn, mut run) in scenarios(spec.id).into_iter().enumerate() {
+        for (scenario_index, mut run) in scenarios(spec.id).into_iter().enumerate() {
             let end = run.timeline().tip().time();
-            for viewer in sampling::in_turn(turn, (0..run.setup().nodes).map(ProcessId)) {
+            // Each scenario uses a different sample of the nodes as viewers.
+            for viewer in sampling::in_turn(scenario_index, (0..run.setup().nodes).map(ProcessId)) {
                 // The first fault happens at 2/4 of the run, the next at 1/4, the next at 3/4, and so on in a cycle.
                 let quarters = [2, 1, 3].into_iter().cycle();
                 for (fault, quarter) in remote_faults(&run, viewer).into_iter().zip(quarters) {
@@ -106,7 +108,8 @@ fn a_remote_fault_leaves_the_view_unchanged_until_the_inputs_differ() {
     assert!(defects.is_empty(), "{}", defects.join("\n"));
 }
 
-/// Calls `visit` with each node of each sampled scenario, at up to nine of its notable events.
+/// Calls `visit` with each node of each sampled scenario, at up to eight evenly spaced notable events of the node, and
+/// at its last notable event.
 fn visit_events(mut visit: impl FnMut(&History, &LiveRun, ProcessId)) {
     for spec in selected_specs() {
         for mut run in scenarios(spec.id) {
@@ -150,6 +153,7 @@ fn the_view_is_translated_and_names_every_timer() {
     assert_eq!(defects, BTreeSet::new());
 }
 
+/// Returns whether two cards state the same facts. `dots` shows the progress towards a quorum.
 fn look_alike(one: &Card, other: &Card) -> bool {
     let [cells, other_cells] = [one, other].map(|card| card.strip.iter().flat_map(|strip| &strip.cells));
     one.role == other.role
@@ -159,8 +163,8 @@ fn look_alike(one: &Card, other: &Card) -> bool {
         && cells.zip(other_cells).all(|(cell, other)| cell.label == other.label && cell.committed == other.committed)
 }
 
-/// In a node's view, the other nodes and the monitor keep their initial state. A card that is drawn from them would
-/// show that state as a present fact.
+/// In a node's view, the other nodes and the monitor keep their initial state. If a node's card depended on them, it
+/// would show outdated information as if it were current.
 #[test]
 fn a_card_differs_in_its_nodes_view_only_where_that_has_been_reviewed() {
     // The protocols whose cards are known to differ, for acceptable reasons.

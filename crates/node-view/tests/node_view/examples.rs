@@ -1,6 +1,6 @@
 //! What a node sees in particular runs.
 
-use crate::{caption, history, open, screen, seek, words};
+use crate::{caption, figure_text, history, open, screen, seek};
 use consistory_kernel::MS;
 use consistory_node_view::History;
 use consistory_session::words::Language;
@@ -12,6 +12,7 @@ const ELECTION: &str = "protocol raft\nset nodes=3 latency=const:10ms\ntimeout n
 /// Moves to the node's next notable event, and returns its caption.
 fn go_to_next(history: &mut History, run: &mut LiveRun) -> String {
     let next = history.next(run).expect("something follows");
+    // The event may not have been simulated yet, so extend the run before seeking to the event's step.
     run.apply(Command::Advance { to: next.time }).unwrap();
     run.apply(Command::SeekStep { step: next.step }).unwrap();
     history.update(run);
@@ -22,7 +23,7 @@ fn go_to_next(history: &mut History, run: &mut LiveRun) -> String {
 fn a_follower_sees_only_silence_after_its_leader_crashes() {
     let mut run = open(ELECTION);
     seek(&mut run, 120 * MS);
-    let words = words(&history(&run, "n2"), &run);
+    let words = figure_text(&history(&run, "n2"), &run);
     assert!(
         words.starts_with(
             "n2 (you) | Follower | term 1 | 1, term 1 | no-op | Term | 1 | Voted for | n1 | Known leader | n1"
@@ -43,6 +44,7 @@ fn stepping_through_a_nodes_events_skips_heartbeats_and_continues_past_the_end_o
     assert_eq!(inputs, ["n2 receives “RequestVote 1” from n1", "n2 receives “AppendEntries 1” from n1", timeout]);
     assert!(captions[0].contains(". n2 votes for n1 in term 1"), "{}", captions[0]);
     assert!(run.now() > 120 * MS);
+    // The previous notable event is the first `AppendEntries`, which arrives after three latencies.
     assert_eq!(history.previous(&run).map(|position| position.time), Some(30 * MS));
 }
 
@@ -52,7 +54,7 @@ fn a_node_sees_its_own_crash_and_forgets_whom_it_has_heard() {
     seek(&mut run, 120 * MS);
     let history = history(&run, "n1");
     assert_eq!(history.timeline(&run).marks.iter().map(|mark| mark.time).collect::<Vec<_>>(), [100 * MS, 120 * MS]);
-    assert!(words(&history, &run).ends_with("n2 | nothing heard | n3 | nothing heard"));
+    assert!(figure_text(&history, &run).ends_with("n2 | nothing heard | n3 | nothing heard"));
 }
 
 #[test]
@@ -73,7 +75,8 @@ fn an_updated_history_equals_a_new_one_after_any_seek_or_edit() {
             (new.view(&run), new.input_digest(&run)),
             "{command:?}"
         );
-        let has_forgotten = words(&updated, &run).contains("nothing heard");
+        // n9 crashes early, so the event with its last message is dropped. The view must still show that message.
+        let has_forgotten = figure_text(&updated, &run).contains("nothing heard");
         assert!(!has_forgotten, "n9's last message outlasts the kept events");
     }
 }

@@ -40,12 +40,12 @@ fn screen(history: &History, run: &LiveRun, language: Language) -> String {
     let timeline = history.timeline(run);
     let marks = timeline.marks.iter().filter(|mark| mark.time <= run.now());
     let marks: Vec<String> = marks.map(|mark| translate(run, language, &mark.says)).collect();
-    let dots: Vec<Time> = history.notable_times().into_iter().filter(|time| *time <= run.now()).collect();
-    format!("{figure}\n{}\n{marks:?} {dots:?} {:?}", caption(history, run, language), timeline.bands)
+    let event_times: Vec<Time> = history.notable_times().into_iter().filter(|time| *time <= run.now()).collect();
+    format!("{figure}\n{}\n{marks:?} {event_times:?} {:?}", caption(history, run, language), timeline.bands)
 }
 
 /// Returns the texts between the figure's HTML tags, in English, separated by ` | `.
-fn words(history: &History, run: &LiveRun) -> String {
+fn figure_text(history: &History, run: &LiveRun) -> String {
     let figure = history.view(run).html(FIGURE_WIDTH, &|text| translate(run, Language::English, text));
     let texts = figure.split('<').filter_map(|part| part.split_once('>')).map(|(_tag, text)| text.trim());
     texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" | ")

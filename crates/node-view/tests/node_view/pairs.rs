@@ -18,9 +18,9 @@ fn distinction(runs: [&LiveRun; 2], node: &str) -> Option<String> {
     distinction.is_possible.then(|| translate(runs[0], Language::English, &distinction.sentence))
 }
 
-/// Opens a bundled pair of runs at a time. Returns why its viewer can tell them apart, if it can, and the transcript of
-/// each run.
-fn in_pair(id: &str, milliseconds: Time) -> (Option<String>, [String; 2]) {
+/// Opens one of the built-in pairs, and moves to the given time. Returns the viewer's [`distinction`] of the two runs,
+/// and the transcript of each run.
+fn compare_pair_at(id: &str, milliseconds: Time) -> (Option<String>, [String; 2]) {
     let pair = comparison::open(&format!("#/vs/{id}?t={milliseconds}ms")).expect("the pair opens");
     let sessions = [0, 1].map(|index| pair.entries()[index].session.borrow());
     let runs = sessions.each_ref().map(|session| session.as_any().downcast_ref::<LiveRun>().expect("a run"));
@@ -29,17 +29,18 @@ fn in_pair(id: &str, milliseconds: Time) -> (Option<String>, [String; 2]) {
 
 #[test]
 fn a_slow_peer_looks_crashed_until_its_next_heartbeat() {
-    let (before, transcripts) = in_pair("slow-or-crashed", 429);
+    // The slow peer's next heartbeat arrives at 430 ms.
+    let (before, transcripts) = compare_pair_at("slow-or-crashed", 429);
     assert_eq!(before, None);
     assert!(transcripts.iter().all(|transcript| transcript.contains("303.232ms n1 heartbeats.declares other=n2")));
     let heartbeat = "n1 can tell them apart from 430ms on. Only in “B”, n1 receives “Heartbeat 3” from n2.";
-    let (after, _) = in_pair("slow-or-crashed", 435);
+    let (after, _) = compare_pair_at("slow-or-crashed", 435);
     assert_eq!(after.as_deref(), Some(heartbeat));
 }
 
 #[test]
 fn a_sender_never_learns_whether_its_request_or_the_response_was_lost() {
-    let (at_end, [lost_request, lost_response]) = in_pair("lost-request-or-response", 180);
+    let (at_end, [lost_request, lost_response]) = compare_pair_at("lost-request-or-response", 180);
     assert_eq!(at_end, None);
     // The receiver acts once in each run: on the retry if the request was lost, and otherwise on the first request.
     assert!(lost_request.contains(" 140ms rm1 saga.does") && lost_response.contains(" 40ms rm1 saga.does"));
@@ -47,10 +48,10 @@ fn a_sender_never_learns_whether_its_request_or_the_response_was_lost() {
 }
 
 #[test]
-fn a_blocked_participant_sees_the_same_before_an_abort_and_a_commit() {
-    let (while_blocked, _) = in_pair("blocked-participant", 600);
+fn a_blocked_participant_cannot_tell_a_coming_abort_from_a_coming_commit() {
+    let (while_blocked, _) = compare_pair_at("blocked-participant", 600);
     assert_eq!(while_blocked, None);
-    let (at_end, [undecided, decided]) = in_pair("blocked-participant", 900);
+    let (at_end, [undecided, decided]) = compare_pair_at("blocked-participant", 900);
     assert_eq!(
         at_end.as_deref(),
         Some("rm1 can tell them apart from 610ms on. Only in “B”, rm1 receives “commit” from tm.")
@@ -65,11 +66,13 @@ fn a_pair_keeps_its_address_and_walkthrough_until_it_is_edited() {
     for item in indistinguishable_pairs() {
         let address = format!("#/vs/{}?t=100ms", item.id);
         let mut pair = comparison::open(&address).expect("the pair opens");
-        assert_eq!((pair.link(ViewState::default(), codec()), pair.step_count()), (address, 3));
+        assert_eq!(pair.link(ViewState::default(), codec()), address);
+        assert_eq!(pair.step_count(), 3);
         assert_eq!([pair.protocol()], item.protocols);
         pair.apply(Command::Edit(EditCommand::Pause(consistory_kernel::ProcessId(1)))).expect("it is running");
         let reopened = comparison::open(&pair.link(ViewState::default(), codec())).expect("the link opens");
-        assert_eq!((reopened.digest(), pair.step_count()), (pair.digest(), 0));
+        assert_eq!(reopened.digest(), pair.digest());
+        assert_eq!(pair.step_count(), 0);
         assert_ne!(reopened.entries()[0].name, reopened.entries()[1].name);
     }
 }

@@ -7,31 +7,27 @@ use maud::{Markup, html};
 /// The relative path from an essay to the simulator's folder.
 const ROOT: &str = "../../";
 
-/// The elements that load those files.
+/// The HTML elements that load the simulator's files.
 pub(crate) struct Assets {
     /// The font and the style sheets.
     pub(crate) head: Markup,
-    /// The script that starts the wasm. Here it registers no service worker, since that would download the whole
-    /// course.
+    /// The script that starts the wasm. In an essay, the script registers no service worker, since the worker would
+    /// download the whole course.
     pub(crate) script: Markup,
 }
 
 impl Assets {
     pub(crate) fn of(index: &str) -> Result<Self> {
-        // Returns the file names with a suffix among the values of an attribute. The build writes each as `"./NAME"`.
-        let names = |attribute: &str, suffix: &str| -> Vec<&str> {
-            let opening = format!("{attribute}=\"./");
-            let values = index.split(&opening).skip(1).filter_map(|rest| rest.split('"').next());
-            values.filter(|name| name.ends_with(suffix)).collect()
+        let files_of_type = |extension: &'static str| {
+            file_names(index, "href").into_iter().filter(move |name| name.ends_with(extension))
         };
-        // The simulator's script is the last element with each of its attributes.
-        let any_suffix = "";
-        let script_file = |attribute| names(attribute, any_suffix).pop().context("index.html is not a built page");
+        // Other elements may use the same attributes, such as `src`, but the simulator's script comes last.
+        let script_file = |attribute| file_names(index, attribute).pop().context("index.html is not a built page");
         let head = html! {
-            @for font in names("href", ".woff2") {
+            @for font in files_of_type(".woff2") {
                 link rel="preload" href={ (ROOT) (font) } as="font" type="font/woff2" crossorigin="anonymous";
             }
-            @for sheet in names("href", ".css") {
+            @for sheet in files_of_type(".css") {
                 link rel="stylesheet" href={ (ROOT) (sheet) };
             }
         };
@@ -41,4 +37,10 @@ impl Assets {
         };
         Ok(Self { head, script })
     }
+}
+
+/// Returns every `NAME` that occurs in the page as `attribute="./NAME"`. The build refers to all its files that way.
+fn file_names<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
+    let opening = format!("{attribute}=\"./");
+    page.split(&opening).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }

@@ -3,6 +3,9 @@
 //!
 //! An essay is a lesson as one page, with a section for each step. Every picture is rendered once for each [`Column`]
 //! (wide and narrow), and the style sheet shows the one that fits. A stage is the box around a picture.
+//!
+//! A step that asks for a prediction splits its run into two [`Part`]s. The figure above the question shows the
+//! situation, and the figure below it shows the outcome.
 
 use super::chart::Chart;
 use super::still::Still;
@@ -50,7 +53,8 @@ fn section(frame: &Frame<'_>, step: &Step) -> Result<Markup> {
     })
 }
 
-/// Renders the figure for one part of a step's run, with its optional second view and its controls.
+/// Renders the figure for one part of a step's run, with the controls. Some steps add a second view below the
+/// picture, such as the clients' history.
 fn figure(frame: &Frame<'_>, step: &Step, part: Part) -> Result<Markup> {
     let still = Still::of(step, part, frame.edition.language)?;
     Ok(html! {
@@ -80,6 +84,7 @@ fn figure(frame: &Frame<'_>, step: &Step, part: Part) -> Result<Markup> {
             }
             .essay-controls { a.full-page href=(frame.simulator(&still.link())) { (frame.edition.word("course.essay.open")) " ↗" } }
             @if part.has_controls() {
+                // The empty element reserves the space that the settings take in the live body.
                 @if step.staging.settings.is_some() { .essay-settings {} }
                 @if let Some(control) = &step.slider { (slider(control)) }
             }
@@ -148,7 +153,7 @@ fn stage_classes(column: Column) -> String {
     format!("essay-stage essay-{}", column.id())
 }
 
-/// Renders a question whose answers unfold to their explanations.
+/// Renders a question and its answers. A click on an answer reveals its explanation.
 fn question(frame: &Frame<'_>, question: &Question) -> Markup {
     html! {
         .essay-question data-hint=(frame.edition.scroll_on) {

@@ -19,8 +19,9 @@ impl Chart {
         let failed = |error: SessionError| anyhow!("could not execute the sweep {sweep}: {error}");
         let mut experiment = Work::at(sweep).plan().map_err(failed)?;
         complete(experiment.as_mut()).map_err(failed)?;
+        let no_process_name = |_| String::new();
         let report =
-            experiment.report(sweep.get("chart"), &|text| sentence_with(language, &[WORDS], text, &|_| String::new()));
+            experiment.report(sweep.get("chart"), &|text| sentence_with(language, &[WORDS], text, &no_process_name));
         Ok(Self {
             figure: report.figure.with_context(|| format!("{sweep} has no chart"))?,
             sentences: report.sentences,

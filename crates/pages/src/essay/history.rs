@@ -9,7 +9,7 @@ use consistory_session::{LiveRun, Session};
 
 /// The height of the panel below a figure's diagram, which this drawing fills.
 const HEIGHT: f64 = 120.0;
-/// The greatest height of a lane, the row with one client's operations.
+/// The greatest height of a lane. A lane is the row with one client's operations.
 const LANE_HEIGHT_MAX: f64 = 44.0;
 /// The width of the column with the clients' names.
 const NAMES_WIDTH: f64 = 64.0;
@@ -18,22 +18,23 @@ const RIGHT_MARGIN: f64 = 32.0;
 const BAR_RISE: f64 = 5.0;
 /// The distance from a bar to the centre of its label.
 const LABEL_RISE: f64 = 14.0;
-const BAR_WIDTH: f64 = 2.5;
+const BAR_THICKNESS: f64 = 2.5;
 const DOT_RADIUS: f64 = 3.5;
 const TEXT_SIZE: f64 = 13.0;
 
-/// Draws a run's operations, unless it has none or their labels would overlap.
+/// Draws a run's operations. Returns `None` if there are no operations, or if their labels would overlap.
 pub(super) fn draw(run: &LiveRun, width: f64, translate: &dyn Fn(&Text) -> String) -> Option<Schematic> {
-    let operations = ClientHistory::from_events(run.operation_events(), run.object(), &[]).operations;
+    let no_faults = &[];
+    let operations = ClientHistory::from_events(run.operation_events(), run.object(), no_faults).operations;
     let start = operations.iter().map(|operation| operation.invoked_at).min()?;
     let end = operations.iter().map(|operation| operation.ended_at.unwrap_or(run.now())).max()?;
     let axis_width = width - NAMES_WIDTH - RIGHT_MARGIN;
-    let duration = as_length(end - start).max(1.0);
-    let x = |time: Time| NAMES_WIDTH + axis_width * as_length(time - start) / duration;
+    let duration = to_f64(end - start).max(1.0);
+    let x = |time: Time| NAMES_WIDTH + axis_width * to_f64(time - start) / duration;
     let mut clients: Vec<ProcessId> = operations.iter().map(|operation| operation.client).collect();
     clients.sort_unstable();
     clients.dedup();
-    let lane_height = (HEIGHT / as_length(clients.len() as u64)).min(LANE_HEIGHT_MAX);
+    let lane_height = (HEIGHT / to_f64(clients.len() as u64)).min(LANE_HEIGHT_MAX);
     let mut schematic = Schematic::new(width, HEIGHT);
     for (client, number) in clients.into_iter().zip(1..) {
         let y = lane_height * f64::from(number) - BAR_RISE;
@@ -51,7 +52,7 @@ pub(super) fn draw(run: &LiveRun, width: f64, translate: &dyn Fn(&Text) -> Strin
             schematic.label(Point { x: f64::midpoint(from.x, to.x), y: y - LABEL_RISE }, label);
             schematic.dot(from, DOT_RADIUS, tone);
             if to.x > from.x {
-                schematic.arrow(&[from, to], tone, BAR_WIDTH);
+                schematic.arrow(&[from, to], tone, BAR_THICKNESS);
             }
             if operation.state == OperationState::Ok {
                 schematic.dot(to, DOT_RADIUS, tone);
@@ -61,6 +62,6 @@ pub(super) fn draw(run: &LiveRun, width: f64, translate: &dyn Fn(&Text) -> Strin
     schematic.defects().is_empty().then_some(schematic)
 }
 
-fn as_length(count: u64) -> f64 {
+fn to_f64(count: u64) -> f64 {
     f64::from(u32::try_from(count).unwrap_or(u32::MAX))
 }

@@ -1,5 +1,6 @@
 //! Draws a cluster that is too large to show each node in detail. The picture is a square grid with a small symbol (a
-//! glyph) for each node, and a legend with the number of nodes in each state.
+//! glyph) for each node, and a legend with the number of nodes in each state. A look is the glyph and the colour
+//! that stand for one state.
 
 use super::still::Picture;
 use crate::pictures::theme_variables;
@@ -11,7 +12,7 @@ const MARGIN: f64 = 16.0;
 /// The height of a line of the legend.
 const LINE_HEIGHT: f64 = 22.0;
 
-/// A line of the legend, for one look: the glyph and the colour of the nodes in one state.
+/// A line of the legend, which explains one look.
 struct LegendLine {
     /// The index in the cluster's `looks`.
     look_index: usize,
@@ -23,7 +24,8 @@ struct LegendLine {
 pub(super) fn picture(cluster: &LargeCluster, viewport: Viewport, translate: &dyn Fn(&Text) -> String) -> Picture {
     let colours = theme_variables();
     let grid_side = viewport.width.min(viewport.height);
-    let columns = u32::from(grid_width(u16::try_from(cluster.nodes.len()).unwrap_or(u16::MAX)));
+    let node_count = u16::try_from(cluster.nodes.len()).unwrap_or(u16::MAX);
+    let columns = u32::from(grid_width(node_count));
     let scale = (grid_side - 2.0 * MARGIN) / f64::from(columns * NodeGlyph::SIZE);
     let legend = legend(cluster, translate);
     let is_wide = viewport.width > grid_side;
@@ -36,6 +38,7 @@ pub(super) fn picture(cluster: &LargeCluster, viewport: Viewport, translate: &dy
                 g fill=(colours.fill(look.tone)) {
                     path transform=(format!("translate({MARGIN} {MARGIN}) scale({scale:.3})")) d=(glyphs_path(cluster, *look_index, columns)) {}
                     g transform=(format!("translate({legend_left:.0} {:.0})", legend_top + f64::from(row) * LINE_HEIGHT)) {
+                        // The legend's line: the glyph, and the label to its right.
                         path d=(look.sign.path()) {}
                         text x="20" y="11" fill="currentColor" { (label) }
                     }

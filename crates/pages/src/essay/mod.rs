@@ -25,7 +25,7 @@ pub(crate) const FOLDER: &str = "lessons";
 pub(crate) const SHEETS: &[&str] =
     &["algorithm", "course", "essay", "formulas", "node-view", "static-header", "static-essay"];
 
-/// Returns the path through the course that has every lesson.
+/// Returns the learning path that includes every lesson. It is the first of the course's paths.
 fn whole_course() -> &'static Path {
     &Path::ALL[0]
 }
@@ -52,7 +52,7 @@ pub(crate) fn files(frame: &Frame<'_>, entry: &'static Entry, assets: &Assets, p
         (ending(frame, entry)?)
         (assets.script)
     };
-    let still = Still::showcase(&lesson, edition.language)?;
+    let still = Still::for_preview(&lesson, edition.language)?;
     let image = painter.preview(|viewport, colours| still.svg(viewport, colours))?;
     let preview = format!("{}.png", entry.id);
     let description = description(&lesson)?;
@@ -96,7 +96,7 @@ pub(crate) fn index(frame: &Frame<'_>, assets: &Assets) -> Result<File> {
 
 fn document(frame: &Frame<'_>, assets: &Assets, page: &Page<'_>) -> File {
     let links = html! { a href="index.html" { (frame.edition.lessons) } };
-    // Of the site's sections, the header links only to the first, the catalog of protocols.
+    // The header links to only one section of the site: the catalog of protocols.
     let [catalog, ..] = &frame.edition.sections;
     let body = html! {
         body.course.essay {

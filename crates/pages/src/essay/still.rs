@@ -1,4 +1,5 @@
-//! Draws stills. A figure in a lesson plays one [`Part`] of a run, and its still is a static picture of the last frame.
+//! Draws the static pictures of an essay. A live figure plays one [`Part`] of a run. A [`Still`] shows the last frame
+//! of that figure.
 
 use super::{history, large_cluster};
 use crate::pictures::theme_variables;
@@ -36,28 +37,31 @@ impl<'a> Still<'a> {
         Ok(Self { step, part, run, language })
     }
 
-    /// Returns the figure for a lesson's preview image: of its first few figures, the one with the most drawn items.
-    pub(super) fn showcase(lesson: &'a Lesson, language: Language) -> Result<Self> {
+    /// Chooses the figure for a lesson's preview image. Among the first few figures, the one with the most items wins.
+    pub(super) fn for_preview(lesson: &'a Lesson, language: Language) -> Result<Self> {
         const CANDIDATES: usize = 4;
         let figures = lesson.steps.iter().filter_map(|step| Some((step, Part::first_of(step)?))).take(CANDIDATES);
         let stills = figures.map(|(step, part)| Self::of(step, part, language)).collect::<Result<Vec<_>>>()?;
-        let items = |still: &Self| {
+        let item_count = |still: &Self| {
             still.draw(|snapshot, wording| snapshot.figure(Column::Wide.viewport(), wording)).items().count()
         };
-        stills.into_iter().max_by_key(items).with_context(|| format!("{} has no figure", lesson.title))
+        stills.into_iter().max_by_key(item_count).with_context(|| format!("{} has no figure", lesson.title))
     }
 
     pub(super) fn title(&self) -> &str {
         &self.step.title
     }
 
-    /// Returns the fragment that opens the run in the simulator.
+    /// Returns the URL fragment that opens the run in the simulator.
     pub(super) fn link(&self) -> String {
         let link = self.run.link(ViewState::default(), codec());
-        self.step.staging.viewer.as_ref().map_or_else(|| link.clone(), |node| with_viewer(&link, node))
+        match &self.step.staging.viewer {
+            Some(node) => with_viewer(&link, node),
+            None => link,
+        }
     }
 
-    /// Returns the clients' operations as bars, or as a list where those do not fit.
+    /// Returns the clients' operations as bars. If the bars do not fit, returns a list instead.
     pub(super) fn history(&self, column: Column) -> Markup {
         let lines: Vec<String> = handout::operations(&self.run).iter().map(|line| self.translate(line)).collect();
         let bars = history::draw(&self.run, column.viewport().width, &|text| self.translate(text));
@@ -72,6 +76,7 @@ impl<'a> Still<'a> {
 
     /// Draws the figure for use inside HTML.
     pub(super) fn picture(&self, viewport: Viewport) -> Picture {
+        // A scene has a `crowd` if there are too many nodes to draw each in detail.
         if let Some(cluster) = &self.run.scene().crowd {
             return large_cluster::picture(cluster, viewport, &|text| self.translate(text));
         }
@@ -109,7 +114,7 @@ impl<'a> Still<'a> {
     }
 }
 
-/// Rounds the times in a text to a tenth of a millisecond, as the live page does. Shorter times stay as they are.
+/// Rounds the times in a text to a tenth of a millisecond, as the live page does. A time below 0.1 ms is kept.
 fn with_rounded_times(text: &Text) -> Text {
     const TENTH_MS: u64 = 100;
     let rounded = |arg: &Arg| match arg {

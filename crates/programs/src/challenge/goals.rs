@@ -1,5 +1,7 @@
-//! The goals of a challenge: the order in which to build a solution that is too large for one step. Goals only guide
-//! the student, and do not affect a grade.
+//! The goals of a challenge. They split a large solution into parts, in the order in which a student should build them.
+//! Goals only guide the student, and do not affect a grade.
+//!
+//! A challenge's test consists of stages. Each stage has one or more runs.
 
 use super::Challenge;
 use crate::options::Options;
@@ -17,7 +19,7 @@ pub struct Goal {
 /// What shows that a goal is met.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Proof {
-    /// The first run ends with one leader.
+    /// The test's first run ends with one leader.
     Leader,
     /// The stages with these indices pass.
     Stages(&'static [usize]),
@@ -52,16 +54,16 @@ impl Goal {
 }
 
 impl Challenge {
-    /// Returns its goals, in order. A small challenge has none.
+    /// Returns the challenge's goals, in order. A small challenge has none.
     pub fn goals(&self) -> &'static [Goal] {
         self.goals
     }
 
-    /// Prepares a test of its [stages](Self::stages) in the order of its goals, so that a failure belongs to the first
-    /// goal that is not met. The verdict does not depend on the order.
+    /// Prepares a test that runs the challenge's [stages](Self::stages) goal by goal. The first stage that fails then
+    /// shows which goal to work on next. The verdict does not depend on the order.
     pub fn test_by_goals(&self, script: &Script, stages: &[Options]) -> Test {
         let mut stages: Vec<_> = stages.iter().enumerate().collect();
-        // Each stage is sorted by the first goal that needs it. Stages that no goal needs come first.
+        // Sort the stages by the first goal that needs them. Stages that no goal needs come first.
         stages.sort_by_key(|(stage, _)| self.goals.iter().position(|goal| goal.needs(*stage)));
         Test::in_order(script, stages.into_iter())
     }

@@ -1,7 +1,10 @@
 //! Formats the checkers' values as JSON. This reverses the conversion in [`value`](super::message::value).
 //!
-//! That conversion represents an object as a set of `[key, value]` lists, and a number that is no 64-bit integer as a
-//! set that contains only the number's text.
+//! The checkers' values have no objects, and no numbers other than 64-bit integers. JSON's objects and other numbers are
+//! therefore encoded as sets:
+//!
+//! - The object `{"a": 1}` is the set that contains the list `["a", 1]`.
+//! - The number `1.5` is the set that contains only the text `"1.5"`.
 
 use consistory_checks::Value;
 use std::fmt::{self, Display, Formatter};
@@ -16,6 +19,7 @@ impl Display for AsJson<'_> {
             Value::Nil => formatter.write_str("null"),
             Value::Bool(_) | Value::Number(_) => self.0.fmt(formatter),
             Value::Text(text) => serde_json::Value::from(&**text).fmt(formatter),
+            // The set encodes an object.
             Value::Set(_) if members().all(|member| Entry::of(member).is_some()) => {
                 enclose(formatter, '{', members().filter_map(Entry::of), '}')
             }
@@ -27,7 +31,7 @@ impl Display for AsJson<'_> {
     }
 }
 
-/// Returns the text of a number that is no 64-bit integer.
+/// If a value is a set that encodes a number, such as `1.5`, returns the number's text.
 fn number_text(value: &Value) -> Option<&str> {
     let Value::Set(members) = value else { return None };
     let Value::Text(text) = members.first()? else { return None };
@@ -55,8 +59,10 @@ impl Display for Entry<'_> {
 }
 
 impl super::Op {
-    /// Displays a result of this operation as JSON. A read without a key returns a true set. That needs its own case,
-    /// since [`AsJson`] could mistake the set for an object or a number.
+    /// Displays a result of this operation as JSON.
+    ///
+    /// If a read without a key returns a set, the set is written as an array. [`AsJson`] could mistake it for an
+    /// encoded object or number.
     pub(crate) fn result_json(&self, result: &Value) -> impl Display {
         fmt::from_fn(move |formatter| match (self, result) {
             (Self::Read { key: None, .. }, Value::Set(members)) => {

@@ -7,14 +7,14 @@ use std::fmt::{self, Display, Write};
 
 /// The number of characters after which a label is cut off.
 const LENGTH_MAX: usize = 27;
-/// A longer message shows its size instead of its fields. Parsing it would be too slow, since labels are made for each
-/// frame.
+/// If a message has more bytes than this, its label shows the size instead of the fields. Parsing such a message would
+/// be too slow, since labels are made for each frame.
 const PARSED_BYTES_MAX: usize = 16_000;
 /// The fields that are not part of the payload.
 pub(crate) const HEADER: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
 impl Message {
-    /// Returns its label, which has the fields in the order in which the program wrote them.
+    /// Returns the message's label. The fields appear in the order in which the program wrote them.
     pub(crate) fn label(&self) -> Text {
         let name = self.short_name();
         if self.text.len() > PARSED_BYTES_MAX {
@@ -45,7 +45,8 @@ pub(super) fn label(name: &str, fields: &[(&str, impl Display)]) -> Text {
     Text::plain(abridged(&label, LENGTH_MAX).replace(is_control, " "))
 }
 
-/// Formats only as much of a value as a label can show, and one more character to reveal that it must be cut.
+/// Formats only the beginning of a value. The result may be one character longer than a label, so that the caller
+/// notices that the value does not fit.
 fn prefix(value: impl Display) -> String {
     struct Prefix(String);
 

@@ -1,7 +1,9 @@
-//! The operations of the `kafka` workload, and how a client behaves in it: the client polls from the offset at which it
+//! The operations of the `kafka` workload, and the behaviour of its clients. A client polls from the offset at which it
 //! last stopped, and commits the offsets that it gets.
 //!
 //! At the end of a run, the final polls read every log from its start. A [`Scan`] tracks the final polls of one node.
+//!
+//! The result of a poll is stored as a list of records, each of the form `[key, offset, message]`.
 
 use super::json::AsJson;
 use super::message::{Message, field, value};
@@ -53,7 +55,7 @@ pub(crate) struct Record<'a> {
 }
 
 impl Record<'_> {
-    /// Returns it as a member of a poll's result.
+    /// Encodes the record as it is stored in a poll's result.
     pub(crate) fn to_value(&self) -> Value {
         record(self.key, self.offset, self.message.clone())
     }
@@ -74,16 +76,18 @@ fn last_offsets(result: &Value) -> Offsets {
     records(result).map(|record| (record.key, record.offset)).collect()
 }
 
+/// Returns the offsets at which polling continues after a result.
 fn next_offsets(result: &Value) -> Offsets {
     last_offsets(result).into_iter().map(|(key, offset)| (key, offset.saturating_add(1))).collect()
 }
 
 impl LogOp {
-    /// Returns the scan that it belongs to, if it is a final poll.
+    /// If the operation is a final poll, returns its scan.
     pub(crate) fn scan(&self) -> Option<&Scan> {
         if let Self::Scan(scan) | Self::Poll(_, Some(scan)) = self { Some(scan) } else { None }
     }
 
+    /// Parses an operation such as `send 1 5`. A scan is named `final-scan` if no other scan follows it.
     pub(super) fn parse(name: &str, numbers: &[u32]) -> Option<Self> {
         let is_last_scan = name == "final-scan";
         match (name, numbers) {
@@ -131,7 +135,7 @@ impl LogOp {
         }
     }
 
-    /// Reads a response. Go encodes an empty map or slice as `null`.
+    /// Returns the result in a response. `null` counts as an empty map or list, because programs in Go write it so.
     pub(super) fn result(&self, response: &Message) -> Result<Value, Text> {
         let fields = response.fields();
         match self {
@@ -145,6 +149,7 @@ impl LogOp {
             Self::ListCommitted(_) => {
                 let offsets: Option<BTreeMap<String, Option<i64>>> =
                     field(&fields, "offsets").ok_or_else(|| response.error("program.error.offsets"))?;
+                // The committed offsets are stored like a poll's result, as records whose message is nil.
                 let to_record =
                     |(key, offset): (String, Option<i64>)| Some(record(key.parse().ok()?, offset?, Value::Nil));
                 Ok(Value::list(offsets.into_iter().flatten().filter_map(to_record)))
@@ -152,7 +157,7 @@ impl LogOp {
         }
     }
 
-    /// Formats its result as the response had it.
+    /// Formats the operation's result in the JSON form that a response uses.
     pub(super) fn result_text(&self, result: &Value) -> String {
         match self {
             Self::Send { .. } | Self::Commit(_) => result.to_string(),
@@ -171,16 +176,16 @@ impl LogOp {
 
     /// Turns a [`Self::Consume`] or a [`Self::Scan`] into a poll from the client's positions.
     pub(super) fn recall(&mut self, positions: &Positions) {
-        let (keys, known) = match &*self {
+        let (keys, next) = match &*self {
             Self::Consume(keys) => (keys.as_slice(), &positions.assigned),
             Self::Scan(scan) => (scan.batch(), &positions.scanned),
             _ => return,
         };
-        let offsets = keys.iter().map(|key| (*key, known.get(key).copied().unwrap_or(0))).collect();
+        let offsets = keys.iter().map(|key| (*key, next.get(key).copied().unwrap_or(0))).collect();
         *self = Self::Poll(offsets, self.scan().cloned());
     }
 
-    /// Updates the client's positions after a result. Like Maelstrom's client, it reads a newly assigned key from 0,
+    /// Updates the client's positions after a result. As in Maelstrom, a newly assigned key is polled from offset 0,
     /// whatever has been committed.
     pub(super) fn remember(&self, result: &Value, positions: &mut Positions) {
         match self {
@@ -194,9 +199,9 @@ impl LogOp {
     /// Returns what the client sends right after a poll: the commit of what it has polled, or the next poll of its
     /// scan. `result` is `None` if the poll has failed.
     pub(super) fn follow_up(&self, result: Option<&Value>) -> Option<Self> {
-        let Self::Poll(start, scan) = self else { return None };
+        let Self::Poll(requested, scan) = self else { return None };
         // Whether the poll has returned a message at or after the offset that it asked for.
-        let is_new = |(key, last): (&u32, &i64)| start.get(key).is_some_and(|first| last >= first);
+        let is_new = |(key, last_offset): (&u32, &i64)| requested.get(key).is_some_and(|from| last_offset >= from);
         match (scan, result.map(last_offsets)) {
             (None, polled) => polled.filter(|offsets| !offsets.is_empty()).map(Self::Commit),
             (Some(scan), Some(polled)) => scan.after_result(polled.iter().any(is_new)).map(Self::Scan),

@@ -1,11 +1,11 @@
 //! [`Scan`]: the final polls of one node, which read every log from its start.
 //!
-//! A scan polls its keys in batches. It polls each batch again for as long as that returns new messages.
+//! A scan polls its keys in batches. It polls each batch again until a poll returns no new messages.
 
 use std::rc::Rc;
 
-/// The number of keys in one poll. It is small, so that a node that reads each message from a service does not time
-/// out.
+/// The number of keys in one poll. A node may fetch every message separately from a storage service, so a poll of many
+/// keys could time out.
 const BATCH_KEYS: usize = 10;
 /// The maximum number of polls of the same keys. Maelstrom's clients poll five times a second for ten seconds.
 const ROUNDS_MAX: u32 = 50;
@@ -35,7 +35,7 @@ impl Scan {
         Self { keys: keys.into(), is_last, has_failed: false, round: 1, failures: 0 }
     }
 
-    /// Returns the keys of the poll.
+    /// Returns the keys of the next poll.
     pub(super) fn batch(&self) -> &[u32] {
         let batch_size = if self.has_failed { 1 } else { BATCH_KEYS };
         &self.keys[..self.keys.len().min(batch_size)]
@@ -43,17 +43,19 @@ impl Scan {
 
     /// Returns the scan's state after a successful poll, or `None` if the scan is over.
     pub(super) fn after_result(&self, has_messages: bool) -> Option<Self> {
-        let repeated = Self { round: self.round + 1, failures: 0, ..self.clone() };
-        if has_messages && self.round < ROUNDS_MAX { Some(repeated) } else { repeated.next_batch() }
+        let same_batch = Self { round: self.round + 1, failures: 0, ..self.clone() };
+        if has_messages && self.round < ROUNDS_MAX { Some(same_batch) } else { same_batch.next_batch() }
     }
 
     /// Returns the scan's state after an error or a timeout, or `None` if the scan is over.
     pub(super) fn after_failure(&self) -> Option<Self> {
-        let repeated = Self { has_failed: true, failures: self.failures + 1, ..self.clone() };
-        match repeated.failures {
-            FAILURES_MAX => None,
-            KEY_FAILURES_MAX.. => repeated.next_batch(),
-            _ => Some(repeated),
+        let same_batch = Self { has_failed: true, failures: self.failures + 1, ..self.clone() };
+        if same_batch.failures == FAILURES_MAX {
+            None
+        } else if same_batch.failures >= KEY_FAILURES_MAX {
+            same_batch.next_batch()
+        } else {
+            Some(same_batch)
         }
     }
 

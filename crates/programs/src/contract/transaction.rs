@@ -24,7 +24,7 @@ impl Access {
         key
     }
 
-    /// Returns the function, the key and the value of its request.
+    /// Returns the function, the key and the value, as a request has them. A read has no value.
     fn parts(self) -> (&'static str, u32, Option<u32>) {
         match self {
             Self::Read { key } => ("r", key, None),
@@ -94,7 +94,7 @@ impl Transaction {
         })
     }
 
-    /// Returns the field `txn` of its request.
+    /// Returns the field `txn` of the transaction's request.
     pub(super) fn json(&self) -> serde_json::Value {
         self.accesses.iter().map(|access| json!(access.parts())).collect()
     }
@@ -110,8 +110,9 @@ impl Transaction {
         for (access, completed) in self.accesses.iter().zip(completed.iter()) {
             let (function, key, written) = access.parts();
             let Value::List(parts) = completed else { return Err(mismatch()) };
-            // A completed access is `[function, key, value]`.
-            let Some([returned]) = parts.strip_prefix(&[Value::text(function), number(key)]) else {
+            // A completed access is `[function, key, value]`. The function and the key must equal the request's.
+            let expected_start = [Value::text(function), number(key)];
+            let Some([returned]) = parts.strip_prefix(&expected_start) else {
                 return Err(mismatch());
             };
             match written {
@@ -126,7 +127,7 @@ impl Transaction {
         Ok(Value::list(reads))
     }
 
-    /// Formats it with the values that it has read: `txn(r 1 → 8, w 1 6)`.
+    /// Formats the transaction with the values that it has read: `txn(r 1 → 8, w 1 6)`.
     pub(super) fn answered(&self, reads: &Value) -> String {
         let mut reads = reads.members();
         let completed = |access: &Access| match access {

@@ -20,12 +20,14 @@ pub(super) struct LogLimit {
 }
 
 impl LogLimit {
-    /// Returns the text that the run keeps for a line. Once the limit is reached, lines are held back instead. A node's
-    /// first held line then gives a notice that logs are omitted, and its later lines give `None`.
+    /// Returns the text that the run keeps for a line.
+    ///
+    /// Once the limit is reached, lines are held back instead. For a node's first held line, the result is a notice
+    /// that logs are omitted. For its later lines, the result is `None`.
     pub(super) fn admit(&mut self, node: ProcessId, line: &str) -> Option<String> {
         // A record of Raft state is not cut, because the first one after a restart contains the node's whole log.
-        let is_record = self.bytes < LOG_BYTES_MAX && Printed::is_marked(line);
-        let line = if is_record { line.to_owned() } else { abridged(line, LINE_MAX) };
+        let is_kept_whole = self.bytes < LOG_BYTES_MAX && Printed::is_marked(line);
+        let line = if is_kept_whole { line.to_owned() } else { abridged(line, LINE_MAX) };
         if self.bytes < LOG_BYTES_MAX {
             self.bytes += recorded_size(&line);
             return Some(line);

@@ -1,5 +1,5 @@
 //! The figure of a program's run. A small cluster is drawn as Raft's logs or as cards (boxes with each
-//! node's state) on a ring, and a larger one as a grid of small nodes.
+//! node's state) on a ring, and a larger cluster as a grid of discs, one for each node.
 
 use super::{Host, Node};
 use crate::contract::abridged;
@@ -13,11 +13,11 @@ use consistory_scene::{Placement, Text, Tone};
 
 /// The greatest number of servers whose cards fit a ring on a phone.
 const CARDS_MAX: u16 = 9;
-/// The greatest length of a small node's state, in characters.
+/// The greatest length of the state on a disc, in characters.
 const STATE_MAX: usize = 10;
 
-/// Returns the nodes' positions if there are too many for cards. The positions follow the `grid` topology, so its
-/// neighbours are adjacent.
+/// Returns the nodes' positions if there are too many for cards. Nodes that are neighbours in the topology `grid`
+/// are drawn next to each other.
 pub(super) fn grid(world: &World<Host>) -> Option<Placement> {
     let servers = world.config().options.nodes;
     if servers <= CARDS_MAX {
@@ -38,6 +38,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Host>) -> Diagram {
         return Diagram::new(Block::cluster());
     }
     let ids = (0..world.node_count()).map(ProcessId);
+    // `Shown` is what a node's program has displayed with `node.show`.
     let shown = |id| world.node(id).and_then(Node::server).map(|server| &server.shown);
     let highest = ids.clone().filter_map(|id| shown(id)?.number()).max();
     let peers = ids.map(|id| shown(id).map_or(Peer::new(id), |shown| shown.peer(id, highest)));
@@ -45,7 +46,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Host>) -> Diagram {
 }
 
 impl Shown {
-    /// Returns the number to show on a small node: its term, or else the value of its first field if that is a whole
+    /// Returns the number to show on a node's disc: the term, or else the value of its first field if that is a whole
     /// number.
     fn number(&self) -> Option<u32> {
         self.term.or_else(|| {
@@ -54,19 +55,20 @@ impl Shown {
         })
     }
 
-    /// Returns the small node for the grid. A leader is filled. In a program without roles, the nodes with the
+    /// Returns the node's disc. A leader is filled. In a program without roles, the nodes with the
     /// `highest` number are filled instead, which shows how an update spreads.
     fn peer(&self, id: ProcessId, highest: Option<u32>) -> Peer {
         let mut peer = Peer::new(id);
         if let Some(number) = self.number() {
             peer = peer.number(number);
         }
+        // A node without a role is captioned with the name of its first field.
         if let Some(state) = self.role.as_ref().or(self.fields.first().map(|(name, _)| name)) {
             peer = peer.state(Text::plain(abridged(state, STATE_MAX)));
         }
         let is_ahead = self.role.is_none() && highest.is_some_and(|highest| highest > 0) && self.number() == highest;
         if is_ahead || self.has_role("leader") {
-            // Each term has its own colour. A program without terms gets that of term 1.
+            // Each term has its own colour. A program without terms gets the colour of term 1.
             let term = self.term.unwrap_or(1);
             peer = peer.filled(Tone::nth(term.into()));
         }

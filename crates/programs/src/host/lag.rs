@@ -1,4 +1,4 @@
-//! [`Lags`]: the periods in which a run of processes was behind the real time.
+//! [`Lags`]: the periods in which the simulator was behind the real time.
 //!
 //! Programs that run as real processes use the real clock. If the machine is overloaded, the simulator handles events
 //! late. Such a delay is a lag, and is not the program's fault.
@@ -8,9 +8,9 @@ use std::ops::Range;
 
 /// Shorter lags are ignored, since they occur on any machine.
 const LAG_MIN: Time = 5 * MS;
-/// When the lags within a period are summed, a lag is ignored if it is shorter than the period divided by this number.
-/// A request suffers only a few lags on its way, so such short ones cannot have delayed it much.
-const PERIOD_PER_LAG: Time = 100;
+/// When the lags within a period are summed, a lag counts only if it lasts at least 1/100 of the period. A request
+/// meets only a few lags on its way, so shorter lags cannot have delayed it much.
+const PERIOD_DIVISOR: Time = 100;
 
 /// Each lag lasts from when something was due until it was done. The list is sorted by start, and also by end.
 #[derive(Default)]
@@ -19,7 +19,7 @@ pub(crate) struct Lags {
 }
 
 impl Lags {
-    /// Adds a lag that has just ended, unless it is short or nearly covered by the previous lag.
+    /// Adds a lag that has just ended. The lag is ignored if it is short, or if the previous lag nearly covers it.
     pub(crate) fn add(&mut self, now: Time, length: Time) {
         let lag = now.saturating_sub(length)..now;
         let is_nearly_covered_by = |previous: &Range<Time>| {
@@ -46,9 +46,9 @@ impl Lags {
         self.iter().map(|lag| lag.end - lag.start).max().unwrap_or(0)
     }
 
-    /// Returns how much of a period is taken up by lags, leaving out those that are too short for [`PERIOD_PER_LAG`].
+    /// Returns how much of a period is taken up by lags. Very short lags are left out; see [`PERIOD_DIVISOR`].
     pub(crate) fn within(&self, period: &Range<Time>) -> Time {
-        let shortest = period.end.saturating_sub(period.start) / PERIOD_PER_LAG;
+        let shortest = period.end.saturating_sub(period.start) / PERIOD_DIVISOR;
         let first = self.lags.partition_point(|lag| lag.end <= period.start);
         let overlapping = self.lags[first..].iter().take_while(|lag| lag.start < period.end);
         let mut counted_until = period.start;

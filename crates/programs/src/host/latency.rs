@@ -1,7 +1,7 @@
 //! How long the messages of programs take.
 //!
 //! A script is a JavaScript program that runs inside the simulator. A service is one of Maelstrom's built-in stores.
-//! Links from before [`Version::Third`] keep their earlier latencies.
+//! Runs that were saved before [`Version::Third`] keep the latencies that they had then.
 
 use super::{Config, Program};
 use crate::contract::{Message, SERVICES};
@@ -10,10 +10,10 @@ use consistory_kernel::{Latency, MS, Time};
 
 /// The longest latency between a client and a node. It is short, but long enough for their messages to be seen.
 const CLIENT_LATENCY_MAX: Time = 5 * MS;
-/// The least time that a script's messages take, in microseconds, like a pipe between processes. A script handles
-/// events in no time, so without this delay no two operations would overlap.
+/// A script's messages are delayed as if they went through a pipe. This is the least delay, in microseconds.
+/// A script handles events in no time, so without this delay no two operations would overlap.
 const PIPE_LATENCY_MIN: Time = 50;
-/// The longest time that such a pipe takes.
+/// The longest delay of the simulated pipe, in microseconds.
 const PIPE_LATENCY_MAX: Time = 350;
 const PIPE_LATENCY: &Latency = &Latency::Uniform(PIPE_LATENCY_MIN, PIPE_LATENCY_MAX);
 const NO_LATENCY: &Latency = &Latency::Constant(0);
@@ -26,7 +26,7 @@ impl Config {
     /// Returns the latency between nodes, or between a node and a service.
     pub(super) fn latency(&self, message: &Message) -> &Latency {
         let options = &self.options;
-        let involves_service = || SERVICES.contains(&&*message.src) || SERVICES.contains(&&*message.dest);
+        let involves_service = || [&*message.src, &*message.dest].iter().any(|name| SERVICES.contains(name));
         // Services have no network latency, unless the option `latency` is given.
         let is_local = options.version >= Version::Third && !options.is_given("latency") && involves_service();
         if self.simulates_pipes() && (is_local || options.mean_latency == 0) {
@@ -40,8 +40,8 @@ impl Config {
 
     pub(super) fn client_latency(&self) -> Latency {
         let shortest = if self.simulates_pipes() { PIPE_LATENCY_MIN } else { 0 };
-        // `gap` is the mean time between requests. A round trip may take at most half of it, or the clients could not
-        // reach the requested rate.
+        // `gap` is the mean time between requests. To reach the requested rate, a round trip may take at most half of
+        // the gap, so each direction may take a quarter.
         let longest = self.options.gap.map_or(Time::MAX, |gap| gap / 4);
         Latency::Constant(self.options.mean_latency.clamp(shortest, CLIENT_LATENCY_MAX).min(longest))
     }

@@ -1,4 +1,4 @@
-//! [`RaftWatch`]: passes the nodes' records to the Raft monitor, and keeps what they have changed.
+//! [`RaftWatch`]: passes the nodes' records to the Raft monitor, and keeps a history of the nodes' changes.
 //!
 //! A record is a node's statement of its Raft state. A program declares that state explicitly, or it is inferred from
 //! what the program displays with `node.show`.
@@ -12,7 +12,7 @@ use consistory_kernel::{Chunks, Map, MonitorReport, Observation, ProcessId, Time
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// The index of the first of Raft's rules in the list of properties that are checked for a program.
+/// Raft's rules start at this index in the list of a program's properties.
 pub(crate) const FIRST_RULE: u8 = 1;
 
 #[derive(Clone, Default)]
@@ -20,9 +20,9 @@ pub(crate) struct RaftWatch {
     pub(crate) monitor: Monitor,
     /// The steps that have changed anything, up to the first violation.
     pub(crate) history: Chunks<Rc<RaftStep>>,
-    /// The number of each running node's last step that has been observed.
+    /// For each running node, its step count when it was last observed. This prevents observing a step twice.
     observed: Map<ProcessId, u64>,
-    /// Whether checking has stopped, because what the program shows has turned out not to be the state of a Raft.
+    /// Whether checking has stopped, because the program turned out to show something other than Raft's state.
     is_abandoned: bool,
 }
 
@@ -46,7 +46,8 @@ impl RaftWatch {
     pub(super) fn observe(&mut self, observation: &Observation<'_, Host>, server: &Server, checks: &mut MonitorReport) {
         let node = observation.changed;
         let reporter = &server.reporter;
-        // Give up on a state that was only inferred and is not Raft's, unless a violation has already been found.
+        // Stop checking if the inferred state turns out not to be Raft's. Keep going if a violation has already been
+        // found, or if the program declares its state.
         if reporter.is_unintelligible && self.monitor.finding.is_none() && !self.monitor.coverage.is_declared() {
             *self = Self { is_abandoned: true, ..Self::default() };
         }
@@ -63,7 +64,8 @@ impl RaftWatch {
         if !self.is_active() && (has_records || starts_raft_script()) {
             self.monitor = Monitor::new(observation.config.options.nodes);
         }
-        // A program that only calls `node.show` may have sent messages without showing its new state.
+        // A program that only calls `node.show` may have sent messages without showing its new state. The monitor
+        // must then no longer assume that the node's records are complete.
         if !self.monitor.coverage.is_declared() && !server.last_step.sent.is_empty() {
             self.monitor.unsettle(node);
         }
@@ -89,7 +91,7 @@ impl RaftWatch {
         }
     }
 
-    /// Returns whether the nodes report the state of a Raft.
+    /// Returns whether the Raft monitor has started. It has no replicas until then.
     pub(crate) fn is_active(&self) -> bool {
         self.monitor.replica(ProcessId(0)).is_some()
     }

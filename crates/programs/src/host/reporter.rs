@@ -26,7 +26,7 @@ pub(crate) enum Trigger {
     Timer,
 }
 
-/// A record, with the report of the script that it comes from.
+/// A record for the monitor. If the record comes from a script, `report` is the script's original report.
 #[derive(Clone)]
 pub(super) struct Issued {
     pub(super) record: Rc<Record>,
@@ -44,7 +44,7 @@ pub(super) struct Reporter {
     pub(super) trigger: Trigger,
     /// The records of the last step.
     pub(super) issued: Vec<Issued>,
-    /// Whether the program has shown something that is not the whole state of a Raft.
+    /// Whether the program has passed something to `node.show` that is not a complete Raft state.
     pub(super) is_unintelligible: bool,
 }
 
@@ -77,7 +77,7 @@ impl Reporter {
     pub(super) fn take_report(&mut self, cx: &mut Cx<'_, Host>, report: &Rc<RaftReport>) -> Result<(), Fault> {
         let config = cx.config();
         let source = if report.origin == Origin::Declared { Source::Script } else { Source::Shown };
-        // The error is the name of the invalid field.
+        // An error holds the name of the invalid field. If the report cannot be parsed at all, `log` is blamed.
         let record = match report.printed() {
             Some(printed) => printed.record(source, |id| find_server(config, id)),
             None => Err("log"),
@@ -99,10 +99,11 @@ impl Reporter {
             Fault::new(Text::key("reported.invalid").with("field", plain(field)).with("example", plain(EXAMPLE)), None)
         })?;
         record.continuity = if self.replica.is_reported { Continuity::Next } else { Continuity::Start };
-        // If the state is up to date, the monitor may assume that the node has reported all it did in every term.
-        // Otherwise it may assume that for no term. The first state from `node.show` does not count as up to date,
-        // because the program may not have read its storage yet.
+        // The first state from `node.show` does not count as current, because the program may not have read its storage
+        // yet.
         let is_current = source == Source::Script || (report.origin == Origin::Shown && self.replica.is_reported);
+        // The monitor assumes that the node has reported all that it did in the terms below `settled_below`. A current
+        // state covers every term, and any other state covers none.
         record.settled_below = if is_current { u32::MAX } else { 0 };
         self.issue(cx, record, Some(report.clone()));
         Ok(())
@@ -124,8 +125,8 @@ impl Reporter {
 
     fn issue(&mut self, cx: &mut Cx<'_, Host>, mut record: Record, report: Option<Rc<RaftReport>>) {
         record.members.get_or_insert(Members::counted(cx.config().options.nodes));
-        // A restart resets this reporter. The replica must still treat the next record as a restart rather than a first
-        // start.
+        // A restart creates a new reporter with an empty replica. Mark that replica as having reported before, so that
+        // it treats the record as a restart rather than as the node's first start.
         self.replica.is_reported |= self.has_restarted;
         self.replica.play(cx, &record);
         self.issued.push(Issued { record: Rc::new(record), report });

@@ -8,7 +8,7 @@ use std::rc::Rc;
 /// The number of characters that are kept of a message, or of an error's text.
 const QUOTE_MAX: usize = 300;
 
-/// An error, or a message that its client has ignored.
+/// A response that did not help its client: an error, or an invalid message that the client has ignored.
 #[derive(Hash)]
 pub(crate) struct Unsuccessful {
     pub(crate) time: Time,
@@ -43,9 +43,10 @@ impl Content {
     }
 }
 
-/// Cuts the middle out of a long text. Both ends are kept, because some languages name the exception before the stack
-/// trace and others after it.
+/// Cuts the middle out of a long text. Both ends are kept, because some programming languages name the exception
+/// before the stack trace and others after it.
 fn abridged_middle(text: &str) -> String {
+    // A short text is all tail: `tail_start` is then 0.
     let (tail_start, _) = text.char_indices().nth_back(QUOTE_MAX / 2).unwrap_or_default();
     abridged(&text[..tail_start], QUOTE_MAX / 2) + &text[tail_start..]
 }

@@ -26,9 +26,9 @@ pub(super) struct Event {
     pub(super) record: Record,
     pub(super) place: Place,
     pub(super) time: Option<Timestamp>,
-    /// For how many microseconds its node is known not to have heard from its leader.
+    /// The node has heard nothing from its leader for at least this many microseconds.
     pub(super) silence: Time,
-    /// Whether it comes from a line of another node.
+    /// Whether the record was inferred from another node's line, and not logged by the node itself.
     pub(super) is_indirect: bool,
 }
 
@@ -40,7 +40,7 @@ impl Event {
 
 #[derive(Default)]
 pub(super) struct Node {
-    /// Its id in the logs. It is empty for a member that no line names.
+    /// The node's id in the logs. The id is empty if the logs count this member but never mention it.
     pub(super) id: String,
     /// The name of a member of etcd.
     pub(super) name: Option<String>,
@@ -89,24 +89,18 @@ impl Draft {
         self.nodes.retain(|node| !node.events.is_empty() || !is_nobody(&node.id));
     }
 
-    /// Sorts the nodes, adds the members that no line names, and returns the names of all nodes. The names count from 0
-    /// if the ids in the logs do, and otherwise from 1.
+    /// Sorts the nodes, adds the members that the logs never mention, and returns the names of all nodes. The names
+    /// start at `n0` if the logs have a node 0, and otherwise at `n1`.
     pub(super) fn number_nodes(&mut self) -> Names {
         let old_ids: Vec<String> = self.nodes.iter().map(|node| node.id.clone()).collect();
         self.remove_placeholders();
         self.nodes.sort_by_cached_key(|node| (node.name.clone(), node.number(), node.id.clone()));
-        let members = self.events().filter_map(|event| event.record.members).map(|members| members.count).max();
+        let cluster_size = self.events().filter_map(|event| event.record.members).map(|members| members.count).max();
         let named_nodes = self.nodes.len().try_into().unwrap_or(NODES_MAX);
-        let count = members.unwrap_or(0).max(named_nodes).min(NODES_MAX);
+        let count = cluster_size.unwrap_or(0).max(named_nodes).min(NODES_MAX);
         let is_zero_based = self.nodes.first().and_then(Node::number) == Some(0);
-        let first_number = u16::from(!is_zero_based);
-        // The unnamed members fill the gaps in the numbering.
-        for (index, number) in (first_number..first_number + count).enumerate() {
-            let is_gap = self.nodes.get(index).is_none_or(|node| node.number().is_some_and(|next| next > number));
-            if is_gap && self.nodes.len() < count.into() {
-                self.nodes.insert(index, Node::default());
-            }
-        }
+        self.add_unmentioned_members(count, is_zero_based);
+        // Sorting has moved the nodes, so the records' references to nodes must be updated.
         let find = |id: &String| (0..count).map(ProcessId).find(|new| self.nodes[new.index()].id == *id);
         let new_ids: Vec<Option<ProcessId>> = old_ids.iter().map(find).collect();
         for node in &mut self.nodes {
@@ -115,10 +109,25 @@ impl Draft {
         }
         Names::from_groups(&[if is_zero_based { Group::zero_based("n", count) } else { Group::numbered("n", count) }])
     }
+
+    /// Adds empty nodes until there are `count` nodes. They fill the gaps in the numbering: between the nodes 1 and 3,
+    /// an empty node stands for node 2.
+    fn add_unmentioned_members(&mut self, count: u16, is_zero_based: bool) {
+        let numbers = if is_zero_based { 0..count } else { 1..count + 1 };
+        for (index, expected_number) in numbers.enumerate() {
+            let is_gap = match self.nodes.get(index) {
+                Some(node) => node.number().is_some_and(|number| number > expected_number),
+                None => true,
+            };
+            if is_gap && self.nodes.len() < count.into() {
+                self.nodes.insert(index, Node::default());
+            }
+        }
+    }
 }
 
-/// Replaces each node id in the records by `new_ids[old id]`. Where that is `None`, the vote or the lost leader becomes
-/// unknown.
+/// Replaces each node id in the records by `new_ids[old id]`. A record can refer to two nodes: the candidate that it
+/// votes for, and a leader whose connection was lost. If the new id is `None`, the reference becomes unknown.
 pub(super) fn renumber(events: &mut [Event], new_ids: &[Option<ProcessId>]) {
     for Event { record, .. } in events {
         record.lost_leader = record.lost_leader.and_then(|old| new_ids[old.index()]);
@@ -131,8 +140,8 @@ pub(super) fn renumber(events: &mut [Event], new_ids: &[Option<ProcessId>]) {
 /// Fills in the terms that a node's records omit, and sets their [`Record::settled_below`]: the term below which the
 /// node has reported everything that it did.
 ///
-/// That is normally the record's own term. If no record is missing before the next one, the node has done nothing in
-/// between, so the next record's term is used.
+/// `settled_below` is normally the record's own term. If no record is missing before the next one, the node has done
+/// nothing in between, so the next record's term is used.
 fn settle(events: &mut [Event]) {
     let mut previous: Option<&mut Record> = None;
     for Event { record, .. } in events {

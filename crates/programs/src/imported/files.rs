@@ -24,7 +24,7 @@ pub struct LogFile {
     text: String,
 }
 
-/// A line as its file has it.
+/// A line of a log file, quoted verbatim.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SourceLine {
@@ -32,7 +32,7 @@ pub struct SourceLine {
     pub file: String,
     /// Its number, from 1.
     pub number: u32,
-    /// Its text, of which the end may be left out.
+    /// The line's text. A long line is shortened.
     pub text: String,
 }
 
@@ -43,7 +43,7 @@ impl SourceLine {
     }
 }
 
-/// Where a line is.
+/// The location of a line: the index of its file, and its line number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Place {
     pub(super) file: u32,
@@ -59,7 +59,7 @@ impl LogFile {
             return Err(SessionError::new(Text::key("imported.binary").with("name", plain(name))));
         }
         let mut text = match decode_utf16(&bytes) {
-            // An error has the text with the invalid characters replaced.
+            // Even invalid UTF-16 gives a text, in which the invalid characters are replaced.
             Some(Ok(text) | Err(text)) => text,
             None => String::from_utf8(bytes).unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into()),
         };
@@ -85,7 +85,8 @@ impl LogFile {
         pieces.filter_map(move |(number, message)| {
             let place = Place { file, number, offset };
             offset += message.len();
-            Some((place, message.trim())).filter(|(_, message)| !message.is_empty())
+            let trimmed = message.trim();
+            (!trimmed.is_empty()).then_some((place, trimmed))
         })
     }
 }
@@ -103,7 +104,7 @@ fn messages(mut rest: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Keeps one of several files with the same text.
+/// Removes each file that has the same text as an earlier file.
 pub(super) fn remove_copies(files: &mut Vec<LogFile>) {
     let mut texts = BTreeSet::new();
     let are_first: Vec<bool> = files.iter().map(|file| texts.insert(&file.text)).collect();
@@ -116,8 +117,8 @@ pub(super) fn remove_copies(files: &mut Vec<LogFile>) {
 struct Wrapper {
     #[serde(alias = "Output", alias = "log", alias = "MESSAGE")]
     message: Option<String>,
-    /// The message of a logging library. It is unwrapped only if it is a record, because etcd uses this field too, and
-    /// the other fields of etcd's lines are needed.
+    /// The message of a logging library. It is unwrapped only if it is a record. etcd uses this field too, but etcd's
+    /// lines must stay whole, because their other fields are needed.
     msg: Option<String>,
     /// In microseconds since 1970.
     #[serde(rename = "__REALTIME_TIMESTAMP")]
@@ -132,7 +133,8 @@ pub(super) fn unwrapped(line: &str) -> Cow<'_, str> {
     }
     match serde_json::from_str(line).ok() {
         Some(Wrapper { message: Some(text), time: Some(time), .. }) => {
-            // Append journald's time in the form that `timestamps::find` reads, which is in seconds.
+            // Append journald's time as the field `ts`, which `timestamps::find` reads. That field is in seconds, so
+            // `e-6` converts the microseconds.
             format!("{},\"ts\":{time}e-6", text.trim()).into()
         }
         Some(Wrapper { message: Some(text), .. }) => text.trim().to_owned().into(),

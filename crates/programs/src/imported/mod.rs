@@ -51,7 +51,7 @@ pub struct RaftLogs {
     first_damaged: Option<Text>,
 }
 
-/// The numbers of lines that are not blank.
+/// How many lines of each kind the files have. Blank lines are not counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LineCounts {
@@ -123,7 +123,10 @@ impl RaftLogs {
             Reading::Other => self.lines.other += 1,
             Reading::Damaged(reason) => {
                 self.lines.damaged += 1;
-                self.first_damaged.get_or_insert_with(|| reason.with("place", plain(place.line(files).place())));
+                if self.first_damaged.is_none() {
+                    let line = place.line(files);
+                    self.first_damaged = Some(reason.with("place", plain(line.place())));
+                }
             }
         }
         if self.lines.understood > RECORDS_MAX {
@@ -143,7 +146,8 @@ impl RaftLogs {
 impl LogFile {
     /// Returns whether any of its lines is a record, or a line of etcd about an election.
     pub fn has_raft_state(&self) -> bool {
-        self.lines(0)
+        let any_file_index = 0;
+        self.lines(any_file_index)
             .map(|(_, line)| unwrapped(line))
             .any(|line| Printed::find(&line).is_some() || etcd::has_state(&line))
     }

@@ -41,7 +41,7 @@ impl Contact {
         }
     }
 
-    /// Returns a lower bound on how long the member has not heard from its leader, when it takes on `role`.
+    /// Returns a lower bound on how long the leader has been silent. `role` is the member's new role.
     fn silence(&self, role: Role, now: Option<Timestamp>) -> Time {
         if self.leader.is_none() {
             return 0;
@@ -50,8 +50,8 @@ impl Contact {
             (Some(now), Some(then)) => (now - then).try_into().unwrap_or(0),
             _ => 0,
         };
-        // A member that campaigns has waited for its election timeout. The timeout is counted in heartbeat intervals,
-        // of which the first may have been almost over.
+        // A member that campaigns has waited for its election timeout. etcd counts that time in ticks of one heartbeat
+        // interval. The first tick may come almost at once, so the wait may be shorter by one interval.
         let timed_out_after = match (self.election_timeout, self.heartbeat) {
             (Some(timeout), Some(heartbeat)) if role != Role::Follower => timeout.saturating_sub(heartbeat),
             _ => 0,
@@ -85,7 +85,7 @@ pub(super) fn add_lines(
         let last_in_term = events.last().map(|last| &last.record).filter(|last| last.term == line.term());
         match line.message {
             Message::Starts { .. } => {
-                // etcd logs "became follower" just before its start. The start replaces that record.
+                // A starting member first logs "became follower". The record of the start replaces that record.
                 events.pop_if(|last| last.record.term == line.term() && last.record.role == Some(Role::Follower));
                 let mut start = event(&line, Role::Follower, None);
                 start.record.continuity = Continuity::Start;
@@ -113,6 +113,7 @@ pub(super) fn add_lines(
                 indirect.push((leader, event(&line, Role::Leader, Some(leader))));
             }
             Message::Disconnects(peer) if contact.leader == Some(peer) && contact.disconnected_at.is_none() => {
+                // The member has lost the connection to its leader. The rest of its state is as in its last record.
                 let last = events.last().map(|last| last.record.clone()).unwrap_or_default();
                 let record = Record { lost_leader: Some(node(draft, peer)?), continuity: Continuity::Gap, ..last };
                 events.push(Event::new(record, line.place, line.time));
@@ -126,7 +127,7 @@ pub(super) fn add_lines(
     Ok(indirect)
 }
 
-/// What a record says about a node's part in an election. An indirect record is added only if its fact is new.
+/// What a record says about a node's part in an election. An indirect record is dropped if it repeats a known fact.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Fact {
     node: ProcessId,

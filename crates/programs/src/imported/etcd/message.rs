@@ -113,10 +113,11 @@ fn is_separator(character: char) -> bool {
 
 /// Finds the first of `phrases` that occurs in the line, and returns the word after it.
 fn word_after<'a>(line: &'a str, phrases: &[&str]) -> Option<&'a str> {
-    let (_, rest) = line.split_once(phrases.iter().find(|phrase| line.contains(**phrase))?)?;
+    let (_, rest) = phrases.iter().find_map(|phrase| line.split_once(phrase))?;
     rest.split(is_separator).find(|word| !word.is_empty())
 }
 
+/// Parses a member's id, which etcd writes in hexadecimal.
 fn member(word: &str) -> Option<Member> {
     Member::from_str_radix(word, 16).ok()
 }

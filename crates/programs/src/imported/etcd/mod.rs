@@ -1,4 +1,4 @@
-//! Reads the server logs of etcd. They have its elections, but no log entries.
+//! Reads the server logs of etcd. These logs describe elections, but not the entries of the Raft log.
 
 mod member;
 mod message;
@@ -40,7 +40,7 @@ type Cluster = BTreeMap<Member, Vec<Vec<Line>>>;
 struct Generation {
     /// The position of the cluster in a member's file.
     index: usize,
-    /// The number of clusters in that file. If two files differ in it, their clusters cannot be matched.
+    /// The number of clusters in that file. Clusters are matched only between files with the same number of clusters.
     count: usize,
 }
 
@@ -89,9 +89,11 @@ impl Reader {
 
     /// Splits a member's lines wherever it starts again at term 0, and drops the lines that are cut off.
     ///
-    /// The term comes last in a line, so a line that is cut off may have only its first digits.
-    /// A line counts as cut off if its term is lower than an earlier one, or if its term is new and is a prefix of
-    /// the next line's term, as 13 is of 131.
+    /// The term comes last in a line, so cutting the line off can turn term 131 into term 13. A line counts as cut off
+    /// in two cases:
+    ///
+    /// - Its term is lower than the term of an earlier line.
+    /// - Its term is new, and the next line's term begins with the same digits, as in 13 followed by 131.
     fn split_clusters(&mut self, lines: Vec<Line>) -> Vec<Vec<Line>> {
         let mut parts = Vec::new();
         let mut part = Vec::new();
@@ -101,7 +103,7 @@ impl Reader {
             let term = line.term().unwrap_or(highest);
             let next_term = lines.peek().and_then(Line::term);
             let is_prefix_of = |next: u32| term < next && next.to_string().starts_with(&term.to_string());
-            // Term 1 is exempt: it is the first term of every cluster, whatever follows it.
+            // Every cluster starts with term 1, so term 1 counts as complete even if a term such as 12 follows.
             let is_shortened = term > highest && term > 1 && next_term.is_some_and(is_prefix_of);
             if term == 0 && highest > 0 {
                 parts.push(std::mem::take(&mut part));
@@ -126,12 +128,13 @@ impl Reader {
     }
 }
 
-/// Reverses the lines if they are the newest first, as with `journalctl -r`.
+/// Reverses the lines if the newest line comes first, as in the output of `journalctl -r`.
 fn oldest_first(mut lines: Vec<Line>) -> Vec<Line> {
     let terms: Vec<u32> = lines.iter().filter_map(Line::term).collect();
     let mut times = lines.iter().filter(|line| line.term().is_some()).filter_map(|line| line.time);
     let is_newest_first = matches!((times.next(), times.next_back()), (Some(first), Some(last)) if last < first);
-    if is_newest_first && terms.iter().rev().is_sorted() {
+    let do_terms_descend = || terms.iter().rev().is_sorted();
+    if is_newest_first && do_terms_descend() {
         lines.reverse();
     }
     lines

@@ -1,7 +1,7 @@
 //! Formats the checkers' values as JSON. This reverses the conversion in [`value`](super::message::value).
 //!
-//! The checkers' values have no objects, and no numbers other than 64-bit integers. JSON's objects and other numbers are
-//! therefore encoded as sets:
+//! The checkers' values have no objects, and no numbers other than 64-bit integers. JSON's objects and other numbers
+//! are therefore encoded as sets:
 //!
 //! - The object `{"a": 1}` is the set that contains the list `["a", 1]`.
 //! - The number `1.5` is the set that contains only the text `"1.5"`.

@@ -1,12 +1,14 @@
 //! Merges the records of all nodes into one sequence: by cause and effect where Raft's rules determine that, and
 //! otherwise by time.
 //!
-//! A record is held back while another node may still report its cause. For example, a vote waits until its candidate
-//! has campaigned. If that delays the record beyond its own timestamp, its node's clock is assumed to be behind by the
-//! difference. The order is used for the figure, and lets the monitor check more. No finding depends on it being the
-//! true order.
+//! A record is held back while another node may still report the record's cause. For example, a vote waits until its
+//! candidate has campaigned. If a record has to wait beyond its own timestamp, the clock of its node is assumed to be
+//! behind by the difference.
 //!
-//! An event is a record together with its timestamp and the place of its line in a file.
+//! The figure shows the records in the merged order. The monitor also gets them in that order, because it can check
+//! more when causes come first. A wrong order never makes the monitor raise a false alarm.
+//!
+//! An event is a record together with its timestamp and its [`Place`], which is the location of its line in a file.
 
 use super::draft::{Draft, Event};
 use super::files::Place;
@@ -27,12 +29,16 @@ const PRINTING_DELAY: Timestamp = (10 * MS).cast_signed();
 const NOTABLE_SKEW: Time = 100 * MS;
 /// The length that a run must stay below, which leaves a margin before the latest time that a session supports.
 const RUN_LENGTH_LIMIT: Time = TIME_MAX - 10 * SECOND;
+/// A limit on pauses that is too high to shorten any pause of a run that fits into a session.
+const UNLIMITED_PAUSE: Time = TIME_MAX;
 
-/// A record's place in its run.
+/// One element of the merged sequence. It refers to a record, and gives that record a time.
 #[derive(Clone, Copy)]
 pub(super) struct Slot {
-    /// The record's time in the run. No two slots have the same time. While the records are being merged, this field
-    /// holds the pause since the previous slot, which `assign_times` then converts.
+    /// The record's time in the run. No two slots have the same time.
+    ///
+    /// [`Merge`] first stores a relative time here: the pause since the previous slot. `assign_times` then adds up
+    /// the pauses to get absolute times.
     pub(super) time: Time,
     pub(super) node: ProcessId,
     /// The record's index among its node's events.
@@ -46,8 +52,8 @@ pub(super) struct Ordered {
     /// The index of the slot that shows the monitor's finding.
     pub(super) violation: Option<usize>,
     pub(super) tenures: Vec<Tenure>,
-    /// The place of the first record whose timestamp is earlier than that of its cause.
-    pub(super) first_early: Option<Place>,
+    /// The location of the first sign of clock skew: a record that has an earlier timestamp than its cause.
+    pub(super) first_skew_place: Option<Place>,
     /// The correction that is added to each node's timestamps.
     offsets: Vec<Timestamp>,
     /// The length to which pauses were cut, if the run would have been too long.
@@ -60,8 +66,9 @@ impl Ordered {
         let zero_offsets = vec![0; nodes.into()];
         let mut ordered = Merge::new(draft, nodes, &elections, zero_offsets).run();
         if ordered.skew() > NOTABLE_SKEW {
-            let Self { first_early, offsets, .. } = ordered;
-            ordered = Self { first_early, ..Merge::new(draft, nodes, &elections, offsets).run() };
+            // The second pass starts with corrected clocks, so only the first pass knows where the skew first showed.
+            let Self { first_skew_place, offsets, .. } = ordered;
+            ordered = Self { first_skew_place, ..Merge::new(draft, nodes, &elections, offsets).run() };
         }
         ordered.assign_times();
         ordered
@@ -78,18 +85,21 @@ impl Ordered {
     /// Replaces the pause before each slot by the slot's time. Long pauses are cut if the run would otherwise be too
     /// long.
     fn assign_times(&mut self) {
-        let fits = |pause_max: &Time| {
-            let length: Time = self.slots.iter().map(|slot| slot.time.clamp(1, *pause_max)).sum();
-            length < RUN_LENGTH_LIMIT
+        let is_short_enough = |pause_max: &Time| {
+            let pauses = self.slots.iter().map(|slot| slot.time);
+            // Even a pause of 0 takes a microsecond, because no two slots may have the same time.
+            let run_length: Time = pauses.map(|pause| pause.clamp(1, *pause_max)).sum();
+            run_length < RUN_LENGTH_LIMIT
         };
-        if !fits(&TIME_MAX) {
-            self.pause_max = [10 * SECOND, SECOND, 100 * MS, MS].into_iter().find(fits);
+        if !is_short_enough(&UNLIMITED_PAUSE) {
+            self.pause_max = [10 * SECOND, SECOND, 100 * MS, MS].into_iter().find(is_short_enough);
         }
         // A slot's time is the sum of the pauses so far, but at least a microsecond after the previous slot.
         let mut sum_of_pauses = 0;
         let mut time = 0;
         for slot in &mut self.slots {
-            sum_of_pauses += slot.time.min(self.pause_max.unwrap_or(TIME_MAX));
+            let pause = slot.time;
+            sum_of_pauses += pause.min(self.pause_max.unwrap_or(UNLIMITED_PAUSE));
             time = sum_of_pauses.max(time + 1);
             slot.time = time;
         }
@@ -112,6 +122,7 @@ struct Ballot {
     candidate: ProcessId,
 }
 
+/// Returns the elections by their terms. Records without a term are filed under term 0.
 fn elections(draft: &Draft) -> BTreeMap<u32, Election> {
     let mut elections: BTreeMap<u32, Election> = BTreeMap::new();
     for (id, node) in (0..).map(ProcessId).zip(&draft.nodes) {
@@ -149,7 +160,8 @@ struct Merge<'a> {
 impl<'a> Merge<'a> {
     fn new(draft: &'a Draft, nodes: u16, elections: &'a BTreeMap<u32, Election>, offsets: Vec<Timestamp>) -> Self {
         let mut monitor = Monitor::new(nodes);
-        // A learner would otherwise be taken for a voter whose log is missing.
+        // If the run has a learner, tell the monitor from the start that not all nodes vote. Until the learner's first
+        // record, the monitor would mistake the learner for a voter.
         monitor.coverage.has_changed_members =
             draft.events().any(|event| event.record.members == Some(Members::OF_LEARNER));
         let ordered = Ordered {
@@ -157,7 +169,7 @@ impl<'a> Merge<'a> {
             monitor,
             violation: None,
             tenures: Vec::new(),
-            first_early: None,
+            first_skew_place: None,
             offsets,
             pause_max: None,
         };
@@ -181,11 +193,13 @@ impl<'a> Merge<'a> {
                 (Some(time), Some(now)) => time.saturating_sub(now),
                 _ => 0,
             };
-            // A negative pause means that the record is earlier than its cause, so move its node's clock forward by the
-            // difference. An indirect event comes from another node's line, and says nothing about this node's clock.
+            // A negative pause means that the record has an earlier timestamp than its cause, so the node's clock is
+            // behind. An indirect event was read from another node's line, and says nothing about this node's clock.
             if pause < -PRINTING_DELAY && !event.is_indirect {
-                self.ordered.offsets[node.index()] = self.ordered.offsets[node.index()].saturating_sub(pause);
-                self.ordered.first_early.get_or_insert(event.place);
+                // Subtracting the negative pause moves the clock forward.
+                let offset = &mut self.ordered.offsets[node.index()];
+                *offset = offset.saturating_sub(pause);
+                self.ordered.first_skew_place.get_or_insert(event.place);
             }
             now = now.max(corrected_time);
             self.clocks[node.index()] = own_time;
@@ -196,6 +210,7 @@ impl<'a> Merge<'a> {
             if violation.is_none() && monitor.finding.is_some() {
                 *violation = Some(slots.len());
             }
+            // The slot holds the pause for now. `assign_times` converts the pause to a time.
             slots.push(Slot { time: pause.max(0).cast_unsigned(), node, index: self.positions[node.index()] });
             self.positions[node.index()] += 1;
         }
@@ -210,8 +225,8 @@ impl<'a> Merge<'a> {
         self.positions.len()
     }
 
-    /// Returns a node's next event.
-    fn head(&self, node: ProcessId) -> Option<&'a Event> {
+    /// Returns a node's first event that has not been merged yet.
+    fn peek(&self, node: ProcessId) -> Option<&'a Event> {
         self.draft.nodes[node.index()].events.get(self.positions[node.index()])
     }
 
@@ -229,27 +244,27 @@ impl<'a> Merge<'a> {
         Some(self.own_time(node, event)?.saturating_add(self.ordered.offsets[node.index()]))
     }
 
-    /// Returns the earliest event that waits for no other. If all are waiting, returns the earliest of them.
+    /// Returns the earliest event that does not wait for its cause. If all events wait, returns the earliest event.
     fn next_event(&self) -> Option<(ProcessId, &'a Event)> {
-        let heads = || self.ids().filter_map(|node| Some((node, self.head(node)?)));
+        let next_events = || self.ids().filter_map(|node| Some((node, self.peek(node)?)));
         let rank = |(node, event): &(ProcessId, &Event)| {
             (self.corrected_time(*node, event), event.record.term, event.place.number)
         };
         let is_ready = |(node, event): &(ProcessId, &Event)| !self.waits(*node, &event.record);
-        let earliest = heads().min_by_key(rank)?;
+        let earliest = next_events().min_by_key(rank)?;
         if is_ready(&earliest) {
             return Some(earliest);
         }
-        Some(heads().filter(is_ready).min_by_key(rank).unwrap_or(earliest))
+        Some(next_events().filter(is_ready).min_by_key(rank).unwrap_or(earliest))
     }
 
     fn replica(&self, node: ProcessId) -> &Replica {
         self.ordered.monitor.replica(node).expect("the monitor has all nodes")
     }
 
-    /// Returns whether a node has a next record that is not from a term after `term`.
-    fn continues_in(&self, node: ProcessId, term: u32) -> bool {
-        self.head(node).is_some_and(|event| event.record.term <= Some(term))
+    /// Returns whether a node may still report something about `term`: its next record is from that term or earlier.
+    fn may_still_report(&self, node: ProcessId, term: u32) -> bool {
+        self.peek(node).is_some_and(|event| event.record.term <= Some(term))
     }
 
     /// Returns whether a record must wait, because another node may still report its cause.
@@ -266,13 +281,13 @@ impl<'a> Merge<'a> {
         let election = &self.elections[&term];
         let has_yet_to_enter_term = |id: &ProcessId| {
             let is_in_earlier_term = self.replica(*id).state.term.is_none_or(|current| current < term);
-            *id != node && is_in_earlier_term && self.continues_in(*id, term)
+            *id != node && is_in_earlier_term && self.may_still_report(*id, term)
         };
         let becomes_leader = record.role == Some(Role::Leader) && self.replica(node).state.led_term() != Some(term);
         if becomes_leader {
             let counted = self.ordered.monitor.voters(term, node);
             let is_outstanding_vote = |Ballot { voter, candidate }: &Ballot| {
-                *candidate == node && !counted.contains(voter) && self.continues_in(*voter, term)
+                *candidate == node && !counted.contains(voter) && self.may_still_report(*voter, term)
             };
             // A node whose log is missing may have voted for this leader.
             let without_log = self.ids().filter(|id| self.draft.nodes[id.index()].events.is_empty()).count();
@@ -280,7 +295,9 @@ impl<'a> Merge<'a> {
             return !has_majority && election.votes.iter().any(is_outstanding_vote);
         }
         match record.vote {
+            // A vote waits until its candidate has entered the term.
             Some(Vote::For(candidate)) => election.candidates.contains(&candidate) && has_yet_to_enter_term(&candidate),
+            // Any other record waits until at least one candidate has entered the term.
             _ => !election.candidates.is_empty() && election.candidates.iter().all(has_yet_to_enter_term),
         }
     }
@@ -295,7 +312,7 @@ impl<'a> Merge<'a> {
         let replica = self.replica(leader);
         let is_in_earlier_term = replica.state.term.is_none_or(|current| current < last.term);
         let has_yet_to_append = is_in_earlier_term || replica.log.lacks(last);
-        has_yet_to_append && self.continues_in(leader, last.term)
+        has_yet_to_append && self.may_still_report(leader, last.term)
     }
 
     /// Returns whether a record commits an entry that a majority has yet to store.
@@ -303,13 +320,16 @@ impl<'a> Merge<'a> {
         let replica = self.replica(node);
         let Some(commit_end) = record.commit_end.filter(|end| *end > replica.state.commit_end) else { return false };
         let index = commit_end - 1;
+        // If this very record brings the committed entry, the node's log does not show yet which entry that is.
         let is_replaced_by_record = record.suffix.as_ref().is_some_and(|suffix| index >= suffix.from);
         if is_replaced_by_record {
             return false;
         }
         let Some(entry) = replica.log.position(index) else { return false };
-        let lacking = || self.ids().filter(|id| self.head(*id).is_some() && self.replica(*id).log.lacks(entry));
-        let is_short_of_majority = 2 * lacking().count() >= self.node_count();
-        is_short_of_majority && lacking().any(|id| self.continues_in(id, term))
+        // A node without further records will never report the entry, so it does not count as lacking the entry.
+        let nodes_without_entry =
+            || self.ids().filter(|id| self.peek(*id).is_some() && self.replica(*id).log.lacks(entry));
+        let at_least_half_lack_entry = 2 * nodes_without_entry().count() >= self.node_count();
+        at_least_half_lack_entry && nodes_without_entry().any(|id| self.may_still_report(id, term))
     }
 }

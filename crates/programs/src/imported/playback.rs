@@ -54,6 +54,7 @@ struct Node {
     played: usize,
 }
 
+/// The records are fixed, so the number of played records determines the rest of a node's state.
 impl Hash for Node {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (self.played as u64).hash(hasher);
@@ -73,7 +74,7 @@ impl Node {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct NextRecord;
 
-/// Reports the run's violation when its record is played.
+/// Reports the violation that was found during the import, at the moment when the offending record is played.
 #[derive(Clone, Default, Hash)]
 struct Verdict;
 
@@ -83,7 +84,8 @@ impl Observer<Playback> for Verdict {
             && let Some(violation) = run.violation().filter(|violation| violation.time == observation.time)
             && let Some(finding) = &run.0.ordered.monitor.finding
         {
-            report.violate(finding.rule() as u8, &violation.nodes);
+            let property_index = finding.rule() as u8;
+            report.violate(property_index, &violation.nodes);
         }
     }
 }
@@ -129,7 +131,7 @@ impl Reporting for Playback {
     }
 }
 
-/// Returns the remark beside a node: that it has no log, or else the name that the logs give it.
+/// Returns the remark beside a node: the name that the logs give the node, or a warning that its log is missing.
 fn remark(world: &World<Playback>, id: ProcessId) -> Option<Remark> {
     let node = world.config().run.as_ref()?.0.draft.nodes.get(id.index())?;
     if !node.has_own_lines() {

@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
 pub(super) struct Reader {
-    /// The tests of all files so far.
+    /// The sections of all files so far.
     sections: Vec<Section>,
     /// The number of log entries in all records so far.
     entries: usize,
@@ -41,8 +41,8 @@ struct FileState {
     test: Option<String>,
     /// Whether the current test's title line has been read.
     has_title: bool,
-    /// The number of test boundaries so far.
-    boundaries: usize,
+    /// A number that identifies the current test. It grows whenever a test begins or ends.
+    test_number: usize,
     /// The index of the file's first section in [`Reader::sections`].
     first_section: usize,
     /// The indices in [`Reader::sections`] of the current test's sections, by the field `run`.
@@ -64,8 +64,8 @@ impl FileState {
 struct Incarnation {
     /// The index in [`Reader::sections`] of the section that gets this incarnation's records.
     section: Option<usize>,
-    /// The number of the test in which its last record was printed, counted by the test boundaries in the file.
-    test: usize,
+    /// The test in which the incarnation's last record was printed, as a value of [`FileState::test_number`].
+    test_number: usize,
     boot: Option<u64>,
     sequence_number: Option<u64>,
     /// The `boot` of each earlier incarnation of the node.
@@ -73,15 +73,15 @@ struct Incarnation {
 }
 
 impl Incarnation {
-    /// Advances to the node's next record, which has this `boot` and `seq`, and was printed in the test with the number
-    /// `test`. Returns how the record follows the previous one.
+    /// Advances to the node's next record, which the arguments describe. Returns how the record follows the
+    /// previous record.
     ///
     /// Returns `None` if the line is to be ignored: it is a duplicate, or it comes from an old incarnation that the
     /// test harness has replaced but not stopped.
-    fn advance(&mut self, boot: Option<u64>, sequence_number: Option<u64>, test: usize) -> Option<Continuity> {
-        let is_new_test = test != self.test;
-        // A new test may reuse the `boot` values of earlier tests, so only the incarnation that was running counts as
-        // replaced.
+    fn advance(&mut self, boot: Option<u64>, sequence_number: Option<u64>, test_number: usize) -> Option<Continuity> {
+        let is_new_test = test_number != self.test_number;
+        // The node starts afresh in a new test, which may reuse the `boot` values of earlier tests. So forget the old
+        // values. Keep only the `boot` of the incarnation that was running until now, because it may still print lines.
         if is_new_test && sequence_number == Some(0) {
             self.predecessors.clear();
             if let Some(last_boot) = self.boot.take()
@@ -100,7 +100,8 @@ impl Incarnation {
             // The sequence numbers contradict `boot`, so they say nothing about the order.
             Continuity::Start if is_same_boot => Continuity::Unordered,
             Continuity::Next | Continuity::Gap if boot != self.boot => Continuity::Unordered,
-            // The line with `seq` 0 may belong to the previous test, and this test's own first line may be missing.
+            // A test boundary lies between `seq` 0 and `seq` 1. The two lines may come from different incarnations: the
+            // previous test may have printed the first line, and the new test's line with `seq` 0 may be missing.
             Continuity::Next if is_new_test && sequence_number == Some(1) => Continuity::Unordered,
             continuity => continuity,
         };
@@ -109,8 +110,8 @@ impl Incarnation {
         }
         self.boot = boot;
         self.sequence_number = sequence_number;
-        self.test = test;
-        // An incarnation stays in the test in which it has started.
+        self.test_number = test_number;
+        // All records of an incarnation go to the same section. Only a new incarnation gets its section assigned anew.
         let is_same_incarnation = continuity == Continuity::Next || (continuity == Continuity::Gap && is_same_boot);
         if !is_same_incarnation {
             self.section = None;
@@ -129,7 +130,7 @@ impl Reader {
             return Ok(if marker.is_some() { Reading::Understood } else { Reading::Other });
         }
         if line.len() > LINE_BYTES_MAX {
-            let max_mebibytes = LINE_BYTES_MAX >> 20;
+            let max_mebibytes = LINE_BYTES_MAX / (1024 * 1024);
             return Ok(Reading::Damaged(Text::key("imported.damaged.long").with("max", plain(max_mebibytes))));
         }
         let Some(printed) = Printed::find(line) else {
@@ -159,19 +160,23 @@ impl Reader {
 
     /// Adds an event to its section. `candidate` is the printed id of the node that the record votes for.
     fn add(&mut self, printed: &Printed, mut event: Event, candidate: Option<&str>) -> Result<Reading, SessionError> {
-        let FileState { test, open, repetitions, incarnations, boundaries, .. } = &mut self.file;
+        let FileState { test, open, repetitions, incarnations, test_number, .. } = &mut self.file;
         let id = printed.node().unwrap_or_default();
         let incarnation = incarnations.entry((printed.run(), id.clone())).or_default();
-        let Some(continuity) = incarnation.advance(printed.boot(), printed.sequence_number(), *boundaries) else {
+        let Some(continuity) = incarnation.advance(printed.boot(), printed.sequence_number(), *test_number) else {
             return Ok(Reading::Other);
         };
-        let new_index = self.sections.len();
-        let index = *incarnation.section.get_or_insert_with(|| *open.entry(printed.run()).or_insert(new_index));
+        // A new incarnation joins the current test's section. If the test has no section yet, reserve the next free
+        // index. The section itself is created below.
+        let free_index = self.sections.len();
+        let section_of_current_test = || *open.entry(printed.run()).or_insert(free_index);
+        let index = *incarnation.section.get_or_insert_with(section_of_current_test);
         if index == RUNS_MAX {
             return Err(exceeded("imported.too_many_runs", RUNS_MAX));
         }
-        if index == new_index {
+        if index == free_index {
             let name = printed.run().or_else(|| test.clone());
+            // The first test with a name is repetition 0.
             let repetition = *repetitions.entry(name.clone()).and_modify(|count| *count += 1).or_default();
             self.sections.push(Section {
                 draft: Draft { name, ..Draft::default() },
@@ -211,7 +216,7 @@ impl Reader {
     fn begin_test(&mut self, name: Option<String>) {
         self.file.test = name;
         self.file.has_title = false;
-        self.file.boundaries += 1;
+        self.file.test_number += 1;
         self.file.open.clear();
     }
 
@@ -245,12 +250,13 @@ impl Reader {
         let mut group_of_test = BTreeMap::new();
         for Section { draft, repetition, last_repetition } in self.sections {
             let has_single_node = draft.nodes.iter().filter(|node| node.has_own_lines()).count() == 1;
+            let new_group_index = groups.len();
             let index = if has_single_node {
-                *group_of_test.entry((draft.name.clone(), repetition, last_repetition)).or_insert(groups.len())
+                *group_of_test.entry((draft.name.clone(), repetition, last_repetition)).or_insert(new_group_index)
             } else {
-                groups.len()
+                new_group_index
             };
-            if index == groups.len() {
+            if index == new_group_index {
                 groups.push(Vec::new());
             }
             groups[index].push(draft);
@@ -261,11 +267,12 @@ impl Reader {
 
 /// Joins the parts of one test that come from different files.
 fn join(mut parts: Vec<Draft>) -> Result<Draft, SessionError> {
+    // Guess the order of the files from their first records.
     parts.sort_by_key(|part| part.events().next().map(|first| (first.record.term, first.time)));
     let mut whole = Draft::default();
     for part in parts {
         whole.name = part.name;
-        // The id in `whole` of each of the part's nodes.
+        // The id in `whole` of each of the part's nodes. `renumber` takes optional ids, but here all are `Some`.
         let mut new_ids = Vec::with_capacity(part.nodes.len());
         for node in &part.nodes {
             new_ids.push(Some(whole.node(&node.id)?));

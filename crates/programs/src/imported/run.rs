@@ -39,7 +39,7 @@ pub struct LoggedViolation {
     pub text: Text,
     /// The node at fault, and any that it conflicts with.
     pub nodes: Vec<ProcessId>,
-    /// Its time in the run.
+    /// The time of the violation in the run.
     pub time: Time,
     /// The line whose record shows the violation.
     pub line: SourceLine,
@@ -51,7 +51,7 @@ pub struct LoggedViolation {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct LoggedStep {
-    /// Its time in the run.
+    /// The time of the change in the run.
     pub time: Time,
     /// What has changed.
     pub text: Text,
@@ -73,9 +73,11 @@ impl Contents {
         let mut lead_up = LeadUp::new(finding);
         for slot in slots {
             let update = replicas[slot.node.index()].apply(slot.node, &self.event(slot).record);
-            let is_last = slot.time == last.time;
+            // No two slots have the same time, so the time identifies the slot.
+            let shows_violation = slot.time == last.time;
             for change in update.changes {
-                lead_up.offer(slot.node, change, is_last, (slot, change));
+                let step = (slot, change);
+                lead_up.offer(slot.node, change, shows_violation, step);
             }
         }
         let line = |slot| self.event(slot).place.line(&self.files);
@@ -124,7 +126,7 @@ impl LoggedRun {
         abridged(&name, NAME_MAX)
     }
 
-    /// Returns the names under which its nodes are shown.
+    /// Returns the names under which the run's nodes are shown.
     pub fn names(&self) -> Names {
         self.0.names
     }
@@ -140,17 +142,17 @@ impl LoggedRun {
         (!is_redundant).then(|| abridged(&alias, NAME_MAX))
     }
 
-    /// Returns the number of its records.
+    /// Returns the number of the run's records.
     pub fn records(&self) -> usize {
         self.0.ordered.slots.len()
     }
 
-    /// Returns the first rule that it breaks.
+    /// Returns the first rule that the run breaks.
     pub fn violation(&self) -> Option<&LoggedViolation> {
         self.0.violation.as_ref()
     }
 
-    /// Returns the ids of the rules that could be checked with its records.
+    /// Returns the ids of the rules that could be checked with the run's records.
     pub fn checked_rules(&self) -> Vec<&'static str> {
         let is_checked = |rule: &&Rule| match self.0.draft.format {
             Format::Records => self.0.ordered.monitor.coverage.checks(**rule),
@@ -159,12 +161,12 @@ impl LoggedRun {
         Rule::ALL.iter().filter(is_checked).map(|rule| rule.property().id).collect()
     }
 
-    /// Returns its leaders, in order.
+    /// Returns the run's leaders, in the order of their elections.
     pub fn tenures(&self) -> &[Tenure] {
         &self.0.ordered.tenures
     }
 
-    /// Returns the line of the last record up to a time, followed by the lines before it in its file.
+    /// Returns the line of the latest record at `time`, and then the preceding lines of the same file.
     pub fn lines_at(&self, time: Time) -> impl Iterator<Item = SourceLine> {
         let Contents { ordered, files, .. } = &*self.0;
         let elapsed_count = ordered.slots.partition_point(|slot| slot.time <= time);
@@ -208,14 +210,14 @@ impl LoggedRun {
         if times().next().is_none() {
             return vec![Text::key("imported.note.no_times")];
         }
-        let has_whole_seconds = times().all(|time| time.unsigned_abs().is_multiple_of(SECOND));
-        let skew_note = ordered.first_early.map(|place| {
+        let has_only_whole_seconds = times().all(|time| time.unsigned_abs().is_multiple_of(SECOND));
+        let skew_note = ordered.first_skew_place.map(|place| {
             Text::key("imported.note.skew")
                 .with("place", plain(place.line(files).place()))
                 .with("skew", rounded(ordered.skew()))
         });
         let pause_note = ordered.pause_max.map(|max| Text::key("imported.note.pauses").with("max", Arg::Time(max)));
-        let seconds_note = has_whole_seconds.then(|| Text::key("imported.note.seconds"));
+        let seconds_note = has_only_whole_seconds.then(|| Text::key("imported.note.seconds"));
         [seconds_note, skew_note, pause_note].into_iter().flatten().collect()
     }
 }

@@ -13,17 +13,17 @@ use consistory_scene::Text;
 use consistory_session::words::args::{nested, plain};
 use std::collections::BTreeSet;
 
-/// The shortest vacancy that is mentioned. A shorter one is only the duration of the voting: the logs then do not show
-/// when the old leader fell silent.
+/// The shortest vacancy that is worth mentioning. If the logs do not show when the old leader fell silent, the measured
+/// vacancy covers only the voting, which is quicker than this.
 const NOTABLE_VACANCY: Time = 100 * MS;
 
-/// The election of a leader.
+/// The beginning of a leader's term of office.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Tenure {
     /// The term.
     pub term: u32,
-    /// Its leader.
+    /// The leader of the term.
     pub leader: ProcessId,
     /// The time in the run at which the leader was elected.
     pub time: Time,
@@ -31,8 +31,8 @@ pub struct Tenure {
     pub clock: Option<String>,
     /// The nodes that are known to have voted for the leader.
     pub voters: Vec<ProcessId>,
-    /// A node that had no leader before this election, and for at least how many microseconds it had none. The node is
-    /// the new leader itself, unless the leader's log is missing.
+    /// The vacancy before this election: the node that observed it, and its minimum length in microseconds. The
+    /// observer is the new leader itself, unless the leader's log is missing.
     pub vacancy: Option<(ProcessId, Time)>,
     /// The index in the run of the record that reports the election.
     pub(super) slot: usize,
@@ -58,14 +58,14 @@ pub(super) struct Tenures {
     /// The term and the leader of each tenure in the list.
     known: BTreeSet<(u32, ProcessId)>,
     /// For each node, the moment since which it has had no leader, or `None` if it has a leader.
-    departures: Vec<Option<Departure>>,
+    vacancy_starts: Vec<Option<VacancyStart>>,
     /// Whether the timestamps are wall-clock times, which are worth showing.
     has_clock: bool,
 }
 
 /// The moment at which a node was left without a leader.
 #[derive(Clone, Copy)]
-struct Departure {
+struct VacancyStart {
     time: Timestamp,
     /// The file whose clock gives the time.
     file: u32,
@@ -73,8 +73,8 @@ struct Departure {
 
 impl Tenures {
     pub(super) fn new(draft: &Draft) -> Self {
-        let departures = vec![None; draft.nodes.len()];
-        Self { list: Vec::new(), known: BTreeSet::new(), departures, has_clock: draft.format == Format::Etcd }
+        let vacancy_starts = vec![None; draft.nodes.len()];
+        Self { list: Vec::new(), known: BTreeSet::new(), vacancy_starts, has_clock: draft.format == Format::Etcd }
     }
 
     pub(super) fn observe(&mut self, node: ProcessId, event: &Event, changes: &[Change], slot: usize) {
@@ -85,41 +85,42 @@ impl Tenures {
             let vacancy = self.vacancy(node, event);
             // The time and the voters are filled in once all records have been merged.
             self.list.push(Tenure { term, leader: node, time: 0, clock, voters: Vec::new(), vacancy, slot });
-            self.departures.fill(None);
+            self.vacancy_starts.fill(None);
             return;
         }
         let is_campaigning = matches!(record.role, Some(Role::Candidate | Role::PreCandidate));
-        let has_left_last_leader = self.list.last().is_some_and(|last| {
+        // The latest leader is gone if this node is in a later term, or if this node was that leader and stepped down.
+        let is_last_leader_gone = self.list.last().is_some_and(|last| {
             let has_stepped_down = last.leader == node && record.role == Some(Role::Follower);
             last.term < term || has_stepped_down
         });
-        let departure = &mut self.departures[node.index()];
-        let awaits_first_leader = self.list.is_empty() && departure.is_some();
-        let is_leaderless = is_campaigning || has_left_last_leader || awaits_first_leader;
+        let vacancy_start = &mut self.vacancy_starts[node.index()];
+        let awaits_first_leader = self.list.is_empty() && vacancy_start.is_some();
+        let is_leaderless = is_campaigning || is_last_leader_gone || awaits_first_leader;
         if !is_leaderless {
-            *departure = None;
-        } else if departure.is_none()
+            *vacancy_start = None;
+        } else if vacancy_start.is_none()
             && !event.is_indirect
             && let Some(time) = event.time
         {
             let last_heard_from_leader = time.saturating_sub_unsigned(event.silence);
-            *departure = Some(Departure { time: last_heard_from_leader, file: event.place.file });
+            *vacancy_start = Some(VacancyStart { time: last_heard_from_leader, file: event.place.file });
         }
     }
 
     /// Returns [`Tenure::vacancy`] for the event in which `leader` is elected.
     fn vacancy(&self, leader: ProcessId, event: &Event) -> Option<(ProcessId, Time)> {
-        // The witness is the node in whose log the vacancy is measured. An indirect event comes from another node's
-        // file and has that node's clock, so that node is the witness.
+        // The witness is the node in whose log the vacancy is measured. An indirect event is an election that another
+        // node has logged. Its timestamp is from the logging node's clock, so the logging node must be the witness.
         let witness = if event.is_indirect {
-            let is_in_same_file = |departure: Departure| departure.file == event.place.file;
-            let index = self.departures.iter().position(|departure| departure.is_some_and(is_in_same_file))?;
+            let is_in_same_file = |start: VacancyStart| start.file == event.place.file;
+            let index = self.vacancy_starts.iter().position(|start| start.is_some_and(is_in_same_file))?;
             ProcessId(index.try_into().ok()?)
         } else {
             leader
         };
-        let departure = self.departures[witness.index()]?;
-        let length: Time = event.time?.checked_sub(departure.time)?.try_into().ok()?;
+        let vacancy_start = self.vacancy_starts[witness.index()]?;
+        let length: Time = event.time?.checked_sub(vacancy_start.time)?.try_into().ok()?;
         (length > 0).then_some((witness, length))
     }
 

@@ -17,6 +17,7 @@ pub(super) fn marker(line: &str) -> Option<Marker<'_>> {
     if let Some(name) = go_test(line).or_else(|| cargo_test(line)).or_else(|| pytest(line)) {
         return Some(Marker::Begin(name));
     }
+    // A title looks like `Test (3A): initial election ...`.
     if line.starts_with("Test") {
         return line.strip_suffix("...").map(|title| Marker::Title(title.trim_end()));
     }
@@ -34,7 +35,8 @@ fn cargo_test(line: &str) -> Option<&str> {
     (!name.contains(' ')).then_some(name)
 }
 
-/// Returns the name in a line that begins with `FILE.py::NAME`. A first word with a `{` is JSON, and is ignored.
+/// Returns the name in a line that begins with `FILE.py::NAME`. If the line's first word contains a `{`, the line
+/// is JSON that merely mentions a test, and the result is `None`.
 fn pytest(line: &str) -> Option<&str> {
     let first_word = line.split(' ').next()?;
     let (_, name) = first_word.split_once(".py::")?;

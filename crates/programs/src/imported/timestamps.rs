@@ -37,17 +37,18 @@ pub(super) fn from_seconds(seconds: f64) -> Option<Timestamp> {
 /// fractions of a second is preferred.
 pub(super) fn find(line: &str) -> Option<Timestamp> {
     let leading_number = |rest: &str| rest.split([',', '}']).next()?.trim().parse().ok();
-    let mut texts_after_key = line.split("\"ts\":").skip(1);
-    let seconds = texts_after_key.find_map(leading_number);
+    let mut texts_after_ts_key = line.split("\"ts\":").skip(1);
+    let seconds = texts_after_ts_key.find_map(leading_number);
     if let Some(time) = seconds.and_then(from_seconds) {
         return Some(time);
     }
     let prefix = &line[..line.floor_char_boundary(PREFIX_MAX)];
-    // Search from the right, so that `max_by_key` picks the leftmost of equally good times.
+    // Among equally good times, the leftmost should win. `max_by_key` returns the last maximum, so search from the
+    // right.
     let colons = prefix.rmatch_indices(':').map(|(colon, _)| colon);
     let times = colons.filter_map(|colon| parse_around(line, colon));
     let mut best = times.max_by_key(|parsed| (parsed.year().is_some(), parsed.nanosecond().is_some()))?;
-    // Fill in the missing parts. Each call fails, and changes nothing, if the line has that part.
+    // Fill in defaults for the missing parts. A setter never overwrites a parsed value, so its error can be ignored.
     let _ = best.set_year(DEFAULT_YEAR);
     let _ = best.set_month(1);
     let _ = best.set_day(1);
@@ -57,7 +58,8 @@ pub(super) fn find(line: &str) -> Option<Timestamp> {
 
 /// Parses the time in a line whose `HH:MM:SS` has its first colon at the index `colon`.
 fn parse_around(line: &str, colon: usize) -> Option<Parsed> {
-    if line.as_bytes().get(colon + ":MM".len()) != Some(&b':') {
+    let second_colon = colon + ":MM".len();
+    if line.as_bytes().get(second_colon) != Some(&b':') {
         return None;
     }
     FORMATS.iter().find_map(|(format, bytes_before_colon)| {

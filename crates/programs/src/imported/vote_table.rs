@@ -15,7 +15,8 @@ const TERMS_MAX: usize = 6;
 /// The number of lines that are left free for messages above the table, and again below it.
 const MESSAGE_LINES: u16 = 1;
 
-/// What a node last did in each of its latest elections, by term: it campaigned, voted or won.
+/// A node's part in each of its latest elections, by term. The part is the node's last action in that term:
+/// `Campaigns`, `Votes` or `Leads`.
 #[derive(Clone, Default)]
 pub(super) struct ElectionRoles(BTreeMap<u32, Change>);
 
@@ -35,6 +36,7 @@ impl ElectionRoles {
                 chip.or_shorter(node_text("imported.vote", candidate)).tinted()
             }
             Change::Leads { .. } => Chip::new(Text::key(Role::Leader.key())).solid().strong(),
+            // The only other change that is stored is `Campaigns`.
             _ => Chip::new(Text::key(Role::Candidate.key())).dashed(),
         };
         Some(chip.tone(Tone::nth(term.into())))
@@ -55,6 +57,7 @@ pub(super) fn diagram(names: Names, nodes: &[(ProcessId, &ElectionRoles)]) -> Di
     // Column 0 has the nodes' names, and the last column has the latest term. The columns between them may be left out
     // if the table is too wide.
     let last_column = terms.len();
+    // `max(1)` keeps the range valid if there are no terms.
     let older_term_columns = 1..last_column.max(1);
     let cards = Block::processes(nodes.iter().map(|(id, _)| *id));
     Diagram::new(Block::column([

@@ -27,24 +27,58 @@ pub(crate) const STEP_RULES: &[StepRule] = &[
     StepRule::event("program.leads").per_node(),
 ];
 
-/// One thing that a node has done. `first` and `last` are the ends of a range of log entries. In `Restarts`, `last` is
-/// the log's last entry after the restart: it is `None` if unknown, and has term 0 if the log is empty. `Deletes` has
-/// the first deleted entry, and `Compacts` the last entry of the snapshot.
+/// One thing that a node has done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
-    Restarts { term: u32, last: Option<Position> },
+    /// `last` is the log's last entry after the restart. It is [`Position::EMPTY_LOG`] if the log is empty, and `None`
+    /// if the log is unknown.
+    Restarts {
+        term: u32,
+        last: Option<Position>,
+    },
     LosesLeader(ProcessId),
-    EntersTerm { term: u32 },
-    AsksPreVotes { term: u32 },
-    Campaigns { term: u32 },
-    Votes { term: u32, candidate: ProcessId },
-    ClearsVote { term: u32, candidate: ProcessId },
-    Leads { term: u32 },
-    KeepsLeading { term: u32 },
-    StepsDown { term: u32 },
-    Stores { first: u32, last: Position, is_leader: bool },
+    EntersTerm {
+        term: u32,
+    },
+    AsksPreVotes {
+        term: u32,
+    },
+    Campaigns {
+        term: u32,
+    },
+    Votes {
+        term: u32,
+        candidate: ProcessId,
+    },
+    ClearsVote {
+        term: u32,
+        candidate: ProcessId,
+    },
+    Leads {
+        term: u32,
+    },
+    /// A leader has entered a later term without an election, and still acts as leader.
+    KeepsLeading {
+        term: u32,
+    },
+    StepsDown {
+        term: u32,
+    },
+    /// The node has added the entries from the index `first` to the entry `last`.
+    Stores {
+        first: u32,
+        last: Position,
+        is_leader: bool,
+    },
+    /// The node has deleted this entry and all later entries.
     Deletes(Position),
-    Commits { first: u32, last: u32, is_leader: bool },
+    /// The node has committed the entries at the indices `first..=last`.
+    Commits {
+        first: u32,
+        last: u32,
+        is_leader: bool,
+    },
+    /// The node has a new snapshot, which ends with this entry.
     Compacts(Position),
 }
 
@@ -53,6 +87,7 @@ impl Change {
     fn key(self) -> &'static str {
         match self {
             Self::Restarts { last: None, .. } => "reported.restarts",
+            // Real entries have a term of at least 1, so term 0 means that the log is empty.
             Self::Restarts { last: Some(Position { term: 0, .. }), .. } => "reported.restarts_empty",
             Self::Restarts { .. } => "reported.restarts_with",
             Self::LosesLeader(_) => "reported.loses_leader",
@@ -74,7 +109,7 @@ impl Change {
         }
     }
 
-    /// Returns the numeric arguments of its sentence.
+    /// Returns the numeric arguments of the change's sentence.
     fn numbers(self) -> Vec<(&'static str, u32)> {
         match self {
             Self::Restarts { term, last: Some(last) } => {
@@ -111,8 +146,8 @@ impl Change {
         facts.extend(self.other_node().map(|id| ("other", Fact::Process(id))));
         match self {
             Self::Leads { .. } => cx.mark(MarkKind::Leader, self.key(), &facts),
-            // Only a run from imported logs needs these marks. In a simulated run, the kernel marks each fault that it
-            // injects.
+            // In imported logs, these changes are the only sign of a fault, so mark them on the timeline. In a
+            // simulated run, the kernel already marks each fault that it injects.
             Self::Restarts { .. } | Self::LosesLeader(_) if P::IS_RECORDED => {
                 cx.mark(MarkKind::Fault, self.key(), &facts);
             }

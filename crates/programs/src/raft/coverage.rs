@@ -26,8 +26,9 @@ enum Need {
 }
 
 impl Need {
+    /// Returns the bit that stands for this need in `Coverage::met`.
     fn bit(self) -> u16 {
-        1 << self as u16
+        1 << (self as u16)
     }
 }
 
@@ -64,7 +65,7 @@ fn needs(rule: Rule) -> &'static [Need] {
     }
 }
 
-/// The needs that any record has met.
+/// The needs that a run's records meet. A need is met as soon as one record meets it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Coverage {
     /// The set of needs that are met, with one bit per need.
@@ -84,8 +85,9 @@ impl Coverage {
                 Need::Vote => record.vote.is_some(),
                 Need::Sequence => matches!(record.continuity, Continuity::Start | Continuity::Next),
                 Need::Members => record.members.is_some(),
-                // No single record can refute this need. `meets` also checks `has_changed_members`.
+                // A single record cannot show a change of members, so `meets` checks `has_changed_members` instead.
                 Need::FixedMembers => true,
+                // A script may call `node.show` with a state that it has not persisted yet.
                 Need::Durability => record.source != Source::Shown,
                 Need::Simultaneity => record.source == Source::Script,
             };

@@ -36,7 +36,7 @@ pub(crate) trait Reporting: Spec {
     /// Returns the size of a majority, if the voting members are known.
     fn majority(world: &World<Self>) -> Option<usize>;
 
-    /// Returns the run's first violation, which may lie after the world's time.
+    /// Returns the run's first violation. In an imported run, the violation is known even before it is played.
     fn finding(world: &World<Self>) -> Option<&Finding>;
 }
 
@@ -65,7 +65,7 @@ fn cell(index: u32, entry: &Reported) -> Entry {
     let labelled = |label| log_diagram::entry(index, label, entry.term, TERM);
     match entry.label.as_deref() {
         None => {
-            // The command is unknown, so the entry may not come from a client.
+            // The command is unknown and might be a no-op, so do not draw the entry as a client's request.
             let mut cell = labelled(Some(Text::plain("·")));
             cell.is_requested = false;
             cell
@@ -100,21 +100,23 @@ pub(crate) fn logs<P: Reporting>(cx: &DiagramContext<'_, P>) -> Logs {
     logs.focus = focus(cx);
     if let Some(index) = logs.focus {
         for log in &mut logs.logs {
-            let around = index.saturating_sub(Logs::WINDOW).max(logs.first_index)..index + Logs::WINDOW;
+            let indices_around_focus = index.saturating_sub(Logs::WINDOW).max(logs.first_index)..index + Logs::WINDOW;
             let entry_at = log_source().entry;
-            log.entries = around.filter_map(|index| entry_at(world, log.id, index)).collect();
+            log.entries = indices_around_focus.filter_map(|index| entry_at(world, log.id, index)).collect();
         }
     }
     logs.voters = logs.logs.iter().map(|log| log.id).collect();
     // Clients may send to any node, so they are drawn beside all rows, and not next to the node that got the last
     // request.
     logs.last_request = None;
-    let longest = replicas(world).map(|(_, replica)| replica.log.indices().end).max().unwrap_or(0);
-    let shown_end = logs.focus.map_or(longest, |index| index + 1);
+    let longest_log_end = replicas(world).map(|(_, replica)| replica.log.indices().end).max().unwrap_or(0);
+    // The index after the last one that is shown.
+    let shown_end = logs.focus.map_or(longest_log_end, |index| index + 1);
     for (_, replica) in replicas(world) {
         for index in shown_end.saturating_sub(Logs::WINDOW)..shown_end {
             let Some(entry) = replica.log.reported(index) else { continue };
-            // An entry that a snapshot has replaced is committed.
+            // An entry that a snapshot has replaced is committed, although the node's row no longer shows it.
+            // `forgotten` tells the figure about such entries.
             if replica.log.is_compacted(index) {
                 logs.forgotten.push(cell(index, entry).committed(true));
             }
@@ -130,11 +132,12 @@ pub(crate) fn logs<P: Reporting>(cx: &DiagramContext<'_, P>) -> Logs {
         |id| Vec::from_iter(log_end_remark(world, id, shown_end).or_else(|| vote_remark(world, id))),
     );
     let mut leaders: Vec<_> = leaders(world).collect();
-    // The highest commit index comes first. It need not be the latest leader's: a new leader may know of fewer commits
-    // than the old one, and a faulty one may lack them.
+    // Sort the leaders by descending commit index, and only then by term. The latest leader does not always have the
+    // highest commit index: it may not have learnt of all commits yet, or a bug may have made it lose entries.
     let commit_end = |id| P::replica(world, id).map(|replica| replica.state.commit_end);
     leaders.sort_by_key(|(id, term)| Reverse((commit_end(*id), *term)));
     let boundary = |(id, _)| {
+        // A leader that has committed nothing gets no boundary.
         let commit_index = commit_end(id)?.checked_sub(1)?;
         Some(log_diagram::commit_boundary(id, commit_index))
     };
@@ -153,13 +156,13 @@ fn focus<P: Reporting>(cx: &DiagramContext<'_, P>) -> Option<u32> {
         return Some(entry.index);
     }
     let (leader, _) = leaders(world).max_by_key(|(_, term)| *term)?;
-    let end = P::replica(world, leader)?.log.indices().end;
-    let has_longer_log = replicas(world).any(|(_, other)| other.log.indices().end > end + 1);
-    has_longer_log.then_some(end)
+    let leader_log_end = P::replica(world, leader)?.log.indices().end;
+    let has_longer_log = replicas(world).any(|(_, other)| other.log.indices().end > leader_log_end + 1);
+    has_longer_log.then_some(leader_log_end)
 }
 
-/// Returns a candidate's tally, with one seat per vote that it needs. A vote counts once it is cast, even before it has
-/// arrived.
+/// Returns a candidate's tally of votes. The tally has one placeholder (a seat) for each vote that the candidate needs.
+/// A vote fills a seat as soon as it is cast, even before it has arrived.
 fn vote_seats<P: Reporting>(world: &World<P>, id: ProcessId) -> Option<Seats> {
     let state = P::replica(world, id)?.state;
     let is_running = world.node(id).is_some();
@@ -173,16 +176,20 @@ fn vote_seats<P: Reporting>(world: &World<P>, id: ProcessId) -> Option<Seats> {
     Some(log_diagram::seats(id, voters.map(|(id, _)| id), P::majority(world)?, Tone::nth(term.into()), label))
 }
 
-/// Says where a log ends, if that may be out of view.
+/// Returns a remark with a log's last index, if the last entry may be outside the visible window of indices.
+/// `shown_end` is the index after the window. The window's width depends on the screen, but is at least `SLOTS_MIN`.
 fn log_end_remark<P: Reporting>(world: &World<P>, id: ProcessId, shown_end: u32) -> Option<Remark> {
     let last = P::replica(world, id)?.log.indices().next_back()?;
-    let is_right_of_window = last >= shown_end.max(SLOTS_MIN + 1);
+    // The window never ends before the index `SLOTS_MIN`, even if all logs are shorter.
+    let window_end = shown_end.max(SLOTS_MIN + 1);
+    let is_right_of_window = last >= window_end;
+    // On a narrow screen, only the `SLOTS_MIN` indices before `shown_end` are visible.
     let may_be_left_of_window = last + SLOTS_MIN < shown_end;
     let is_hidden = is_right_of_window || may_be_left_of_window;
     is_hidden.then(|| Remark::new(Text::key("reported.log_end").with("index", plain(last)), Tone::Neutral))
 }
 
-/// Says for which other node a node has voted.
+/// Returns a remark that names the candidate for which a node has voted. A vote for itself gets no remark.
 fn vote_remark<P: Reporting>(world: &World<P>, id: ProcessId) -> Option<Remark> {
     let candidate = P::replica(world, id)?.state.candidate().filter(|candidate| *candidate != id)?;
     Some(log_diagram::detail(node_text("raft.diagram.voted", candidate)))
@@ -244,6 +251,7 @@ fn election_alert(finding: &Finding) -> Alert {
     let sentence = finding.detail();
     match finding.defect {
         Defect::SecondLeader { first } => {
+            // Use the built-in Raft's alert, but replace its sentence by the finding's sentence.
             log_evidence::two_leaders(sentence.key, [first, finding.node], TERM.of(finding.term.into()))
                 .reworded(|_| sentence)
         }

@@ -16,6 +16,7 @@ const COMMAND_MAX: usize = 40;
 /// The maximum number of changes that are listed as leading up to a violation.
 const LEAD_UP_MAX: usize = 14;
 
+/// A violation of one of Raft's rules.
 #[derive(Clone, Debug)]
 pub(crate) struct Finding {
     /// The node that is at fault.
@@ -34,8 +35,8 @@ pub(super) struct Commit {
     pub(super) term: u32,
 }
 
-/// What the node at fault has done wrong. Fields named `own` are from that node's log, and `theirs` from the other
-/// node's.
+/// What the node at fault has done wrong. A field named `own` is an entry of that node's log, and `theirs` is an entry
+/// of the other node's log. A field named `before` is the term that the node had before.
 #[derive(Clone, Debug)]
 pub(super) enum Defect {
     SecondLeader {
@@ -58,8 +59,8 @@ pub(super) enum Defect {
         theirs: Position,
     },
     LeaderDeletes(Indexed),
-    /// Both logs have an entry with the index and term `shared`, but their commands there differ, or their entries just
-    /// before it do.
+    /// Both logs have an entry with the index and term `shared`, so the logs should be equal up to that entry. `own`
+    /// and `theirs` are the entries that differ. They are at the shared index or directly before it.
     LogsDiffer {
         other: ProcessId,
         shared: Position,
@@ -128,8 +129,8 @@ impl Finding {
         std::iter::once(self.node).chain(other.filter(|other| *other != self.node)).collect()
     }
 
-    /// Returns whether the node has fallen back to an initial term, 0 or 1. Its record may then be from a new cluster:
-    /// that of the next test in the same file.
+    /// Returns whether the node has fallen back to an initial term, 0 or 1. The finding may then be a false alarm,
+    /// because the next test in the same file may have started a new cluster.
     pub(crate) fn may_be_new_cluster(&self) -> bool {
         matches!(self.defect, Defect::LosesTerm { .. } | Defect::LowerTerm { .. }) && self.term <= 1
     }
@@ -173,17 +174,18 @@ impl Finding {
                 sentence("reported.defect.few_votes").with("nodes", node_list(voters)).with("needed", plain(needed))
             }
             Defect::VoteForStaleLog { candidate, own, theirs } => {
-                let is_empty = theirs.term == 0;
-                let key = if is_empty { "reported.defect.empty_log" } else { "reported.defect.stale_log" };
+                let is_candidate_log_empty = theirs.term == Position::EMPTY_LOG.term;
+                let key =
+                    if is_candidate_log_empty { "reported.defect.empty_log" } else { "reported.defect.stale_log" };
                 with_other(key, candidate)
-                    .with("own", entry_name(&(*own).into()))
-                    .with("entry", entry_name(&(*theirs).into()))
+                    .with("own", entry_name(&Indexed::from(*own)))
+                    .with("entry", entry_name(&Indexed::from(*theirs)))
             }
             Defect::LeaderDeletes(entry) => with_entry("reported.defect.leader_deletes", entry),
             Defect::LogsDiffer { other, shared, own, theirs } => {
                 let key =
                     if shared.index == own.index { "reported.defect.commands" } else { "reported.defect.prefixes" };
-                let text = with_other(key, other).with("shared", entry_name(&(*shared).into()));
+                let text = with_other(key, other).with("shared", entry_name(&Indexed::from(*shared)));
                 text.with("own", entry_name(own)).with("entry", entry_name(theirs))
             }
             Defect::LeaderLacks { commit, voter: None } => with_commit("reported.defect.leader_lacks", commit),
@@ -219,7 +221,7 @@ impl Finding {
         match change {
             Change::Restarts { term, last } => {
                 let Some(entry) = entry else { return term == term_at_issue };
-                let has_lost_log = last == Some(Position::default());
+                let has_lost_log = last == Some(Position::EMPTY_LOG);
                 has_lost_log || (is_involved() && term >= entry.term)
             }
             Change::Leads { term } => term == term_at_issue || entry.is_some_and(|entry| entry.term == term),
@@ -230,7 +232,8 @@ impl Finding {
                 term == term_at_issue && is_involved()
             }
             Change::Stores { first, last, .. } => includes_entry(first, last.index),
-            // `deleted` is the first of the deleted entries.
+            // A deletion removes `deleted` and all later entries. If `deleted` is an earlier entry of the same term,
+            // the finding's entry may have been among the later ones.
             Change::Deletes(deleted) => entry.is_some_and(|entry| {
                 let is_earlier_in_same_term = deleted.index < entry.index && deleted.term == entry.term;
                 deleted.index == entry.index || is_earlier_in_same_term
@@ -252,10 +255,10 @@ impl<'a, T> LeadUp<'a, T> {
         Self { finding, steps: VecDeque::new() }
     }
 
-    /// Considers the run's next change, and keeps `step` if the change is relevant to the finding. `is_last` is set for
-    /// the changes of the record that shows the violation. Those are always kept.
-    pub(crate) fn offer(&mut self, node: ProcessId, change: Change, is_last: bool, step: T) {
-        if is_last || self.finding.concerns(node, change) {
+    /// Considers the run's next change, and keeps `step` if the change is relevant to the finding. `shows_violation` is
+    /// set for the changes of the record that shows the violation. Those changes are always kept.
+    pub(crate) fn offer(&mut self, node: ProcessId, change: Change, shows_violation: bool, step: T) {
+        if shows_violation || self.finding.concerns(node, change) {
             self.steps.push_back(step);
         }
         if self.steps.len() > LEAD_UP_MAX {
@@ -274,6 +277,7 @@ fn entry_name(Indexed { index, entry }: &Indexed) -> Arg {
 
 /// Lists the names of nodes. An empty list becomes the word for nobody.
 pub(crate) fn node_list(nodes: &[ProcessId]) -> Arg {
+    // The text with the key `plain` consists only of its argument.
     let names = nodes.iter().map(|id| Text::key("plain").with("text", Arg::Process(*id)));
     list(names).map_or(Arg::Word("reported.nobody"), nested)
 }

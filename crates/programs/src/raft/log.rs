@@ -42,15 +42,16 @@ impl From<Position> for Indexed {
 pub(crate) struct LogUpdate {
     /// The first of the entries that are gone.
     pub(super) removed: Option<Indexed>,
+    /// The indices of the new entries.
     pub(super) added: Range<u32>,
     /// The first entry that the node had deleted, but has again after a restart.
-    pub(super) leftover: Option<Indexed>,
+    pub(super) restored: Option<Indexed>,
 }
 
 impl Log {
-    /// Returns the indices to draw. If there is a snapshot, they also cover the entries that it replaces, from index 1
-    /// on (or from 0, if the program counts from there).
+    /// Returns the indices to draw. They include the entries that a snapshot replaces.
     pub(crate) fn indices(&self) -> Range<u32> {
+        // A snapshot reaches back to the beginning of the log. That is index 1, or 0 if the program counts from 0.
         let start = if self.snapshot.is_some() { self.indices.start.min(1) } else { self.indices.start };
         start..self.indices.end
     }
@@ -85,9 +86,9 @@ impl Log {
 
     /// Returns whether an entry is certainly neither in the log nor in its snapshot.
     pub(crate) fn lacks(&self, Position { index, term }: Position) -> bool {
-        self.certain_from.is_some()
-            && index >= self.certain().start
-            && self.reported(index).is_none_or(|entry| entry.term != term)
+        // The end of the log is certain too, so an index beyond the end certainly has no entry.
+        let is_index_certain = self.certain_from.is_some() && index >= self.certain().start;
+        is_index_certain && self.reported(index).is_none_or(|entry| entry.term != term)
     }
 
     /// Returns the position of the entry at an index, if that is certain.
@@ -95,17 +96,18 @@ impl Log {
         self.get(index).as_ref().map(Indexed::position)
     }
 
-    /// Returns the position of the last entry if that is certain, or the default position if the log is certainly
-    /// empty.
+    /// Returns the position of the last entry, or [`Position::EMPTY_LOG`] if the log is empty. Returns `None` if the
+    /// end of the log is uncertain.
     pub(crate) fn last(&self) -> Option<Position> {
         // A log starts at index 0 or 1, depending on the program.
         let is_certain_from_start = self.certain_from? <= 1;
         let last = self.position(self.indices.end.saturating_sub(1));
-        if last.is_none() && is_certain_from_start { Some(Position::default()) } else { last }
+        let is_certainly_empty = last.is_none() && is_certain_from_start;
+        if is_certainly_empty { Some(Position::EMPTY_LOG) } else { last }
     }
 
     /// Notes that records may be missing, so that no entry is certain any more.
-    pub(super) fn doubt(&mut self) {
+    pub(super) fn mark_uncertain(&mut self) {
         self.certain_from = None;
     }
 
@@ -113,7 +115,7 @@ impl Log {
     /// the snapshot's last entry.
     pub(super) fn compact(&mut self, snapshot: Position) {
         if self.reported(snapshot.index).is_none_or(|entry| entry.term != snapshot.term) {
-            // If the program has kept the later entries anyway, its next reported suffix brings them back.
+            // A program may keep the later entries anyway. They then return to this log when the program reports them.
             self.clear(snapshot.index + 1);
         }
         self.snapshot = Some(snapshot);
@@ -134,9 +136,12 @@ impl Log {
             (Some(old), Some(new)) => old.differs_from(new),
             _ => true,
         };
-        let mut replaced_certain = self.certain().start.max(from)..self.certain().end;
-        let removed = replaced_certain.find(is_changed).and_then(|index| self.get(index));
-        let first_new = (from..self.indices.end).find(is_changed).unwrap_or(self.indices.end.max(from));
+        // Only a certain entry can count as removed.
+        let mut certain_overlap = self.certain().start.max(from)..self.certain().end;
+        let removed = certain_overlap.find(is_changed).and_then(|index| self.get(index));
+        // The new entries begin at the first change. If no known entry changes, they begin after the known entries.
+        let first_unknown = self.indices.end.max(from);
+        let first_new = (from..self.indices.end).find(is_changed).unwrap_or(first_unknown);
 
         // A suffix that does not connect to the known entries replaces all of them.
         if !(self.indices.start..=self.indices.end).contains(&from) {
@@ -149,10 +154,10 @@ impl Log {
             self.indices.end += 1;
         }
         self.certain_from = Some(self.certain_from.map_or(from, |certain| certain.min(from)));
-        LogUpdate { removed, added: first_new..self.indices.end, leftover: None }
+        LogUpdate { removed, added: first_new..self.indices.end, restored: None }
     }
 
-    /// Returns the first entry of an earlier log that this one lacks.
+    /// Returns the first entry of an earlier log that this log lacks.
     pub(super) fn first_lost(&self, earlier: &Self) -> Option<Indexed> {
         let snapshot_index = earlier.snapshot.map(|snapshot| snapshot.index);
         let indices = snapshot_index.into_iter().chain(earlier.certain());
@@ -163,7 +168,7 @@ impl Log {
     ///
     /// Such an entry directly follows the earlier log's last entry, but has a lower term. Terms never decrease within a
     /// log, so it cannot have been appended there.
-    pub(super) fn first_leftover(&self, earlier: &Self) -> Option<Indexed> {
+    pub(super) fn first_restored(&self, earlier: &Self) -> Option<Indexed> {
         let last = earlier.last().filter(|last| self.position(last.index) == Some(*last))?;
         self.get(last.index + 1).filter(|next| next.entry.term < last.term)
     }

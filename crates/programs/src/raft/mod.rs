@@ -1,8 +1,8 @@
-//! The state that a user's Raft reports: its record, the monitor that checks it, and its figure.
+//! Reads, checks and draws the state that a user's implementation of Raft reports.
 //!
 //! Scripts, processes and imported logs all become [`Record`]s. A [`Replica`] follows the records of one node, and the
-//! [`Monitor`] compares the replicas of all nodes. Section and figure numbers refer to Ongaro and Ousterhout, "In Search
-//! of an Understandable Consensus Algorithm" (extended version).
+//! [`Monitor`] compares the replicas of all nodes. Section and figure numbers refer to Ongaro and Ousterhout, "In
+//! Search of an Understandable Consensus Algorithm" (extended version).
 
 mod change;
 mod coverage;

@@ -21,7 +21,7 @@ pub(crate) type InvalidField = &'static str;
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct Printed {
-    /// The id of the node.
+    /// The id of the node. The name of this field is also the marker by which a record is recognised.
     raft: Value,
     run: Value,
     boot: Value,
@@ -47,7 +47,8 @@ fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Value>, 
 impl Printed {
     /// Returns whether a line seems to contain a record.
     pub(crate) fn is_marked(line: &str) -> bool {
-        line.split(MARKER).skip(1).any(|rest| rest.trim_start().starts_with(':'))
+        let mut texts_after_marker = line.split(MARKER).skip(1);
+        texts_after_marker.any(|rest| rest.trim_start().starts_with(':'))
     }
 
     /// Returns whether a line seems to contain more than one record.
@@ -57,8 +58,9 @@ impl Printed {
 
     /// Reads the record in a line, which may have other text around it.
     pub(crate) fn find(line: &str) -> Option<Self> {
-        let before = &line[..line.rfind(MARKER)?];
-        before.match_indices('{').take(ATTEMPTS_MAX).find_map(|(start, _)| {
+        // The record begins at one of the opening braces before the marker.
+        let before_marker = &line[..line.rfind(MARKER)?];
+        before_marker.match_indices('{').take(ATTEMPTS_MAX).find_map(|(start, _)| {
             let printed = Self::deserialize(&mut serde_json::Deserializer::from_str(&line[start..])).ok()?;
             printed.node().is_some().then_some(printed)
         })
@@ -75,12 +77,12 @@ impl Printed {
         }
     }
 
-    /// Returns the id of its node.
+    /// Returns the id of the record's node.
     pub(crate) fn node(&self) -> Option<String> {
         id(&self.raft)
     }
 
-    /// Returns the name of its test or cluster.
+    /// Returns the name of the record's test or cluster.
     pub(crate) fn run(&self) -> Option<String> {
         id(&self.run)
     }
@@ -94,7 +96,7 @@ impl Printed {
         self.seq.as_u64()
     }
 
-    /// Returns its time in seconds.
+    /// Returns the record's time in seconds.
     pub(crate) fn seconds(&self) -> Option<f64> {
         self.ms.as_f64().map(|milliseconds| milliseconds / 1_000.0)
     }
@@ -125,6 +127,7 @@ impl Printed {
         let read_all = |list: &Value| list.as_array()?.iter().map(|value| entry(value, source)).collect();
         let entries: Option<Vec<Entry>> = optional("entries", &self.entries, read_all)?;
         let Some(mut from) = optional("from", &self.from, index)? else {
+            // Entries without the field `from` are invalid, because their indices are unknown.
             return if entries.is_some() { Err("from") } else { Ok(None) };
         };
         let mut entries = entries.unwrap_or_default();
@@ -217,6 +220,7 @@ fn members(value: &Value) -> Option<Members> {
     };
     let ids: BTreeSet<String> = list.iter().map(id).collect::<Option<_>>()?;
     let count = ids.len().try_into().ok()?;
+    // `Members` has room for only 32 of the digest's 64 bits.
     let upper_half_of_digest = digest(ids) >> u32::BITS;
     Some(Members { count, digest: upper_half_of_digest.try_into().ok()? })
 }

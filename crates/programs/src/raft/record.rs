@@ -3,12 +3,14 @@
 use consistory_kernel::ProcessId;
 use std::rc::Rc;
 
-/// What a node reports at one moment. A part that is missing has not changed, or is unknown.
+/// What a node reports at one moment. If the record directly follows the node's previous record, a missing field is
+/// unchanged. Otherwise a missing field is unknown.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Record {
     pub(crate) source: Source,
     pub(crate) continuity: Continuity,
-    /// The node has finished with every term below this one, and has reported all that it did in those terms.
+    /// The node's first term that is not settled. A term is settled once the node has finished with that term and has
+    /// reported everything that it did in it. With 0 no term is settled, and with `u32::MAX` nothing is unreported.
     pub(crate) settled_below: u32,
     pub(crate) role: Option<Role>,
     pub(crate) term: Option<u32>,
@@ -119,6 +121,11 @@ pub(crate) struct Position {
     pub(crate) index: u32,
 }
 
+impl Position {
+    /// Stands in for the position of the last entry if a log is empty.
+    pub(super) const EMPTY_LOG: Self = Self { term: 0, index: 0 };
+}
+
 /// The entries of a log from an index to its end.
 #[derive(Clone, Debug)]
 pub(crate) struct Suffix {
@@ -131,7 +138,7 @@ pub(crate) struct Entry {
     pub(crate) term: u32,
     /// The entry's command. It is empty for a no-op, and `None` if it is unknown.
     pub(crate) label: Option<Rc<str>>,
-    /// Whether all copies of the entry must have that label.
+    /// Whether all copies of the entry must have the same `label`.
     pub(crate) is_label_checked: bool,
 }
 
@@ -152,13 +159,13 @@ impl Entry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Members {
     pub(crate) count: u16,
-    /// A hash of their ids, if those were listed.
+    /// A hash of the members' ids, or 0 if the record gives only the number of members.
     pub(crate) digest: u32,
 }
 
 impl Members {
-    /// The value that stands in for the members in a learner's record. It has no voters, so it never matches the nodes
-    /// of the run, and the monitor concludes that not all nodes vote.
+    /// The members in the record of a learner. The count 0 never equals the number of nodes in the run, so the monitor
+    /// concludes that not all nodes vote.
     pub(crate) const OF_LEARNER: Self = Self { count: 0, digest: 0 };
 
     pub(crate) fn counted(count: u16) -> Self {

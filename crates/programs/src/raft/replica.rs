@@ -30,7 +30,7 @@ impl State {
         if self.role == Some(Role::Leader) { self.term } else { None }
     }
 
-    /// Returns the node that it has voted for.
+    /// Returns the candidate that the node has voted for.
     pub(crate) fn candidate(self) -> Option<ProcessId> {
         if let Vote::For(candidate) = self.vote? { Some(candidate) } else { None }
     }
@@ -43,7 +43,7 @@ impl State {
         // A role and a vote last only for their term.
         let previous_in_term = if term == previous.term { previous } else { Self::default() };
         // A leader that steps down may print a line after it has raised its term but before it has changed its role.
-        // That shows in a line that claims a later term as leader, without a vote for itself.
+        // Such a line has the role of leader and a higher term, but the node has not voted for itself in that term.
         let is_stepping_down = record.source == Source::Printed
             && record.role == Some(Role::Leader)
             && record.vote.is_some_and(|vote| vote != Vote::For(id))
@@ -72,7 +72,7 @@ impl Replica {
         match record.continuity {
             Continuity::Next => {}
             Continuity::Start => log_before_restart = Some(std::mem::take(&mut self.log)),
-            Continuity::Gap => self.log.doubt(),
+            Continuity::Gap => self.log.mark_uncertain(),
             Continuity::Unordered => *self = Self::default(),
         }
         let before = self.state;
@@ -85,13 +85,14 @@ impl Replica {
         let mut update = Update { before, log, has_new_snapshot: new_snapshot.is_some(), changes: Vec::new() };
         if let Some(log_before_restart) = log_before_restart {
             update.log.removed = self.log.first_lost(&log_before_restart);
-            update.log.leftover = self.log.first_leftover(&log_before_restart);
+            update.log.restored = self.log.first_restored(&log_before_restart);
             if self.is_reported
                 && let Some(term) = self.state.term
             {
                 update.changes.push(Change::Restarts { term, last: self.log.last() });
             }
-            // Report the role with which the node starts, but not its term as a newly entered one.
+            // Compare with a state that has the same term but no role. A node that starts as a candidate or a leader
+            // then gets a change for its role, but no node gets a misleading `EntersTerm`.
             let without_role = State { term: self.state.term, ..State::default() };
             update.changes.extend(self.new_role(without_role));
         } else {
@@ -102,7 +103,7 @@ impl Replica {
         update
     }
 
-    /// Takes in the next record of a run's node, and adds its changes to the journal.
+    /// Applies a record during a simulated step, and adds the resulting changes to the run's journal.
     pub(crate) fn play<P: Render>(&mut self, cx: &mut Cx<'_, P>, record: &Record) -> Vec<Change> {
         let changes = self.apply(cx.me(), record).changes;
         for change in &changes {
@@ -112,6 +113,7 @@ impl Replica {
         changes
     }
 
+    /// Returns the change of the node's role or term since the state `before`, if any.
     fn new_role(&self, before: State) -> Option<Change> {
         let term = self.state.term?;
         let is_new_term = before.term.unwrap_or(0) != term;
@@ -127,6 +129,7 @@ impl Replica {
         }
     }
 
+    /// Returns the change of the node's vote since the state `before`, if any.
     fn new_vote(&self, id: ProcessId, before: State) -> Option<Change> {
         let term = self.state.term?;
         let earlier = if before.term == Some(term) { before.candidate() } else { None };
@@ -139,9 +142,11 @@ impl Replica {
         }
     }
 
+    /// Returns the change for the entries that the node has committed since the state `before`, if any.
     fn new_commit(&self, before: State, is_leader: bool) -> Option<Change> {
         // Some programs number their entries from 0, and others from 1.
-        let first = if self.log.reported(0).is_some() { before.commit_end } else { before.commit_end.max(1) };
+        let counts_from_one = self.log.reported(0).is_none();
+        let first = if counts_from_one && before.commit_end == 0 { 1 } else { before.commit_end };
         if first >= self.state.commit_end {
             return None;
         }

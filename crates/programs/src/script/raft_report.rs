@@ -9,10 +9,11 @@ use serde_json::value::RawValue;
 #[derive(Deserialize)]
 pub(crate) struct RaftReport {
     pub(crate) origin: Origin,
-    /// The record, if the state has changed. It stays JSON, which is smaller, because a run keeps every report.
+    /// The record, if the state has changed. A run keeps every report, so the record is stored as JSON text, which
+    /// takes less memory than the parsed form.
     record: Option<Box<RawValue>>,
-    /// The script's line numbers in the call stack at the time when the event's handler was registered, the innermost
-    /// call first.
+    /// The call stack with which the script registered the event's handler, as line numbers. The innermost call is
+    /// first.
     lines: Vec<u32>,
 }
 
@@ -42,13 +43,13 @@ impl RaftReport {
     /// Returns the number of the line that registered the handler. Programs often register handlers through a wrapper
     /// of `node.on`, so the line that mentions the message's type is preferred. Otherwise the innermost call is used.
     pub(crate) fn handler_line(&self, script: &Script, message_type: Option<&str>) -> Option<u32> {
-        let names_type = |line: &u32| {
+        let mentions_message_type = |line: &u32| {
             let Some(index) = (*line as usize).checked_sub(1) else { return false };
             match (script.source().lines().nth(index), message_type) {
                 (Some(text), Some(name)) => text.contains(name),
                 _ => false,
             }
         };
-        self.lines.iter().copied().find(names_type).or(self.lines.first().copied())
+        self.lines.iter().copied().find(mentions_message_type).or(self.lines.first().copied())
     }
 }

@@ -1,10 +1,10 @@
 //! [`Supervised`]: enforces the real-time limit of a script's calls, even if the JavaScript engine does not poll for an
 //! interrupt.
 //!
-//! The engine polls only after 10,000 branches and calls, which takes minutes in a loop around a slow built-in
-//! function, and a thread cannot be stopped from outside. So the work runs on a thread of its own, which is abandoned
-//! if a call overruns the limit. The work then starts again on a new thread. It is deterministic, so it reaches the
-//! same call, and that call is now made to fail at once.
+//! The engine polls only once per 10,000 jumps or function calls. In a loop around a slow built-in function, that can
+//! take minutes. A thread cannot be stopped from outside, so the work runs on a thread of its own, which is abandoned
+//! if a call into the script overruns the limit. The work then starts again on a new thread. The work is deterministic,
+//! so it reaches the same call, and that call is now made to fail at once.
 
 use super::{Engine, EngineLimits, INTERRUPTED, Interpreter, QuickJs, Stop};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -22,7 +22,7 @@ const GRACE: Duration = Duration::from_millis(500);
 /// the stack, but the Rust code around it needs room too.
 const STACK_BYTES: usize = 8 << 20;
 
-/// The native JavaScript engine under a supervisor. [`Supervised::run`] passes one to its work.
+/// The native JavaScript engine under a supervisor. [`Supervised::run`] creates the engine for its closure.
 #[derive(Clone)]
 pub struct Supervised(Arc<Mutex<Attempt>>);
 
@@ -87,7 +87,7 @@ impl Engine for Supervised {
         Ok(Box::new(Watched {
             interpreter: QuickJs.start(limits)?,
             engine: self.clone(),
-            allowed: Duration::from_millis(limits.milliseconds.into()) + GRACE,
+            time_limit: Duration::from_millis(limits.milliseconds.into()) + GRACE,
             inputs: DefaultHasher::new(),
         }))
     }
@@ -97,7 +97,9 @@ impl Engine for Supervised {
 struct Watched {
     interpreter: Box<dyn Interpreter>,
     engine: Supervised,
-    allowed: Duration,
+    /// How long a call may take before it is overdue.
+    time_limit: Duration,
+    /// The hash of all inputs so far, which gives each call its [`CallId`].
     inputs: DefaultHasher,
 }
 
@@ -111,7 +113,7 @@ impl Watched {
             let is_late = true;
             return Err(Stop::new(INTERRUPTED.to_owned(), stack_trace, is_late));
         }
-        attempt.current = Some((call, Instant::now() + self.allowed));
+        attempt.current = Some((call, Instant::now() + self.time_limit));
         drop(attempt);
         let result = run(self.interpreter.as_mut());
         self.engine.lock().current = None;

@@ -16,15 +16,16 @@ const INTERVAL: Time = 200 * MS;
 pub(super) const ROUNDS_MAX: u32 = 50;
 
 impl Execution {
-    /// Postpones the last scans if no poll has reached some acknowledged message yet, and inserts an extra scan of the
-    /// affected keys in their place. Returns whether it has done so.
+    /// Inserts an extra round of polls if some acknowledged message has not been polled yet. The extra round scans only
+    /// the affected keys, and the last scans are postponed until after it. Returns whether a round was inserted.
     ///
     /// `position` is the index of the plan's next edit. Nothing happens unless the last scans begin there.
     pub(super) fn repeat_polls(&mut self, position: usize) -> bool {
         let is_last_scan = |edit| matches!(operation(edit), Some(Op::Log(LogOp::Scan(scan))) if scan.is_last);
         let remaining = &self.plan.edits[position..];
         let is_at_last_scans = remaining.first().is_some_and(|(_, edit)| is_last_scan(edit));
-        if self.plan.spare_polls == 0 || !is_at_last_scans {
+        let has_rounds_left = self.plan.spare_polls > 0;
+        if !has_rounds_left || !is_at_last_scans {
             return false;
         }
         let calls_so_far = calls(self.journal.operations().iter(), |step| self.journal.step(step));
@@ -50,7 +51,7 @@ impl Execution {
     }
 }
 
-/// Returns the keys whose highest acknowledged offset no poll has reached.
+/// Returns the keys for which the polls are behind: no poll has reached the key's highest acknowledged offset.
 fn keys_behind(calls: &[Call]) -> Vec<u32> {
     let mut acknowledged = Offsets::new();
     let mut polled = Offsets::new();

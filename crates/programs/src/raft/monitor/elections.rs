@@ -1,7 +1,7 @@
 //! The rules of terms, votes and leaders.
 
 use super::open_checks::{OpenCheck, SecondVote};
-use super::{Check, Monitor, Report, Watched, blame};
+use super::{Check, Monitor, NodeKnowledge, Report, blame};
 use crate::raft::finding::Defect;
 use crate::raft::record::{Role, Source};
 use consistory_kernel::ProcessId;
@@ -18,16 +18,18 @@ pub(super) struct Election {
 struct Ballot {
     voter: ProcessId,
     candidate: ProcessId,
-    /// Whether the vote has certainly been cast, so that the voter must cast no other in this term.
+    /// Whether the vote has certainly been cast. After a firm vote, the voter must not vote for another candidate in
+    /// this term.
     is_firm: bool,
 }
 
-impl Watched {
+impl NodeKnowledge {
     /// Returns whether the records show everything that the node did in a term, including its vote.
-    fn is_known_in(&self, term: u32) -> bool {
+    fn has_fully_reported(&self, term: u32) -> bool {
         let is_vote_known = self.unknown_votes_through < term;
-        let has_left_term = term < self.settled_below;
-        is_vote_known && has_left_term
+        // A term is settled once the node has finished with it and has reported all its actions.
+        let is_term_settled = term < self.settled_below;
+        is_vote_known && is_term_settled
     }
 }
 
@@ -74,14 +76,16 @@ impl Monitor {
 
     pub(super) fn count_vote(&mut self, report: &Report<'_>) {
         let Some((term, candidate)) = self.new_vote(report) else { return };
-        // A program may print a line after it has raised its term but before it has reset its vote. So an unchanged
-        // vote in a printed line is firm only if its candidate is known to campaign in the new term.
-        let may_be_old = report.record.source == Source::Printed && report.update.before.vote == report.state.vote;
+        // A program may print a line after it has raised its term but before it has reset its vote. An unchanged
+        // vote in a printed line may therefore be left over from the previous term. The vote counts as firm only if its
+        // candidate is known to campaign in the new term.
+        let may_be_from_previous_term =
+            report.record.source == Source::Printed && report.update.before.vote == report.state.vote;
         let is_candidate_campaigning = match report.state.role {
             Some(Role::Candidate) => candidate == report.node,
             _ => self.firm_vote(term, candidate) == Some(candidate),
         };
-        let is_firm = is_candidate_campaigning || !may_be_old;
+        let is_firm = is_candidate_campaigning || !may_be_from_previous_term;
         if self.firm_vote(term, report.node).is_none() {
             self.election_mut(term).ballots.push(Ballot { voter: report.node, candidate, is_firm });
         }
@@ -102,16 +106,18 @@ impl Monitor {
         let Some((term, candidate)) = self.new_vote(report) else { return Ok(()) };
         if let Some(first) = self.firm_vote(term, report.node) {
             let vote = SecondVote { voter: report.node, term, first, second: candidate };
-            return self.open_check(report, OpenCheck::SecondVote(vote));
+            return self.evaluate_and_keep_open(report, OpenCheck::SecondVote(vote));
         }
         let candidate_replica = &self.nodes[candidate.index()].replica;
-        // Until the term has a leader, a candidate's log is still the one that its request described.
+        // The voter has judged the candidate's log as it was when the candidate asked for votes. That log cannot change
+        // until the term has a leader, so until then the candidate's current log can be compared instead.
         let is_comparable = report.record.source == Source::Script
             && self.leader(term).is_none()
             && candidate_replica.state.role == Some(Role::Candidate)
             && candidate_replica.state.term == Some(term);
         let voter_log = &self.nodes[report.node.index()].replica.log;
         match voter_log.last().zip(candidate_replica.log.last()) {
+            // A smaller last position means that the candidate's log is less up to date.
             Some((own, theirs)) if is_comparable && theirs < own => {
                 report.blame(Defect::VoteForStaleLog { candidate, own, theirs })
             }
@@ -128,19 +134,20 @@ impl Monitor {
             Some(first) => return report.blame(Defect::SecondLeader { first }),
             None => self.election_mut(term).leader = Some(report.node),
         }
-        // Whether a second vote is harmless depends on the term's leader, which is known now.
+        // The term's leader is known now. That may decide an open check of a second vote: see `check_second_vote`.
         self.repeat_open_checks()?;
-        self.open_check(report, OpenCheck::Election { leader: report.node, term })?;
+        self.evaluate_and_keep_open(report, OpenCheck::Election { leader: report.node, term })?;
         self.check_completeness(report.node, term)
     }
 
-    /// Blames a node for a second vote in one term, unless that vote may be harmless. Many programs store the term's
-    /// leader as their vote, which does no harm if the leader was elected without that vote.
+    /// Blames a node for a second vote in one term, unless that vote may be harmless. Many programs overwrite their
+    /// vote with the term's leader once they hear from that leader. This is harmless if the leader had a majority
+    /// anyway.
     pub(super) fn check_second_vote(&self, SecondVote { voter, term, first, second }: SecondVote) -> Check {
         let may_be_harmless = match self.leader(term) {
             Some(leader) => leader == second && self.check_voters(leader, term).is_ok(),
             // The second candidate may yet turn out to be the leader.
-            None => !self.nodes[second.index()].is_known_in(term),
+            None => !self.nodes[second.index()].has_fully_reported(term),
         };
         if may_be_harmless { Ok(()) } else { blame(voter, term, Defect::SecondVote { first, second }) }
     }
@@ -148,12 +155,12 @@ impl Monitor {
     /// Checks that a leader can have had the votes of a majority. A node whose vote is unknown counts in its favour.
     pub(super) fn check_voters(&self, leader: ProcessId, term: u32) -> Check {
         let counted = self.voters(term, leader);
-        let may_have_voted = |id: ProcessId, node: &Watched| {
-            let is_vote_unknown = || !node.is_known_in(term) && self.firm_vote(term, id).is_none();
+        let may_have_voted = |id: ProcessId, node: &NodeKnowledge| {
+            let is_vote_unknown = || !node.has_fully_reported(term) && self.firm_vote(term, id).is_none();
             counted.contains(&id) || is_vote_unknown()
         };
         let voters: Vec<ProcessId> =
-            self.watched().filter(|(id, node)| may_have_voted(*id, node)).map(|(id, _)| id).collect();
+            self.nodes_with_ids().filter(|(id, node)| may_have_voted(*id, node)).map(|(id, _)| id).collect();
         match self.majority() {
             Some(needed) if voters.len() < needed => blame(leader, term, Defect::TooFewVotes { voters, needed }),
             _ => Ok(()),

@@ -1,19 +1,28 @@
 //! The rules of logs and commits.
 
 use super::open_checks::OpenCheck;
-use super::{Check, Monitor, Report, Watched, blame};
+use super::{Check, Monitor, NodeKnowledge, Report, blame};
 use crate::raft::finding::{Commit, Defect};
 use crate::raft::log::{Indexed, Log};
 use crate::raft::record::{Continuity, Source};
 use consistory_kernel::ProcessId;
+
+impl Commit {
+    /// Returns whether the committed entry is known to differ from another entry at the same index.
+    fn differs_from(&self, other: &Indexed) -> bool {
+        let Indexed { entry: committed, .. } = &self.entry;
+        committed.differs_from(&other.entry)
+    }
+}
 
 impl Monitor {
     fn log(&self, id: ProcessId) -> &Log {
         &self.nodes[id.index()].replica.log
     }
 
-    /// Returns the number of leading commits for which a condition holds, like `slice::partition_point`.
-    fn commits_while(&self, holds: impl Fn(&Commit) -> bool) -> usize {
+    /// Returns the number of leading commits for which a condition holds, by binary search like
+    /// `slice::partition_point`.
+    fn count_commits_while(&self, holds: impl Fn(&Commit) -> bool) -> usize {
         let mut range = 0..self.commits.len();
         while !range.is_empty() {
             let middle = range.start.midpoint(range.end);
@@ -24,7 +33,7 @@ impl Monitor {
     }
 
     fn commit_at(&self, index: u32) -> Option<&Commit> {
-        let commit = self.commits.get(self.commits_while(|commit| commit.entry.index < index))?;
+        let commit = self.commits.get(self.count_commits_while(|commit| commit.entry.index < index))?;
         (commit.entry.index == index).then_some(commit)
     }
 
@@ -34,21 +43,21 @@ impl Monitor {
         if report.state.led_term().is_some() && report.state.term == report.update.before.term {
             return report.blame(Defect::LeaderDeletes(removed.clone()));
         }
-        // A node that is still in an earlier term than the commit may delete the entry, because its leader may lack it.
-        let is_binding = |commit: &&Commit| report.state.term.is_some_and(|term| commit.term <= term);
-        match self.commit_at(removed.index).filter(is_binding) {
-            Some(commit) if !commit.entry.entry.differs_from(&removed.entry) => {
-                report.blame(Defect::DeletesCommitted(commit.clone()))
-            }
+        // Only leaders from the commit's term on are sure to have the committed entry. A node in an earlier term
+        // follows an older leader, which may legitimately make the node delete the entry.
+        let has_reached_commit_term = |commit: &&Commit| report.state.term.is_some_and(|term| commit.term <= term);
+        match self.commit_at(removed.index).filter(has_reached_commit_term) {
+            Some(commit) if !commit.differs_from(removed) => report.blame(Defect::DeletesCommitted(commit.clone())),
             _ => Ok(()),
         }
     }
 
-    /// Compares each new entry and its predecessor with the other logs. By induction, that covers the whole prefix.
+    /// Checks Log Matching. If another log has a new entry's index and term, both logs must agree on that entry and on
+    /// the entry before it. Earlier entries were compared in the same way when they were new.
     pub(super) fn check_matching(&self, report: &Report<'_>) -> Check {
         let log = self.log(report.node);
         for shared in report.update.log.added.clone().filter_map(|index| log.position(index)) {
-            for (other, node) in self.watched().filter(|(id, _)| *id != report.node) {
+            for (other, node) in self.nodes_with_ids().filter(|(id, _)| *id != report.node) {
                 if node.replica.log.position(shared.index) != Some(shared) {
                     continue;
                 }
@@ -62,21 +71,24 @@ impl Monitor {
         Ok(())
     }
 
-    /// Checks that a leader has the last entry that was committed before its term. Log Matching covers the others.
+    /// Checks that a leader has the entries that were committed before its term. If the leader has the last of these
+    /// entries, Log Matching implies that it has all of them.
     pub(super) fn check_completeness(&self, leader: ProcessId, term: u32) -> Check {
-        let earlier_count = self.commits_while(|commit| commit.term < term);
-        let earlier = (0..earlier_count).rev().filter_map(|index| self.commits.get(index));
-        // Going back from the last of them, find the first committed entry that the leader lacks.
-        let lacking =
-            earlier.take_while(|commit| commit.term < term && self.log(leader).lacks(commit.entry.position()));
-        let Some(commit) = lacking.last().cloned() else { return Ok(()) };
+        let earlier_count = self.count_commits_while(|commit| commit.term < term);
+        let latest_first = (0..earlier_count).rev().filter_map(|index| self.commits.get(index));
+        // Walk back through the commits for as long as the leader lacks them, and report the oldest missing entry. The
+        // terms of the commits need not be sorted, so each term is checked again.
+        let is_missing = |commit: &&Commit| commit.term < term && self.log(leader).lacks(commit.entry.position());
+        let oldest_missing = latest_first.take_while(is_missing).last();
+        let Some(commit) = oldest_missing.cloned() else { return Ok(()) };
         let has_entry = |id: &ProcessId| self.log(*id).position(commit.entry.index) == Some(commit.entry.position());
         let voter = self.voters(term, leader).into_iter().find(has_entry);
         blame(leader, term, Defect::LeaderLacks { commit, voter })
     }
 
-    /// Compares the entries that a node has newly committed with the known commits. If they extend the known commits,
-    /// also checks that the last of them was safe to commit, and that no later leader lacks it.
+    /// Compares the entries that a node has newly committed with the known commits. If the node has committed further
+    /// than anyone before, also checks the last committed entry: committing it must have been safe, and the leaders of
+    /// later terms must have it.
     pub(super) fn check_commits(&mut self, report: &Report<'_>) -> Check {
         let commits_before = self.commits.len();
         for committed in self.newly_committed(report) {
@@ -85,7 +97,7 @@ impl Monitor {
                 let term = report.state.term.unwrap_or(u32::MAX);
                 self.commits.push(Commit { entry: committed, by: report.node, term });
             } else if let Some(commit) = self.commit_at(committed.index)
-                && commit.entry.entry.differs_from(&committed.entry)
+                && commit.differs_from(&committed)
             {
                 return report.blame(Defect::CommitsAnother { own: committed, commit: commit.clone() });
             }
@@ -94,9 +106,9 @@ impl Monitor {
             return Ok(());
         }
         let Some(commit) = self.commits.last().cloned() else { return Ok(()) };
-        self.open_check(report, OpenCheck::Commit(commit.clone()))?;
+        self.evaluate_and_keep_open(report, OpenCheck::Commit(commit.clone()))?;
         self.check_own_term(report, &commit)?;
-        for (id, node) in self.watched() {
+        for (id, node) in self.nodes_with_ids() {
             if let Some(term) = node.replica.state.led_term()
                 && term > commit.term
             {
@@ -124,12 +136,12 @@ impl Monitor {
         snapshot.into_iter().chain((start..end).filter_map(|index| log.get(index))).collect()
     }
 
-    /// Returns the nodes that may have stored an entry when it was committed. A node that stored it keeps it for ever,
-    /// so a node is ruled out once it has left the commit's term and still lacks the entry.
+    /// Returns the nodes that may have stored an entry when it was committed. A correct node never deletes a committed
+    /// entry. So a node is ruled out if it has reported everything about the commit's term and still lacks the entry.
     fn holders(&self, commit: &Commit) -> Vec<ProcessId> {
         let position = commit.entry.position();
-        let is_ruled_out = |node: &Watched| commit.term < node.settled_below && node.replica.log.lacks(position);
-        self.watched().filter(|(_, node)| !is_ruled_out(node)).map(|(id, _)| id).collect()
+        let is_ruled_out = |node: &NodeKnowledge| commit.term < node.settled_below && node.replica.log.lacks(position);
+        self.nodes_with_ids().filter(|(_, node)| !is_ruled_out(node)).map(|(id, _)| id).collect()
     }
 
     /// Checks that a majority may have stored a committed entry.
@@ -141,7 +153,8 @@ impl Monitor {
 
     /// Checks that a leader does not commit an entry of an earlier term merely because a majority stores it (§5.4.2).
     fn check_own_term(&self, report: &Report<'_>, commit: &Commit) -> Check {
-        let is_of_earlier_term = report.state.led_term().is_some_and(|led| led > commit.entry.position().term);
+        let entry_term = commit.entry.position().term;
+        let is_of_earlier_term = report.state.led_term().is_some_and(|leader_term| entry_term < leader_term);
         if report.record.source != Source::Script || !is_of_earlier_term {
             return Ok(());
         }

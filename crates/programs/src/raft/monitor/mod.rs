@@ -4,7 +4,8 @@
 //! may be interleaved in any way: the rules rely only on terms and indices.
 //!
 //! A node that seems not to have voted, or not to store an entry, may just not have reported it yet. So the monitor
-//! concludes that a majority is lacking only from nodes that have [finished with that term](Record::settled_below).
+//! counts a node against a majority only once the term is [settled](Record::settled_below) for that node, which means
+//! that the node has reported everything that it did in the term.
 //!
 //! Two rules compare the states of several nodes at the same moment: the election restriction, and that a leader
 //! commits only entries of its own term. They apply only to scripts, whose records come in their true order.
@@ -27,38 +28,38 @@ use std::rc::Rc;
 /// What the records so far have shown. Cloning must stay cheap, because every saved state of a run has a copy.
 #[derive(Clone, Default)]
 pub(crate) struct Monitor {
-    nodes: Vec<Watched>,
+    nodes: Vec<NodeKnowledge>,
     members: Option<Members>,
     /// The elections by their terms.
     elections: Rc<BTreeMap<u32, Election>>,
     /// The committed entries, by increasing index. Some may be missing.
     commits: Chunks<Commit>,
-    /// The checks that later records can still make fail.
+    /// The checks that have passed so far, but may fail when more records arrive.
     open: Vec<OpenCheck>,
     pub(crate) coverage: Coverage,
     /// The first violation.
     pub(crate) finding: Option<Rc<Finding>>,
 }
 
-/// A node, and how far its records can be relied on.
+/// What the monitor knows about a node, and how complete that knowledge is.
 #[derive(Clone, Default)]
-struct Watched {
+struct NodeKnowledge {
     replica: Replica,
-    /// The [`Record::settled_below`] of its last record.
+    /// The node has reported everything that it did in the terms below this one.
     settled_below: u32,
     /// The highest term in which the node may have cast a vote that no record shows.
     unknown_votes_through: u32,
     /// The index after the last entry that has been compared with the committed ones.
     compared_end: u32,
     /// The node's state before its last record. After a crash, only this state is known to have reached the disk.
-    earlier: State,
+    state_before_last_record: State,
     /// The index of the first entry that the node's last record has added.
-    newest_from: Option<u32>,
-    /// The last term that it has led.
-    led: Option<u32>,
+    last_addition_start: Option<u32>,
+    /// The last term in which the node was the leader.
+    last_led_term: Option<u32>,
 }
 
-/// A record that has just been applied.
+/// The input of the checks: a record that has just been applied, what it has changed, and the node's new state.
 struct Report<'a> {
     node: ProcessId,
     record: &'a Record,
@@ -81,14 +82,14 @@ fn blame(node: ProcessId, term: u32, defect: Defect) -> Check {
 
 impl Monitor {
     pub(crate) fn new(nodes: u16) -> Self {
-        Self { nodes: vec![Watched::default(); nodes.into()], ..Self::default() }
+        Self { nodes: vec![NodeKnowledge::default(); nodes.into()], ..Self::default() }
     }
 
     pub(crate) fn replica(&self, id: ProcessId) -> Option<&Replica> {
         self.nodes.get(id.index()).map(|node| &node.replica)
     }
 
-    fn watched(&self) -> impl Iterator<Item = (ProcessId, &Watched)> {
+    fn nodes_with_ids(&self) -> impl Iterator<Item = (ProcessId, &NodeKnowledge)> {
         (0..).map(ProcessId).zip(&self.nodes)
     }
 
@@ -98,7 +99,8 @@ impl Monitor {
         are_members_known.then_some(self.nodes.len() / 2 + 1)
     }
 
-    /// Notes that a node may have acted since its last record, so that its records count as complete for no term.
+    /// Notes that a node may have acted since its last record. Until its next record, the monitor assumes that the
+    /// node may have unreported actions in any term.
     pub(crate) fn unsettle(&mut self, id: ProcessId) {
         if let Some(node) = self.nodes.get_mut(id.index()) {
             node.settled_below = 0;
@@ -136,9 +138,10 @@ impl Monitor {
             self.finding = self.repeat_open_checks().err();
         }
         let node = &mut self.nodes[id.index()];
-        node.earlier = update.before;
-        node.newest_from = update.log.added.clone().next();
-        node.led = state.led_term().or(node.led);
+        node.state_before_last_record = update.before;
+        let added = &update.log.added;
+        node.last_addition_start = (!added.is_empty()).then_some(added.start);
+        node.last_led_term = state.led_term().or(node.last_led_term);
         update
     }
 

@@ -6,8 +6,8 @@ use crate::raft::finding::Commit;
 use crate::raft::record::Source;
 use consistory_kernel::ProcessId;
 
-/// The number of open checks that are kept. Without a limit the list could grow for ever, because no check becomes
-/// final if a node's log is missing.
+/// The number of open checks that are kept. Without a limit the list could grow for ever: if a node's log is missing,
+/// the checks wait for that node indefinitely.
 const OPEN_MAX: usize = 16;
 
 #[derive(Clone)]
@@ -26,7 +26,7 @@ pub(super) struct SecondVote {
 }
 
 impl OpenCheck {
-    /// Returns whether this check fails whenever an earlier one does, so that the earlier one can be dropped.
+    /// Returns whether this check makes an earlier check redundant, because it would detect the same violations.
     fn covers(&self, earlier: &Self) -> bool {
         match (self, earlier) {
             (Self::SecondVote(later), Self::SecondVote(earlier)) => later == earlier,
@@ -39,7 +39,7 @@ impl OpenCheck {
 impl Monitor {
     /// Evaluates a check. If it passes and the record is a printed line, the check is kept to be repeated, because
     /// other nodes' lines about the same term may still follow.
-    pub(super) fn open_check(&mut self, report: &Report<'_>, check: OpenCheck) -> Check {
+    pub(super) fn evaluate_and_keep_open(&mut self, report: &Report<'_>, check: OpenCheck) -> Check {
         self.evaluate(&check)?;
         if report.record.source == Source::Printed {
             self.open.retain(|earlier| !check.covers(earlier));

@@ -9,14 +9,16 @@ impl Monitor {
     /// Compares a node's first record after a restart with its state before the crash. A process may crash after
     /// printing a line but before persisting that state, so the state in its last line need not survive.
     pub(super) fn check_restart(&mut self, report: &Report<'_>) -> Check {
+        // The state in the node's last record before the crash.
         let last = report.update.before;
         // The latest state that has certainly been persisted.
         let durable = match report.record.source {
             Source::Script => last,
-            Source::Printed => self.nodes[report.node.index()].earlier,
+            Source::Printed => self.nodes[report.node.index()].state_before_last_record,
             Source::Shown => return Ok(()),
         };
         let (Some(last_term), Some(term)) = (last.term, report.state.term) else { return Ok(()) };
+        // The disk has either the durable state or the last state, so the term must not be lower than both.
         if durable.term.is_some_and(|durable_term| term < durable_term.min(last_term)) {
             return report.blame(Defect::LosesTerm { before: last_term });
         }
@@ -29,10 +31,11 @@ impl Monitor {
             if is_only_in_last_line {
                 self.doubt_vote(last_term, report.node);
             } else if report.state.vote == Some(Vote::Nobody) {
+                // A vote for another candidate is left to `check_vote`, which treats it as a second vote.
                 return report.blame(Defect::LosesVote { candidate });
             }
         }
-        if let Some(entry) = &report.update.log.leftover {
+        if let Some(entry) = &report.update.log.restored {
             return report.blame(Defect::RestoresEntry(entry.clone()));
         }
         match &report.update.log.removed {
@@ -46,14 +49,19 @@ impl Monitor {
         let node = &self.nodes[report.node.index()];
         let is_committed = lost.index < report.update.before.commit_end;
         // A leader may replicate its own entries before it has written them to its disk.
-        let is_own_entry = node.led == Some(lost.entry.term);
+        let is_own_entry = node.last_led_term == Some(lost.entry.term);
         if is_own_entry && !is_committed {
             return false;
         }
+        // A script reports every change, and only after persisting it.
+        if report.record.source == Source::Script {
+            return true;
+        }
         // If the node is now in a later term, it may have replaced an uncommitted entry legitimately, and crashed
         // before it printed that change.
-        let is_irreplaceable = is_committed || report.state.term == Some(lost.entry.term);
-        let precedes_last_record = node.newest_from.is_none_or(|newest| lost.index < newest);
-        report.record.source == Source::Script || (is_irreplaceable && precedes_last_record)
+        let may_have_been_replaced = !is_committed && report.state.term != Some(lost.entry.term);
+        // The node may have crashed before it persisted the entries that its last line added.
+        let may_be_unwritten = node.last_addition_start.is_some_and(|start| lost.index >= start);
+        !may_have_been_replaced && !may_be_unwritten
     }
 }

@@ -83,6 +83,7 @@ impl Printer {
         let State { role, term, vote, commit, log } = P::state(node);
         let snapshot_index = log.snapshot_index();
         let mut digest = Digest::default();
+        // `chain` returns a digest of the entries up to an index.
         let log_digest = log.chain(log.last_index());
         (std::mem::discriminant(role), term, vote, commit, snapshot_index, log_digest).hash(&mut digest);
         if self.digest == digest.value() {
@@ -102,7 +103,8 @@ impl Printer {
         });
         let entries = (snapshot_index + 1..).map_while(|index| log.entry(index));
         let entries = entries.map(|entry| (entry.term.into(), format!("{:?}", entry.command)));
-        self.reporter.line(state, (snapshot_index + 1 - shift) as usize, entries.collect())
+        let first_printed_index = snapshot_index + 1 - shift;
+        self.reporter.line(state, first_printed_index as usize, entries.collect())
     }
 }
 

@@ -20,7 +20,7 @@ use feed::{Line, Observed, lines};
 const RUNS: u64 = 100;
 /// The empty bit set of mutants, which selects the correct protocol.
 const NO_MUTANTS: u32 = 0;
-/// The difference between the clocks of two nodes with consecutive ids, in milliseconds.
+/// The step by which the nodes' clocks differ, in milliseconds. Each clock is zero, one or two steps ahead.
 const CLOCK_SKEW_MS: u64 = 1_700;
 
 fn spec<P: Observed>() -> &'static consistory_protocol_api::AnySpec {
@@ -52,8 +52,10 @@ fn check_in_order(lines: &[Line], nodes: u16) -> Monitor {
 fn check_as_files(lines: &[Line], nodes: u16, damage: impl Fn(usize, &Line) -> &str) -> Option<crate::LoggedViolation> {
     let mut texts = vec![String::new(); nodes.into()];
     for (number, line) in lines.iter().enumerate() {
-        let time = line.time / MS + CLOCK_SKEW_MS * u64::from(line.node.0 % 3);
-        // Replace the line's real time by the simulated one. The old value stays behind in an unused field.
+        let steps_ahead = u64::from(line.node.0 % 3);
+        let time = line.time / MS + CLOCK_SKEW_MS * steps_ahead;
+        // Replace the line's real time by the simulated time. For example, `"ms":987` becomes `"ms":5,"real":987`, and
+        // the reader ignores the field `real`.
         texts[line.node.index()] += &damage(number, line).replace("\"ms\"", &format!("\"ms\":{time},\"real\""));
         texts[line.node.index()].push('\n');
     }
@@ -76,9 +78,11 @@ fn assert_no_alarm<P: Observed>(expected_parts: &[&str]) {
         assert!(finding.is_none(), "seed {seed}: {finding:?}");
         let skewed = check_as_files(&lines, nodes, |_, line| &line.text);
         assert!(skewed.is_none(), "seed {seed}, with skew: {skewed:?}");
-        // The first line of every `period` lines is lost, and the second is cut off. If the seed selects an existing node,
-        // that node also loses its whole file, or the second half of it.
+        // Damage the files in a way that varies with the seed. In every group of `period` lines, one line is lost and
+        // one is cut off.
         let period = usize::try_from(3 + seed % 40).unwrap();
+        // One node loses its whole file, and one loses the second half. For some seeds these ids are beyond the last
+        // node, so that no node is affected.
         let node_without_file = seed % 7;
         let node_with_half_file = seed % 5;
         let damaged = check_as_files(&lines, nodes, |number, line| {
@@ -95,7 +99,8 @@ fn assert_no_alarm<P: Observed>(expected_parts: &[&str]) {
         });
         assert!(damaged.is_none(), "seed {seed}, with gaps: {damaged:?}");
     }
-    assert!(unseen.is_empty() || runs < RUNS, "no run has {unseen:?}");
+    let are_runs_too_few_for_all_features = runs < RUNS;
+    assert!(unseen.is_empty() || are_runs_too_few_for_all_features, "no run has {unseen:?}");
 }
 
 #[test]
@@ -124,7 +129,8 @@ fn broken_rule<P: Observed>(mutant: &str) -> Option<Rule> {
     let bit = spec.mutants.iter().position(|known| known.id == mutant)?;
     let mutants = 1 << bit;
     let target = SearchTarget::for_mutants(spec, mutants, DiskFaults::Kept);
-    let counterexample = find_counterexample(spec, target, |runs| runs < IncrementalSearch::RUNS_MAX).catch?.run;
+    let search_result = find_counterexample(spec, target, |runs| runs < IncrementalSearch::RUNS_MAX);
+    let counterexample = search_result.catch?.run;
     // The built-in monitor knows of a commit before any node does, so the run must go on until the records show it.
     let continued = Run { until: counterexample.until + 2_000 * MS, ..counterexample };
     let random_runs = (1..=RUNS).map(|seed| random_run::<P>(seed, mutants));
@@ -137,7 +143,7 @@ fn assert_broken<P: Observed>(cases: &[(&str, Rule)]) {
     }
 }
 
-/// Raft's two remaining mutants break the handling of clients, which the records do not show.
+/// Two of Raft's mutants are not listed here. They break the handling of clients, which the records do not show.
 #[test]
 fn the_mutants_of_raft_break_the_rule_that_they_disable() {
     assert_broken::<Raft>(&[

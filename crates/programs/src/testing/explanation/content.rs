@@ -2,8 +2,8 @@
 //! message format.
 //!
 //! A sequence number or a count may happen to equal the element. To rule those out, numbers are grouped by their place:
-//! the message's type and the path into its body. A place is refuted, and then ignored, if any message of the run has
-//! one of these there:
+//! the message's type and the path into its body. A place is refuted if it turns out not to hold elements, and is
+//! then ignored. That happens if any message of the run has one of the following at that place:
 //!
 //! - a number that no client has added to the set yet;
 //! - the traced element, although the sender cannot have heard of it.
@@ -60,14 +60,14 @@ pub(super) fn element(op: &Op) -> Option<i64> {
 pub(super) fn carriers(traffic: &Traffic, traced: i64, origin: Point) -> Vec<&Hop> {
     let added_at: BTreeMap<i64, Time> =
         traffic.calls.iter().filter_map(|call| Some((element(&call.op)?, call.invoked_at))).collect();
-    let can_know = traffic.happens_after(origin);
+    let may_know_element = traffic.happens_after(origin);
     let mut refuted = BTreeSet::new();
     let mut places_of_other_elements: BTreeSet<Place> = BTreeSet::new();
     let mut candidates = Vec::new();
     for hop in &traffic.hops {
         let mut candidate = Candidate { hop, traced_places: BTreeSet::new(), other_places: BTreeSet::new() };
         visit_message(&hop.message, &mut |place, number| {
-            if number == traced && can_know(hop.from) {
+            if number == traced && may_know_element(hop.from) {
                 candidate.traced_places.insert(place);
             } else if number != traced && added_at.get(&number).is_some_and(|time| *time <= hop.from.time) {
                 candidate.other_places.insert(place);
@@ -81,14 +81,14 @@ pub(super) fn carriers(traffic: &Traffic, traced: i64, origin: Point) -> Vec<&Ho
         }
     }
     candidates.retain(|Candidate { traced_places, other_places, .. }| {
-        // If the message carries other elements too, the traced element must be in a place where other elements also
-        // occur. A place that only ever holds the traced number is then taken for a constant, such as `"hops": 0`.
-        let has_other_elements = !other_places.is_subset(&refuted);
-        let mut unrefuted = traced_places.difference(&refuted);
+        let has_other_elements = other_places.iter().any(|place| !refuted.contains(place));
+        let mut unrefuted_places = traced_places.difference(&refuted);
         if has_other_elements {
-            unrefuted.any(|place| places_of_other_elements.contains(place))
+            // The message shows that this program sends elements as plain numbers, so all elements should appear in the
+            // same places. A place that only ever holds the traced number is then a constant, such as `"hops": 0`.
+            unrefuted_places.any(|place| places_of_other_elements.contains(place))
         } else {
-            unrefuted.next().is_some()
+            unrefuted_places.next().is_some()
         }
     });
     candidates.into_iter().map(|candidate| candidate.hop).collect()
@@ -96,7 +96,7 @@ pub(super) fn carriers(traffic: &Traffic, traced: i64, origin: Point) -> Vec<&Ho
 
 /// Calls `on_number` with each integer in the payload of a message, and its place.
 fn visit_message(message: &Message, on_number: &mut dyn FnMut(Place, i64)) {
-    // An error's code is no element.
+    // Skip error messages, so that an error code is not mistaken for an element.
     if &*message.name == "error" {
         return;
     }

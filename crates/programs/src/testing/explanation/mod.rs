@@ -1,7 +1,7 @@
 //! [`Explanation`]: what happened where a failure began, which may be long before a response shows it.
 //!
-//! To follow a missing update, the run is executed once more and its messages are kept (`traffic`). `content` finds those
-//! that contain a value, and `trace` draws the conclusions.
+//! To follow a missing update, the module `traffic` executes the run once more and keeps its messages. `content` finds
+//! the messages that contain the update, and `trace` draws the conclusions.
 
 mod content;
 mod trace;
@@ -19,7 +19,7 @@ use consistory_session::words::args::{nested, plain};
 pub struct Explanation {
     /// What became of an update that a read lacks, as far as that is known.
     pub findings: Vec<Text>,
-    /// The events that show it, in order of time.
+    /// The events that support the findings, in order of time.
     pub clues: Vec<Clue>,
     /// The clue in which the network dropped a message, if there is one.
     pub loss: Option<Clue>,
@@ -31,7 +31,7 @@ pub struct Explanation {
     pub logs: Vec<Log>,
     /// The changes of the reported Raft state that have led to the failure.
     pub raft_steps: Vec<Clue>,
-    /// Each node's Raft state at the end of the run, unless the failure is a broken rule of Raft.
+    /// Each node's Raft state at the end of the run. The list is empty if the failure is a broken rule of Raft.
     pub raft_states: Vec<Text>,
 }
 
@@ -58,7 +58,7 @@ impl Trial {
     fn explain(&self) -> Explanation {
         let Some(failure) = &self.failure else { return Explanation::default() };
         let mut explanation = Explanation { logs: failure.logs.clone(), ..Explanation::default() };
-        // The node and the period in which to look for the cause. Tracing a missing update may find a better one.
+        // The node and the period in which to look for the cause. Tracing a missing update may replace them.
         let mut focus = failure.focus.clone();
         if let Some(missing) = failure.missing {
             match traffic::Traffic::replay(self).and_then(|traffic| trace::trace(&traffic, missing)) {

@@ -50,7 +50,7 @@ struct Spread<'a> {
     read: Point,
     /// The messages that contain it.
     carriers: Vec<&'a Hop>,
-    /// The first carrier that each node other than the origin has received.
+    /// The first carrier that each node has received. The origin's node is left out.
     arrivals: BTreeMap<ProcessId, &'a Hop>,
     /// The last read in which each node has returned the element.
     returned: BTreeMap<ProcessId, Point>,
@@ -78,8 +78,8 @@ impl<'a> Spread<'a> {
         Self { element, origin, read, carriers, arrivals, returned, holders }
     }
 
-    /// Returns whether the element can be followed: some messages contain it, and they explain how it got to every
-    /// holder but the origin.
+    /// Returns whether the element's path can be followed through the messages. That requires at least one carrier, and
+    /// every holder except the origin's node must have received a carrier.
     fn can_be_followed(&self) -> bool {
         let holders_besides_origin = self.holders.len() - 1;
         !self.carriers.is_empty() && holders_besides_origin == self.arrivals.len()
@@ -127,10 +127,12 @@ impl Tracer<'_> {
     /// Explains an element that can be followed through the messages, but has not reached the reader.
     fn explain_stopped(&mut self, spread: &Spread<'_>) -> Focus {
         let is_to_reader = |hop: &Hop| hop.to.node == spread.read.node;
+        // An attempt is a carrier that was sent to a node that never got the element.
         let attempts = || spread.carriers.iter().copied().filter(|hop| !spread.holders.contains(&hop.to.node));
-        // Among the carriers that were sent to nodes without the element, prefer one to the reader. Among equals,
-        // prefer one that is still in flight, and finally the latest.
-        let Some(last) = attempts().max_by_key(|hop| (is_to_reader(hop), !hop.is_lost(), hop.from.step)) else {
+        // Choose the attempt that explains the most. An attempt to reach the reader comes first. The next criterion is
+        // that the message is still in flight, and the final criterion is that it was sent latest.
+        let relevance = |hop: &&Hop| (is_to_reader(hop), !hop.is_lost(), hop.from.step);
+        let Some(chosen) = attempts().max_by_key(relevance) else {
             // No holder has tried to pass the element on. Point at the node that got it last.
             let furthest = spread.arrivals.values().map(|hop| hop.to).max_by_key(|point| point.step);
             let furthest = furthest.unwrap_or(spread.origin);
@@ -139,47 +141,49 @@ impl Tracer<'_> {
             self.add_finding(self.sentence("program.trace.unsent", spread));
             return Focus::at(furthest.node, furthest.time);
         };
-        if !is_to_reader(last) {
+        if !is_to_reader(chosen) {
             self.add_finding(self.sentence("program.trace.unsent", spread));
         }
-        let total = attempts().filter(|hop| hop.to.node == last.to.node).count();
-        let key = if !last.is_lost() {
+        let total = attempts().filter(|hop| hop.to.node == chosen.to.node).count();
+        let key = if !chosen.is_lost() {
             "program.trace.slow"
         } else if total == 1 {
             "program.trace.lost"
         } else {
             "program.trace.all-lost"
         };
-        self.add_finding(self.sentence(key, spread).with("to", self.name(last.to.node)).with("count", count(total)));
-        self.add_path(spread, last.from.node);
-        self.add_crash(last.from);
-        self.add_hop(last)
+        self.add_finding(self.sentence(key, spread).with("to", self.name(chosen.to.node)).with("count", count(total)));
+        self.add_path(spread, chosen.from.node);
+        self.add_crash(chosen.from);
+        self.add_hop(chosen)
     }
 
     /// Explains an element that was never passed on, or only in a form that cannot be recognised.
     fn explain_unrecognised(&mut self, spread: &Spread<'_>, update: &Call) -> Focus {
         let Spread { origin, read, .. } = *spread;
-        let can_know = self.traffic.happens_after(origin);
-        if !can_know(read) {
+        let may_know_update = self.traffic.happens_after(origin);
+        if !may_know_update(read) {
             return self.explain_unreachable(update, origin, read);
         }
         let has_left_origin = spread.holders.len() > 1;
         let key = if has_left_origin { "program.trace.encoded" } else { "program.trace.invisible" };
         self.add_finding(self.sentence(key, spread).with("origin", self.name(origin.node)));
         self.add_crash(origin);
-        self.add_possible_loss(|hop| hop.to.node == read.node && can_know(hop.from))
+        self.add_possible_loss(|hop| hop.to.node == read.node && may_know_update(hop.from))
             .unwrap_or(Focus::at(origin.node, origin.time))
     }
 
     /// Explains an update from which no chain of messages leads to the read. The content of the messages does not
     /// matter then.
     fn explain_unreachable(&mut self, update: &Call, origin: Point, read: Point) -> Focus {
-        let can_know = self.traffic.happens_after(origin);
+        let may_know_update = self.traffic.happens_after(origin);
         // The messages whose senders may have known of the update.
-        let informed_hops = || self.traffic.hops.iter().filter(|hop| can_know(hop.from));
+        let informed_hops = || self.traffic.hops.iter().filter(|hop| may_know_update(hop.from));
         let key = if informed_hops().next().is_some() { "program.trace.unreachable" } else { "program.trace.silent" };
         // Look for a lost message to a node that has not heard of the update by the time of the read.
-        let lost = informed_hops().filter(|hop| hop.is_lost() && !can_know(Point { node: hop.to.node, ..read }));
+        let is_informed_at_read = |node| may_know_update(Point { node, step: read.step, time: read.time });
+        let lost = informed_hops().filter(|hop| hop.is_lost() && !is_informed_at_read(hop.to.node));
+        // Prefer a message to the reader, and then the latest message.
         let lost = lost.max_by_key(|hop| (hop.to.node == read.node, hop.from.step));
         let text = Text::key(key).with("operation", plain(&update.op));
         self.add_finding(text.with("origin", self.name(origin.node)).with("node", self.name(read.node)));
@@ -191,17 +195,20 @@ impl Tracer<'_> {
     /// be recognised, so only the order of the messages is used.
     fn trace_addition(&mut self, read: Point) -> Option<Focus> {
         let traffic = self.traffic;
-        let can_be_known = traffic.happens_before(read);
+        let can_reach_read = traffic.happens_before(read);
+        // Adding 0 does not change the sum, so only amounts from 1 on count.
         let changes_sum = |call: &&Call| matches!(call.op, Op::Add(1..) | Op::Subtract(_)) && call.result().is_some();
         let mut additions = traffic.calls.iter().filter(changes_sum);
         let first_addition = additions.clone().find_map(|call| traffic.arrival(call)).unwrap_or(read);
-        let cannot_reach_read = |call: &&Call| traffic.arrival(call).is_some_and(|point| !can_be_known(point));
+        let cannot_reach_read = |call: &&Call| traffic.arrival(call).is_some_and(|point| !can_reach_read(point));
         if let Some(update) = additions.find(cannot_reach_read) {
             let origin = self.add_request(update)?;
             return Some(self.explain_unreachable(update, origin, read));
         }
         self.add_finding(Text::key("program.trace.sum").with("node", self.name(read.node)));
-        let crash = self.add_crash(Point { node: read.node, ..first_addition });
+        // The reader may have lost the addition in any crash since the first addition arrived.
+        let reader_at_first_addition = Point { node: read.node, ..first_addition };
+        let crash = self.add_crash(reader_at_first_addition);
         let loss = self.add_possible_loss(|hop| hop.to.node == read.node && hop.from.step >= first_addition.step);
         Some(loss.unwrap_or(Focus::at(read.node, crash.unwrap_or(read.time))))
     }
@@ -237,8 +244,8 @@ impl Tracer<'_> {
         Some(point)
     }
 
-    /// Adds a clue for the first crash of the node `after.node` from `after.time` on, and returns the time of that
-    /// crash.
+    /// Adds a clue for the next crash of a point's node, at or after the point's time. Returns the time of the crash,
+    /// or `None` if the node does not crash again.
     fn add_crash(&mut self, after: Point) -> Option<Time> {
         let time = crashes(&self.traffic.run.applied, after.node).find(|time| *time >= after.time)?;
         self.add_event(time, Text::key("program.clue.crash").with("node", self.name(after.node)));
@@ -247,6 +254,7 @@ impl Tracer<'_> {
 
     /// Adds the messages by which an element first came to a node.
     fn add_path(&mut self, spread: &Spread<'_>, node: ProcessId) {
+        // Walk backwards: the hop before a hop is the carrier that brought the element to its sender.
         let previous = |hop: &&Hop| {
             spread.arrivals.get(&hop.from.node).copied().filter(|earlier| earlier.to.step <= hop.from.step)
         };

@@ -64,7 +64,7 @@ impl Traffic {
         traffic.hops.extend(traffic.hops_in_flight());
         let journal = &traffic.run.journal;
         traffic.calls = calls(journal.operations().iter(), |step| journal.step(step));
-        // A repetition that has halted early is incomplete.
+        // If the replay has halted before the failure, some messages are missing and nothing can be concluded.
         traffic.run.world.halted().is_none().then_some(traffic)
     }
 
@@ -97,7 +97,8 @@ impl Traffic {
         // A message from a built-in service, such as `lin-kv`, is not in `in_flight`, so it is taken from the node that
         // has received it.
         let from_service = || if fate == Fate::Delivered { server?.last_step.received.clone() } else { None };
-        let message = in_flight.remove(&record.item.into()).or_else(from_service);
+        let message_id: u64 = record.item.into();
+        let message = in_flight.remove(&message_id).or_else(from_service);
         if let (Some(message), Some(from), Some(to)) = (message, self.point(record.cause), self.point(step)) {
             self.hops.push(Hop { message, from, to, fate });
         }

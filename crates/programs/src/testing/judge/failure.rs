@@ -23,7 +23,7 @@ const VALUE_MAX: usize = 200;
 pub struct Failure {
     /// What went wrong.
     pub text: Text,
-    /// The name of its anomaly in Jepsen or the id of Raft's rule, if it has one.
+    /// Jepsen's name for the anomaly, or the id of the broken rule of Raft. Other failures have `None`.
     pub anomaly: Option<&'static str>,
     /// Descriptions of the few operations that make up the anomaly, in order.
     pub details: Vec<Text>,
@@ -34,17 +34,17 @@ pub struct Failure {
     pub line: Option<u32>,
     /// What the node logged before an error or a wrong response, or around a failed request or a missing update.
     pub logs: Vec<Log>,
-    /// Whether the run may be correct all the same: the machine or the checker was too slow.
+    /// Whether no verdict was reached, because the machine or the checker was too slow. The program may be correct.
     pub is_undecided: bool,
-    /// How long the nodes had, if more time could have prevented the failure.
+    /// The time that the nodes were given. It is set only if more time could have prevented the failure.
     pub(in crate::testing) time_allowed: Option<Time>,
-    /// The kind of failure, which a smaller run must reproduce when this run is shrunk. `None` if the run is not worth
-    /// shrinking.
+    /// An id for the cause of the failure, such as an anomaly's name. Shrinking accepts a smaller run only if it fails
+    /// with the same id. `None` means that the run is not worth shrinking.
     pub(in crate::testing) cause: Option<&'static str>,
     /// The invocation times of the operations that are involved.
     pub(in crate::testing) evidence: Vec<Time>,
-    /// The time at which the message that `text` quotes was sent. A shrunk run must last until then, even past the
-    /// client's timeout, so that it still shows a late response.
+    /// The time of the message that explains an unanswered request, such as a late response. A shrunk run must last
+    /// until that message is sent, even if the client has timed out earlier.
     pub(in crate::testing) explained_at: Option<Time>,
     pub(in crate::testing) focus: Option<Focus>,
     pub(in crate::testing) missing: Option<Missing>,
@@ -129,7 +129,7 @@ impl Failure {
         Self { text, ..Self::undecided() }
     }
 
-    /// Describes an anomaly among `calls`, which is certain once `last` has ended.
+    /// Describes an anomaly among `calls`. The anomaly becomes certain when the call `last` ends.
     pub(super) fn of_anomaly(config: &Config, name: &'static str, reason: Text, calls: &[&Call], last: &Call) -> Self {
         let at = last.end.as_ref().map(|end| (end.step, end.time));
         let time = at.map_or(last.invoked_at, |(_, time)| time);

@@ -28,6 +28,7 @@ pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Optio
     if requires_total_availability && let Some(call) = unsuccessful.clone().next() {
         return Some(with_request(Text::key("program.missed.total"), call));
     }
+    // A type of request is unserved if no request of that type has succeeded. Faults or the options may excuse that.
     let unserved = unserved(run.world.typed(), calls, &run.applied);
     if let Some(Unserved { first: call, .. }) = unserved.into_iter().find(|request_type| !request_type.is_excused) {
         return Some(of_whole_run(Text::key("program.missed.kind").with("type", plain(call.op.name())), call));
@@ -35,13 +36,14 @@ pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Optio
     // Every request from the first final read on must succeed. The final polls of `kafka` are exempt, because they are
     // repeated if they fail.
     let is_final_read = |call: &Call| call.op.is_final() && !matches!(call.op, Op::Log(_));
-    let mut ending = calls.iter().skip_while(|call| !is_final_read(call));
-    if let Some(call) = ending.find(|call| call.result().is_none()) {
+    let mut calls_from_final_reads = calls.iter().skip_while(|call| !is_final_read(call));
+    if let Some(call) = calls_from_final_reads.find(|call| call.result().is_none()) {
         // Maelstrom may accept a run whose final reads fail.
         let stricter = options.workload.is_eventual().then_some("program.stricter.final");
         return Some(Failure { stricter, ..of_whole_run(Text::key("program.missed.final"), call) });
     }
     let missed = |key, value, goal| Some(Failure::new(Text::key(key).with("value", value).with("goal", goal)));
+    // Compare `ok / operations` with `goal / PPM` without dividing.
     let is_availability_below = |goal: &u64| figures.ok * u64::from(PPM) < goal * figures.operations();
     if let Some(goal) = options.availability.filter(is_availability_below) {
         let percent = |percent: u64| plain(format!("{percent}%"));
@@ -55,7 +57,8 @@ pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Optio
     if let Some(max) = options.messages_max.filter(|max| figures.messages > u64::from(*max) * figures.operations()) {
         return missed("program.missed.messages", plain(figures.messages_per_operation()), plain(max));
     }
-    // The stable latency of a broadcast message is the time until every node returns it.
+    // The stable latency of a broadcast message is the time until every node returns it. The options call this time the
+    // message's spread.
     let [median, slowest] = figures.stable_latency()?;
     let exceeds = |key, value: Time, milliseconds: Option<u32>| {
         let max = Time::from(milliseconds?) * MS;

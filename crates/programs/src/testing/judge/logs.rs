@@ -14,7 +14,7 @@ use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use std::collections::BTreeMap;
 
-/// A poll of more keys than this is shown only for the key of the anomaly.
+/// If a poll has more keys than this, a failure's details show only the key of the anomaly.
 const SHOWN_KEYS_MAX: usize = 3;
 /// The `previous` offset in a [`Kind::Skip`] if the poll has skipped the very beginning of the log.
 const BEFORE_FIRST_OFFSET: i64 = -1;
@@ -49,7 +49,7 @@ fn operation(call: &Call, is_strict: bool) -> Operation {
         _ => None,
     };
     // A client's offsets must increase only while it stays with one node, so each pair of client and node is a producer
-    // of its own.
+    // of its own. The producer's id has the client in its upper bits, and the node in its lower 16 bits.
     let node = call.end.as_ref().map_or(0, |end| end.from.0);
     let producer = (u64::from(call.client.0) << u16::BITS) | u64::from(node);
     let operation = Operation::new(producer, call.position as u64, access.into_iter().collect());
@@ -67,21 +67,22 @@ fn unpolled(config: &Config, logs: &Logs<'_>, calls: &[&Call]) -> Option<Failure
     }
     let is_in_last_scan =
         |index: &usize| matches!(&calls[*index].op, Op::Log(LogOp::Poll(_, Some(scan))) if scan.is_last);
-    let final_polls: Vec<usize> = (0..calls.len()).filter(is_in_last_scan).collect();
-    let scan_start = final_polls.iter().map(|poll| calls[*poll].position).min()?;
-    let last = *final_polls.last()?;
+    // Polls are identified by their indices in `calls`.
+    let last_scan_polls: Vec<usize> = (0..calls.len()).filter(is_in_last_scan).collect();
+    let scan_start = last_scan_polls.iter().map(|poll| calls[*poll].position).min()?;
+    let last = *last_scan_polls.last()?;
     let anomaly = logs.unpolled(scan_start as u64).find_map(|mut anomaly| {
         // For a message that was never seen, add the poll that should have returned it.
         if anomaly.kind == Kind::Unseen {
             let key = key_of(&anomaly);
             let has_key =
                 |poll: &usize| matches!(&calls[*poll].op, Op::Log(LogOp::Poll(keys, _)) if keys.contains_key(&key));
-            let poll = match final_polls.iter().copied().rfind(has_key) {
+            let poll = match last_scan_polls.iter().copied().rfind(has_key) {
                 Some(poll) => poll,
                 // The scan has failed before it reached the key.
                 None if calls[last].result().is_none() => last,
-                // The scan covers only the keys of the test's own sends, not those that a user has written by hand in
-                // the page.
+                // A user has sent to this key by hand, in the page. The scan does not cover such keys, so the message
+                // is not expected to appear.
                 None => return None,
             };
             anomaly.operations.push(poll);
@@ -91,6 +92,7 @@ fn unpolled(config: &Config, logs: &Logs<'_>, calls: &[&Call]) -> Option<Failure
     // The first operation of such an anomaly is the send.
     let send = calls[anomaly.operations[0]];
     let first_poll = calls.iter().filter(|call| call.op.is_final()).map(|call| call.invoked_at).min()?;
+    // The nodes had the recovery period before the first final poll, plus the time until the very last poll.
     let waited = config.options.recovery + calls[last].invoked_at - first_poll;
     Some(Failure {
         // An unseen message may yet appear, if the nodes get more time.
@@ -138,9 +140,10 @@ fn uncommitted(config: &Config, calls: &[&Call]) -> Option<Failure> {
 fn describe(config: &Config, anomaly: &Anomaly, calls: &[&Call], last: &Call) -> Failure {
     let key = key_of(anomaly);
     let involved = || anomaly.operations.iter().map(|index| calls[*index]);
-    let shown: Vec<Call> = involved().map(|call| narrowed(call, key)).collect();
-    let omits_keys = shown.iter().zip(involved()).any(|(shown, call)| shown.op != call.op);
-    let mut failure = Failure::of_anomaly(config, anomaly.kind.name(), reason(anomaly), &Vec::from_iter(&shown), last);
+    let narrowed_calls: Vec<Call> = involved().map(|call| narrowed(call, key)).collect();
+    let omits_keys = narrowed_calls.iter().zip(involved()).any(|(narrowed, original)| narrowed.op != original.op);
+    let narrowed_calls: Vec<&Call> = narrowed_calls.iter().collect();
+    let mut failure = Failure::of_anomaly(config, anomaly.kind.name(), reason(anomaly), &narrowed_calls, last);
     if omits_keys {
         failure.details.push(Text::key("program.log.narrowed").with("key", plain(key)));
     }

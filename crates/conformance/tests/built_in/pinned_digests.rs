@@ -24,6 +24,7 @@ pub(crate) fn check(address: &str, digest: u64) -> Result<(), String> {
     match pins().into_iter().find(|(pinned_address, _)| pinned_address == address) {
         Some((_, pinned)) if pinned == digest => Ok(()),
         Some((_, pinned)) => Err(format!("{address} replays differently: its digest was {pinned}, and is {digest}")),
+        // `cargo xtask bless` sets this variable.
         None if std::env::var_os("UPDATE_EXPECT").is_some() => {
             let mut file = std::fs::OpenOptions::new().append(true).open(FILE).expect("a writable checkout");
             file.write_all(format!("{address} {digest}\n").as_bytes()).expect("a writable checkout");
@@ -35,7 +36,7 @@ pub(crate) fn check(address: &str, digest: u64) -> Result<(), String> {
 
 #[test]
 fn no_pinned_address_has_left_the_gallery() {
-    // A protocol's id is an address too, which opens its default scenario.
+    // Each scenario has an address. So does each protocol: `#/p/raft` opens Raft's default scenario.
     let scenarios = gallery().iter().flat_map(|item| [item.protocol, item.id]).map(|id| format!("#/p/{id}"));
     let addresses: Vec<String> = scenarios.chain(comparisons().map(|item| format!("#/vs/{}", item.id))).collect();
     let mut gone = pins();

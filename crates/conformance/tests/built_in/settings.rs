@@ -26,12 +26,12 @@ fn assert_adjusted(setup: &AnySetup, subject: &str) {
     assert!(matches!(effect, Some(SettingEffect::Adjusted(_))), "{}: {subject}: {effect:?}", setup.spec.id);
 }
 
-/// Only the traffic is compared. The digest and the metrics may differ, because a message or a table can show the
-/// value as written.
+/// Only the traffic (the counts of messages and operations) is compared. The digest and the metrics may differ, because
+/// a message or a table can show the value that the user wrote instead of the adjusted value.
 #[test]
 fn an_adjusted_parameter_causes_the_same_traffic_as_the_value_that_its_note_names() {
-    // A protocol, its other settings, the adjusted parameter, the value that is set, and the value that takes effect.
-    for (id, context, subject, written, equivalent) in [
+    // `written` is the value that the user sets, and `effective` is the value that the protocol uses instead.
+    for (id, other_settings, parameter, written, effective) in [
         ("paxos", "backoff=fixed", "retry", "50ms..900ms", "50ms..50ms"),
         ("isolation", "engine=postgres", "level", "read-uncommitted", "read-committed"),
         ("paxos-commit", "nodes=2", "layout", "apart", "leader"),
@@ -39,12 +39,12 @@ fn an_adjusted_parameter_causes_the_same_traffic_as_the_value_that_its_note_name
         ("placement", "scheme=jump", "points", "1000", "1"),
         ("load-balancing", "policy=least-connections", "hot", "50%", "0%"),
     ] {
-        let [written_setup, equivalent_setup] =
-            [written, equivalent].map(|value| configured(id, &format!("{context} {subject}={value}")));
-        assert_adjusted(&written_setup, subject);
+        let [written_setup, effective_setup] =
+            [written, effective].map(|value| configured(id, &format!("{other_settings} {parameter}={value}")));
+        assert_adjusted(&written_setup, parameter);
         for seed in 1..=sampling::count(SEEDS_FOR_ADJUSTMENT) {
-            let [mut one, other] = [&written_setup, &equivalent_setup].map(|setup| RandomRun::new(setup, seed, None));
-            assert!(!one.differs_in_traffic(other), "{id}: {subject}={written}, seed {seed}");
+            let [mut one, other] = [&written_setup, &effective_setup].map(|setup| RandomRun::new(setup, seed, None));
+            assert!(!one.differs_in_traffic(other), "{id}: {parameter}={written}, seed {seed}");
         }
     }
 }
@@ -60,9 +60,10 @@ fn a_clock_jump_that_only_changes_timestamps_does_not_change_the_traffic() {
         let setup = configured(id, settings);
         assert_adjusted(&setup, "jump");
         for seed in 1..=sampling::count(SEEDS_FOR_ADJUSTMENT) {
-            // `?` stands for a random node. The second jump changes nothing.
+            // Both runs repeatedly make the clock of a random node (`?`) jump. The run with jumps of 0 ms is the
+            // baseline.
             let [mut one, other] =
-                ["jump ? +700ms", "jump ? +0ms"].map(|extra| RandomRun::new(&setup, seed, Some(extra)));
+                ["jump ? +700ms", "jump ? +0ms"].map(|jump| RandomRun::new(&setup, seed, Some(jump)));
             assert!(!one.differs_in_traffic(other), "{id}, seed {seed}");
         }
     }

@@ -19,7 +19,7 @@ const SLOW_NETWORKS: [(&str, &str, &str); 5] = [
     ("heartbeat=10ms latency=const:60ms servers=2", "txn read x, read y", "spanner.why.client_stalled"),
 ];
 
-/// Runs a script to its end, and requires its expectations.
+/// Runs a script to its end, and asserts that all its `expect` statements hold.
 #[track_caller]
 fn run(script: &str) -> Box<dyn Session> {
     let opened = open_scenario(&format!("protocol spanner\n{script}")).expect(script);
@@ -34,7 +34,8 @@ fn offers_backoff(session: &dyn Session) -> bool {
     session.setting_notices().iter().any(|notice| notice.subject == "backoff" && notice.is_warning)
 }
 
-/// Runs a script on one shard of three servers, and requires that it settles and that its leases never overlap.
+/// Runs a script on one shard of three servers. Asserts that the run reaches the liveness goal `settled`, and that no
+/// two leases overlap.
 #[track_caller]
 fn check_one_shard(script: &str) {
     let text = format!(
@@ -98,7 +99,8 @@ fn backoff_is_not_offered_where_it_would_not_help() {
 #[test]
 fn a_transaction_keeps_its_locks_during_its_commit_wait() {
     // x1's clock is very uncertain, so c2's transaction has a long commit wait. During that wait, a Read arrives from
-    // c1's transaction, which is older and could normally abort (wound) c2's. The mutant lets it, and loses an update.
+    // c1's transaction. That transaction is older, so it could normally abort (wound) c2's transaction. The mutant
+    // allows this abort even during the commit wait, and an update is lost.
     let script = "set servers=2 latency=const:4ms drift=0% drift_bound=0% poll=60s lease=2s
         delay x1 -> gps GetTime 120ms
         at 400ms delay y1 -> x1 Read 40ms
@@ -110,8 +112,8 @@ fn a_transaction_keeps_its_locks_during_its_commit_wait() {
     run(&format!("mutant wound-prepared\n{script}\nexpect stores x1 x 1\nexpect serial-reads violated"));
 }
 
-/// Random faults skew clocks beyond the drift bound. `beyond` is the text that names the assumption which a run has
-/// broken.
+/// The injected faults skew the clocks by more than Spanner assumes. The violated check must name this broken
+/// assumption, which it does in its field `beyond`.
 #[test]
 fn an_injected_skew_is_named_as_the_broken_assumption() {
     let checks = run("inject-faults\nrun 12s").checks();

@@ -6,8 +6,8 @@
 
 use super::run;
 
-/// Runs a scenario twice. It must meet the expectations `with_rule` as it is, and `without_rule` when the mutant has
-/// disabled the rule.
+/// Runs a scenario twice. The first run uses the correct protocol, and must meet the expectations `with_rule`. In the
+/// second run, `mutant` disables one of the protocol's rules. That run must meet the expectations `without_rule`.
 #[track_caller]
 fn check_rule(mutant: &str, scenario: &str, with_rule: &str, without_rule: &str) {
     let (protocol, script) = scenario.split_once('\n').expect("the protocol has a line of its own");
@@ -63,6 +63,7 @@ fn a_restarted_pbft_primary_does_not_return_to_its_view() {
     );
 }
 
+/// The Byzantine replica n4 sends n2 a forged checkpoint. Too few replicas have signed it, so n2 must not adopt it.
 #[test]
 fn a_pbft_checkpoint_needs_more_than_its_senders_signature() {
     check_rule(
@@ -97,6 +98,7 @@ fn a_pbft_prepare_counts_once() {
     );
 }
 
+/// `1.3` is a Zab transaction id: the third transaction of epoch 1.
 #[test]
 fn zab_skips_a_late_copy_of_a_write() {
     check_rule(
@@ -153,7 +155,8 @@ fn zab_has_no_leader_while_the_best_candidate_cannot_reach_a_majority() {
          await leader within 2s");
 }
 
-/// n2 fetches a record from n1, and removes it while n3 leads. When n1 leads again, it must not count n2's old offset.
+/// n2 fetches a record from the leader n1. Then n3 becomes the leader, and n2 removes the record from its log. When n1
+/// leads again, n1 must not assume that n2 still has the record.
 #[test]
 fn a_kafka_leader_forgets_what_followers_had_in_its_earlier_epoch() {
     check_rule(

@@ -92,20 +92,23 @@ impl Bank {
     }
 }
 
-/// Returns the XML of a question. Its texts are HTML, which the XML escapes once more.
-fn question(name: &str, exercise: &Exercise, text: &dyn Fn(&Text) -> String) -> String {
-    // Each part has the same weight, which is divided evenly among its fields. Moodle accepts only whole weights, so
-    // this must be a multiple of every part's number of fields.
+/// Returns the XML of a question. Moodle expects HTML inside the XML, so the question's texts are escaped twice.
+fn question(name: &str, exercise: &Exercise, translate: &dyn Fn(&Text) -> String) -> String {
+    // All parts have the same weight, and a part's weight is divided evenly among its fields. Moodle accepts only whole
+    // numbers as weights. So `weight` must be divisible by the number of fields of every part.
     let weight = exercise.parts.iter().map(field_count).fold(1, least_common_multiple);
     let body = html! {
-        (PreEscaped(escape_markup(&handout::situation(exercise, text).into_string())))
+        (PreEscaped(escape_markup(&handout::situation(exercise, translate).into_string())))
         ol {
             @for part in &exercise.parts {
-                li { (PreEscaped(escape_markup(&handout::question(part, text).into_string()))) (PreEscaped(fields(part, weight, text))) }
+                li {
+                    (PreEscaped(escape_markup(&handout::question(part, translate).into_string())))
+                    (PreEscaped(fields(part, weight, translate)))
+                }
             }
         }
     };
-    let feedback = html! { ol { @for part in &exercise.parts { li { (text(&part.explanation)) } } } };
+    let feedback = html! { ol { @for part in &exercise.parts { li { (translate(&part.explanation)) } } } };
     let markup = html! {
         question type="cloze" {
             name { text { (name) } }
@@ -129,18 +132,18 @@ fn least_common_multiple(one: usize, other: usize) -> usize {
 }
 
 /// Returns the HTML of a part's answer fields in Cloze syntax. Their weights add up to `weight`.
-fn fields(part: &Part, weight: usize, text: &dyn Fn(&Text) -> String) -> String {
+fn fields(part: &Part, weight: usize, translate: &dyn Fn(&Text) -> String) -> String {
     let option = |choice: &&Choice| {
-        let label = escape_option(&text(&choice.label));
+        let label = escape_option(&translate(&choice.label));
         let mark = if choice.is_correct { "=" } else { "" };
-        format!("{mark}{label}#{}", escape_option(&text(&choice.explanation)))
+        format!("{mark}{label}#{}", escape_option(&translate(&choice.explanation)))
     };
     let mut options: Vec<String> = part.input.choices().iter().map(option).collect();
     let markup = match &part.input {
         Input::Numbers(fields) => html! {
             p {
                 @for field in fields {
-                    (PreEscaped(escape_markup(&html! { (text(&field.label)) }.into_string())))
+                    (PreEscaped(escape_markup(&html! { (translate(&field.label)) }.into_string())))
                     " {" (weight / fields.len()) ":NUMERICAL:=" (field.value) "} "
                 }
             }
@@ -148,7 +151,7 @@ fn fields(part: &Part, weight: usize, text: &dyn Fn(&Text) -> String) -> String 
         Input::Several(choices) => {
             // Moodle needs a right option, and gives no points for an empty answer, so "none of these" is added.
             let mark = if choices.iter().any(|choice| choice.is_correct) { "" } else { "=" };
-            options.push(format!("{mark}{}", escape_option(&text(&Text::key("course.bank.none")))));
+            options.push(format!("{mark}{}", escape_option(&translate(&Text::key("course.bank.none")))));
             html! { div { "{" (weight) ":MULTIRESPONSE:" (options.join("~")) "}" } }
         }
         Input::One(_) | Input::Node(_) => html! { div { "{" (weight) ":MULTICHOICE_V:" (options.join("~")) "}" } },
@@ -156,14 +159,15 @@ fn fields(part: &Part, weight: usize, text: &dyn Fn(&Text) -> String) -> String 
     markup.into_string()
 }
 
-/// Keeps Moodle from reading HTML as Cloze syntax, or `(n)` as an emoticon.
+/// Escapes the characters that Moodle would interpret in HTML. Braces are Cloze syntax, and `(n)` is an emoticon.
 fn escape_markup(markup: &str) -> String {
     with_references(markup, &['{', '}', '('])
 }
 
-/// Escapes the label or the feedback of an option as HTML in which no character is read as Cloze syntax. The escapes
-/// themselves, such as `&#123;`, contain a `#`. That is safe, because the XML turns them into `&amp;#123;`, and Moodle
-/// does not take a `#` after `&amp;` for the start of feedback.
+/// Converts the label or the feedback of an option to HTML, and escapes every character that is Cloze syntax.
+///
+/// An escape such as `&#123;` itself contains a `#`, which normally starts the feedback. That is safe here: the XML
+/// turns the escape into `&amp;#123;`, and Moodle gives a `#` after `&amp;` no special meaning.
 fn escape_option(text: &str) -> String {
     with_references(&html_escape::encode_text(text), &['{', '}', '(', '#', '~', '\\', '=', '%'])
 }

@@ -18,7 +18,8 @@ const BYTES_PER_MINUTE: usize = 1_100;
 /// The length of the longest caption that fits below a diagram on a phone.
 const CAPTION_BYTES_MAX: usize = 140;
 
-/// The height of a large cluster's view on a phone, relative to its width. It includes the legend below the nodes.
+/// The ratio of height to width for the view of a crowd (a large cluster) on a phone. The height includes the legend
+/// below the nodes.
 const NARROW_CROWD_ASPECT: f64 = 1.5;
 
 /// The width for which a figure is laid out.
@@ -45,7 +46,8 @@ pub enum Part {
 }
 
 impl Part {
-    /// Returns the figure below a step's text, if the step is about a run.
+    /// Returns which part a step's first figure shows. That figure stands below the step's text. Returns `None` if the
+    /// step shows no run.
     pub fn first_of(step: &Step) -> Option<Self> {
         if !step.shows_run() {
             return None;
@@ -53,7 +55,8 @@ impl Part {
         Some(if step.outcome().is_some() { Self::Situation } else { Self::Whole })
     }
 
-    /// Returns the figure below a step's question, if that is a prediction.
+    /// Returns which part a step's second figure shows. That figure stands below the step's question. Returns `None`
+    /// unless the question asks for a prediction.
     pub fn second_of(step: &Step) -> Option<Self> {
         (Self::first_of(step) == Some(Self::Situation)).then_some(Self::Outcome)
     }
@@ -70,13 +73,13 @@ impl Part {
         }
     }
 
-    /// Returns whether the figure has the step's slider and settings, and is the one in which the step's tasks are
-    /// done.
+    /// Returns whether the figure is interactive. An interactive figure has the step's slider and settings, and the
+    /// reader does the step's tasks in it.
     pub fn has_controls(self) -> bool {
         self != Self::Situation
     }
 
-    /// Returns its accessible name.
+    /// Returns the figure's accessible name.
     pub fn title(self, step: &Step) -> Text {
         match self {
             Self::Whole | Self::Situation => Text::plain(&step.title),
@@ -89,7 +92,7 @@ impl Column {
     /// Both widths.
     pub const ALL: [Self; 2] = [Self::Wide, Self::Narrow];
 
-    /// Returns its name in the markup.
+    /// Returns the name by which the HTML refers to this width.
     pub fn id(self) -> &'static str {
         match self {
             Self::Wide => "wide",
@@ -123,11 +126,14 @@ impl Column {
         }
         let diagram = if step.staging.has_cards_only { None } else { run.diagram(step.staging.selected_in(&run)) };
         // A diagram's size does not depend on its texts, so they are left empty.
-        Figure::new(&scene, diagram.as_deref(), viewport, "", &|_| String::new()).layout.height
+        let caption = "";
+        let translate = |_: &Text| String::new();
+        Figure::new(&scene, diagram.as_deref(), viewport, caption, &translate).layout.height
     }
 }
 
-/// Returns a question followed by its right answer, unless that has a formula or is too long for a caption.
+/// Returns a caption that consists of a question and its right answer. Returns `None` if the caption would contain a
+/// formula or be too long.
 fn question_with_answer(question: &Question) -> Option<String> {
     let answer = &question.answers.iter().find(|answer| answer.is_correct)?.label;
     let prompt = question.prompt.to_plain();
@@ -144,5 +150,6 @@ pub fn reading_time(lesson: &Lesson) -> Text {
     let texts = lesson.steps.iter().map(|step| &step.text).chain(conclusions).chain([&lesson.summary]);
     let bytes: usize = texts.map(|text| text.as_str().len()).sum();
     let figures = lesson.steps.iter().filter(|step| step.shows_run()).count();
-    Text::key("course.essay.minutes").with("count", count(bytes / BYTES_PER_MINUTE + figures.div_ceil(2)))
+    let minutes_for_figures = figures.div_ceil(2);
+    Text::key("course.essay.minutes").with("count", count(bytes / BYTES_PER_MINUTE + minutes_for_figures))
 }

@@ -14,11 +14,11 @@ impl Progress {
         let mut earlier_preferred = earlier.clone();
         earlier_preferred.merge(self.clone());
         self.merge(earlier);
-        for (key, first) in earlier_preferred.lessons {
-            self.lessons.entry(key).or_default().set_first(&first);
+        for (key, record) in earlier_preferred.lessons {
+            self.lessons.entry(key).or_default().set_first(&record);
         }
-        for (key, first) in earlier_preferred.quizzes {
-            self.quizzes.entry(key).or_default().set_first(&first);
+        for (key, record) in earlier_preferred.quizzes {
+            self.quizzes.entry(key).or_default().set_first(&record);
         }
     }
 }
@@ -34,7 +34,7 @@ impl LessonRecord {
     #[must_use]
     pub fn first_answers(&self) -> Self {
         let mut record = self.clone();
-        // This overwrites the current answers, and leaves `first` empty.
+        // `append` moves every entry of `first` into `answers`, where it replaces the current answer.
         record.answers.append(&mut record.first);
         record
     }
@@ -43,10 +43,12 @@ impl LessonRecord {
         !self.answers.is_empty() || !self.first.is_empty()
     }
 
+    /// Adds another record. If both records have answered a question, `self` supplies both the current answer and the
+    /// first answer.
     pub(crate) fn merge(&mut self, mut other: Self) {
-        // If this record has answered a question, its answer also counts as the first.
+        // Drop the first answers of `other` for the questions that `self` has answered.
         other.first.retain(|step, _| !self.answers.contains_key(step));
-        // Where both records have an entry, `append` overwrites that of `other` with this record's.
+        // Move everything from `self` into `other`. If both have the same key, `append` keeps the value from `self`.
         other.first.append(&mut self.first);
         other.answers.append(&mut self.answers);
         other.seen.append(&mut self.seen);
@@ -112,7 +114,8 @@ impl QuizRecord {
 /// a list of option indices or of numbers.
 type ExerciseResponses = Vec<Vec<u64>>;
 
-/// Extends each exercise's `responses` with those to the later parts that only `other` has answered.
+/// Fills the gaps in `responses` from `other`. For example, if `responses` covers two parts of an exercise and `other`
+/// covers three, the response to the third part is copied.
 fn add_missing(responses: &mut Vec<ExerciseResponses>, other: &[ExerciseResponses]) {
     responses.resize(responses.len().max(other.len()), Vec::new());
     for (parts, other_parts) in responses.iter_mut().zip(other) {

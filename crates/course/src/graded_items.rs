@@ -1,4 +1,4 @@
-//! Decides which items of an assignment the grader checks submissions against.
+//! Selects what to grade in an assignment: one of its items, or the assignment as a whole.
 
 use crate::address::{Address, Origin};
 use crate::assignment::Assignment;
@@ -31,9 +31,10 @@ impl Assignment {
             let item =
                 self.items.get(index).filter(|item| matches!(item, Address::Program(_)) || may_be_challenge(item));
             let problem = || SessionError::new(Text::key("course.graded.no-item").with("number", plain(index + 1)));
-            return item.cloned().map(Some).ok_or_else(problem);
+            return Ok(Some(item.ok_or_else(problem)?.clone()));
         }
         if self.programs().next().is_some() {
+            // The address of the assignment itself, with none of its items open.
             let open_item = None;
             return Ok(Some(self.at(open_item)));
         }

@@ -1,5 +1,5 @@
-//! Encodes a learner's progress as a "state". When the course is embedded in another site (the host page, such as a
-//! learning platform), it stores nothing itself, and the host page keeps this state between visits.
+//! Encodes a learner's progress as a "state". The course can be embedded in a host page, such as a learning platform.
+//! The course then uses no browser storage. Instead, the host page keeps the state between visits.
 //!
 //! A state is a string without spaces. For a single page it is `.ANSWERS`, where `ANSWERS` is compressed JSON. For an
 //! assignment it is `GRADES-.ANSWERS`, or only the [`GRADES`](AssignmentRecord::state) if there are no answers.
@@ -16,9 +16,9 @@ use consistory_session::{pack_text, unpack_text};
 /// The maximum length of a state. SCORM 1.2 stores 4,096 characters, of which the SCORM package's own script
 /// needs a few.
 pub const LENGTH_MAX: usize = 4_000;
-/// The maximum length of one grade in a state.
+/// The maximum length of one grade in a state. A grade is `-`, the percentage, and `c` if the item is complete.
 const GRADE_MAX: usize = "-100c".len();
-/// The maximum length that the number of retakes adds to a grade.
+/// The maximum length of the suffix of a grade whose item was retaken. The suffix is `r` and the number of retakes.
 const RETAKES_MAX: usize = "r65535".len();
 /// The maximum size of the unpacked answers, in bytes.
 const UNPACKED_MAX: usize = 256 * 1024;
@@ -52,8 +52,10 @@ pub fn of_assignment(
     if answers.is_empty() { grades } else { format!("{grades}-{answers}") }
 }
 
-/// Returns the progress from which to make an assignment's next state. A program that no longer fits is replaced by its
-/// version in the `earlier` state, so that a host page never loses code that it has kept.
+/// Returns a copy of `progress` whose programs fit into an assignment's state. Call this before making a new state.
+///
+/// A program may have grown too large since the `earlier` state was saved. The copy then has the program's version from
+/// that earlier state. So the host page keeps the old code instead of losing the program.
 pub fn with_fitting_programs(progress: &Progress, assignment: &Assignment, earlier: &str) -> Progress {
     // Room is reserved for the longest possible grades, so that a better grade cannot displace a program later.
     let grade_max = GRADE_MAX + if assignment.rules.contains(&Rule::NewExercises) { RETAKES_MAX } else { 0 };
@@ -62,19 +64,21 @@ pub fn with_fitting_programs(progress: &Progress, assignment: &Assignment, earli
     // Start with the earlier programs, which did fit. Then update them one at a time, as long as they still fit.
     let mut fitting = Progress { challenges: answers(earlier).challenges, ..Progress::default() };
     fitting.challenges.retain(|key, _| keys.contains(key));
-    let mut rest = progress.clone();
+    let mut without_programs = progress.clone();
     for key in keys {
         let mut candidate = fitting.clone();
-        candidate.challenges.extend(rest.challenges.remove_entry(&key));
+        let current_program = without_programs.challenges.remove_entry(&key);
+        candidate.challenges.extend(current_program);
         if pack(&candidate, room).is_some() {
             fitting = candidate;
         }
     }
-    rest.merge(fitting);
-    rest
+    let mut result = without_programs;
+    result.merge(fitting);
+    result
 }
 
-/// Returns the challenges of an assignment whose current programs are not in its state.
+/// Returns the programming challenges for which `state` lacks the learner's current program.
 pub fn omitted_programs(progress: &Progress, assignment: &Assignment, state: &str) -> Vec<&'static Challenge> {
     let stored = answers(state);
     assignment.programs().filter(|challenge| progress.program(challenge) != stored.program(challenge)).collect()
@@ -96,7 +100,8 @@ pub fn address_with(mut page: Address, state: &str) -> String {
     format!("{address}{separator}state={value}")
 }
 
-/// Adds a state to the progress: its answers, and its grades if the `assigned` page is an assignment.
+/// Adds the answers in `state` to `progress`. `assigned` is the page that the host page has assigned. If that page is
+/// an assignment, the grades in `state` are added too.
 pub fn restore(progress: &mut Progress, assigned: Option<&Address>, state: &str) {
     progress.merge_earlier(answers(state));
     if let Some(Address::Assignment(assignment)) = assigned {
@@ -105,8 +110,8 @@ pub fn restore(progress: &mut Progress, assigned: Option<&Address>, state: &str)
     }
 }
 
-/// Returns the seed with which the learner has begun a quiz, in the attempt that follows this many
-/// [retakes](AssignmentRecord::retakes).
+/// Returns the seed with which the learner has begun the current attempt at a quiz. `retakes` is the number of
+/// [retakes](AssignmentRecord::retakes) so far, which identifies the attempt.
 pub fn entered_seed(progress: &Progress, quiz: &Quiz, retakes: u16) -> Option<String> {
     progress.quizzes.keys().find_map(|key| seed_in(key, quiz, retakes))
 }
@@ -118,8 +123,8 @@ pub fn answers(state: &str) -> Progress {
     json.and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default()
 }
 
-/// Returns the records of a page, unless the learner has only opened it. For a quiz, these are only the records of the
-/// current attempt, which follows this many `retakes`.
+/// Returns the learner's records of one page. They are empty if the learner has only opened the page. For a quiz, only
+/// the current attempt is included. `retakes` is the number of retakes so far, which identifies that attempt.
 fn answers_to(progress: &Progress, page: &Address, retakes: u16) -> Progress {
     let mut answers = Progress::default();
     if let Address::Quiz(quiz) = page {
@@ -140,19 +145,22 @@ fn answers_to(progress: &Progress, page: &Address, retakes: u16) -> Progress {
     if let Some(record) = progress.challenges.get(&key)
         && *record != ChallengeRecord::default()
     {
-        // To save room, keep only the current attempt and drop any earlier solution. Its grade is stored separately.
+        // To save room, keep only the current attempt and drop any earlier solution. The grade that the solution earned
+        // is stored separately.
         answers.challenges.insert(key, ChallengeRecord { solution: None, is_solving: false, ..record.clone() });
     }
     answers
 }
 
-/// If `key` names a record of `quiz` after this many `retakes`, returns that record's seed without the retake suffix.
-/// If `quiz` has no seed of its own, any seed that the learner has entered matches.
+/// Extracts the seed from the `key` of a quiz record. Returns `None` if the record belongs to another quiz, or to
+/// another number of `retakes`. If `quiz` has no fixed seed, a record with any seed belongs to it.
+///
+/// A retake adds a suffix to the seed: the first retake with the seed `ann` uses `ann/2`. The result has no suffix.
 pub(crate) fn seed_in(key: &str, quiz: &Quiz, retakes: u16) -> Option<String> {
-    let Address::Quiz(taken) = Address::parse_page(&format!("{PREFIX}/{key}"))? else { return None };
-    let seed = taken.seed.as_deref().unwrap_or_default().strip_suffix(&seed_suffix(retakes))?;
+    let Address::Quiz(recorded) = Address::parse_page(&format!("{PREFIX}/{key}"))? else { return None };
+    let seed = recorded.seed.as_deref().unwrap_or_default().strip_suffix(&seed_suffix(retakes))?;
     let seed_matches = quiz.seed.as_ref().is_none_or(|fixed| fixed == seed);
-    (seed_matches && taken.topics == quiz.topics && taken.count == quiz.count).then(|| seed.to_owned())
+    (seed_matches && recorded.topics == quiz.topics && recorded.count == quiz.count).then(|| seed.to_owned())
 }
 
 /// Packs the answers to all items if they fit into `room` characters. Otherwise, adds the items in order, and skips
@@ -178,7 +186,7 @@ fn pack_most(items: &[Progress], room: usize) -> String {
     packed
 }
 
-/// Returns the answers as a full stop and a packed text, unless that is longer than `room`.
+/// Encodes the answers as the `.ANSWERS` part of a state. Returns `None` if that is longer than `room`.
 fn pack(answers: &Progress, room: usize) -> Option<String> {
     if *answers == Progress::default() {
         return Some(String::new());

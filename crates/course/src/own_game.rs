@@ -5,7 +5,7 @@ use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use consistory_session::{Overrides, Session, SessionError, Source, open_run};
 
-/// The most characters of an unknown node's name that an error message quotes.
+/// The error message for an unknown node quotes at most this many characters of the node's name.
 const QUOTED_NAME_MAX: usize = 40;
 
 /// The run and the node of such a game, as they are written in the game's URL.
@@ -27,11 +27,11 @@ impl OwnGame {
         Some(Self { topic: Topic::game_of(protocol)?, node: node.to_owned(), run })
     }
 
-    /// Returns its URL fragment.
+    /// Returns the game's URL fragment.
     pub fn address(&self) -> String {
         let pairs = [("as", &self.node), ("run", &self.run)];
         let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
-        // Slashes need no escaping in a fragment, and the link is more readable without it.
+        // Slashes need no escaping in a fragment, and the link is more readable with plain slashes.
         let query = query.replace("%2F", "/");
         format!("{}/play/{}?{query}", crate::address::PREFIX, self.topic.protocol())
     }

@@ -49,7 +49,7 @@ impl Assignment {
 }
 
 impl Progress {
-    /// Returns the learner's program for a challenge, unless they have not edited the starter code.
+    /// Returns the learner's program for a challenge, or `None` if the learner has not edited the starter code.
     pub fn program(&self, challenge: &Challenge) -> Option<&str> {
         let source = &self.challenges.get(&program_key(challenge))?.attempt;
         (!source.is_empty()).then_some(source)

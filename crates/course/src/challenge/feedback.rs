@@ -17,7 +17,8 @@ use consistory_session::{LiveRun, SessionError};
 pub struct Feedback {
     /// The explanation.
     pub text: Html,
-    /// The event that made the explanation's first condition true, unless that condition held from the start.
+    /// The event that made the first condition of the `feedback` block true. `None` if no event is to blame, for
+    /// example because the condition held from the start.
     pub event: Option<FeedLine>,
 }
 
@@ -55,7 +56,7 @@ impl Condition {
         self.at.filter(|at| at.time <= until).unwrap_or(Moment::after(until))
     }
 
-    /// Returns the problem if the condition cannot be evaluated in `run`.
+    /// Checks that the condition can be evaluated in `run`. Returns an error for the author if it cannot.
     fn check(&self, run: &mut LiveRun, until: Time) -> Option<SessionError> {
         if self.at.is_some_and(|at| at.time > until) {
             return Some(problem(self.line, Text::key("course.problem.feedback-late").with("time", Arg::Time(until))));
@@ -78,7 +79,9 @@ impl Mistake {
         // `history satisfies` is false while the history is empty, so the first operation would wrongly seem to be the
         // cause.
         let first = self.conditions.first().filter(|first| !first.expectation.starts_with("history satisfies"))?;
-        since(run, first.moment(until), &|run| holds(run, &first.expectation))
+        let is_true = |run: &LiveRun| holds(run, &first.expectation);
+        // Search backward for the event since which the condition has been true.
+        since(run, first.moment(until), &is_true)
     }
 }
 
@@ -97,8 +100,8 @@ pub(super) fn split(code: &str, fence_line: u32) -> (Vec<Condition>, String) {
     (conditions, text)
 }
 
-/// Removes the `#` comment from a line of a `feedback` block, if the line is only a comment or is a condition. In
-/// prose, `#` is ordinary text.
+/// Removes the `#` comment from a line of a `feedback` block. Only conditions and comment lines have comments. A line
+/// of prose is returned unchanged, because `#` is ordinary text there.
 pub(crate) fn without_feedback_comment(line: &str) -> &str {
     let unquoted = crate::markdown::unquoted(line);
     let is_comment = without_comment(unquoted).trim().is_empty();
@@ -125,7 +128,7 @@ impl Challenge {
         Some(Feedback { text: mistake.text.clone(), event: mistake.event(run, until) })
     }
 
-    /// Returns the problems of the conditions that cannot be evaluated in a run.
+    /// Returns an error for each condition that cannot be evaluated in `run`.
     pub(super) fn check_conditions(&self, run: &mut LiveRun, until: Time) -> Vec<SessionError> {
         let conditions = self.mistakes.iter().flat_map(|mistake| &mistake.conditions);
         conditions.filter_map(|condition| condition.check(run, until)).collect()

@@ -1,5 +1,5 @@
-//! A near miss is an example attempt that just fails a challenge, with the author's comment on why. If a learner's
-//! attempt goes the same way as a near miss, this module finds that comment.
+//! A near miss is an example attempt that narrowly fails a challenge. The challenge's author writes it, with a comment
+//! that explains the failure. If a learner's attempt goes the same way as a near miss, this module finds that comment.
 
 use super::Challenge;
 use consistory_grading::Grader;
@@ -17,8 +17,10 @@ impl Challenge {
     pub(super) fn comment_on(&self, grader: &Grader, run: &mut LiveRun) -> Option<String> {
         let end = Moment::after(grader.criteria().until?);
         let attempt_events = events(run, end)?;
+        // An example is either a solution or a near miss.
         let is_solution = false;
-        self.examples(is_solution).find_map(|code| {
+        let mut near_misses = self.examples(is_solution);
+        near_misses.find_map(|code| {
             let comment = leading_comment(code)?;
             let mut near_miss = self.attempt(grader, code).ok()?;
             (events(&mut near_miss, end)? == attempt_events).then_some(comment)
@@ -26,7 +28,7 @@ impl Challenge {
     }
 }
 
-/// Returns the comment lines with which a block begins, as one paragraph.
+/// Returns the comment lines at the start of an example's code, joined into one paragraph.
 fn leading_comment(code: &str) -> Option<String> {
     let lines: Vec<&str> = code.lines().map_while(|line| line.trim().strip_prefix('#')).map(str::trim).collect();
     let comment = lines.join(" ");

@@ -1,18 +1,18 @@
 //! Names the quantity that a challenge's goal measures. A goal is checked by an expectation such as
-//! `metric messages ..40`. The learner never sees that, and gets a phrase such as "the number of messages" instead.
+//! `metric messages ..40`. The learner sees a phrase such as "the number of messages" instead.
 
 use consistory_scene::Text;
 use consistory_session::words::args::plain;
 
-/// Returns a noun phrase for what an expectation measures. An expectation without a phrase of its own is quoted,
-/// without its number.
+/// Returns a noun phrase for what an expectation measures. If no phrase is listed here, the result quotes the
+/// expectation without its number.
 pub(super) fn quantity(protocol: &str, expectation: &str) -> Text {
     let mut words: Vec<&str> =
         expectation.split_whitespace().filter(|word| !["not", "metric"].contains(word)).collect();
     // The last word is the number.
     words.pop();
-    let of_node = |key, node: &str| Text::key(key).with("node", plain(node));
-    let of_key = |key, name: &str| Text::key(key).with("key", plain(name));
+    let of_node = |phrase, node: &str| Text::key(phrase).with("node", plain(node));
+    let of_key = |phrase, key: &str| Text::key(phrase).with("key", plain(key));
     match (protocol, words.as_slice()) {
         (_, ["operations", "ok"]) => Text::key("course.quantity.operations"),
         (_, ["messages"]) => Text::key("course.quantity.messages"),

@@ -6,16 +6,18 @@ use consistory_scene::{Arg, Text};
 use consistory_session::words::args::nested;
 
 impl Part {
-    /// In a game, where the learner plays one node, a wrong option may stand for a protocol step that breaks a rule.
-    /// Returns that step for the chosen option, if it has one.
+    /// Returns the faulty protocol step that the learner has chosen, if any. Only games have options of this kind. In a
+    /// game, the learner plays one node, and a wrong option can be a step that breaks a rule of the protocol.
     pub fn mistake_in(&self, response: &Response) -> Option<&Mistake> {
         let Response::Chosen(chosen) = response else { return None };
         self.input.choices().get(*chosen.first()?)?.mistake.as_ref()
     }
 
-    /// Returns a paragraph for each wrong option that was chosen and, if several can be chosen, for each right one that
-    /// was not. The paragraphs omit the sentences of the part's own [explanation](Self::explanation), which is shown
-    /// with them.
+    /// Explains what is wrong with a response. Each wrong option that the learner has chosen gets a paragraph. In a
+    /// multiple-selection question, each right option that the learner has missed gets a paragraph too.
+    ///
+    /// The page also shows the part's general [explanation](Self::explanation). The paragraphs do not repeat any of its
+    /// sentences.
     pub fn mistakes(&self, response: &Response) -> Vec<Text> {
         let Response::Chosen(chosen) = response else { return Vec::new() };
         let is_multiple_selection = matches!(self.input, Input::Several(_));
@@ -26,7 +28,8 @@ impl Part {
                 (false, true) if is_multiple_selection => "exercise.mistake.missed",
                 _ => continue,
             };
-            // The lead sentence names the option. If only one can be chosen, the page already shows which it was.
+            // The lead sentence names the option. A single-choice question needs no lead, because the page already
+            // shows which option was chosen.
             let lead = is_multiple_selection.then(|| Text::key(lead_key).with("option", nested(choice.label.clone())));
             let reasons =
                 sentences(&choice.explanation).into_iter().filter(|sentence| !contains(&self.explanation, sentence));

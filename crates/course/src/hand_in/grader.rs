@@ -21,10 +21,10 @@ use consistory_session::words::Language;
 use consistory_session::words::args::{count, plain};
 use consistory_session::{Session, SessionError, ViewState, codec};
 
-/// The most characters of a student's quiz seed that are shown in a result.
+/// A result shows at most this many characters of a student's quiz seed.
 const SEED_SHOWN_MAX: usize = 60;
 
-/// The most characters of a document's URL that are used as its title.
+/// When a document's URL serves as its title, the URL is cut to this many characters.
 const URL_SHOWN_MAX: usize = 120;
 
 /// Grades the hand-ins of one assignment.
@@ -51,7 +51,8 @@ enum Task {
     Unread,
 }
 
-/// The grade of a hand-in, and its answers for [`common_wrong_answers`](super::common_wrong_answers).
+/// The grade of a hand-in. It also keeps the student's answers, which
+/// [`common_wrong_answers`](super::common_wrong_answers) needs.
 #[non_exhaustive]
 pub struct GradedHandIn {
     /// The grade.
@@ -92,8 +93,8 @@ impl HandInGrader {
         plans.flatten().map(Topic::protocol).collect()
     }
 
-    /// Returns each program of a submission as a submission of its own. Test them, and pass their rows to
-    /// [`Self::grade`].
+    /// Extracts the programs from a hand-in. Each program is returned with its challenge, as a separate submission. The
+    /// caller must test these programs, and pass the resulting gradebook rows to [`Self::grade`].
     pub fn programs(&self, submission: &Submission) -> Vec<(&'static consistory_programs::Challenge, Submission)> {
         let Ok(hand_in) = self.read(submission) else { return Vec::new() };
         let program = |item: &Item| {
@@ -103,13 +104,14 @@ impl HandInGrader {
         self.items.iter().filter_map(program).collect()
     }
 
-    /// Grades a submission, given the rows of its [programs](Self::programs).
+    /// Grades a submission. `programs` has the test result of each of its [programs](Self::programs), in the same
+    /// order.
     pub fn grade(&self, submission: &Submission, programs: Vec<Row>) -> GradedHandIn {
         let mut responses = Vec::new();
         // If the test of one program has reached no verdict, the whole hand-in stays ungraded.
-        let undecided = programs.iter().find(|row| row.is_undecided).and_then(|row| row.outcome.clone().err());
-        let tested = programs.iter().flat_map(|row| row.programs.clone()).collect();
-        let mut row = match undecided {
+        let undecided_problem = programs.iter().find(|row| row.is_undecided).and_then(|row| row.outcome.clone().err());
+        let tested_programs = programs.iter().flat_map(|row| row.programs.clone()).collect();
+        let mut row = match undecided_problem {
             Some(problem) => {
                 let is_undecided = true;
                 Row::ungraded(submission, problem, is_undecided)
@@ -122,7 +124,7 @@ impl HandInGrader {
                 }
             },
         };
-        row.programs = tested;
+        row.programs = tested_programs;
         GradedHandIn { row, responses }
     }
 
@@ -147,7 +149,8 @@ impl HandInGrader {
         let mut results = Vec::new();
         for item in &self.items {
             let work = &hand_in.items[item.index];
-            // A result starts out as "missing". `reported` and `replayed` fill in its score.
+            // The result for an item without any work. The methods `reported` and `replayed` turn it into a result with
+            // a score.
             let missing = ItemResult::missing(item.index + 1, item.title.clone());
             if *work == Work::default() {
                 results.push(missing);
@@ -185,7 +188,8 @@ impl HandInGrader {
     fn lesson_percent(&self, index: usize, lesson: &Lesson, work: &Work) -> usize {
         let record = work.lesson_record();
         let percent = |record: &LessonRecord| Grade::from(record.score(lesson)).percent;
-        // A lesson without questions earns its points by being read, which only the reported percentage shows.
+        // A lesson without questions earns its points by being read. The answers cannot show that, so such a lesson
+        // always uses the percentage that the student's page has reported.
         if self.assignment.counts_first_answers(index) && lesson.questions() > 0 {
             percent(&record.first_answers())
         } else {
@@ -200,10 +204,10 @@ impl HandInGrader {
         work: &Work,
         responses: &mut Vec<Response>,
     ) -> Result<ItemResult, SessionError> {
-        let taken = work.seed.as_ref().map_or_else(|| quiz.clone(), |seed| quiz.with_seed(seed));
-        let plan = taken.plan()?.into_iter().enumerate();
+        let student_quiz = work.seed.as_ref().map_or_else(|| quiz.clone(), |seed| quiz.with_seed(seed));
+        let plan = student_quiz.plan()?.into_iter().enumerate();
         let exercises: Vec<Exercise> =
-            plan.map(|(index, topic)| taken.exercise(index, topic)).collect::<Result<_, _>>()?;
+            plan.map(|(index, topic)| student_quiz.exercise(index, topic)).collect::<Result<_, _>>()?;
         let first = work.quiz.first_answers();
         let is_shared_by_class = work.seed.is_none();
         responses.extend(wrong_answers::in_quiz(item.index, &item.title, &exercises, &first, is_shared_by_class));
@@ -216,9 +220,8 @@ impl HandInGrader {
         let percent = if counts_one_attempt { percent } else { percent.max(work.percent) };
         let mut result = ItemResult::missing(item.index + 1, item.title.clone()).reported(percent);
         if let Some(seed) = &work.seed {
-            result
-                .remarks
-                .push(Text::key("course.hand-in.seed").with("seed", plain(format!("{seed:.SEED_SHOWN_MAX$}"))));
+            let shortened_seed = format!("{seed:.SEED_SHOWN_MAX$}");
+            result.remarks.push(Text::key("course.hand-in.seed").with("seed", plain(shortened_seed)));
         }
         Ok(result)
     }

@@ -51,8 +51,8 @@ struct Work {
     /// The first answers, where they have been cleared or replaced.
     #[serde(skip_serializing_if = "is_default")]
     first_answers: BTreeMap<String, usize>,
-    /// The seed of the current attempt at a quiz, if it differs from the assignment's. It does if the student has
-    /// entered a seed, or has retaken the quiz with new exercises.
+    /// The seed of the current attempt at a quiz, or `None` if that is the assignment's seed. The seeds differ if the
+    /// student has entered a seed, or has retaken the quiz with new exercises.
     #[serde(skip_serializing_if = "is_default")]
     seed: Option<String>,
     #[serde(skip_serializing_if = "is_default")]
@@ -75,6 +75,7 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl HandIn {
     /// Collects the work on an assignment from a learner's records.
     pub fn new(assignment: &Assignment, record: &AssignmentRecord, progress: &Progress) -> Self {
+        // An unopened lesson that is part of a combined lesson inherits the combined lesson's record.
         let progress = progress.clone().with_inherited();
         let work = |(index, item): (usize, &Address)| {
             let mut work = Work { percent: record.grade(index).percent, ..Work::default() };
@@ -87,7 +88,7 @@ impl HandIn {
             }
             if let Some(challenge) = progress.challenges.get(&item.key()) {
                 let attempt = challenge.solution.as_ref().unwrap_or(&challenge.attempt);
-                // An empty attempt counts if it has earned a result.
+                // An attempt without any actions is still handed in if it has earned a result.
                 if !attempt.is_empty() || challenge.best.is_some() {
                     work.attempt = Some(attempt.clone());
                 }
@@ -103,12 +104,12 @@ impl HandIn {
         self.items.iter().all(is_default)
     }
 
-    /// Returns the title of its assignment, which may be empty.
+    /// Returns the title of the assignment, which may be empty.
     pub fn title(&self) -> String {
         self.title.chars().take(Assignment::TITLE_MAX).collect()
     }
 
-    /// Returns its URL fragment.
+    /// Returns the URL fragment that contains the hand-in.
     pub fn link(&self) -> String {
         format!("{HAND_IN_PREFIX}{}", pack_text(&serde_json::to_string(self).expect("all keys are strings")))
     }
@@ -137,17 +138,19 @@ impl HandIn {
         let unpack = |link: &String| Self::unpack(link.split_once(HAND_IN_PREFIX).map_or("", |(_, packed)| packed));
         let mut hand_ins = submission.hand_ins().iter().map(unpack).collect::<Result<Vec<_>, _>>()?;
         hand_ins.dedup();
-        match hand_ins.pop() {
-            Some(only) if hand_ins.is_empty() => Ok(only),
-            Some(_) => Err(SessionError::new(Text::key("course.hand-in.several"))),
-            None => Err(SessionError::new(Text::key("course.hand-in.none"))),
+        if hand_ins.len() > 1 {
+            return Err(SessionError::new(Text::key("course.hand-in.several")));
         }
+        hand_ins.pop().ok_or_else(|| SessionError::new(Text::key("course.hand-in.none")))
     }
 }
 
 impl Work {
-    /// Adds the learner's attempt at a quiz after this many `retakes`. If the learner has tried several seeds, this
-    /// prefers the seed in the assignment's address, and otherwise the seed with the most answers.
+    /// Adds the learner's current attempt at a quiz. `retakes` is the number of times that the learner has retaken the
+    /// quiz.
+    ///
+    /// The learner may have tried several seeds. The seed in the assignment's address (`address_seed`) is then
+    /// preferred. Otherwise the seed with the most answers is chosen.
     fn add_quiz(&mut self, quiz: &Quiz, address_seed: Option<&str>, retakes: u16, progress: &Progress) {
         let begun = progress.quizzes.iter().filter(|(_, record)| record.has_answers());
         let attempts = begun.filter_map(|(key, record)| Some((seed_in(key, quiz, retakes)?, record)));
@@ -160,6 +163,7 @@ impl Work {
             let effective_seed = quiz.with_seed(&seed).retaken(retakes).seed;
             self.seed = if effective_seed == quiz.seed { None } else { effective_seed };
             self.quiz = record.clone();
+            // The grader does not need the list of solved topics.
             self.quiz.solved.clear();
         }
     }

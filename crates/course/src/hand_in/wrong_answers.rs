@@ -26,7 +26,7 @@ pub struct WrongAnswer {
     pub question: Text,
     /// The wrong answer.
     pub given: Text,
-    /// The right answer. A goal has none.
+    /// The right answer, or `None` if the question is a challenge's goal.
     pub expected: Option<Text>,
     /// Whether the students had different instances of the exercise. The texts are then one student's example of the
     /// mistake.
@@ -46,6 +46,7 @@ pub(super) struct Response {
 
 /// A wrong answer, with a key that is equal for students who made the same mistake.
 struct KeyedAnswer {
+    /// Empty if all wrong answers to the question count as the same mistake.
     key: String,
     answer: WrongAnswer,
 }
@@ -69,7 +70,8 @@ pub fn common_wrong_answers(hand_ins: &[GradedHandIn]) -> Vec<WrongAnswer> {
         if is_superseded {
             continue;
         }
-        // A quiz may ask one student the same kind of question several times. The sets count each student only once.
+        // A quiz may ask one student the same kind of question several times. Duplicate questions and mistakes are
+        // removed, so that the student counts only once.
         let questions: BTreeSet<&QuestionId> = hand_in.responses.iter().map(|response| &response.question).collect();
         for question in questions {
             *asked.entry(question).or_default() += 1;
@@ -86,7 +88,8 @@ pub fn common_wrong_answers(hand_ins: &[GradedHandIn]) -> Vec<WrongAnswer> {
     }
     let counted = wrong.into_iter().map(|((question, _), answer)| WrongAnswer { asked: asked[question], ..answer });
     let mut all: Vec<WrongAnswer> = counted.collect();
-    // Of two equally common answers, the one from fewer respondents has the higher error rate.
+    // Sort by how many students gave the answer. In a tie, the question that fewer students answered comes first,
+    // because a larger share of those students got it wrong.
     all.sort_by_key(|answer| (Reverse(answer.count), answer.asked));
     all
 }
@@ -101,10 +104,10 @@ impl WrongAnswer {
 /// Returns the first answers in a lesson.
 pub(super) fn in_lesson(index: usize, title: &Text, lesson: &Lesson, record: &LessonRecord) -> Vec<Response> {
     let first = record.first_answers();
-    let response = |number: usize| {
-        let step = &lesson.steps[number];
+    let response = |step_index: usize| {
+        let step = &lesson.steps[step_index];
         let question = step.question.as_ref()?;
-        let chosen = first.answer(lesson, number)?;
+        let chosen = first.answer(lesson, step_index)?;
         let right = question.answers.iter().find(|answer| answer.is_correct)?;
         let wrong = (!question.answers[chosen].is_correct).then(|| {
             let given = Text::plain(question.answers[chosen].label.to_plain());
@@ -117,7 +120,7 @@ pub(super) fn in_lesson(index: usize, title: &Text, lesson: &Lesson, record: &Le
     (0..lesson.steps.len()).filter_map(response).collect()
 }
 
-/// Returns a response for each goal of a challenge, which is wrong if the attempt misses it.
+/// Returns a response for each goal of a challenge. A goal that the attempt has missed counts as a wrong answer.
 pub(super) fn in_challenge(index: usize, title: &Text, challenge: &Challenge, outcome: &Outcome) -> Vec<Response> {
     let goals = challenge.goals.iter().zip(&outcome.goals).map(|(goal, result)| {
         let sentence = if goal.label.is_empty() { goal.expectation.clone() } else { goal.label.to_plain() };
@@ -128,8 +131,9 @@ pub(super) fn in_challenge(index: usize, title: &Text, challenge: &Challenge, ou
     goals.collect()
 }
 
-/// Returns the responses in a quiz. `is_shared` says whether the whole class had the same exercises. If not, questions
-/// of the same [kind](kind_of) count as one question, and all wrong answers to it as one answer.
+/// Returns the responses in a quiz. `is_shared` says whether the whole class had the same exercises. If the exercises
+/// differed, all questions of the same [kind](kind_of) count as one question. All wrong answers to that question then
+/// count as the same mistake.
 pub(super) fn in_quiz(
     index: usize,
     title: &Text,
@@ -138,16 +142,18 @@ pub(super) fn in_quiz(
     is_shared: bool,
 ) -> Vec<Response> {
     let mut responses = Vec::new();
-    for (number, exercise) in exercises.iter().enumerate() {
+    for (exercise_index, exercise) in exercises.iter().enumerate() {
         let names = LazyCell::new(|| exercise.clip.open_at_end().ok().map(|(run, _)| run.names()));
-        // Replaces the process ids in a text with names. Only this needs the exercise's run, so it is opened lazily.
+        // Replaces the process ids in a text with names. The names come from the exercise's run. Opening that run is
+        // needed only to describe a wrong answer, so `names` is lazy.
         let resolve = |text: &Text| match *names {
             Some(names) => resolve_names(text, &|id| names.name(id)),
             None => text.clone(),
         };
-        for (position, (part, given)) in exercise.parts.iter().zip(record.responses(number, exercise)).enumerate() {
+        let answered_parts = exercise.parts.iter().zip(record.responses(exercise_index, exercise));
+        for (part_index, (part, given)) in answered_parts.enumerate() {
             let name = if is_shared {
-                format!("{number} {position}")
+                format!("{exercise_index} {part_index}")
             } else {
                 format!("{} {}", exercise.topic.id(), kind_of(part))
             };

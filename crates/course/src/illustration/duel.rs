@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-/// The proposers. Each proposes its own number.
+/// The proposers. Proposer 0 proposes the value 0, and proposer 1 the value 1.
 pub(super) const PROPOSERS: [usize; 2] = [0, 1];
 
 /// A message to the acceptor.
@@ -112,7 +112,8 @@ mod tests {
         assert_eq!(cycle.map(|step| step.proposer).collect::<Vec<_>>(), [1, 0, 0, 1]);
     }
 
-    /// The figure draws only the path and the steps that leave it, so it would omit any other configuration.
+    /// The figure draws only the adversary's path and the single steps that leave it. An undecided configuration off
+    /// the path would not be drawn with its steps.
     #[test]
     fn the_path_visits_every_undecided_configuration() {
         let path = adversary_path();

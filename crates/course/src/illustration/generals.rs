@@ -77,8 +77,8 @@ impl Run {
         if self.traitor == COMMANDER && lieutenant != LIEUTENANTS[0] { self.order.opposite() } else { self.order }
     }
 
-    /// Returns the two messages that a lieutenant receives: the commander's order, and the other lieutenant's report of
-    /// the order that it got.
+    /// Returns the two messages that a lieutenant receives. The first is the commander's order. The second is the other
+    /// lieutenant's report of what the commander said.
     fn received_by(self, lieutenant: usize) -> [Message; 2] {
         let other = if lieutenant == LIEUTENANTS[0] { LIEUTENANTS[1] } else { LIEUTENANTS[0] };
         let report = if other == self.traitor { self.order_to(other).opposite() } else { self.order_to(other) };
@@ -138,12 +138,13 @@ fn side(lieutenant: usize) -> f64 {
 impl Pane {
     /// Returns the box of a general. The commander is at the top, and the lieutenants are in the bottom corners.
     fn box_of(&self, general: usize) -> Rect {
-        let across = (self.frame.width - NODE_WIDTH) / 2.0 - MARGIN;
-        let down = (self.frame.height - NODE_HEIGHT) / 2.0 - MARGIN;
+        // The largest distances by which a box can move from the centre of the frame.
+        let max_x = (self.frame.width - NODE_WIDTH) / 2.0 - MARGIN;
+        let max_y = (self.frame.height - NODE_HEIGHT) / 2.0 - MARGIN;
         let offset = if general == COMMANDER {
-            Point { x: 0.0, y: -down }
+            Point { x: 0.0, y: -max_y }
         } else {
-            Point { x: side(general) * across, y: down }
+            Point { x: side(general) * max_x, y: max_y }
         };
         Rect { width: NODE_WIDTH, height: NODE_HEIGHT, ..self.frame.translated(offset) }
     }
@@ -177,15 +178,17 @@ impl Pane {
     fn draw_message(&self, schematic: &mut Schematic, message: Message, to: usize, translate: Translate<'_>) {
         let sender = self.box_of(message.from).centre;
         let receiver = self.box_of(to);
-        // The horizontal distance from the centre of the sender's box to its edge that faces the receiver.
-        let outward = side(to) * NODE_WIDTH / 2.0;
+        // Half the width of a box. It is negative if the receiver is on the left, so it points towards the receiver.
+        let half_width = side(to) * NODE_WIDTH / 2.0;
         let [start, end] = if message.from == COMMANDER {
-            let start = Point { x: sender.x + outward, y: sender.y + MARGIN };
-            [start, Point { x: receiver.centre.x - outward / 2.0, y: receiver.top() - MARGIN / 2.0 }]
+            // An order goes from the side of the commander's box to the top of the lieutenant's box.
+            let start = Point { x: sender.x + half_width, y: sender.y + MARGIN };
+            [start, Point { x: receiver.centre.x - half_width / 2.0, y: receiver.top() - MARGIN / 2.0 }]
         } else {
-            // The two reports between the lieutenants are offset vertically, so that they do not overlap.
+            // A report goes horizontally from one lieutenant to the other. One report runs above the boxes' centres and
+            // the other below, so that they do not overlap.
             let y = sender.y + side(to) * (NODE_HEIGHT + MARGIN) / 4.0;
-            [Point { x: sender.x + outward, y }, Point { x: receiver.centre.x - outward, y }]
+            [Point { x: sender.x + half_width, y }, Point { x: receiver.centre.x - half_width, y }]
         };
         let tone = VALUE_TONES[message.order as usize];
         let order = message.order.text();
@@ -204,6 +207,7 @@ impl Pane {
         let is_stacked = there.top() > here.bottom();
         let label_centre = if is_stacked {
             schematic.link(&[start, Point { y: there.top(), ..start }]);
+            // The label is shifted slightly towards the side on which the line runs.
             Point { x: self.frame.centre.x + side(lieutenant) * NAME_INSET, y }
         } else {
             let end = Point { x: there.centre.x, ..start };

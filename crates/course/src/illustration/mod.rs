@@ -10,7 +10,7 @@ use consistory_scene::{Text, Tone};
 
 /// The colours of the two values that can be decided. They are the colours that other diagrams use for epochs 1 and 2.
 const VALUE_TONES: [Tone; 2] = [Tone::Epoch(1), Tone::Epoch(2)];
-/// The width of a narrow arrangement, which fits a phone.
+/// The width of a figure's narrow layout, which fits a phone.
 const NARROW_WIDTH: f64 = 344.0;
 
 type Translate<'a> = &'a dyn Fn(&Text) -> String;
@@ -29,7 +29,7 @@ impl Illustration {
     /// All figures.
     pub const ALL: &[Self] = &[Self::ThreeGenerals, Self::ValenceTree];
 
-    /// Returns its name in a `figure` block.
+    /// Returns the figure's name in a `figure` block.
     pub fn id(self) -> &'static str {
         match self {
             Self::ThreeGenerals => "three-generals",
@@ -37,7 +37,7 @@ impl Illustration {
         }
     }
 
-    /// Returns its accessible name.
+    /// Returns the figure's accessible name.
     pub fn title(self) -> Text {
         Text::key(match self {
             Self::ThreeGenerals => "course.generals.title",

@@ -53,6 +53,7 @@ pub(super) fn draw(width: f64, translate: Translate<'_>) -> Schematic {
     tree.schematic
 }
 
+/// Returns the y coordinate of the top of the nodes at a level of the tree.
 fn top_of(level: usize) -> f64 {
     MARGIN + LEVEL_HEIGHT * f64::from(u8::try_from(level).unwrap_or(u8::MAX))
 }
@@ -94,7 +95,7 @@ impl Tree<'_> {
         Label::new((self.translate)(text), size, style)
     }
 
-    fn word(&self, key: &'static str) -> String {
+    fn translate_key(&self, key: &'static str) -> String {
         (self.translate)(&Text::key(key))
     }
 
@@ -127,18 +128,19 @@ impl Tree<'_> {
         self.schematic.label(Point { y: parent.centre.y + LABEL_DROP, ..parent.centre }, label);
     }
 
-    /// Draws the step that closes the cycle, around the leaves on the left.
+    /// Draws the adversary's last step, which returns to an earlier configuration and so forms a cycle. The arrow goes
+    /// around the leaves on the left.
     fn draw_back_edge(&mut self, parent: Rect, child: Rect, delivery: Delivery) {
         let start = Point { x: parent.left(), ..parent.centre };
         let end = Point { x: child.left(), ..child.centre };
         let corner = Point { x: MARGIN, ..start };
         self.schematic.arrow(&[start, corner, Point { x: MARGIN, ..end }, end], Tone::Bad, PATH_THICKNESS);
         let middle = start.toward(corner, 0.5);
-        let result = if delivery.is_rejected() { self.word("course.valence.rejected") } else { String::new() };
+        let result = if delivery.is_rejected() { self.translate_key("course.valence.rejected") } else { String::new() };
         let label = self.label(&message(delivery), EDGE_FONT, Style::Bare(Tone::Bad));
         self.schematic.label(middle, label.with_note(result));
         let title = self.label(&Text::key("course.valence.adversary"), NODE_FONT, Style::Bare(Tone::Bad));
-        let title = title.with_note(self.word("course.valence.forever"));
+        let title = title.with_note(self.translate_key("course.valence.forever"));
         self.schematic.label(Point { y: end.y - NODE_HEIGHT / 2.0 - MARGIN, ..middle }, title);
     }
 
@@ -157,7 +159,7 @@ impl Tree<'_> {
         let is_already_on_path = self.level_of(after).is_some();
         if is_already_on_path {
             let label = self.label(&self.name(after), NODE_FONT, Style::Dashed);
-            self.schematic.node(leaf, label.with_note(self.word("course.valence.repeated")));
+            self.schematic.node(leaf, label.with_note(self.translate_key("course.valence.repeated")));
         } else {
             self.draw_node(leaf, after);
         }

@@ -15,14 +15,14 @@ const VALUES_MAX: usize = 40;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Slider {
-    /// What it varies.
+    /// The label, which says what the slider varies.
     pub label: String,
     /// The values, in the scenario language.
     pub values: Vec<String>,
-    /// The index of the value that the lesson's statements have.
+    /// The slider's initial position, which is an index into `values`. The lesson's script is written with this value.
     pub initial: usize,
     /// The byte range of the initial value in the script.
-    place: Range<usize>,
+    initial_range: Range<usize>,
     line: u32,
 }
 
@@ -43,19 +43,20 @@ impl Slider {
         if !(2..=VALUES_MAX).contains(&values.len()) || values.iter().any(String::is_empty) {
             return Err(malformed());
         }
-        let places = values.iter().enumerate().filter_map(|(index, value)| {
+        let matches = values.iter().enumerate().filter_map(|(index, value)| {
             let start = find_last(script, &[before, value, after].concat())? + before.len();
             Some((index, start..start + value.len()))
         });
-        let (initial, place) = places.max_by_key(|(_, place)| place.end).ok_or_else(|| {
+        let (initial, initial_range) = matches.max_by_key(|(_, range)| range.end).ok_or_else(|| {
             problem(block.line, Text::key("course.problem.slider-place").with("pattern", plain(pattern)))
         })?;
-        Ok(Self { label: label.to_owned(), values, initial, place, line: block.line })
+        Ok(Self { label: label.to_owned(), values, initial, initial_range, line: block.line })
     }
 
-    /// Returns the value at a position as it is displayed: a duration has a space before its unit.
+    /// Returns `values[position]` for display. A duration gets a space before its unit, so `10ms` becomes `10 ms`.
     pub fn caption(&self, position: usize) -> String {
         let value = self.values.get(position).map_or("", String::as_str);
+        // Remove the unit `ms` or `s`.
         let number = value.trim_end_matches(['m', 's']);
         let unit = &value[number.len()..];
         if !unit.is_empty() && number.parse::<f64>().is_ok() {
@@ -64,10 +65,13 @@ impl Slider {
         value.to_owned()
     }
 
-    /// Returns a copy of `clip` (a script with the range to play) that has the value at `position` instead of the
-    /// initial value. `clip` must end with the slider's step.
+    /// Returns a copy of `clip` whose script has `values[position]` instead of the initial value. `clip` must end with
+    /// the slider's step.
     pub(super) fn apply(&self, clip: &Clip, position: usize) -> Clip {
-        self.values.get(position).map_or_else(|| clip.clone(), |value| clip.replacing(self.place.clone(), value))
+        match self.values.get(position) {
+            Some(value) => clip.replacing(self.initial_range.clone(), value),
+            None => clip.clone(),
+        }
     }
 
     /// Runs the clip with each value, and returns the first error.

@@ -10,7 +10,7 @@ use consistory_session::what_if::{Actions, Changes, Control, Position, complete}
 use consistory_session::words::args::{count, nested, plain};
 use consistory_session::{LiveRun, SessionError};
 
-/// The maximum number of a task's expectations, which are evaluated during playback.
+/// The maximum number of expectations in a task. They are limited because the page evaluates them while the run plays.
 const EXPECTATIONS_MAX: usize = 10;
 /// The prefix of each line that belongs to the author's solution.
 const SOLUTION: &str = "solution ";
@@ -79,12 +79,13 @@ impl Task {
         task
     }
 
-    /// Returns whether it is done at the cursor of a run.
+    /// Returns whether the task is done at the cursor of a run.
     pub fn is_done(&self, run: &LiveRun) -> bool {
         self.expectations.iter().all(|expectation| holds(run, expectation))
     }
 
-    /// Returns the reason for each expectation that does not hold, or why one cannot be evaluated.
+    /// Evaluates the task's expectations. `Ok` has an explanation for each expectation that is false, so it is empty if
+    /// the task is done. `Err` means that an expectation could not be evaluated at all.
     fn unmet(&self, run: &LiveRun) -> Result<Vec<SessionError>, SessionError> {
         self.expectations.iter().filter_map(|expectation| expect(run.timeline(), expectation).transpose()).collect()
     }
@@ -98,6 +99,7 @@ impl Task {
             Ok(_) if self.solution.is_empty() => return None,
             Ok(_) => {
                 let reason = match self.solve(step).and_then(|run| self.unmet(&run)) {
+                    // If no expectation is unmet, the solution works, and `?` returns `None`.
                     Ok(unmet) => unmet.into_iter().next()?,
                     Err(error) => error,
                 };
@@ -142,7 +144,8 @@ impl Task {
     }
 }
 
-/// Returns the markup of a paragraph, or of the item if the task is written as a list.
+/// Returns the HTML of a task's label. The label is normally a paragraph. If the author has written it as a list item,
+/// the result is the item's text.
 fn label_markup(block: &Block<'_>) -> Html {
     block.items().pop().map_or_else(|| block.inner(), |item| item.label)
 }
@@ -156,8 +159,8 @@ fn offers(step: &Step, run: &LiveRun, name: &str, value: &str) -> bool {
         .any(|offered| offered.text == value)
 }
 
-/// Returns the version of a line that is published to students, for any line of a `task` block after its label.
-/// An expectation stays, without its comment. Any other line, such as the solution, becomes empty.
+/// Prepares a line of a `task` block for publication to students. An expectation stays, without its comment. Any other
+/// line, such as the solution, becomes empty. Do not call this for the block's first line, which is the label.
 pub(crate) fn public_task_line(line: &str) -> &str {
     if matches!(Line::parse(line), Line::Expectation(_)) { without_comment(line) } else { "" }
 }

@@ -15,11 +15,12 @@ pub(super) enum Body {
 /// The first line of an admonition. Its options, such as icons and collapsing, have no effect here.
 pub(super) struct Opening<'a> {
     pub(super) body: Body,
-    /// Its kind, followed by any other classes.
+    /// The admonition's kind, such as `note`, followed by any other classes.
     classes: Vec<&'a str>,
-    /// Its own title. An empty one, as in `!!! note ""`, means that it has none.
+    /// The title that the author has written. With `None`, the kind serves as the title. An empty string, as from
+    /// `!!! note ""`, means that no title is shown.
     title: Option<String>,
-    /// Whether it is a directive of `MyST`, `:::{note}`.
+    /// Whether the admonition is a `MyST` directive, such as `:::{note}`.
     is_directive: bool,
 }
 
@@ -30,14 +31,15 @@ pub(super) enum Options {
     Expected,
     /// Lines such as `:class: dropdown`.
     Colons,
-    /// Lines such as `class: dropdown`, between two of `---`.
+    /// Lines such as `class: dropdown`, between two `---` lines.
     Yaml,
     Ended,
 }
 
 impl Options {
-    /// Reads the next line. Returns `None`, and ends the options, if the line is not part of them. Otherwise returns
-    /// whether the line gives the admonition the class `solution`.
+    /// Reads the next line. Returns `Some(true)` if the line gives the admonition the class `solution`, and
+    /// `Some(false)` for any other line of the options. Returns `None` if the line is not part of the options, which
+    /// have then ended.
     pub(super) fn read(&mut self, line: &str) -> Option<bool> {
         let state = std::mem::replace(self, Self::Ended);
         let (next, option) = match (state, line.trim()) {
@@ -66,6 +68,7 @@ impl<'a> Opening<'a> {
             (":::", rest) => (Body::Fenced, rest),
             _ => (Body::Quoted, line.strip_prefix('>')?.trim_start().strip_prefix("[!")?),
         };
+        // Skip the punctuation that may precede the kind, as in `::::note`, `???+ note` or `::: .note`.
         let rest = rest.trim_start_matches([' ', ':', '+', '.']).trim_end();
         let (kind, rest) = rest.split_at(rest.find(|character| !is_in_name(character)).unwrap_or(rest.len()));
         let mut opening = Self { body, classes: kind.split_whitespace().collect(), title: None, is_directive: false };
@@ -137,12 +140,12 @@ impl<'a> Opening<'a> {
         self.kinds().any(is_solution)
     }
 
-    /// Returns the state of its options before the next line.
+    /// Returns the initial state of the parser for the admonition's options. Only a directive can have options.
     pub(super) fn options(&self) -> Options {
         if self.is_directive { Options::Expected } else { Options::Ended }
     }
 
-    /// Returns whether a heading at its top is its title, as in Quarto and `MyST`.
+    /// Returns whether a heading at the start of the body becomes the admonition's title, as in Quarto and `MyST`.
     pub(super) fn takes_heading(&self) -> bool {
         self.title.is_none() && (self.is_directive || self.classes.iter().any(|class| class.starts_with("callout")))
     }
@@ -199,8 +202,9 @@ fn attribute_value(text: &str) -> (String, &str) {
     let inner = &text[1..];
     let mut ends = inner.match_indices(quote).map(|(offset, _)| offset);
     let end = ends.find(|offset| !inner[..*offset].ends_with('\\')).unwrap_or(inner.len());
-    let plain_quote = &text[..1];
-    let value = inner[..end].replace(&format!("\\{quote}"), plain_quote);
+    let escaped_quote = format!("\\{quote}");
+    let bare_quote = &text[..1];
+    let value = inner[..end].replace(&escaped_quote, bare_quote);
     let rest = inner.get(end + 1..).unwrap_or_default();
     (value, rest)
 }

@@ -43,11 +43,11 @@ pub(super) fn is_between_prices(formula: &str, after: &str) -> bool {
     starts_with_digit(formula) && starts_with_digit(after)
 }
 
-/// Reports the formula delimiters that the parser has not read as such. `prose` is the text with its code and its
-/// recognised formulas replaced by spaces.
+/// Reports delimiters such as `$$` that the parser has left as ordinary text. `prose` is the document's text, with
+/// spaces in place of its code and of the formulas that the parser has recognised.
 pub(super) fn unread(prose: &str) -> Vec<SessionError> {
     let mut problems = Vec::new();
-    // A formula that spans several lines is reported only at its first.
+    // A formula that spans several lines is reported only at its first line.
     let mut is_in_display_formula = false;
     for (source, line) in prose.lines().zip(1..) {
         // Escaped backslashes and dollar signs are not delimiters.
@@ -72,7 +72,7 @@ pub(super) fn unread(prose: &str) -> Vec<SessionError> {
 }
 
 /// Returns whether a line opens a formula with LaTeX's `\(` or `\[`. Markdown also uses `\[` for a literal bracket, as
-/// in `\[1\]`, so that counts only if the text after it looks like a formula.
+/// in `\[1\]`. So `\[` counts only if the text after it looks like a formula.
 fn has_tex_delimiters(line: &str) -> bool {
     let is_formula = |rest: &str| {
         let inner = rest.split_once("\\]").map_or(rest, |(inner, _)| inner);

@@ -64,8 +64,8 @@ const CLASSES: [(&str, Option<&str>); 40] = [
 /// Markup that is safe to display.
 pub(super) struct Rewritten {
     pub(super) markup: String,
-    /// Whether all styles were preserved. Those that [`CLASSES`] lacks are dropped: colours, sizes and most negative
-    /// spaces.
+    /// Whether all styles were preserved. A style is dropped if it is not listed in [`CLASSES`]. This affects colours,
+    /// sizes and most negative spaces.
     pub(super) is_complete: bool,
 }
 
@@ -97,7 +97,7 @@ pub(super) fn rewrite(mathml: &str) -> Option<Rewritten> {
                 let OpenElement { start, .. } = open.pop()?;
                 output.markup.extend(["</", element(name), ">"]);
                 if name == "mtable" {
-                    output.extend_last_rule(start);
+                    output.repair_final_hline(start);
                 }
             }
             Event::Text(text) => output.markup.push_str(&html_escape::encode_text(&*text)),
@@ -113,7 +113,7 @@ impl Rewritten {
     fn push_tag(&mut self, tag: &BytesStart<'_>, is_in_text: bool, ending: &str) -> Option<()> {
         let name = tag.name().into_inner();
         let allowed_elements = if is_in_text { TEXT_ELEMENTS } else { MATH_ELEMENTS };
-        if !is_in(allowed_elements, name) {
+        if !is_listed(allowed_elements, name) {
             return None;
         }
         self.markup.extend(["<", element(name)]);
@@ -126,7 +126,7 @@ impl Rewritten {
                 "style" if name == "mspace" && value.starts_with("width:") => {}
                 "style" => self.collect_classes(value.split(';'), &mut classes),
                 "class" | "notation" => self.collect_classes(value.split(' '), &mut classes),
-                key if is_in(ATTRIBUTES, key) => {
+                key if is_listed(ATTRIBUTES, key) => {
                     self.markup.extend([" ", key, "=\"", &html_escape::encode_double_quoted_attribute(value), "\""]);
                 }
                 _ => {}
@@ -144,7 +144,8 @@ impl Rewritten {
         for style in styles {
             let style = style.replace(' ', "");
             match CLASSES.iter().find(|(known, _)| *known == style) {
-                Some((_, class)) => classes.extend(*class),
+                Some((_, Some(class))) => classes.push(class),
+                Some((_, None)) => {}
                 None => self.is_complete = false,
             }
         }
@@ -153,7 +154,7 @@ impl Rewritten {
     /// Repairs an `\hline` at the end of the table that begins at the offset `start`. The converter emits it as the top
     /// border of an extra row with one empty cell, so it would span only the first column. This removes that row, and
     /// gives the whole table a bottom border instead.
-    fn extend_last_rule(&mut self, start: usize) {
+    fn repair_final_hline(&mut self, start: usize) {
         let Some((rows, last)) = self.markup[start..].rsplit_once("<mtr><mtd class=\"") else { return };
         let Some((classes, "></mtd></mtr></mtable>")) = last.split_once('"') else { return };
         let class = match classes.split(' ').next() {
@@ -171,7 +172,8 @@ fn element(name: &str) -> &str {
     if name == "menclose" { "mrow" } else { name }
 }
 
-fn is_in(list: &str, name: &str) -> bool {
+/// Returns whether a space-separated `list` contains `name`.
+fn is_listed(list: &str, name: &str) -> bool {
     list.split(' ').any(|known| known == name)
 }
 

@@ -11,9 +11,10 @@ use math_core::{LatexError, LatexToMathML, MathDisplay};
 const OPENING: &str = "<code class=\"math\">";
 /// The tag that ends a placeholder.
 const CLOSING: &str = "</code>";
-/// The maximum number of commands, groups and scripts in a formula. It limits the depth of the parser's recursion.
+/// The maximum number of commands, groups, subscripts and superscripts in a formula. It limits the depth of the
+/// parser's recursion.
 const PARTS_MAX: usize = 100;
-/// The most characters of TeX that a message quotes.
+/// An error message quotes at most this many characters of TeX.
 const QUOTED_CHARS_MAX: usize = 30;
 /// The converter's error labels for valid TeX that it does not implement.
 const UNSUPPORTED: [&str; 3] = ["unknown command", "unknown environment", "unknown color"];
@@ -25,7 +26,7 @@ pub(crate) fn placeholder(formula: &str, dollars: &str) -> String {
     [OPENING, dollars, &html_escape::encode_text(formula), dollars, CLOSING].concat()
 }
 
-/// Returns whether markup has a formula.
+/// Returns whether `markup` contains the placeholder of a formula.
 pub(crate) fn is_in(markup: &str) -> bool {
     markup.contains(OPENING)
 }
@@ -84,8 +85,9 @@ fn describe(error: &LatexError, formula: &str) -> Text {
     quoting("course.problem.formula", rest.unwrap_or(formula))
 }
 
-/// Reports what the converter drops without an error: a line break outside an environment, and whatever follows a
-/// percent sign on the last line. TeX reads that sign as the start of a comment, which the author is unlikely to mean.
+/// Reports the parts of a formula that the converter drops silently. One is a line break outside an environment. The
+/// other is the text after a `%` on the last line. In TeX, `%` starts a comment, but the author probably meant a
+/// percent sign.
 fn ignored_part(formula: &str) -> Option<Text> {
     // A position is outside all environments if every `\begin` before it has its `\end`.
     let is_outside = |before: &str| before.matches("\\begin").count() == before.matches("\\end").count();

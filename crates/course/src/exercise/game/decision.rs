@@ -1,8 +1,11 @@
 //! Finds a node's decisions: the steps of a run about which a game asks "what does the node do now?"
 //!
-//! A mutant is the protocol with one of its rules disabled. A question is either about the outcomes of a step with and
-//! without such a rule, or about the branch of the pseudocode that the step takes. An `executions` slice says for each
-//! line of the pseudocode how the step executed it, if at all.
+//! There are two kinds of question. The first kind asks for the outcome of a step. Its wrong options come from mutants:
+//! a mutant is the protocol with one of its rules disabled. The second kind asks which branch of the pseudocode the
+//! step takes.
+//!
+//! An `executions` slice has an item for each line of the pseudocode. The item says how the step executed the line, and
+//! is `None` if the step did not reach the line.
 
 use super::list::{Branch, Trigger};
 use super::outcome::{Input, Labels, Outcome, labels};
@@ -42,11 +45,13 @@ pub(super) struct Decision {
 
 /// Where the options of a question come from.
 pub(super) enum Options {
-    /// The outcome of the real step, which has the first label, and the outcomes with one rule disabled.
+    /// The right option is the outcome of the real step. Each wrong option is the outcome with one rule disabled.
     Outcomes {
-        /// The sentence that quotes the line which enforces those rules, with its values in the real step.
+        /// A sentence that quotes one line of the pseudocode, with the values from the real step. This line enforces
+        /// the rules that the wrong options break.
         line: Text,
         wrong: Vec<Alternative>,
+        /// The descriptions of the options: first the right option, then the options in `wrong`.
         labels: Labels,
     },
     /// The branches of a condition.
@@ -61,7 +66,7 @@ pub(super) enum Options {
 pub(super) struct Alternative {
     /// The index of the mutant.
     pub(super) mutant: u8,
-    /// The rule that it breaks, in words.
+    /// The rule that the mutant breaks, in words.
     pub(super) rule: Text,
 }
 
@@ -110,7 +115,7 @@ impl Asked {
 
 impl Decision {
     /// Returns whether the wrong answers are steps of mutants, which can be executed to show their consequences.
-    pub(super) fn has_mistake(&self) -> bool {
+    pub(super) fn has_mutant_options(&self) -> bool {
         matches!(self.options, Options::Outcomes { .. })
     }
 }
@@ -142,8 +147,9 @@ pub(super) fn find(
     let initial = rerun.world().clone();
     let mut asked = Asked::default();
     let mut decisions: Vec<Decision> = Vec::new();
+    // The sender and the digest of each message that the node has received since its last crash.
     let mut received = BTreeSet::new();
-    let mut crashes = Vec::new();
+    let mut steps_while_crashed = Vec::new();
     while let Some(record) = timeline.record(rerun.world().steps()).copied() {
         // After a violation, the run is outside the protocol's assumptions.
         if !rerun.world().violations().is_empty() {
@@ -151,14 +157,14 @@ pub(super) fn find(
         }
         if rerun.world().process(node).is_some_and(|process| process.status == ProcessStatus::Crashed) {
             received.clear();
-            crashes.push(rerun.world().steps());
+            steps_while_crashed.push(rerun.world().steps());
         }
-        let before = is_immediate_input_of(rerun.world(), &record, node).then(|| rerun.world().clone());
+        let world_before = is_immediate_input_of(rerun.world(), &record, node).then(|| rerun.world().clone());
         let mut journal = Journal::tracing();
         if !rerun.step(&mut journal) {
             break;
         }
-        let Some(mut world) = before else { continue };
+        let Some(mut world) = world_before else { continue };
         world.idle_until(record.time);
         let mut traces = journal.take_traces();
         traces.retain(|trace| trace.node == node);
@@ -171,12 +177,13 @@ pub(super) fn find(
     }
     // Questions about branches are dropped first, because their wrong answers cannot be executed.
     while decisions.len() > DECISIONS_MAX {
-        let last_branching = decisions.iter().rposition(|decision| !decision.has_mistake());
+        let last_branching = decisions.iter().rposition(|decision| !decision.has_mutant_options());
         decisions.remove(last_branching.unwrap_or(decisions.len() - 1));
     }
     let mut previous = StepId(0);
     for decision in &mut decisions {
-        decision.has_restarted = crashes.iter().any(|step| (previous..decision.before.steps).contains(step));
+        decision.has_restarted =
+            steps_while_crashed.iter().any(|step| (previous..decision.before.steps).contains(step));
         previous = decision.after.steps;
     }
     decisions
@@ -191,7 +198,7 @@ fn is_immediate_input_of(world: &AnyWorld, record: &StepRecord, node: ProcessId)
 }
 
 impl Step<'_> {
-    /// Returns the decision in this step, unless its subjects have been asked about.
+    /// Turns this step into a decision. Returns `None` if the step offers nothing new to ask about.
     fn decision(&self, pseudocode: &Pseudocode, traces: &[Trace], asked: &mut Asked) -> Option<Decision> {
         let executions = pseudocode.listing().executions(traces);
         let asked_before = asked.subjects.len();
@@ -206,11 +213,12 @@ impl Step<'_> {
         }
         let step = self.world.steps();
         let time = self.record.time;
-        // Seeking to the step's own time would pass the step, so `before` lies one tick earlier. If the previous step
-        // has the same time, `before` keeps that time and relies on the step count.
+        // `before` must lie just before this step. Seeking to a time executes all steps at that time, so `before` is
+        // normally one microsecond earlier than the step. That does not work if the previous step happened at the same
+        // time. In that case, `before` has the step's own time, and its number of steps tells the seek where to stop.
         let previous = step.0.checked_sub(1).and_then(|previous| self.timeline.record(StepId(previous)));
-        let has_tie = previous.is_some_and(|previous| previous.time == time);
-        let before = End { time: if has_tie { time } else { time.saturating_sub(1) }, steps: step };
+        let is_simultaneous = previous.is_some_and(|previous| previous.time == time);
+        let before = End { time: if is_simultaneous { time } else { time.saturating_sub(1) }, steps: step };
         let after = End { time, steps: StepId(step.0 + 1) };
         let parameters = parameters::describe(self.setup, &self.world);
         let relevant = parameters.iter().filter(|parameter| self.game.settings.contains(&parameter.name));
@@ -235,7 +243,8 @@ impl Step<'_> {
         }
         let right = self.outcome(&self.execute(None)?);
         mutations.retain(|mutation| mutation.outcome != right);
-        // A condition is preferred: a statement such as a write occurs in many steps, and can be asked about later.
+        // Choose the line to ask about, and prefer a condition to a statement. A statement such as a disk write is
+        // executed in many steps, so there will be other chances to ask about it.
         let is_condition =
             |mutation: &&Mutation| pseudocode.listing().lines()[mutation.line].kind == LineKind::Condition;
         let line = mutations.iter().find(is_condition).or(mutations.first())?.line;
@@ -248,16 +257,17 @@ impl Step<'_> {
         let (wrong_mutants, labels) = self.distinct_options(&right, &mutations)?;
         let names = self.timeline.names();
         // The question also reveals which branch this line takes, so no later question should ask that.
-        let rules = mutations.iter().map(|mutation| Subject::Rule { mutant: mutation.mutant, line });
-        let branch = pseudocode.branching_at(line, executions, names).as_ref().map(Subject::of);
-        asked.subjects.extend(rules.chain(branch).map(|subject| (subject, self.input_kind())));
+        let rule_subjects = mutations.iter().map(|mutation| Subject::Rule { mutant: mutation.mutant, line });
+        let branch_subject = pseudocode.branching_at(line, executions, names).as_ref().map(Subject::of);
+        asked.subjects.extend(rule_subjects.chain(branch_subject).map(|subject| (subject, self.input_kind())));
         let wrong =
             wrong_mutants.into_iter().map(|mutant| Some(Alternative { mutant, rule: self.rule_statement(mutant)? }));
         let line = pseudocode.deciding_line(line, executions, names);
         Some(Options::Outcomes { line, wrong: wrong.collect::<Option<_>>()?, labels })
     }
 
-    /// Executes the step once without each rule that it enforces, except for rules that have been asked about.
+    /// Executes the step once for each of the game's mutants, and returns the outcomes. A mutant is skipped if the step
+    /// does not reach its rule, or if the game has already asked about that rule.
     fn mutations(&self, pseudocode: &Pseudocode, executions: &[Option<Execution<'_>>], asked: &Asked) -> Vec<Mutation> {
         let mutation = |(mutant, info): (u8, &MutantInfo)| {
             if !self.game.mutants.contains(&info.id) {
@@ -318,7 +328,8 @@ impl Step<'_> {
         let is_listed = |line: &usize| listed().any(|branch| branch.marker == pseudocode.branch_marker(*line));
         let is_of_interest = |branching: &Branching| match branching.taken {
             Some(index) => is_listed(&branching.lines[index]),
-            // A step that takes no branch is routine, unless the learner has already seen one of these branches taken.
+            // Most steps take no branch, which makes a dull question. It is asked only as a contrast, after the learner
+            // has seen the same kind of input take one of these branches.
             None => branching.lines.iter().any(is_listed) && asked.has_branch_of(branching, self.input_kind()),
         };
         let is_new = |branching: &Branching| !asked.has(&Subject::of(branching));
@@ -339,14 +350,15 @@ impl Step<'_> {
     }
 }
 
-/// Of the `lines` that a mutant affects, returns the one that is responsible for the mutant's outcome. That is a
-/// condition whose result differs between the `right` and the `wrong` execution, or else a statement. Returns `None`
-/// if there is neither.
+/// Finds the line that is responsible for a mutant's outcome, among the `lines` that the mutant affects. The first
+/// choice is a condition whose result differs between the `right` and the `wrong` execution. The second choice is any
+/// statement among the `lines`. Returns `None` if there is neither.
 fn responsible_line(
     lines: &[usize],
     right: &[Option<Execution<'_>>],
     wrong: &[Option<Execution<'_>>],
 ) -> Option<usize> {
+    // Whether the condition at a line was true. `None` if the line is a statement or was not executed.
     let condition_result = |executions: &[Option<Execution<'_>>], line: usize| executions[line].as_ref()?.has_held;
     let is_reversed = |line: &&usize| {
         condition_result(right, **line).is_some_and(|held| condition_result(wrong, **line) != Some(held))

@@ -19,24 +19,24 @@ pub(in crate::exercise) struct Game {
     pub(super) mutants: &'static [&'static str],
     /// The branches of the pseudocode that may be asked about.
     pub(super) branches: &'static [Branch],
-    /// The parameters that the learner must know.
+    /// The names of the protocol's parameters whose values the learner must know.
     pub(super) settings: &'static [&'static str],
     /// The translation key of a sentence that explains the protocol's notation.
     pub(super) legend: Option<&'static str>,
     /// Whether questions refer to a message by its type instead of its label. This is set for protocols whose labels
     /// show only a message's contents.
-    pub(super) names_types: bool,
+    pub(super) calls_messages_by_type: bool,
 }
 
 /// A branch of a condition in the pseudocode.
 pub(super) struct Branch {
-    /// The name of the branch's first line, by which the protocol's `trace!` calls refer to it.
+    /// The marker of the branch's first line. A marker is the name that the protocol's `trace!` calls use for a line.
     pub(super) marker: &'static str,
     pub(super) trigger: Trigger,
 }
 
-/// The inputs at which a branch is asked about. At other inputs, the branch may depend on values that the learner
-/// cannot see.
+/// The kind of event that a step must handle for the game to ask about a branch. When the step handles another kind of
+/// event, the branch may depend on values that the learner cannot see.
 #[derive(Clone, Copy)]
 pub(super) enum Trigger {
     Any,
@@ -125,7 +125,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &[],
         legend: None,
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayRaftProduction,
@@ -152,7 +152,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["pre_vote", "check_quorum", "reads"],
         legend: None,
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayPaxos,
@@ -187,7 +187,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &[],
         legend: None,
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayMultiPaxos,
@@ -205,7 +205,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         branches: &[any("promise"), any("majority"), any("heartbeat-reject"), any("redirect")],
         settings: &["lease"],
         legend: Some("game.legend.ties"),
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayMajorityVote,
@@ -216,7 +216,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         branches: &[any("respond"), any("request-cast"), any("receive-cast")],
         settings: &[],
         legend: None,
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayZab,
@@ -234,7 +234,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["diff_limit"],
         legend: None,
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayPrimaryBackup,
@@ -261,7 +261,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["acks", "reads", "fencing", "lease"],
         legend: Some("game.legend.epochs"),
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayAbd,
@@ -281,7 +281,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         branches: &[any("respond"), on("Update", "replace")],
         settings: &[],
         legend: Some("game.legend.unoptimised"),
-        names_types: true,
+        calls_messages_by_type: true,
     },
     Game {
         topic: Topic::PlayQuorumStore,
@@ -299,7 +299,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["versions"],
         legend: Some("game.legend.tombstone"),
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayKafka,
@@ -327,7 +327,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["acks", "min_insync_replicas"],
         legend: None,
-        names_types: true,
+        calls_messages_by_type: true,
     },
     Game {
         topic: Topic::PlayTwoPhaseCommit,
@@ -364,7 +364,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &["presume", "cooperative"],
         legend: None,
-        names_types: false,
+        calls_messages_by_type: false,
     },
     Game {
         topic: Topic::PlayPaxosCommit,
@@ -393,7 +393,7 @@ pub(in crate::exercise) const GAMES: &[Game] = &[
         ],
         settings: &[],
         legend: Some("game.legend.ballots"),
-        names_types: true,
+        calls_messages_by_type: true,
     },
 ];
 

@@ -29,14 +29,16 @@ pub struct Mistake {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Harm {
-    /// The run from the mistake to the violation, if one was found. Without the mistake, it violates nothing.
+    /// The run from the mistake to the violation, if the search has found one. The same run without the mistake
+    /// violates no property.
     pub clip: Option<Clip>,
-    /// Says what is violated and when, or how many continuations violate nothing.
+    /// A sentence that says which property is violated, and when. If the search has found no violation, the sentence
+    /// says how many continuations were tried.
     pub summary: Text,
 }
 
 /// A run in which the node has made the mistake.
-struct Mistaken {
+struct RunWithMistake {
     /// The run up to and including the wrong step.
     past: Run,
     /// The game's whole run, with the wrong step in place of the right one.
@@ -62,7 +64,7 @@ impl Mistake {
     /// If the protocol is not loaded.
     pub fn harm(&self) -> Result<Harm, SessionError> {
         let (opened, _) = self.step.open()?;
-        let Mistaken { past, whole, start } = self.execute_in(&opened);
+        let RunWithMistake { past, whole, start } = self.execute_in(&opened);
         let end = (past.until + HORIZON).min(TIME_MAX);
         let continuations = Continuations::of(&past);
         // The game's own run counts as the first try.
@@ -70,7 +72,8 @@ impl Mistake {
         let mut steps = 0;
         let mut harmful_run = violating_prefix(&whole);
         while harmful_run.is_none() && tries < TRIES_MAX && steps < STEPS_MAX {
-            let (world, run) = continuations.execute(tries, end, &is_violated);
+            let seed = tries;
+            let (world, run) = continuations.execute(seed, end, &is_violated);
             if is_violated(&world) {
                 harmful_run = violating_prefix(&run);
             }
@@ -94,12 +97,14 @@ impl Mistake {
     }
 
     /// Executes the step at a run's cursor with the rule disabled, and enables the rule again.
-    fn execute_in(&self, run: &LiveRun) -> Mistaken {
+    fn execute_in(&self, run: &LiveRun) -> RunWithMistake {
         let timeline = run.timeline();
         let mut world = timeline.world().clone();
         let mut edits: Vec<_> = timeline.edits().map(|(_, moment, edit)| (moment, edit.clone())).collect();
-        // An edit is a scripted action. Set aside those that come after the cursor.
-        let later_edits = edits.split_off(world.edits() as usize);
+        // An edit is a scripted action. Set aside the edits that come after the cursor.
+        let applied_edit_count = world.edits() as usize;
+        let later_edits = edits.split_off(applied_edit_count);
+        // Advance the clock to the time of the step.
         world.idle_until(timeline.record(world.steps()).map_or(world.time(), |record| record.time));
         // Disabling the rule takes a step of its own, after which the wrong step begins.
         let start = End { time: world.time(), steps: StepId(world.steps().0 + 1) };
@@ -116,7 +121,7 @@ impl Mistake {
         let mut whole = past.clone();
         whole.edits.extend(later_edits);
         whole.until = timeline.tip().time().max(past.until);
-        Mistaken { past, whole, start }
+        RunWithMistake { past, whole, start }
     }
 }
 
@@ -127,12 +132,12 @@ fn is_violated(world: &AnyWorld) -> bool {
 /// Returns `run` up to its first violation, provided that the same run without the mistake violates nothing.
 fn violating_prefix(run: &Run) -> Option<Run> {
     let (world, executed) = run.execute(is_violated);
-    let is_cause = || {
-        let mut correct = executed.clone();
-        correct.edits.retain(|(_, edit)| !matches!(edit, Edit::Rule(..)));
-        correct.until = (correct.until + HORIZON).min(TIME_MAX);
-        let (correct_world, _) = correct.execute(is_violated);
+    let is_mistake_to_blame = || {
+        let mut without_mistake = executed.clone();
+        without_mistake.edits.retain(|(_, edit)| !matches!(edit, Edit::Rule(..)));
+        without_mistake.until = (without_mistake.until + HORIZON).min(TIME_MAX);
+        let (correct_world, _) = without_mistake.execute(is_violated);
         !is_violated(&correct_world)
     };
-    (is_violated(&world) && is_cause()).then_some(executed)
+    (is_violated(&world) && is_mistake_to_blame()).then_some(executed)
 }

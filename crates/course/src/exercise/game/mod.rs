@@ -27,25 +27,26 @@ use decision::Decision;
 use pseudocode::Pseudocode;
 use std::rc::Rc;
 
-/// The fewest decisions that make a game.
+/// The minimum number of decisions in a game.
 const DECISIONS_MIN: usize = 5;
-/// The most decisions of a game.
+/// The maximum number of decisions in a game.
 pub(super) const DECISIONS_MAX: usize = 10;
 /// A run is extended with random requests and faults in rounds of this length.
 const ROUND: Time = 3_000 * MS;
-/// The most rounds by which a run is extended.
+/// The maximum number of rounds by which a run is extended.
 const ROUNDS_MAX: u32 = 6;
 /// No further round is added once a run has this many steps.
 const STEPS_WANTED: StepId = StepId(400);
-/// To vary which node is played, the nodes are divided into this many groups by their index modulo this number. A
-/// generated game prefers the nodes of one random group.
+/// A generated game prefers the nodes of one random group, so that the played node varies. A node's group is
+/// `index % NODE_GROUPS`.
 const NODE_GROUPS: usize = 3;
-/// After this many runs without a game for a node of the preferred group, any node is accepted.
+/// The number of runs in which only the nodes of the preferred group are tried. Later runs accept any node.
 const PREFERRED_TRIES: u32 = 12;
 /// The number of continuations that are tried when the user supplies the run and chooses the node.
 const OWN_RUN_TRIES: u32 = 40;
 
-/// Generates a game from one of the protocol's scenarios, a random continuation of it, and a node.
+/// Generates a game. It picks one of the protocol's scenarios, extends the scenario with random requests and faults,
+/// and picks a node that makes enough decisions in that run.
 pub(super) fn generate(game: &'static Game, random: &mut Rng) -> Option<Exercise> {
     let pseudocode = Pseudocode::of(game.topic)?;
     // Without a preference, the node with the most decisions would nearly always be played.
@@ -62,16 +63,16 @@ pub(super) fn generate(game: &'static Game, random: &mut Rng) -> Option<Exercise
         nodes.retain(|node| tries > PREFERRED_TRIES || node.index() % NODE_GROUPS == preferred_group);
         let (node, decisions) = nodes.into_iter().find_map(|node| {
             let decisions = decision::find(game, &pseudocode, &run.setup, &timeline, node);
-            let has_mistake = decisions.iter().any(Decision::has_mistake);
-            (decisions.len() >= DECISIONS_MIN && has_mistake).then_some((node, decisions))
+            let has_mutant_options = decisions.iter().any(Decision::has_mutant_options);
+            (decisions.len() >= DECISIONS_MIN && has_mutant_options).then_some((node, decisions))
         })?;
         Some(exercise(game, &run, &timeline, node, &decisions, random))
     })
 }
 
 impl Exercise {
-    /// Returns the game of one node in a given run. If the node makes too few decisions there, random requests and
-    /// faults continue the run. Rules that the run disables are enabled.
+    /// Returns the game of one node in a given run. If the node makes too few decisions there, the run is extended with
+    /// random requests and faults. The game uses the correct protocol, even if `run` disables some rules.
     ///
     /// # Errors
     ///
@@ -82,7 +83,8 @@ impl Exercise {
         let pseudocode = Pseudocode::of(game.topic).ok_or_else(too_few)?;
         let original = with_all_rules(run);
         let random = &mut Rng::new(game.id, run.seed());
-        // Each round uses the next seed, so the seeds are spaced to keep the continuations independent.
+        // A continuation uses up to `ROUNDS_MAX` consecutive seeds, one for each round. So the first seeds are
+        // `ROUNDS_MAX` apart, and no two continuations share a seed.
         let continuations = (0..OWN_RUN_TRIES).map(|attempt| continued(&original, attempt * ROUNDS_MAX));
         let first_game = [original.clone()].into_iter().chain(continuations).find_map(|run| {
             let timeline = run.timeline();
@@ -93,8 +95,8 @@ impl Exercise {
     }
 }
 
-/// Returns a copy of `run` with every rule enabled throughout. If `run` is a counterexample with a disabled rule, the
-/// copy reaches the decision that prevents the violation.
+/// Returns a copy of `run` with every rule enabled throughout. Suppose that `run` violates a property because a rule is
+/// disabled. The copy then leads to the same situation, and the learner must apply the rule there.
 fn with_all_rules(run: &LiveRun) -> Run {
     let timeline = run.timeline();
     let performed = timeline.edits().map(|(_, moment, edit)| (moment, edit));
@@ -103,6 +105,7 @@ fn with_all_rules(run: &LiveRun) -> Run {
     let edits: Vec<_> = without_rule_switches.map(|(moment, edit)| (moment, edit.clone())).collect();
     let last_edit = edits.last().map_or(0, |(moment, _)| moment.time);
     let mut setup = run.setup().clone();
+    // `mutants` is a bit mask of the disabled rules.
     setup.mutants = 0;
     let whole = Run { setup, edits, until: timeline.tip().time().max(last_edit) };
     let (_, bounded) = whole.execute(|world| world.steps() >= decision::STEPS_MAX);

@@ -27,8 +27,9 @@ pub(super) struct Outcome {
 /// One message, with all its receivers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Sent {
-    /// The name of its type, if that is shown in place of the label.
+    /// The name of the message's type. It is set only if the game calls messages by their types.
     kind: Option<String>,
+    /// The short text that the page shows on the message.
     label: Text,
     fields: Vec<Field>,
     receivers: Vec<ProcessId>,
@@ -91,7 +92,8 @@ impl Step<'_> {
         Some(Input { clause: text!(key, message = described.name(), from = flight.from), contents })
     }
 
-    /// Executes the step in a copy of the world, after an edit. Returns `None` if another event then comes first.
+    /// Applies `edit`, if any, to a copy of the world, and then executes the step in that copy. Returns `None` if the
+    /// copy executes a different event instead.
     pub(super) fn execute(&self, edit: Option<Edit>) -> Option<Executed> {
         let mut world = self.world.clone();
         if let Some(edit) = edit {
@@ -115,38 +117,41 @@ impl Step<'_> {
             let is_same_message = |other: &&mut Sent| {
                 other.kind == message.kind && other.label == message.label && other.fields == message.fields
             };
-            match sent.iter_mut().find(is_same_message) {
-                Some(same) if same.receivers.contains(&flight.to) => {}
-                Some(same) => same.receivers.push(flight.to),
-                None => sent.push(message),
+            let Some(same_message) = sent.iter_mut().find(is_same_message) else {
+                sent.push(message);
+                continue;
+            };
+            if !same_message.receivers.contains(&flight.to) {
+                same_message.receivers.push(flight.to);
             }
         }
-        let earlier = self.state_in(&self.world);
-        let before = earlier.entries();
-        let state = self.state_in(world);
-        let after = state.entries();
+        let old_state = self.state_in(&self.world);
+        let old_log = old_state.entries();
+        let new_state = self.state_in(world);
+        let new_log = new_state.entries();
         // Only the end of a long log is visible. Entries that have merely moved out of view do not count as removed.
-        let first = after.first().map_or(0, |entry| entry.index);
-        let removed = before.iter().filter(|entry| entry.index >= first && !after.contains(entry)).cloned().collect();
-        let added = after.iter().filter(|entry| !before.contains(entry)).cloned().collect();
+        let first_visible = new_log.first().map_or(0, |entry| entry.index);
+        let removed =
+            old_log.iter().filter(|entry| entry.index >= first_visible && !new_log.contains(entry)).cloned().collect();
+        let added = new_log.iter().filter(|entry| !old_log.contains(entry)).cloned().collect();
         let has_forced_write = world.counters().forced_writes > self.world.counters().forced_writes;
-        Outcome { sent, state: state.facts(), removed, added, has_forced_write }
+        Outcome { sent, state: new_state.facts(), removed, added, has_forced_write }
     }
 
     fn describe(&self, flight: &Flight) -> Sent {
         // The label must not reveal the state of other nodes.
         let own_world = self.world.with_only_node(self.record.actor, self.initial);
         let label = message_label(self.timeline, &own_world, flight);
-        let is_named_by_type = self.game.names_types && flight.body.message().is_some();
+        let is_named_by_type = self.game.calls_messages_by_type && flight.body.message().is_some();
         let kind = if is_named_by_type { self.timeline.spec.body_name(&flight.body) } else { None };
         Sent { kind, label, fields: message_fields(self.timeline.spec, flight), receivers: vec![flight.to] }
     }
 }
 
-/// The most added log entries that an option lists. If there are more, the option gives only their number.
+/// An option lists up to this many added log entries. If there are more, the option gives only their number.
 const ENTRIES_LISTED_MAX: usize = 2;
 
-/// What the options of a question mention besides their messages.
+/// The effects that the options of a question mention. The messages that a step sends are always mentioned too.
 #[derive(Default)]
 struct Mentioned<'a> {
     /// The names of fields of the node's state.
@@ -155,37 +160,43 @@ struct Mentioned<'a> {
     has_writes: bool,
 }
 
-/// Returns an option's label for each of several outcomes, given the fields of the state `before` them. A label always
-/// names the messages sent. State fields, the log and disk writes are added only until all labels differ. Returns
-/// `None` if they never do.
+/// Returns a label for each outcome. `before` has the fields of the node's state before the step.
+///
+/// A label always names the messages that are sent. It mentions state fields, the log and disk writes only as far as is
+/// needed to tell the outcomes apart. Returns `None` if two outcomes cannot be told apart.
 pub(super) fn labels(before: &[Field], outcomes: &[&Outcome]) -> Option<Labels> {
-    // Whether the outcomes are not all the same by some criterion.
-    let varies =
-        |is_same: &dyn Fn(&Outcome, &Outcome) -> bool| outcomes.windows(2).any(|pair| !is_same(pair[0], pair[1]));
-    let mut differing = differing_fields(before, outcomes).into_iter();
-    let logs_vary = varies(&|one, other| one.added == other.added && one.removed == other.removed);
-    let mut mentioned = Mentioned { has_log: logs_vary, ..Mentioned::default() };
-    // The first field of the state is the node's role.
-    let roles_vary = || varies(&|one, other| one.state.first() == other.state.first());
-    // If the logs differ, they are usually enough to tell the outcomes apart. A differing role is mentioned anyway.
-    if !logs_vary || roles_vary() {
-        mentioned.fields.extend(differing.next());
+    let mut unmentioned_fields = differing_fields(before, outcomes).into_iter();
+    let logs_differ = differ_in(outcomes, |outcome| (&outcome.added, &outcome.removed));
+    // The first field of the state is the node's role, such as leader or follower.
+    let roles_differ = || differ_in(outcomes, |outcome| outcome.state.first());
+    let writes_differ = differ_in(outcomes, |outcome| outcome.has_forced_write);
+    // Start with one difference: the log if it differs, and otherwise the first state field that differs. A differing
+    // role is important, so it is mentioned even in addition to the log.
+    let mut mentioned = Mentioned { has_log: logs_differ, ..Mentioned::default() };
+    if !logs_differ || roles_differ() {
+        mentioned.fields.extend(unmentioned_fields.next());
     }
-    let writes_vary = varies(&|one, other| one.has_forced_write == other.has_forced_write);
+    // Mention more and more effects, until no two labels are the same.
     loop {
         let clauses: Vec<Vec<Text>> =
             outcomes.iter().map(|outcome| outcome.clauses(before, outcomes, &mentioned)).collect();
-        let are_distinct = (0..clauses.len()).all(|index| !clauses[..index].contains(&clauses[index]));
-        if are_distinct {
+        let repeats_earlier_label = |index: usize| clauses[..index].contains(&clauses[index]);
+        if !(0..clauses.len()).any(repeats_earlier_label) {
             return Some(Labels::of(&clauses));
         }
-        if writes_vary && !mentioned.has_writes {
+        if writes_differ && !mentioned.has_writes {
+            // The log is mentioned along with the disk write, to show which entries the step writes.
             mentioned.has_writes = true;
             mentioned.has_log = true;
         } else {
-            mentioned.fields.push(differing.next()?);
+            mentioned.fields.push(unmentioned_fields.next()?);
         }
     }
+}
+
+/// Returns whether some of the outcomes differ in an `aspect`.
+fn differ_in<'a, T: PartialEq>(outcomes: &[&'a Outcome], aspect: impl Fn(&'a Outcome) -> T) -> bool {
+    outcomes.windows(2).any(|pair| aspect(pair[0]) != aspect(pair[1]))
 }
 
 /// Returns the names of the state fields that an outcome changes and that differ between outcomes, in the order
@@ -262,17 +273,18 @@ impl Outcome {
 }
 
 impl Sent {
-    /// Returns the message's name, followed by those of its fields that differ from its counterparts: the messages of
-    /// the same name that the other outcomes send to the same receiver.
+    /// Returns the message's name, followed by the fields that distinguish it from its counterparts. A counterpart is a
+    /// message that another outcome sends with the same name and to the same receiver.
     fn text(&self, outcomes: &[&Outcome]) -> Text {
         let has_same_name = |other: &Self| match self.kind {
             Some(_) => other.kind == self.kind,
             None => other.kind.is_none() && other.label == self.label,
         };
         let is_counterpart = |other: &&Self| has_same_name(other) && other.receivers.first() == self.receivers.first();
-        let others: Vec<&Self> =
+        let counterparts: Vec<&Self> =
             outcomes.iter().filter_map(|outcome| outcome.sent.iter().find(is_counterpart)).collect();
-        let differing = self.fields.iter().filter(|field| others.iter().any(|other| !other.fields.contains(field)));
+        let differing =
+            self.fields.iter().filter(|field| counterparts.iter().any(|other| !other.fields.contains(field)));
         match listed(field_texts(differing)) {
             Some(fields) => text!("game.detailed", subject = self.name(), details = fields),
             None => self.name(),

@@ -1,4 +1,4 @@
-//! Quotes a protocol's pseudocode in both languages, with the values of one step.
+//! Quotes a protocol's pseudocode in English and Chinese, with the values of one step.
 //!
 //! Lines are given by their indices. An `executions` slice says for each line how the step executed it, if at all. A
 //! marker is the name by which the protocol's `trace!` calls refer to a line. A mutant disables one rule of the
@@ -13,7 +13,7 @@ use consistory_protocol_api::Names;
 use consistory_scene::Text;
 use consistory_session::scenario::CustomText;
 
-/// The most lines of a branch that an option quotes.
+/// An option quotes at most this many lines of a branch.
 const BODY_LINES_MAX: usize = 2;
 
 /// The listing in each language. Both have the same lines and markers.
@@ -35,7 +35,7 @@ pub(super) struct Branching {
 /// What the branches of an `if` do. The conditions are left out, because the question tests whether the learner knows
 /// them.
 pub(super) struct Actions {
-    /// The different actions, in the order of the pseudocode.
+    /// The actions of the branches, without duplicates, in the order of the pseudocode.
     pub(super) all: Vec<Text>,
     /// The index of the action that the step performs, if any.
     pub(super) taken: Option<usize>,
@@ -65,7 +65,7 @@ impl Pseudocode {
             .map(|(number, _)| number)
     }
 
-    /// Returns the marker of the branch that a line opens.
+    /// Returns the marker of the first line in a branch's body. `line` is the branch's `if`, `else if` or `else`.
     pub(super) fn branch_marker(&self, line: usize) -> &'static str {
         self.english.lines()[line + 1].marker
     }
@@ -85,7 +85,8 @@ impl Pseudocode {
         }
     }
 
-    /// Returns the branching that has a condition at this line, if the step has evaluated it exactly once.
+    /// Returns the branching to which the condition at `line` belongs. Returns `None` unless the step has evaluated the
+    /// branching's `if` exactly once.
     pub(super) fn branching_at(
         &self,
         line: usize,
@@ -98,7 +99,7 @@ impl Pseudocode {
             return None;
         }
         let listing = self.english.lines();
-        // A branch was taken if the first line of its body, which always has its own trace marker, was executed.
+        // A branch was taken if the first line of its body was executed. That line always has a marker of its own.
         let taken = lines.iter().position(|line| executions[line + 1].is_some());
         // The conditions after the taken branch were not evaluated.
         let evaluated = match taken {
@@ -149,7 +150,8 @@ impl Pseudocode {
         (!all.is_empty()).then_some(Actions { all, taken, is_optional })
     }
 
-    /// Quotes the statements with which a branch starts, unless it starts with a further block.
+    /// Quotes the first statements of the branch that `line` opens. Returns `None` if the branch starts with a nested
+    /// block, such as another `if`.
     fn action(&self, line: usize) -> Option<Text> {
         let lines = self.english.lines();
         let is_body_statement =

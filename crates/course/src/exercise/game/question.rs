@@ -12,11 +12,12 @@ use consistory_kernel::StepId;
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
-/// Returns a part for each decision of a node in a scenario.
+/// Returns a part for each of the `decisions`. `script` is the scenario of the run in which they are made.
 pub(super) fn parts(game: &Game, script: &Rc<str>, decisions: &[Decision], random: &mut Rng) -> Vec<Part> {
-    // With `StepId::NONE` as the limit on steps, this is the point after all events at time 0, when the nodes boot.
+    // The nodes boot at time 0. `StepId::NONE` means that the number of steps is unlimited, so this point comes after
+    // every event at time 0.
     let after_boots = End { time: 0, steps: StepId::NONE };
-    // The run is first shown from where all nodes have booted, unless the first decision is already due at time 0.
+    // The first clip normally skips the boots. If the first decision is at time 0, the clip starts at that decision.
     let mut start = match decisions.first() {
         Some(first) if first.before.time == 0 => first.before,
         _ => after_boots,
@@ -29,7 +30,7 @@ pub(super) fn parts(game: &Game, script: &Rc<str>, decisions: &[Decision], rando
     parts
 }
 
-/// Returns the part of a decision. Its run is shown from `start` on.
+/// Returns the part that asks about one decision. The clip that leads up to the decision begins at `start`.
 fn part(game: &Game, script: &Rc<str>, start: End, decision: &Decision, random: &mut Rng) -> Part {
     let solution = Clip::between(script.clone(), decision.before, decision.after);
     let mut notes: Vec<Text> = decision.input.contents.iter().cloned().collect();
@@ -49,7 +50,7 @@ fn part(game: &Game, script: &Rc<str>, start: End, decision: &Decision, random: 
             if let Some(shared) = &labels.shared {
                 notes.push(text!("game.shared", actions = shared));
             }
-            // The right answer is explained by the rule that the first wrong one breaks.
+            // The right answer gets the same explanation as the first wrong answer, which states the rule to follow.
             let explanation = paragraph(wrong.iter().take(1).map(reason));
             // The first label is that of the real step, and the others are those of the wrong alternatives.
             let right = correct_choice(labels.own[0].clone(), explanation.clone());

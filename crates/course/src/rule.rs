@@ -22,7 +22,7 @@ impl Rule {
         Self::ALL.iter().copied().find(|rule| rule.id().eq_ignore_ascii_case(id))
     }
 
-    /// Returns the id in an assignment's address, such as `no-hints`.
+    /// Returns the rule's id, such as `no-hints`. An assignment's address lists its rules by their ids.
     pub(crate) fn id(self) -> &'static str {
         match self {
             Self::FirstAnswers => "first-answers",
@@ -31,7 +31,7 @@ impl Rule {
         }
     }
 
-    /// Returns the translation key of its name.
+    /// Returns the translation key of the rule's name.
     pub fn title(self) -> &'static str {
         match self {
             Self::FirstAnswers => "course.rule.first-answers",
@@ -40,7 +40,7 @@ impl Rule {
         }
     }
 
-    /// Returns the translation key of its explanation.
+    /// Returns the translation key of the rule's explanation.
     pub fn summary(self) -> &'static str {
         match self {
             Self::FirstAnswers => "course.rule.first-answers.says",

@@ -46,12 +46,13 @@ enum Phase {
 /// What the host stores for the exercise.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct State {
-    /// The page's key. If an author embeds another page in the exercise, the key shows that this state is obsolete.
+    /// Identifies the page that stored this state. The textbook's author may later embed a different page, which must
+    /// then ignore the state.
     page: String,
-    /// The best score. It is part of the state because a host does not return the score, and a retake clears the
-    /// answers that earned it.
+    /// The best score. The host does not return the score, and a retake clears the answers that earned the score. So
+    /// the score must be stored here.
     best: Fraction,
-    /// The [state](host_state) of the page.
+    /// The learner's answers, encoded by [`host_state`].
     answers: String,
 }
 
@@ -88,7 +89,8 @@ impl Exchange {
         }
         self.best = self.best.or_better(state.best);
         let answers = state.answers.clone();
-        // If this visit has already sent a report, the host now has that report's state instead.
+        // If this visit has already sent a report, that report has overwritten `state` on the host. `self.stored` is
+        // then up to date.
         self.stored.get_or_insert(state);
         Some(answers)
     }
@@ -107,8 +109,9 @@ impl Exchange {
             return None;
         }
         let state = State { page: self.page.key(), best: self.best, answers: self.unsent.take()? };
-        // Even if the host has returned no state, it may have one: Runestone gives the same response when its server
-        // fails. Only real work is worth the risk of overwriting that state.
+        // A response without a state does not prove that nothing is stored: Runestone also responds without a state
+        // when its server fails. A report could then overwrite earlier work, so the page reports only if the learner
+        // has done new work.
         let is_due = match &self.stored {
             Some(stored) => *stored != state,
             None => state.has_work(),

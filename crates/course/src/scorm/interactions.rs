@@ -1,8 +1,10 @@
 //! The result of each question, for SCORM 1.2's `cmi.interactions`.
 //!
-//! Moodle's report has columns for each index of that list, so a question must have the same index for every learner
-//! and in every visit. A SCORM package cannot read the list back to find that index. It therefore contains a fixed list
-//! of the ids of all its questions, and uses an id's position in that list.
+//! `cmi.interactions` is a list, and Moodle's report has columns for each index. A question must therefore have the
+//! same index for every learner and in every visit. A SCORM package cannot read `cmi.interactions` to look an index up.
+//! Instead, the package contains a fixed list of question ids, and a question's index is its position in that list.
+//!
+//! An item is a lesson, challenge or quiz in an assignment.
 
 use crate::address::{Address, Origin};
 use crate::document::Document;
@@ -18,15 +20,14 @@ use consistory_session::words::Language;
 const QUESTIONS_MAX: usize = 500;
 /// The number of questions that are reserved for a document on another site, whose text is unknown and may change.
 const REMOTE_QUESTIONS: usize = 50;
-/// The maximum length of an answer, in UTF-16 code units. SCORM allows 255, and the package's own script
-/// needs one of them.
+/// The maximum length of an answer, in UTF-16 code units. SCORM allows 255, but `launcher.js` may append a space.
 const TEXT_MAX: usize = 254;
 
 /// A learner's first answer to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Interaction {
-    /// The question's id, such as `1_raft-elections_majority`. It begins with the number of its item.
+    /// The question's id, such as `1_raft-elections_majority`. The leading `1` is the number of the item.
     pub id: String,
     /// The text of the answer.
     pub response: String,
@@ -41,9 +42,9 @@ impl Interaction {
     /// assignment, or 0 without an assignment.
     pub fn of_lesson(item: usize, page: &Address, lesson: &Lesson, record: &LessonRecord) -> Vec<Self> {
         let Some(origin) = origin_of(page) else { return Vec::new() };
-        let first = record.first_answers();
-        let answered = |LessonQuestion { id, step, question }: LessonQuestion<'_>| {
-            let chosen = &question.answers[first.answer(lesson, step)?];
+        let first_attempt = record.first_answers();
+        let interaction_if_answered = |LessonQuestion { id, step, question }: LessonQuestion<'_>| {
+            let chosen = &question.answers[first_attempt.answer(lesson, step)?];
             let right = question.answers.iter().find(|answer| answer.is_correct)?;
             Some(Self {
                 id,
@@ -52,7 +53,7 @@ impl Interaction {
                 is_correct: chosen.is_correct,
             })
         };
-        questions(item, origin, lesson).filter_map(answered).collect()
+        questions(item, origin, lesson).filter_map(interaction_if_answered).collect()
     }
 
     /// Returns the interactions for the answered parts of a quiz. `translate` renders a text with the names of a run's
@@ -63,11 +64,11 @@ impl Interaction {
         record: &QuizRecord,
         translate: &dyn Fn(&dyn Session, &Text) -> String,
     ) -> Vec<Self> {
-        let first = record.first_answers();
+        let first_attempt = record.first_answers();
         let mut interactions = Vec::new();
-        for (index, exercise) in exercises.iter().enumerate().take(first.responses.len()) {
+        for (index, exercise) in exercises.iter().enumerate().take(first_attempt.responses.len()) {
             let Ok((run, _)) = exercise.clip.open_at_end() else { continue };
-            let answered = exercise.parts.iter().zip(first.responses(index, exercise));
+            let answered = exercise.parts.iter().zip(first_attempt.responses(index, exercise));
             for (id, (part, response)) in part_ids(item, index, exercise.topic).zip(answered) {
                 let right = part.input.answer();
                 interactions.push(Self {
@@ -95,12 +96,12 @@ pub(super) fn question_ids(page: &Address) -> Vec<String> {
             ids.extend(plan.flat_map(|(index, topic)| part_ids(item, index, topic)));
         }
         let Some(origin) = origin_of(address) else { continue };
-        // A document on another site has no text here.
-        let Some(text) = origin.text(Language::English) else {
+        let Some(unpacked) = origin.text(Language::English) else {
+            // The document is on another site, so its questions are unknown.
             reserved.extend((0..REMOTE_QUESTIONS).map(|index| numbered_id(item, index)));
             continue;
         };
-        if let Ok(text) = text
+        if let Ok(text) = unpacked
             && let Ok(Document::Lesson(lesson)) = Document::parse(&text)
         {
             ids.extend(questions(item, origin, &lesson).map(|question| question.id));
@@ -121,13 +122,15 @@ struct LessonQuestion<'a> {
     question: &'a Question,
 }
 
+/// Iterates over the questions of a lesson, and gives each question its id.
 fn questions<'a>(item: usize, origin: &Origin, lesson: &'a Lesson) -> impl Iterator<Item = LessonQuestion<'a>> {
-    let asked = lesson.steps.iter().enumerate().filter_map(|(index, step)| Some((index, step.question.as_ref()?)));
-    asked.enumerate().map(move |(index, (step, question))| {
+    let steps_with_questions =
+        lesson.steps.iter().enumerate().filter_map(|(index, step)| Some((index, step.question.as_ref()?)));
+    steps_with_questions.enumerate().map(move |(question_index, (step, question))| {
         // Only the built-in lessons have stable ids for their steps.
         let id = match origin {
             Origin::Lesson(entry) => format!("{}_{}_{}", item + 1, entry.id, lesson.steps[step].id),
-            _ => numbered_id(item, index),
+            _ => numbered_id(item, question_index),
         };
         LessonQuestion { id, step, question }
     })

@@ -48,9 +48,9 @@ impl Sequence {
 
     /// Returns the number of rows for which there must be room.
     fn drawn_rows(&self) -> f64 {
-        // A diagram that is cut off has one more row, which says so.
+        // A diagram that is cut off needs an extra row, for the notice that more messages follow.
         let rows = if self.is_cut { self.rows.len() + 1 } else { self.rows.len() };
-        as_length(rows.max(1))
+        as_f64(rows.max(1))
     }
 
     /// Draws the diagram at this width.
@@ -58,7 +58,7 @@ impl Sequence {
         let schematic = Schematic::new(width, self.height());
         let mut painter = Painter { sequence: self, schematic, translate, is_wide: width >= WIDE_WIDTH };
         let row_pitch = (self.height() - HEADING_HEIGHT - LABEL_RISE) / self.drawn_rows();
-        let row_y = |index: usize| HEADING_HEIGHT + row_pitch * as_length(index + 1);
+        let row_y = |index: usize| HEADING_HEIGHT + row_pitch * as_f64(index + 1);
         painter.processes();
         for (index, row) in self.rows.iter().enumerate() {
             let is_new_time = index == 0 || times(&self.rows[index - 1]) != times(row);
@@ -90,10 +90,10 @@ impl Painter<'_> {
     /// Returns the x coordinate of a process's vertical line.
     fn x(&self, id: ProcessId) -> f64 {
         let columns = &self.sequence.columns;
-        let pitch = ((self.schematic.width - self.left()) / as_length(columns.len())).min(COLUMN_PITCH_MAX);
+        let pitch = ((self.schematic.width - self.left()) / as_f64(columns.len())).min(COLUMN_PITCH_MAX);
         let index = columns.iter().position(|(process, _)| *process == id).unwrap_or(0);
-        let middle_index = as_length(columns.len() - 1) / 2.0;
-        self.middle() + pitch * (as_length(index) - middle_index)
+        let middle_index = as_f64(columns.len() - 1) / 2.0;
+        self.middle() + pitch * (as_f64(index) - middle_index)
     }
 
     /// Draws the name and the vertical line of each process.
@@ -112,9 +112,12 @@ impl Painter<'_> {
             Content::Fault { node, label } => {
                 let x = node.map_or(self.middle(), |node| self.x(node));
                 self.label(Point { x, y: y - LABEL_RISE / 2.0 }, label, Style::Solid(Tone::Neutral));
-                let name = node.map(|node| self.sequence.name(node));
-                let words = name.into_iter().chain([(self.translate)(label)]).collect::<Vec<_>>();
-                self.schematic.drawing.description.push(words.join(": "));
+                let fault = (self.translate)(label);
+                let description = match node {
+                    Some(node) => format!("{}: {fault}", self.sequence.name(*node)),
+                    None => fault,
+                };
+                self.schematic.drawing.description.push(description);
             }
             Content::Messages(group) => {
                 let is_late = row.delay().is_some_and(|delay| delay >= self.sequence.late_delay());
@@ -141,7 +144,8 @@ impl Painter<'_> {
         let to = Point { x: self.x(arrow.to), y };
         if arrow.is_lost {
             // The arrow stops short of the receiver, in whichever direction it points.
-            let cross = Point { x: to.x - LOSS_GAP.copysign(to.x - from.x), y };
+            let gap_in_direction = LOSS_GAP.copysign(to.x - from.x);
+            let cross = Point { x: to.x - gap_in_direction, y };
             self.schematic.lost_arrow(from, cross, tone, LINE_WIDTH);
         } else {
             self.schematic.arrow(&[from, to], tone, LINE_WIDTH);
@@ -159,19 +163,19 @@ impl Painter<'_> {
     }
 }
 
-/// Returns the label of a group of messages, which says whether they grant or refuse something. If the group `is_late`,
-/// the label also says when it was sent.
+/// Returns the label of a group of messages. The label shows whether the messages grant or refuse a request. For late
+/// messages, the label also gives the time at which they were sent.
 fn group_label(group: &Group, is_late: bool) -> Text {
     let wrapped = |key, inner| Text::key(key).with("label", nested(inner));
-    let signed = match group.sign {
+    let label = match group.sign {
         Sign::None => group.label.clone(),
         Sign::Plus => wrapped("course.sequence.granted", group.label.clone()),
         Sign::Minus => wrapped("course.sequence.refused", group.label.clone()),
     };
     if is_late {
-        wrapped("course.sequence.late", signed).with("time", nested(milliseconds(group.sent_at)))
+        wrapped("course.sequence.late", label).with("time", nested(milliseconds(group.sent_at)))
     } else {
-        signed
+        label
     }
 }
 
@@ -193,6 +197,6 @@ fn whole_milliseconds(time: Time) -> Arg {
     count(usize::try_from(time / MS).unwrap_or(usize::MAX))
 }
 
-fn as_length(count: usize) -> f64 {
+fn as_f64(count: usize) -> f64 {
     f64::from(u32::try_from(count).unwrap_or(u32::MAX))
 }

@@ -17,8 +17,8 @@ use std::ops::Range;
 const ROWS_MAX: usize = 9;
 /// The most events that are read. Later messages are left out.
 const EVENTS_MAX: usize = 2_000;
-/// The number of most recent rows into which a message can be merged.
-const MERGED_ROWS_MAX: usize = 3;
+/// A message can be merged into an existing row only if the row is among this many latest rows.
+const MERGE_WINDOW: usize = 3;
 /// A message is late if it takes this many times the median delay.
 const LATE_FACTOR: Time = 3;
 
@@ -71,9 +71,13 @@ struct Arrow {
 impl Sequence {
     /// Returns the diagram of a step. This simulates the step.
     ///
-    /// The diagram starts at the beginning of the run if all rows then fit. Otherwise it starts at the beginning of the
-    /// step. If that is still too long, it shows only the step's outcome: the part played after its question is
-    /// answered.
+    /// The diagram has room for only a few rows, so it starts at the first of these points from which all rows fit:
+    ///
+    /// 1. The beginning of the run.
+    /// 2. The beginning of the step.
+    /// 3. The beginning of the step's outcome, which is the part played after the step's question is answered.
+    ///
+    /// If the rows never fit, the diagram starts at the last of these points and is cut off.
     pub fn of(step: &Step) -> Option<Self> {
         let whole = step.whole_clip(None);
         let (mut run, end) = whole.open().ok()?;
@@ -82,10 +86,13 @@ impl Sequence {
         let outcome_start =
             step.outcome().and_then(|outcome| outcome.open().ok()).map(|(outcome_run, _)| outcome_run.step());
         let mut sequence = Self::of_events(&mut run, StepId(0)..end.steps)?;
-        for start in [step_start].into_iter().chain(outcome_start) {
-            if sequence.is_cut {
-                sequence = Self::of_events(&mut run, start..end.steps)?;
-            }
+        if sequence.is_cut {
+            sequence = Self::of_events(&mut run, step_start..end.steps)?;
+        }
+        if sequence.is_cut
+            && let Some(outcome_start) = outcome_start
+        {
+            sequence = Self::of_events(&mut run, outcome_start..end.steps)?;
         }
         Some(sequence)
     }
@@ -107,7 +114,7 @@ impl Sequence {
         }
         let is_cut = rows.len() > ROWS_MAX || (events.start.0..events.end.0).len() > EVENTS_MAX;
         if is_cut {
-            // The last row says that more follows.
+            // Leave one row free for the notice that more messages follow.
             rows.truncate(ROWS_MAX - 1);
         }
         let mut processes: Vec<ProcessId> = rows.iter().flat_map(Row::processes).collect();
@@ -123,18 +130,19 @@ impl Sequence {
     fn late_delay(&self) -> Time {
         let mut delays: Vec<Time> = self.rows.iter().filter_map(Row::delay).collect();
         delays.sort_unstable();
+        // With an even number of delays, this is the lower of the two middle values.
         let median = delays.get(delays.len().saturating_sub(1) / 2);
         median.map_or(Time::MAX, |median| (LATE_FACTOR * median).max(1))
     }
 
-    /// Returns the name of one of its processes.
+    /// Returns the name of a process in the diagram.
     pub fn name(&self, id: ProcessId) -> String {
         self.columns.iter().find(|(process, _)| *process == id).map(|(_, name)| name.clone()).unwrap_or_default()
     }
 }
 
 /// Adds to `rows` the message that the event `record` delivers or loses. The run must stand just before that event.
-/// The message joins a recent row of similar messages if there is one.
+/// If a recent row has similar messages, the message is merged into that row.
 fn add_arrival(rows: &mut Vec<Row>, run: &LiveRun, record: &StepRecord) {
     let with_ended = false;
     let messages = run.messages(with_ended);
@@ -142,21 +150,25 @@ fn add_arrival(rows: &mut Vec<Row>, run: &LiveRun, record: &StepRecord) {
     let is_lost = record.kind == StepKind::Lose || matches!(message.flight.fate, Fate::Doomed { .. });
     let arrow = Arrow { from: message.flight.from, to: message.flight.to, is_lost };
     // Routine messages, such as heartbeats, are left out, unless their delivery made the receiver record a note.
-    let is_routine = message.is_routine && (is_lost || !record.has_notes());
-    if is_routine || arrow.from == arrow.to {
+    let has_effect = !is_lost && record.has_notes();
+    if (message.is_routine && !has_effect) || arrow.from == arrow.to {
         return;
     }
-    for row in rows.iter_mut().rev().take(MERGED_ROWS_MAX) {
-        let delay = || record.time - message.flight.sent_at;
-        let is_late = row.delay().is_some_and(|row_delay| delay() >= LATE_FACTOR * row_delay.max(1));
+    for row in rows.iter_mut().rev().take(MERGE_WINDOW) {
+        let row_delay = row.delay();
         let Content::Messages(group) = &mut row.content else { break };
+        // A message that took much longer than the row's first message is not merged into the row.
+        let is_late = row_delay.is_some_and(|row_delay| {
+            let message_delay = record.time - message.flight.sent_at;
+            message_delay >= LATE_FACTOR * row_delay.max(1)
+        });
         if !is_late && group.can_include(message, arrow) {
             row.last_time = record.time;
             group.arrows.push(arrow);
             return;
         }
-        // If this row reached the message's sender before the message was sent, the row may be its cause. The message
-        // must then stay below the row.
+        // If the sender received a message of this row before sending, that message may have caused the new message. An
+        // effect must be drawn below its cause, so earlier rows are not considered.
         let may_be_cause =
             row.time <= message.flight.sent_at && group.arrows.iter().any(|other| other.to == arrow.from);
         if may_be_cause {
@@ -207,9 +219,9 @@ impl Row {
 }
 
 /// Returns the content of a row for an event that is a crash, restart, pause, resumption, partition or healing.
-fn fault(run: &LiveRun, step: StepId, record: &StepRecord) -> Option<Content> {
+fn fault(run: &LiveRun, event: StepId, record: &StepRecord) -> Option<Content> {
     let actor = Some(record.actor);
-    let (node, key) = run.timeline().journal_of(step).notes_of(step).iter().find_map(|note| match note.key {
+    let (node, key) = run.timeline().journal_of(event).notes_of(event).iter().find_map(|note| match note.key {
         key if notes::is_crash(key) => Some((actor, "course.sequence.crash")),
         notes::RESTARTED => Some((actor, "course.sequence.restart")),
         notes::PAUSED => Some((actor, "course.sequence.pause")),

@@ -42,8 +42,8 @@ fn fields(html: &str) -> Vec<Field> {
         let (code, _) = rest.split_once('}').expect("a closing brace");
         let [weight, kind, options] = code.splitn(3, ':').collect::<Vec<_>>()[..] else { panic!("{code}") };
         let label = |option: &str| {
-            // A `#` starts the feedback, unless it is part of a character reference. NUL stands in for the start of
-            // each reference while the feedback is cut off.
+            // An option is `label#feedback`, but the label may contain `#` in character references such as `&amp;#35;`.
+            // Mask those references with NUL, cut the feedback off, and restore the references.
             let masked = option.replace("&amp;#", "\0");
             let encoded_label = masked.split('#').next().unwrap_or_default().replace('\0', "&amp;#");
             decode_html_entities(&decode_html_entities(&encoded_label)).into_owned()
@@ -94,7 +94,9 @@ fn each_question_has_the_right_answers_of_its_exercise_and_parts_of_equal_weight
         let mut weights = Vec::new();
         for part in expected_fields(exercise) {
             let part_fields: Vec<Field> = actual_fields.by_ref().take(part.len()).collect();
-            assert_eq!(part_fields.iter().map(|field| (&*field.kind, field.right.clone())).collect::<Vec<_>>(), part);
+            let kinds_and_answers: Vec<_> =
+                part_fields.iter().map(|field| (&*field.kind, field.right.clone())).collect();
+            assert_eq!(kinds_and_answers, part);
             weights.push(part_fields.iter().map(|field| field.weight).sum::<usize>());
         }
         assert!(actual_fields.next().is_none() && weights.iter().all(|weight| *weight == weights[0]), "{weights:?}");
@@ -113,6 +115,9 @@ fn the_seed_decides_the_questions() {
 #[test]
 fn unknown_topics_and_too_many_variants_are_refused() {
     let problem = |id: &str, variants| Bank::new(&[id.to_owned()], variants, "").err().map(|problem| problem.text.key);
+    // The topic's correct id is `cuts`.
     assert_eq!(problem("cut", 1), Some("course.problem.topic"));
-    assert_eq!([0, 101].map(|variants| problem("cuts", variants)), [Some("course.bank.variants-range"); 2]);
+    for variants in [0, 101] {
+        assert_eq!(problem("cuts", variants), Some("course.bank.variants-range"));
+    }
 }

@@ -5,8 +5,10 @@ use consistory_course::{Document, Progress};
 use consistory_session::Session;
 
 /// A lesson whose second step has a slider (line 16) for the number of nodes, and a task (line 20). The write in that
-/// step commits only with more than three nodes. The comment `# or nodes=5` and the spelling `07` are meant to
-/// mislead the slider.
+/// step commits only with more than three nodes.
+///
+/// A slider searches the script for one of its values, and varies the last match. The text has two traps. The slider
+/// must ignore the `nodes=5` in the comment, and must treat its value `07` as text that differs from `7`.
 const TEXT: &str = "# Majorities
 ## Election
 ```scenario
@@ -35,7 +37,7 @@ solution slider 5
 ";
 
 #[test]
-fn a_slider_varies_an_earlier_statement_for_its_own_step() {
+fn a_slider_can_vary_a_statement_of_an_earlier_step() {
     let lesson = lesson(TEXT);
     let step = &lesson.steps[1];
     assert_eq!(step.slider.as_ref().unwrap().initial, 0);
@@ -52,7 +54,8 @@ fn a_slider_varies_an_earlier_statement_for_its_own_step() {
 
 #[test]
 fn a_slider_without_a_name_varies_the_last_word_that_equals_one_of_its_values() {
-    // `80ms` occurs earlier than `100ms`, and `0ms` and `00ms` occur only as parts of words.
+    // The script has `run 80ms` and later `run 100ms`, so the slider varies `100ms`. The values `0ms` and `00ms` match
+    // only the end of `100ms`, and a part of a word does not count.
     let lesson = lesson(&TEXT.replace("nodes=[3, 5, 07]", "[0ms 80ms 100ms 00ms 2s]"));
     let slider = lesson.steps[1].slider.as_ref().unwrap();
     assert_eq!(slider.caption(slider.initial), "100 ms");
@@ -61,13 +64,15 @@ fn a_slider_without_a_name_varies_the_last_word_that_equals_one_of_its_values() 
 
 #[test]
 fn the_checker_runs_sliders_and_solutions() {
-    // Each case has a text, its replacement, and the line and key of each resulting problem.
-    let mistakes: [Mistake; 14] = [
+    // Each case replaces a piece of `TEXT`, and lists the line and key of each resulting problem. The first four
+    // replacements are valid.
+    let cases: [Mistake; 14] = [
         ("\n", "\r\n", &[]),
         ("solution slider 5", "", &[]),
         ("slider 5", "setting nodes=5", &[]),
         ("slider 5", "restart n2\nsolution run 200ms", &[]),
         ("slider 5", "slider 3", &[(20, "course.problem.task-unsolved")]),
+        // The slider has the value `07`, but not `7`.
         ("slider 5", "slider 7", &[(20, "course.problem.task-unsolved")]),
         ("slider 5", "setting nodes=9", &[(20, "course.problem.task-unsolved")]),
         ("c1 ok", "c1 pending", &[(20, "course.problem.task-done")]),
@@ -78,7 +83,7 @@ fn the_checker_runs_sliders_and_solutions() {
         ("07]", "07", &[(16, "course.problem.slider")]),
         ("```task", "```slider", &[(20, "course.problem.controls")]),
     ];
-    for (text, replacement, expected) in mistakes {
+    for (text, replacement, expected) in cases {
         assert_eq!(problems(&TEXT.replace(text, replacement)), expected, "{replacement}");
     }
 }

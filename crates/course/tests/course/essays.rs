@@ -10,7 +10,7 @@ use consistory_scene::figure::Figure;
 use consistory_session::words::{Language, sentence_with};
 use consistory_session::{LiveRun, Session};
 
-/// Returns the outcome of a step that asks who wins an election, in the words of `prompt`. The right answer is n1.
+/// Returns the outcome of a step in which n1 wins an election. `prompt` is the text of the step's question.
 fn outcome(prompt: &str) -> Clip {
     let lesson = lesson(&format!(
         "# a\n## b\n```scenario\nprotocol raft\nset nodes=3 clients=0\ntimeout n1\n```\n### {prompt}\n\
@@ -33,7 +33,7 @@ fn an_outcome_ends_with_its_question_and_the_right_answer() {
 }
 
 #[test]
-fn a_formula_or_a_long_question_keeps_the_caption_of_the_diagram() {
+fn a_question_is_not_used_as_a_caption_if_it_is_long_or_has_a_formula() {
     for prompt in ["Who wins term $t$?".to_owned(), format!("Who wins{}?", ", in the end".repeat(12))] {
         let (run, _) = outcome(&prompt).open_at_end().expect("a run");
         assert!(!caption(&run).contains("Who wins"), "{prompt}");
@@ -44,6 +44,7 @@ fn a_formula_or_a_long_question_keeps_the_caption_of_the_diagram() {
 fn the_captions_of_the_outcomes_are_not_truncated() {
     for entry in sampling::of(LESSONS.iter().chain(INCIDENTS)) {
         for language in [Language::English, Language::Chinese] {
+            // Only a step with an outcome has a second figure.
             for step in lesson(entry.text(language)).steps.iter().filter(|step| Part::second_of(step).is_some()) {
                 let (run, _) = Part::Outcome.clip(step).open_at_end().expect("a run");
                 let translate = |text: &_| sentence_with(language, &WORDS, text, &|id| run.names().name(id));

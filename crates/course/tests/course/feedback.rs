@@ -1,7 +1,8 @@
 //! Feedback on failed attempts: its format, its checks, how links carry it, and the feedback of the built-in
 //! challenges.
 //!
-//! A near miss is an example of a failed attempt, which the author writes before the feedback that it should get.
+//! A near miss is an author's example of a failed attempt. In a challenge's text, each `feedback` block is preceded by
+//! the `near-miss` blocks that should trigger it.
 
 use crate::challenges::{CHALLENGE, link};
 use crate::{Mistake, challenge, problems};
@@ -10,8 +11,8 @@ use consistory_grading::Grader;
 use consistory_sampling as sampling;
 use consistory_session::words::Language;
 
-/// Two `feedback` blocks. The first opens in line 28 of [`document`]. The word `secret` marks the comments, which a
-/// link for students must not contain.
+/// Two `feedback` blocks. The first block opens in line 28 of [`document`]. A link for students must not contain
+/// comments, so each comment has the word `secret` for a test to look for.
 const FEEDBACK: &str = "
 ```feedback
 # secret
@@ -65,9 +66,10 @@ fn a_flaw_in_feedback_is_reported_at_its_line() {
         ("at 150ms", "at 9000s", &[(31, "course.problem.feedback-late")]),
         ("*was*", "<img>", &[(33, "course.problem.html")]),
     ];
-    for (right, wrong, expected) in mistakes {
-        assert_eq!(problems(&document().replace(right, wrong)), expected, "{wrong}");
+    for (text, replacement, expected) in mistakes {
+        assert_eq!(problems(&document().replace(text, replacement)), expected, "{replacement}");
     }
+    // There is no node n9. The problem is reported in line 30, which has the condition.
     assert!(matches!(problems(&document().replace("crashed n1", "crashed n9"))[..], [(30, _)]));
     assert_eq!(problems(&(document() + &FEEDBACK.repeat(20))), [(13, "course.problem.too-many-items")]);
 }
@@ -75,11 +77,11 @@ fn a_flaw_in_feedback_is_reported_at_its_line() {
 /// A fenced code block.
 struct Block<'a> {
     content: &'a str,
-    /// The text before the block, back to the start of the previous block with the same label.
+    /// The text between the opening fence of the previous block and the opening fence of this block.
     preceding: &'a str,
 }
 
-/// Returns the code blocks with a label.
+/// Returns the code blocks that have this label, such as `feedback`. Blocks with other labels count as ordinary text.
 fn blocks<'a>(text: &'a str, label: &str) -> Vec<Block<'a>> {
     let parts: Vec<&str> = text.split(&format!("```{label}\n")).collect();
     let block = |[preceding, rest]: &[&'a str; 2]| {
@@ -98,7 +100,7 @@ fn shown_feedback(challenge: &Challenge, grader: &Grader, code: &str) -> Option<
     challenge.design_feedback(grader, &choice, *seed)
 }
 
-/// The document checker already verifies that no feedback is given for a solution.
+/// Solutions must get no feedback. This test leaves them out, because the document checker covers them.
 #[test]
 fn every_built_in_near_miss_gets_the_feedback_that_follows_it() {
     let mut wrong = Vec::new();
@@ -106,8 +108,10 @@ fn every_built_in_near_miss_gets_the_feedback_that_follows_it() {
         let text = entry.text(Language::English);
         let public = challenge(&Document::without_solutions(text));
         let grader = public.grader().unwrap();
-        // The last near miss must be followed by feedback too.
-        assert!(text.rfind("```feedback") > text.rfind("```near-miss"), "{}: a near miss has no feedback", entry.id);
+        // The loop below would overlook a near miss that comes after the last feedback.
+        let last_feedback_at = text.rfind("```feedback");
+        let last_near_miss_at = text.rfind("```near-miss");
+        assert!(last_feedback_at > last_near_miss_at, "{}: a near miss has no feedback", entry.id);
         for block in blocks(text, "feedback") {
             let sentence = block.content.lines().last().unwrap();
             let near_misses = blocks(block.preceding, "near-miss");

@@ -1,4 +1,4 @@
-//! A formula is typeset as it is meant, or the checker reports it.
+//! Tests of TeX formulas in lessons. A formula is either typeset correctly, or reported by the document checker.
 
 use crate::lessons::LESSON;
 use crate::markdown::summary;
@@ -50,8 +50,8 @@ fn text_keeps_its_font() {
     }
 }
 
-/// The formulas below use every class. The test also fails if a new version of the TeX converter writes inline styles
-/// that have no class yet.
+/// The TeX converter writes inline styles, which the course replaces with `tex-` CSS classes. Together, the formulas
+/// below use all these classes. The test also fails if a new version of the converter writes an unknown style.
 #[test]
 fn the_classes_of_formulas_are_those_of_the_style_sheet() {
     let classes = |text: &str| -> BTreeSet<String> {
@@ -83,6 +83,7 @@ fn the_spellings_of_github_give_the_same_formula() {
     for text in ["```math\na\n- b\n\n= c\n```", "```math\n$$a - b = c$$\n```"] {
         assert_eq!(summary(text), summary("$$a - b = c$$"), "{text}");
     }
+    // Removing the solutions must not remove a `math` block.
     let public = Document::without_solutions(&LESSON.replace("A summary.", "```math\nn\n```"));
     assert!(lesson(&public).summary.as_str().contains("$$n"));
 }

@@ -45,7 +45,8 @@ impl Game {
         self.render(Language::English, text)
     }
 
-    /// Prints a part: the node's state, the question, the options with the right one marked, and the explanation.
+    /// Formats a part as a question sheet: the node's state, the question, the options and the explanation.
+    /// The right option is marked with `[x]`.
     fn sheet(&self, language: Language, part: &Part) -> String {
         let setting = part.setting.as_ref().expect("a decision has its own situation");
         let render = |text| self.render(language, text);
@@ -88,6 +89,7 @@ fn check_steps(game: &Game, id: &str) {
         let record = before.timeline().record(before.step()).expect("a further step");
         assert!(record.actor == game.node() && matches!(record.kind, StepKind::Deliver | StepKind::Timer), "{id}");
         assert!(before.step().0 >= previous_end && after.step().0 == before.step().0 + 1, "{id} part {index}");
+        // The solution violates no property, and its run is the same as the game's run.
         assert!(after.findings().is_empty() && after.timeline().tip().digest() == game.run.timeline().tip().digest());
         let history = History::of(&before, game.node()).expect("the node exists");
         let caption = game.english(&history.caption_of_decision(&before)[0]);
@@ -173,12 +175,14 @@ fn a_counterexample_becomes_a_game_in_which_the_wrong_answer_leads_to_its_violat
     assert_eq!(part.mistake_in(&part.input.answer()), None);
 
     let wrong = part.input.choices().iter().position(|choice| !choice.is_correct).expect("a wrong option");
+    // `harm` searches for a continuation of the run in which the mistake causes a violation.
     let harm = part.mistake_in(&Response::Chosen([wrong].into())).expect("a mistake").harm().expect("a search");
     assert!(game.english(&harm.summary).contains("“Election Safety” is violated 10ms after your step"), "{harm:?}");
     let clip = harm.clip.expect("a violation");
     let run = open(&clip);
     assert_eq!(run.findings().len(), 1);
-    // The clip starts at the mistaken step. The rule is disabled just before that step, and enabled just after it.
+    // The clip starts at the step with the mistake. An edit is a step too: the preceding step disables the rule, and
+    // the following step enables the rule again.
     let rule_edits = run.timeline().edits().filter(|(_, _, edit)| matches!(edit, Edit::Rule(..)));
     let (run_at_start, _) = clip.open().expect("a clip that opens");
     let start = run_at_start.step().0;
@@ -204,7 +208,7 @@ fn every_mistake_leads_to_a_violation_or_says_that_none_was_found() {
 }
 
 #[test]
-fn a_run_without_a_game_says_why() {
+fn a_run_that_cannot_become_a_game_gives_a_reason() {
     let error = own_game("protocol paxos\nset nodes=7 placement=apart proposers=2 learners=2\n", "l1")
         .err()
         .expect("too few decisions");

@@ -20,6 +20,10 @@ use consistory_session::{pack_text, unpack_text};
 const WEEK: &str = "#/course/assignment?title=Week+5&item=lesson/raft-elections&item=challenge/elect-n3\
                     &item=quiz%3Ftopics%3Dcuts%26count%3D1";
 
+/// Numbers of mistakes for [`Student::answer_lesson`].
+const NO_MISTAKES: usize = 0;
+const ALL_WRONG: usize = usize::MAX;
+
 /// Whether an attempt is recorded as a solution. The grader does not trust this.
 #[derive(Clone, Copy, PartialEq)]
 enum Claim {
@@ -49,14 +53,13 @@ impl Student {
         lesson(&self.text_of(0))
     }
 
-    /// Answers every question of the lesson. The first `wrong` questions get a wrong answer, and the rest the right
-    /// one.
-    fn answer_lesson_with_mistakes(mut self, wrong: usize) -> Self {
+    /// Answers every question of the lesson. The first `mistakes` answers are wrong, and the rest are right.
+    fn answer_lesson(mut self, mistakes: usize) -> Self {
         let lesson = self.lesson();
         let record = self.progress.lessons.entry(self.assignment.items[0].key()).or_default();
         let questions = lesson.steps.iter().filter_map(|step| Some((&step.id, step.question.as_ref()?)));
         for (number, (id, question)) in questions.enumerate() {
-            let answers_correctly = number >= wrong;
+            let answers_correctly = number >= mistakes;
             let chosen = question.answers.iter().position(|answer| answer.is_correct == answers_correctly);
             record.answers.insert(id.clone(), chosen.expect("both kinds of answer"));
         }
@@ -74,12 +77,14 @@ impl Student {
         self
     }
 
+    /// Records the author's solution to the challenge with this index.
     fn solve(self, index: usize) -> Self {
         let solution = solution(&challenge(&self.text_of(index)));
         self.attempt(index, &solution, Claim::Solved)
     }
 
-    /// Takes the quiz with a seed, and answers its first part wrongly unless it `is_right`.
+    /// Takes the quiz with a seed. The first part gets a wrong answer if `is_right` is false. All other answers are
+    /// right.
     fn take_quiz(mut self, seed: &str, is_right: bool) -> Self {
         let Address::Quiz(quiz) = &self.assignment.items[2] else { panic!("no quiz") };
         let quiz = quiz.with_seed(seed);
@@ -104,11 +109,13 @@ fn solution(challenge: &Challenge) -> String {
 }
 
 fn grade_all(link: &str, submissions: &[Submission]) -> Vec<GradedHandIn> {
-    let grader = HandInGrader::new(&assignment(link), None, Language::English, &|_| None).expect("a valid assignment");
+    let no_downloads = |_: &str| None;
+    let grader =
+        HandInGrader::new(&assignment(link), None, Language::English, &no_downloads).expect("a valid assignment");
     submissions.iter().map(|submission| grader.grade(submission, Vec::new())).collect()
 }
 
-/// Grades a spreadsheet with a row for each cell.
+/// Grades a spreadsheet in which each of the `cells` is the answer of one student.
 fn grade_cells(link: &str, cells: &[String]) -> Vec<GradedHandIn> {
     let rows = cells.iter().enumerate().map(|(index, cell)| format!("s{index}@example.org,\"{cell}\"\r\n"));
     let csv = format!("Email address,Answer\r\n{}", rows.collect::<String>());
@@ -116,7 +123,8 @@ fn grade_cells(link: &str, cells: &[String]) -> Vec<GradedHandIn> {
 }
 
 fn grade(student: &Student) -> Row {
-    grade_cells(&student.assignment.at(None).to_string(), &[student.link()]).remove(0).row
+    let assignment_link = student.assignment.at(None).to_string();
+    grade_cells(&assignment_link, &[student.link()]).remove(0).row
 }
 
 fn results(row: &Row) -> Vec<(usize, Basis)> {
@@ -126,7 +134,7 @@ fn results(row: &Row) -> Vec<(usize, Basis)> {
 #[test]
 fn one_link_gives_one_grade_and_says_which_parts_are_self_reported() {
     let is_quiz_right = true;
-    let student = Student::new(WEEK).answer_lesson_with_mistakes(0).solve(1).take_quiz("s123", is_quiz_right);
+    let student = Student::new(WEEK).answer_lesson(NO_MISTAKES).solve(1).take_quiz("s123", is_quiz_right);
     let row = grade(&student);
     assert_eq!(results(&row), [(100, Basis::Reported), (100, Basis::Replayed), (100, Basis::Reported)]);
     assert!(row.is_met() && (row.reported_credit().expect("a share") - 2.0 / 3.0).abs() < 1e-9);
@@ -157,6 +165,7 @@ fn a_stored_hand_in_of_version_1_keeps_its_grade() {
 #[test]
 fn a_claimed_score_earns_nothing_in_a_challenge() {
     let mut student = Student::new(WEEK).attempt(1, "at 1ms crash n3\n", Claim::Solved);
+    // The student's record also claims full marks: 1 point of 1.
     student.record.improve(1, completed(1, 1));
     assert_eq!(results(&grade(&student))[1], (0, Basis::Replayed));
     let forbidden = grade(&Student::new(WEEK).attempt(1, "at 1ms mutant small-quorum\n", Claim::Solved));
@@ -167,7 +176,7 @@ fn a_claimed_score_earns_nothing_in_a_challenge() {
 fn the_solution_is_handed_in_although_the_student_has_gone_on_trying() {
     let mut student = Student::new(WEEK).solve(1).attempt(1, "", Claim::Unsolved);
     assert_eq!(results(&grade(&student))[1], (100, Basis::Replayed));
-    // Also after the progress has been exported, and imported on a device with another attempt.
+    // The solution also survives when the progress is exported, and imported on a device that has another attempt.
     let exported = Progress::from_json(student.progress.to_json().as_bytes()).expect("valid progress");
     student.progress = Student::new(WEEK).attempt(1, "at 1ms crash n3\n", Claim::Unsolved).progress;
     student.progress.merge(exported);
@@ -186,15 +195,15 @@ fn the_solution_of_every_challenge_earns_its_points() {
 fn the_rules_decide_which_answers_count() {
     // The student answers everything wrongly, and then retakes the lesson without a mistake.
     let retaken = |link: &str| {
-        let mut student = Student::new(link).answer_lesson_with_mistakes(usize::MAX);
+        let mut student = Student::new(link).answer_lesson(ALL_WRONG);
         student.progress.lessons.values_mut().for_each(consistory_course::LessonRecord::clear_answers);
         student.record.improve(0, completed(1, 1));
-        grade(&student.answer_lesson_with_mistakes(0)).items[0].percent
+        grade(&student.answer_lesson(NO_MISTAKES)).items[0].percent
     };
     assert_eq!([retaken(WEEK), retaken(&format!("{WEEK}&rule=first-answers"))], [100, 0]);
 
     // An earlier score of 1 in 2 still counts, although all the current answers are wrong.
-    let mut student = Student::new(WEEK).answer_lesson_with_mistakes(usize::MAX);
+    let mut student = Student::new(WEEK).answer_lesson(ALL_WRONG);
     student.record.improve(0, completed(1, 2));
     assert_eq!(grade(&student).items[0].percent, 50);
 }
@@ -207,9 +216,12 @@ fn a_document_on_another_site_is_graded_if_its_text_is_given() {
     student.record.improve(0, completed(1, 2));
     let student = student.attempt(0, &solution(&challenge(&text)), Claim::Solved);
     assert_eq!(results(&grade(&student)), [(50, Basis::Reported)]);
+    // This grader can download the document, so it replays the attempt.
     let grader =
         HandInGrader::new(&student.assignment, None, Language::English, &|_| Some(text.clone())).expect("valid");
-    let submission = Submission::new(String::new(), &student.link(), Err(consistory_scene::Text::plain("")));
+    // A hand-in is not the link of a single run, so the submission has an error in place of a run.
+    let no_run = Err(consistory_scene::Text::plain(""));
+    let submission = Submission::new(String::new(), &student.link(), no_run);
     assert_eq!(results(&grader.grade(&submission, Vec::new()).row), [(100, Basis::Replayed)]);
 }
 
@@ -217,14 +229,17 @@ fn a_document_on_another_site_is_graded_if_its_text_is_given() {
 fn the_most_common_wrong_answers_come_first() {
     // For each student: the mistakes in the lesson, the quiz's seed, and whether the quiz is right.
     let class = [(1, "a", false), (2, "b", false), (1, "c", true), (0, "d", true)];
-    let links = class.map(|(wrong, seed, is_right)| {
-        Student::new(WEEK).answer_lesson_with_mistakes(wrong).take_quiz(seed, is_right).link()
-    });
+    let links = class
+        .map(|(mistakes, seed, is_right)| Student::new(WEEK).answer_lesson(mistakes).take_quiz(seed, is_right).link());
     let answers = common_wrong_answers(&grade_cells(WEEK, &links));
     let counts: Vec<_> =
         answers.iter().map(|answer| (answer.item, answer.count, answer.asked, answer.is_example)).collect();
-    // Items are numbered from 1 here: the lesson's first question, the quiz, and the lesson's second question.
-    assert_eq!(counts, [(1, 3, 4, false), (3, 2, 4, true), (1, 1, 4, false)]);
+    // `WrongAnswer` numbers the items from 1. The quiz's answer is only an example, since each seed gives a different
+    // exercise.
+    let first_lesson_question = (1, 3, 4, false);
+    let quiz = (3, 2, 4, true);
+    let second_lesson_question = (1, 1, 4, false);
+    assert_eq!(counts, [first_lesson_question, quiz, second_lesson_question]);
     let lesson = Student::new(WEEK).lesson();
     let question = lesson.steps.iter().find_map(|step| step.question.as_ref()).expect("a question");
     let wrong = question.answers.iter().find(|answer| !answer.is_correct).expect("a wrong answer");
@@ -272,7 +287,7 @@ fn an_invalid_hand_in_gets_a_reason_and_no_grade() {
         (Student::new(&format!("{WEEK}&rule=no-hints")).solve(1).link(), "whose items or rules differ"),
         // This removes the first item.
         (edited("[{},", "["), "whose items or rules differ"),
-        (format!("{link} {}", Student::new(WEEK).answer_lesson_with_mistakes(0).link()), "several different hand-ins"),
+        (format!("{link} {}", Student::new(WEEK).answer_lesson(NO_MISTAKES).link()), "several different hand-ins"),
         ("https://example.org/#/p/raft".to_owned(), "no hand-in for the whole assignment"),
         (link[..link.len() - 20].to_owned(), "damaged"),
         (edited("\"items\":", "\"items\":1,\"other\":"), "damaged"),

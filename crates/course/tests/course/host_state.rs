@@ -32,8 +32,8 @@ fn grade(percent: usize, is_complete: bool) -> Grade {
     score.into()
 }
 
-/// Records work on an item. A lesson gets all its steps but the last, a quiz gets responses that compress badly, and a
-/// challenge gets an attempt.
+/// Records a learner's work on an item. In a lesson, the learner does every step except the last. In a quiz, the
+/// learner gives responses that compress badly. In a challenge, the learner makes one attempt.
 fn work_on(progress: &mut Progress, item: &Address) {
     match item {
         Address::Document(Origin::Lesson(entry), _) => {
@@ -49,8 +49,9 @@ fn work_on(progress: &mut Progress, item: &Address) {
             let quiz = quiz.with_seed(quiz.seed.as_deref().unwrap_or("学号 1024"));
             // The factors are arbitrary. They only scatter the numbers.
             let numbers = |part: u64| vec![part * part * 7919 % 61, part * 31 % 17, part % 5];
-            let responses =
-                (0..Quiz::COUNT_MAX as u64).map(|index| (0..8).map(|part| numbers(8 * index + part)).collect());
+            let parts = 8;
+            let exercise_responses = |exercise: u64| (0..parts).map(|part| numbers(parts * exercise + part)).collect();
+            let responses = (0..Quiz::COUNT_MAX as u64).map(exercise_responses);
             progress.quizzes.entry(Address::Quiz(quiz).key()).or_default().responses = responses.collect();
         }
         _ => progress.challenges.entry(item.key()).or_default().attempt.push_str("at 120ms/2 timeout n3\n"),
@@ -70,6 +71,7 @@ fn resume(assigned: &Assignment, state: &str) -> (AssignmentRecord, Progress) {
 fn the_state_of_a_page_is_empty_without_answers_and_has_only_its_own_answers() {
     let items = assignment(LINK).items;
     let mut all = Progress::default();
+    // The learner has seen a step of the lesson and opened the challenge, but has answered nothing.
     all.lessons.entry(items[0].key()).or_default().seen.insert("first".to_owned());
     all.challenges.entry(items[1].key()).or_default();
     assert!(items.iter().all(|item| host_state::of_page(&all, item).is_empty()));
@@ -98,9 +100,10 @@ fn an_assignment_keeps_the_grades_and_answers_of_its_items() {
     let expected = (record.clone(), progress.clone());
     // Work outside the assignment must not enter its state.
     work_on(&mut progress, &Address::parse("#/course/lesson/paxos").unwrap());
-    let state = host_state::of_assignment(&progress, &assigned, &record, 0);
+    let current_item = 0;
+    let state = host_state::of_assignment(&progress, &assigned, &record, current_item);
     assert_eq!(resume(&assigned, &state), expected);
-    // A platform that cuts the state off loses only answers.
+    // The grades come first in the state. If a platform truncates the state, only the answers are lost.
     assert_eq!(resume(&assigned, &state[..100]), (record, Progress::default()));
 }
 
@@ -127,12 +130,12 @@ fn the_largest_assignment_keeps_every_grade_and_the_answers_that_are_needed_most
         };
         assert!(is_kept(&current) && unfinished.iter().all(is_kept), "{current}");
         let kept = (0..Assignment::ITEMS_MAX).filter(is_kept).count();
-        // A good part of the answers fits, but not all.
+        // The state has room for the answers to at least 25 items, but not to all items.
         assert!((25..Assignment::ITEMS_MAX).contains(&kept), "{kept}");
     }
 }
 
-/// Platforms store these literal states for the length of a course.
+/// A platform keeps a state for a whole term, so later versions must still read these states.
 #[test]
 fn stored_states_are_restored_completely() {
     let assigned = assignment(LINK);

@@ -18,6 +18,7 @@ fn a_figure_lasts_for_its_step_and_leaves_the_run_as_it_is() {
     let shown: Vec<_> = steps.iter().map(|step| step.staging.illustration).collect();
     assert_eq!(shown, [Some(Illustration::ThreeGenerals), None, Some(Illustration::ValenceTree), None]);
     let ends: Vec<_> = steps.iter().map(|step| step.clip.open().unwrap()).map(|(_, end)| end.time).collect();
+    // The end times are in microseconds. The third step shows a figure, and ends at the same time as the second step.
     assert_eq!(ends, [20_000, 20_000, 20_000, 25_000]);
     assert_eq!(problems(&illustrated()), []);
 }
@@ -36,8 +37,8 @@ fn a_misused_figure_is_reported_at_its_line() {
         ),
         ("## Generals", "", &[(6, "course.problem.figure-alone")]),
     ];
-    for (right, wrong, expected) in mistakes {
-        assert_eq!(problems(&illustrated().replace(right, wrong)), expected, "{right}: {wrong}");
+    for (text, replacement, expected) in mistakes {
+        assert_eq!(problems(&illustrated().replace(text, replacement)), expected, "{text}: {replacement}");
     }
     assert_eq!(problems("# a\n## b\n```figure\nvalence-tree\n```"), [(2, "course.problem.only-figures")]);
 }

@@ -19,7 +19,8 @@ pub(crate) fn columns(page: &Address) -> Vec<String> {
 
 #[test]
 fn every_question_of_the_course_has_its_own_column() {
-    let assigned = Path::ALL[0].units().next().unwrap().assignment("");
+    let first_unit = Path::ALL[0].units().next().unwrap();
+    let assigned = first_unit.assignment("");
     let ids = columns(&assigned.at(None));
     assert!(ids.concat().bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte)));
     let mut unused: BTreeSet<_> = ids.into_iter().collect();
@@ -41,6 +42,7 @@ fn a_lesson_reports_the_text_of_its_first_answer() {
     let text = LESSON.replace("- [ ] n1", &format!("- [ ] **R** > `<W>` & $a<b$ {}", "𝑥".repeat(200)));
     let lesson = lesson(&text);
     let mut record = LessonRecord::default();
+    // The learner chooses the wrong option 0, retakes the lesson, and chooses the right option 1.
     for answer in [0, 1] {
         record.clear_answers();
         record.answers.insert(lesson.steps[1].id.clone(), answer);
@@ -49,7 +51,7 @@ fn a_lesson_reports_the_text_of_its_first_answer() {
         let page = Address::Document(origin, None);
         let [answer] = &Interaction::of_lesson(0, &page, &lesson, &record)[..] else { panic!("not one answer") };
         assert_eq!(answer.id, columns(&page)[0]);
-        // The text is cut to SCORM's limit, in which each 𝑥 counts as two UTF-16 units.
+        // The text is cut to 254 UTF-16 code units: 16 for the beginning, and two for each 𝑥.
         assert_eq!(answer.response, format!("R > <W> & $a<b$ {}", "𝑥".repeat(119)));
         assert_eq!((answer.expected.as_str(), answer.is_correct), ("n2", false));
     }
@@ -61,7 +63,8 @@ fn a_quiz_has_the_same_columns_for_every_seed() {
         "#/course/assignment?item=open%3Furl%3Dhttps://example.org/a.md&item=quiz%3Ftopics%3Dlookup,cuts%26count%3D2",
     );
     let ids = columns(&assigned.at(None));
-    // An id starts with its item's number. The quiz's columns come before those reserved for the external document.
+    // An id starts with its item's number. The quiz is item 2, but its columns come first: five for the first exercise
+    // and four for the second. The columns reserved for the external document follow.
     assert_eq!([&ids[0], &ids[5], &ids[9]], ["2_exercise-1_lookup_1", "2_exercise-2_cuts_1", "1_question-1"]);
     let exercises = [Topic::Lookup, Topic::Cuts].map(|topic| topic.generate(3).unwrap());
     let mut record = QuizRecord::default();

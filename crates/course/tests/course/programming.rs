@@ -44,7 +44,7 @@ fn a_link_has_room_for_a_raft_solution_but_not_for_a_much_larger_program() {
 }
 
 #[test]
-fn a_host_keeps_programs_first_and_names_those_without_room() {
+fn programs_have_priority_in_a_state_and_omitted_programs_are_listed() {
     let Some(Address::Assignment(assignment)) = Address::parse(LINK) else { panic!("no assignment") };
     let [echo, raft] = ["echo", "raft"].map(|id| Challenge::find(id).unwrap());
     // The state has room for one text of 400 lines, but not for two, nor for one of 2,000 lines.
@@ -55,7 +55,8 @@ fn a_host_keeps_programs_first_and_names_those_without_room() {
     }
     let mut record = AssignmentRecord::default();
     record.improve(2, Grade::partial(2, 5));
-    let state = host_state::of_assignment(&progress, &assignment, &record, 0);
+    let current_item = 0;
+    let state = host_state::of_assignment(&progress, &assignment, &record, current_item);
     // The state lists the percentages of the three items.
     assert!(state.len() <= host_state::LENGTH_MAX && state.contains("-0-0-40-"));
     assert_eq!(host_state::answers(&state).program(echo), progress.program(echo));
@@ -68,14 +69,15 @@ fn a_host_never_loses_a_program_that_it_has_kept() {
     let [echo, raft] = ["echo", "raft"].map(|id| Challenge::find(id).unwrap());
     let mut progress = Progress::default();
     let mut state = String::new();
-    // Each round edits one program, and lists the programs whose latest version then does not fit. The state has room
-    // for only one program of 400 lines, so it keeps the first version of Raft throughout.
+    let current_item = 1;
+    // Each round has the program to edit, its new lines, and the programs whose latest version is then omitted from the
+    // state. The state has room for only 400 lines, so the state keeps the first version of Raft throughout.
     for (challenge, lines, omitted) in
         [(raft, 0..400, &[][..]), (echo, 400..800, &[echo]), (raft, 0..2_000, &[echo, raft]), (echo, 0..9, &[raft])]
     {
         progress.challenges.entry(program_key(challenge)).or_default().attempt = noise(lines);
         let fitting = host_state::with_fitting_programs(&progress, &assignment, &state);
-        state = host_state::of_assignment(&fitting, &assignment, &AssignmentRecord::default(), 1);
+        state = host_state::of_assignment(&fitting, &assignment, &AssignmentRecord::default(), current_item);
         assert_eq!(host_state::omitted_programs(&progress, &assignment, &state), omitted);
         assert_eq!(host_state::answers(&state).program(raft), Some(noise(0..400).as_str()));
     }

@@ -1,8 +1,9 @@
-//! The states that SCORM platforms and SPLICE textbooks stored for the release of commit a06be81e keep their meaning.
+//! Tests that the course still reads the states that an earlier release (commit a06be81e) stored on SCORM platforms and
+//! in SPLICE textbooks.
 //!
-//! The samples are of one learner, whose lesson, challenge and program are those in `browser-storage-a06be81e.json`.
-//! The learner has then retaken the lesson with other answers, and begun a second take (attempt) of the quiz with the
-//! seed `ann`.
+//! All sample files come from one learner. `browser-storage-a06be81e.json` has the learner's first work on a lesson, a
+//! challenge and a program. The learner then retook the lesson with other answers, and began a second attempt at the
+//! quiz, with the seed `ann`.
 
 use crate::assignments::assignment;
 use crate::interactions::columns;
@@ -38,7 +39,7 @@ fn scorm_progress() -> Progress {
 }
 
 #[track_caller]
-fn assert_has_both_takes_of_the_lesson(progress: &Progress) {
+fn assert_has_both_attempts_at_the_lesson(progress: &Progress) {
     let record = &progress.lessons["unreliable-networks"];
     assert_eq!(record.first_answers().answers, browser_progress().lessons["unreliable-networks"].answers);
     assert_eq!(record.answers, [("late".to_owned(), 0)].into());
@@ -55,15 +56,16 @@ fn a_scorm_state_keeps_its_grades_and_answers() {
     let retakes = 1;
     assert_eq!(record.retakes(quiz_index), retakes);
 
-    assert_has_both_takes_of_the_lesson(&progress);
+    assert_has_both_attempts_at_the_lesson(&progress);
     for key in ["deposit-twice", "code/challenge/broadcast"] {
         assert_eq!(progress.challenges[key], browser_progress().challenges[key], "{key}");
     }
     let Address::Quiz(quiz) = &assigned.items[quiz_index] else { panic!("not a quiz") };
     assert_eq!(host_state::entered_seed(&progress, quiz, retakes).as_deref(), Some("ann"));
-    let take = quiz.with_seed("ann/2");
-    let exercise = take.exercise(0, take.plan().unwrap()[0]).unwrap();
-    let score = progress.quizzes[&Address::Quiz(take).key()].exercise_score(0, &exercise);
+    // The second attempt has new exercises, because `/2` is appended to its seed.
+    let retake = quiz.with_seed("ann/2");
+    let exercise = retake.exercise(0, retake.plan().unwrap()[0]).unwrap();
+    let score = progress.quizzes[&Address::Quiz(retake).key()].exercise_score(0, &exercise);
     assert!(score.max > 0 && score.points == score.max, "the stored responses were right: {score:?}");
 }
 
@@ -86,7 +88,7 @@ fn a_splice_state_keeps_its_best_score_and_answers() {
     let page = Address::parse(LESSON).unwrap();
     let mut exchange = Exchange::new(page.clone());
     let state = exchange.on_response(SPLICE_STATE).expect("it is this page's state");
-    assert_has_both_takes_of_the_lesson(&restored(&page, &state));
+    assert_has_both_attempts_at_the_lesson(&restored(&page, &state));
     // The stored best score, 3 of 7, is reported although the current score is 0.
     exchange.on_score(Score::default(), "");
     assert_eq!(exchange.take_report().map(|report| report.score), Some(3.0 / 7.0));

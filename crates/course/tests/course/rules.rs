@@ -22,6 +22,7 @@ fn next_visit(page: &Address, state: &str) -> Progress {
     let mut progress = Progress::default();
     let url = host_state::address_with(page.clone(), state);
     host_state::restore(&mut progress, Some(page), &host_state::in_address(&url).unwrap());
+    // The browser stores the progress as JSON, so the restored data must survive that too.
     Progress::from_json(progress.to_json().as_bytes()).unwrap()
 }
 
@@ -53,6 +54,8 @@ fn new_exercises_do_not_change_how_lessons_count() {
 fn a_lesson_keeps_its_first_answers_through_retakes_and_visits() {
     let page = &assignment(LINK).items[LESSON_ITEM];
     let mut progress = Progress::default();
+    // Each round answers one step, starts a retake, and returns in a new visit. Each step is answered twice: the first
+    // answers are option 2 in step `a` and option 1 in step `b`.
     for (step, answer) in [("a", 2), ("a", 0), ("b", 1), ("b", 0)] {
         let record = progress.lessons.entry(page.key()).or_default();
         record.answers.insert(step.to_owned(), answer);
@@ -78,14 +81,17 @@ fn a_state_that_arrives_late_fills_in_missing_answers_and_supplies_the_first_ans
         progress.quizzes.entry(quiz.to_owned()).or_default().responses = responses;
         progress
     };
+    // The learner has already answered in this visit when the state of an earlier visit arrives.
     let mut progress = visit([("a", 0), ("c", 3)], quiz_responses(&[&[7, 8]]));
     let earlier = visit([("a", 1), ("b", 2)], quiz_responses(&[&[5], &[6]]));
     let state = host_state::of_assignment(&earlier, &assigned, &AssignmentRecord::default(), 0);
     host_state::restore(&mut progress, None, &state);
     let chosen = |record: &LessonRecord| record.answers.values().copied().collect::<Vec<_>>();
-    // The answers are those to the steps a, b and c. Both visits have answered a.
+    // The lists are the options chosen in the steps `a`, `b` and `c`. Both visits have answered step `a`: this visit's
+    // answer stays current, and the earlier visit's answer becomes the first answer.
     assert_eq!(chosen(&progress.lessons["raft-elections"]), [0, 2, 3]);
     assert_eq!(chosen(&progress.lessons["raft-elections"].first_answers()), [1, 2, 3]);
+    // The same holds for the quiz, where both visits have answered the first part of the first exercise.
     let quiz = progress.quizzes.get_mut(quiz).unwrap();
     assert_eq!(quiz.responses, quiz_responses(&[&[7, 8], &[6]]));
     quiz.clear_answers();
@@ -99,6 +105,7 @@ fn a_completed_item_keeps_its_grade_if_first_answers_count() {
         let mut record = AssignmentRecord::default();
         record.submit(&assigned, LESSON_ITEM, Grade::partial(1, 4));
         record.submit(&assigned, LESSON_ITEM, completed(2, 4));
+        // The host page stores the state while the grade is 2 of 4.
         assigned.state = Some(record.state(&assigned));
         record.submit(&assigned, LESSON_ITEM, completed(4, 4));
         assert_eq!(record.grade(LESSON_ITEM), expected, "{rule}");
@@ -113,7 +120,8 @@ fn a_completed_item_keeps_its_grade_if_first_answers_count() {
 
 #[test]
 fn each_retake_has_new_exercises_and_is_resumed() {
-    // The seed is given to the whole assignment, or within the link of the quiz. `at=3` opens the quiz.
+    // `&seed=ann` gives the seed to the whole assignment. Its percent-encoded form becomes part of the last item, so it
+    // gives the seed to the quiz alone. `at=3` opens the quiz.
     for seed in ["&seed=ann", "%26seed%3Dann"] {
         let assigned = assignment(&format!("{LINK}{seed}&rule=new-exercises&at=3"));
         let Address::Quiz(item) = &assigned.items[QUIZ_ITEM] else { panic!("no quiz") };
@@ -134,6 +142,7 @@ fn each_retake_has_new_exercises_and_is_resumed() {
     }
 }
 
+/// A preview records no answers, so a learner could use it to try questions without consequences.
 #[test]
 fn a_preview_hides_the_items_that_are_graded_by_first_answers() {
     let pages = ["lesson/raft-elections", "quiz?topics=cuts&seed=ann"];

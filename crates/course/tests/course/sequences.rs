@@ -13,7 +13,7 @@ fn drawn(step: &Step, column: Column, language: Language) -> Schematic {
     sequence.draw(column.viewport().width, &|text| sentence_with(language, &WORDS, text, &|id| sequence.name(id)))
 }
 
-/// Returns the text alternative of the diagram of some statements.
+/// Draws the sequence diagram of a scenario, and returns the diagram's description for screen readers.
 fn described(statements: &str) -> Vec<String> {
     let lesson = lesson(&format!("# a\n## b\n```scenario show=messages\n{statements}\n```"));
     drawn(&lesson.steps[0], Column::Wide, Language::English).drawing.description
@@ -48,7 +48,7 @@ fn a_broadcast_shows_its_range_of_arrival_times_and_a_late_message_gets_its_own_
 }
 
 #[test]
-fn earlier_steps_are_included_while_they_fit() {
+fn earlier_steps_are_included_if_all_rows_fit() {
     let step = |amount| format!("## {amount}\n```scenario\nclient c1 via n1 add {amount}\nrun 100ms\n```\n");
     let setup = "# a\n## b\n```scenario\nprotocol crdt-counter\nset nodes=1 clients=1 latency=const:20ms\n```\n";
     let steps: String = (1..=5).map(step).collect();

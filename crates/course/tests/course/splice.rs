@@ -24,8 +24,8 @@ impl Visit {
         Self { exchange: Exchange::new(page.clone()), page, progress: Progress::default() }
     }
 
-    /// Marks two steps as seen, and chooses `option` in each of the `steps`. Each letter of `steps` is the id of one
-    /// step. Returns the report that is then due.
+    /// Chooses `option` in each of the `steps`, and returns the report that is then due. Each letter of `steps` is the
+    /// id of one step. The steps `a` and `b` are always marked as seen.
     fn answer(&mut self, steps: &str, option: usize) -> Option<Report> {
         let record = self.progress.lessons.entry(self.page.key()).or_default();
         record.seen.extend(["a", "b"].map(str::to_owned));
@@ -57,6 +57,7 @@ fn score(report: Option<Report>) -> Option<f64> {
 /// Returns what a host keeps after three right answers.
 fn stored() -> String {
     let mut visit = Visit::new("paxos");
+    // On the first visit, the host responds without a state.
     visit.respond("");
     visit.answer("abc", RIGHT).unwrap().state
 }
@@ -65,10 +66,12 @@ fn stored() -> String {
 fn a_resumed_lesson_reports_only_changes_and_keeps_its_best_score() {
     let mut visit = Visit::new("paxos");
     assert_eq!(visit.respond(&stored()), None);
+    // A second response is ignored.
     assert_eq!(visit.exchange.on_response(&stored()), None);
     let retaken = visit.answer("abc", WRONG).unwrap();
     let mut visit = Visit::new("paxos");
     visit.respond(&retaken.state);
+    // Only one of the current answers is right, but the best score is still 3 of 4.
     assert_eq!(score(visit.answer("a", RIGHT)), Some(0.75));
     assert_eq!(score(visit.answer("bcd", RIGHT)), Some(1.0));
 }
@@ -83,8 +86,8 @@ fn a_silent_host_gets_the_score_after_the_wait() {
 
 #[test]
 fn a_late_response_is_added_to_the_answers_of_this_visit() {
-    // With step `a`, the merged result equals the stored one. It is still reported, since the first report overwrote
-    // it.
+    // The stored state has right answers to the steps `a`, `b` and `c`. Answering `d` adds a point, and answering `a`
+    // adds nothing. The page must report in both cases, because its first report has overwritten the stored state.
     for (step, expected) in [("d", 1.0), ("a", 0.75)] {
         let mut visit = Visit::new("paxos");
         visit.exchange.on_timeout();

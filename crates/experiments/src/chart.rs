@@ -13,8 +13,8 @@ pub(crate) type Series = chart::Series<Pick>;
 /// How far from a mark the pointer may be and still select it, in pixels.
 const REACH: i32 = 24;
 
-/// The colour names that [`Picture::svg`] asks its caller for. Any other colour is drawn in `ink`.
-/// The list has one colour for each series, followed by three for the background, the text and the lines.
+/// The names of a chart's colours: one for each series, then the background (`paper`), the text (`ink`) and the lines.
+/// The caller of [`Picture::svg`] needs to resolve only these names, because `ink` replaces any other colour.
 const COLOURS: [&str; SERIES_MAX + 3] = [
     "tone-epoch-1",
     "tone-epoch-2",
@@ -52,7 +52,9 @@ impl Figure {
     }
 }
 
-/// Rounds a position to whole pixels. Bars that share an edge get the same pixel despite rounding errors.
+/// Rounds a position to whole pixels.
+///
+/// Two adjacent bars may compute their common edge as 10.4999999 and 10.5. A tiny offset makes both values round alike.
 #[expect(clippy::cast_possible_truncation, reason = "a picture has a few thousand pixels")]
 fn pixel(x: f64, y: f64) -> (i32, i32) {
     const ROUNDING_ERROR_MAX: f64 = 1e-6;
@@ -64,7 +66,7 @@ fn pixel(x: f64, y: f64) -> (i32, i32) {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Target {
-    /// Its top left and its bottom right corner, in pixels.
+    /// The mark's top left and bottom right corners, in pixels.
     pub corners: [(i32, i32); 2],
     /// The run.
     pub run: RunId,
@@ -77,12 +79,13 @@ pub struct Target {
 /// A figure drawn at some width.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Picture {
+    /// `None` only in the default picture, which is empty.
     rendering: Option<Rendering>,
     /// The marks that open a run.
     pub targets: Vec<Target>,
 }
 
-// No number in a rendering of a figure is NaN.
+// A rendering contains floats, but never NaN, so `Eq` holds.
 impl Eq for Picture {}
 
 impl Picture {
@@ -107,7 +110,7 @@ impl Picture {
             let y_gap = (y - y.clamp(top, bottom)).abs();
             (target, x_gap, y_gap)
         });
-        let near = gaps.filter(|(_, x_gap, y_gap)| *x_gap.max(y_gap) <= REACH);
+        let near = gaps.filter(|(_, x_gap, y_gap)| *x_gap <= REACH && *y_gap <= REACH);
         near.min_by_key(|(_, x_gap, y_gap)| x_gap.pow(2) + y_gap.pow(2)).map(|(target, ..)| target)
     }
 }

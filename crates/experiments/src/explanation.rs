@@ -1,4 +1,4 @@
-//! Explains a generated run in its own walkthrough.
+//! Writes the walkthrough for a run that an experiment has generated.
 //!
 //! A walkthrough is a list of captions, each for a time in the run. The caption at which the run opens says why the run
 //! was chosen and under which settings it ran. The last caption describes the event that decided the run's result.
@@ -14,7 +14,7 @@ use consistory_session::words::Language;
 use consistory_session::words::args::{list, nested, plain};
 use consistory_session::{Command, LiveRun, ParameterInfo, Session, Violation, WalkthroughLine};
 
-/// The maximum number of captions before the time at which the run opens. Each makes the link longer.
+/// The maximum number of captions before the time at which the run opens. Every caption makes the run's link longer.
 const EARLIER_MAX: usize = 12;
 
 /// Formats a text in a language.
@@ -52,7 +52,7 @@ pub(crate) struct Explanation<'a> {
     pub(crate) title: Text,
     /// Why the run was chosen.
     pub(crate) reason: Text,
-    /// The parameters to name even if they have their defaults.
+    /// The parameters that the experiment varies. The caption lists them even if they have their default values.
     pub(crate) varied: Vec<&'a str>,
     pub(crate) opens_at: Moment,
     pub(crate) ending: Ending,
@@ -71,6 +71,7 @@ impl Explanation<'_> {
         let decided_at = ending.time.max(opens_at.time);
         let steps = steps_until(run, decided_at);
         let mut lines: Vec<_> = steps.iter().filter(|step| step.time < opens_at.time).map(Step::line).collect();
+        // Keep only the latest of these captions.
         lines.drain(..lines.len().saturating_sub(EARLIER_MAX));
         let opening_line = |text| WalkthroughLine { time: opens_at.time, text };
         lines.push(opening_line(reason));
@@ -78,7 +79,7 @@ impl Explanation<'_> {
         if opens_at.time < ending.time {
             lines.push(opening_line(Text::key("lab.why.next")));
         }
-        // After the opening, the only steps mentioned are those in which a disabled rule of the protocol is skipped.
+        // Between the opening and the ending, a step gets a caption only if a node skips a disabled rule in that step.
         let is_later_skipped_rule =
             |step: &&Step| step.time >= opens_at.time && matches!(step.change.kind, ChangeKind::RuleSkipped(_));
         lines.extend(steps.iter().filter(is_later_skipped_rule).map(Step::line));
@@ -88,7 +89,7 @@ impl Explanation<'_> {
         let names = run.names();
         run.narrate(&title, &lines, &|language, text| {
             let translated = translate(language, &with_names(text.clone(), names));
-            // Add a full stop to each caption that lacks one, as some descriptions of events do.
+            // Some descriptions of events have no full stop. Add a full stop to those captions, but not to the title.
             if *text == title || translated.ends_with(['.', '。']) {
                 translated
             } else {
@@ -112,10 +113,10 @@ impl Ending {
         Self { time, sentences: vec![Text::key("lab.why.end").with("time", Arg::Time(time))] }
     }
 
-    /// Describes a violation, with the assumptions that the run has exceeded.
+    /// Describes a violation. If the run breaks assumptions of the protocol, the description names them.
     pub(crate) fn at_violation(run: &mut LiveRun, violation: &Violation) -> Self {
         let mut ending = Self::at_step(run, violation.step);
-        // The diagram's alert is the best description, but it is only about the run's main violation.
+        // The diagram shows a sentence about the run's main violation. Prefer that sentence if it is about `violation`.
         let alert = run.diagram(None).and_then(|diagram| diagram.alert_sentence().cloned());
         match alert {
             Some(alert) if run.main_finding().is_some_and(|main| main.property == violation.property) => {
@@ -168,13 +169,15 @@ fn settings(run: &LiveRun, varied: &[&str]) -> Option<Text> {
     });
     // The varied parameters come first, and the seed comes last.
     parameters.sort_by_key(|parameter| (!varied.contains(&parameter.name), parameter.name == "seed"));
+    // A parameter can change during the run. The caption gives the value with which the run started.
     let at_start = parameters
         .into_iter()
         .map(|parameter| ParameterInfo { value: parameter.at_start.clone(), ..parameter }.setting());
     Some(Text::key("lab.why.settings").with("settings", nested(list(at_start)?)))
 }
 
-/// Replaces processes with their names, which the caller cannot know before the run is open.
+/// Replaces the process ids in a text with the processes' names. A [`TranslateTo`] function cannot do this, because it
+/// is created before the run is opened.
 fn with_names(mut text: Text, names: Names) -> Text {
     for (_, arg) in &mut text.args {
         match arg {

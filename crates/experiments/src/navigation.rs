@@ -1,8 +1,10 @@
 //! Moves among the runs of a chart or a table with the arrow keys.
+//!
+//! A mark is a point or a bar of a chart. A [`Target`] is a mark that opens a run.
 
 use crate::{Picture, Table, Target};
 
-/// When the nearest mark is chosen, a sideways offset counts this many times as much as one in the arrow's direction.
+/// A sideways offset is multiplied by this weight, so that an arrow key prefers marks that lie straight ahead.
 const SIDEWAYS_WEIGHT: i32 = 4;
 
 /// The direction of an arrow key.
@@ -37,7 +39,8 @@ impl Picture {
         let right = i32::from(arrow.right);
         let down = i32::from(arrow.down);
         let distances = self.targets.iter().map(anchor).enumerate().filter_map(|(index, (other_x, other_y))| {
-            // One of `right` and `down` is 0, so these are the offsets along the arrow and across it.
+            // Split the offset into a part in the arrow's direction and a sideways part. For the left arrow, `right` is
+            // -1 and `down` is 0, so `ahead` is `x - other_x`.
             let ahead = (other_x - x) * right + (other_y - y) * down;
             let sideways = (other_x - x) * down + (other_y - y) * right;
             (ahead > 0).then_some((ahead + SIDEWAYS_WEIGHT * sideways.abs(), index))

@@ -6,11 +6,12 @@ use consistory_scene::{Arg, Emphasis, Status, Text};
 use consistory_session::words::args::{list, nested};
 use consistory_session::{LiveRun, Session};
 
-/// Explains a run that ends at a violation, and was found at the given attempt.
+/// Explains a run that ends at a violation. `attempt` is the number of the search attempt that found the run.
 pub(super) fn counterexample(run: &mut LiveRun, attempt: u32) -> Option<Explanation<'static>> {
     seek_last_step(run);
     let violation = run.main_finding()?;
     let name = property_name(run, &violation);
+    // `mutants` is a bit mask with one bit for each disabled rule.
     let disabled_rules = run.setup().mutants.count_ones();
     let key = match disabled_rules {
         0 => "lab.why.counterexample",
@@ -44,6 +45,7 @@ pub(super) fn example(run: &mut LiveRun, goals: &[String], attempt: u32) -> Opti
 fn goal_ending(run: &mut LiveRun, goals: &[String], met: Text) -> Ending {
     let last = seek_last_step(run);
     let violations = run.findings();
+    // A goal can ask for a violation. It then has the form `<property id> violated`.
     let is_violation_a_goal = |id| goals.iter().any(|goal| goal.strip_suffix(" violated") == Some(id));
     if let Some(violation) =
         violations.iter().find(|violation| violation.step == last && is_violation_a_goal(violation.property))
@@ -66,7 +68,8 @@ fn goal_ending(run: &mut LiveRun, goals: &[String], met: Text) -> Ending {
     }
 }
 
-/// Lists the leaders with their terms, as their cards show them. A leader's card has strong emphasis.
+/// Lists the leaders with their terms. Both are read from the nodes' cards in the scene: a leader's card has
+/// `Emphasis::Strong`, and the card's badge shows the term.
 fn leaders(run: &LiveRun) -> Option<Text> {
     let scene = run.scene();
     let leaders = scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status != Status::Crashed);

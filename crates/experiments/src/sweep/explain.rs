@@ -1,6 +1,7 @@
-//! Says why a run of a sweep was chosen, and finds the event that gave it its value.
+//! Explains a run of a sweep: why the run was chosen, and which event determined the measured value.
 //!
-//! An indicator is a metric that is 1 for a run in which a property is violated or reached, and 0 for other runs.
+//! An indicator is a yes-or-no metric with the values 1 and 0. It says whether a run violates a property, or whether a
+//! run reaches a state such as "a leader is elected".
 
 use super::{Point, Sweep, open_unscripted};
 use crate::explanation::{Ending, Explanation, Reason, seek_last_step, seek_step};
@@ -26,6 +27,7 @@ impl Sweep {
         let opens_at = occurrence.as_ref().map_or(Moment::after(0), Ending::just_before);
         let ending = match occurrence {
             Some(ending) => ending,
+            // The indicator's value is 0: the event that it counts never happens in this run.
             None if self.is_indicator() && value.is_some() => Ending::at_end(run).and(Text::key("lab.why.absent")),
             None => measurement(run, &self.metric, pick.position),
         };
@@ -61,7 +63,8 @@ impl Sweep {
     }
 }
 
-/// Describes the step at which a run gets one of its values of a metric. `position` is the index of that value.
+/// Describes the step that determines a value of a metric. A run can have several values, such as one latency for each
+/// request. `position` is the index of the value to describe.
 pub(crate) fn measurement(run: &mut LiveRun, metric: &Choice, position: u32) -> Ending {
     if let Some(halt) = Halt::of(run.timeline()) {
         return Ending::at_step(run, halt.step).and(halt.sentence());
@@ -75,7 +78,8 @@ pub(crate) fn measurement(run: &mut LiveRun, metric: &Choice, position: u32) -> 
     };
     let has_value_after = |step| values_of_metric(measure_after(run.timeline(), step)).contains(&value);
     let step = first_step(run.timeline().tip().steps(), has_value_after);
-    // If the value is there at time 0, or appears after no step because it grows with time, no event has decided it.
+    // In two cases no event determines the value, and the end of the run is described instead. The value may already
+    // hold at time 0. Or the value may keep changing as time passes after the last step, so that `step` is `None`.
     let ending = match step {
         Some(step) if run.timeline().record(step).is_some_and(|record| record.time > 0) => Ending::at_step(run, step),
         Some(_) | None => Ending::at_end(run),
@@ -83,7 +87,7 @@ pub(crate) fn measurement(run: &mut LiveRun, metric: &Choice, position: u32) -> 
     ending.and(text_about_metric("lab.named", metric).with("value", plain(rounded(value))))
 }
 
-/// Describes the step at which a run violates or reaches the property of an indicator, if it does.
+/// Describes the step at which the event that an indicator counts happens. Returns `None` if the event never happens.
 fn occurrence(run: &mut LiveRun, indicator: Indicator<'_>, name: &Text) -> Option<Ending> {
     let Indicator::Reached(id) = indicator else {
         // The other indicators count violations.

@@ -29,9 +29,10 @@ const CASES: [(&str, &str, &str); 7] = [
     (
         "chain-replication",
         "set seed=21\nWORKLOAD\nat 100ms partition {n3} {m n1 n2}\nrun 300ms",
+        // The expected text ends with the first digit of a time.
         "every message arrives in time, but at 1",
     ),
-    // Kademlia's monitor excuses lookups that time out, so a rule must be disabled to violate the property.
+    // In Kademlia, a lookup that times out is no violation. The scenario therefore disables a rule to cause one.
     (
         "kademlia",
         "set nodes=5 clients=3 seed=3 latency=const:10ms refresh=1s bits=2\nmutant one-round\nat 400ms jump n1 +1ms\nat 463.369ms lookups 2\nrun 40ms",
@@ -44,8 +45,10 @@ const CASES: [(&str, &str, &str); 7] = [
     ),
 ];
 
-/// Returns the English sentences about the assumptions that a scenario exceeds. Also checks that exactly the violations
-/// by design have such sentences. A violation is by design if its property has a caveat (`beyond`).
+/// Runs a scenario, and returns the English sentences that say which of the protocol's assumptions the run exceeds.
+///
+/// A property may have a caveat (`beyond`), which says that the property can fail by design. This function also asserts
+/// that a property has sentences if and only if the property is violated and has a caveat.
 fn exceeded(scenario: &str) -> String {
     let mut run = open_run(Source::Text(scenario), &Overrides::default()).expect(scenario).session;
     run.seek(Moment::after(run.timeline().tip().time()));
@@ -73,6 +76,7 @@ fn every_protocol_with_a_caveat_names_what_was_exceeded() {
             .iter()
             .any(|property| property.expectation == Expectation::Always && property.beyond.is_some());
         if has_caveat {
+            // These are the protocol's own scenarios that expect a property to be violated.
             let violating = spec.scenarios.iter().filter(|text| text.contains(" violated"));
             let explained = violating.filter(|text| !exceeded(text).is_empty()).count();
             assert!(explained > 0 || CASES.iter().any(|(case, ..)| case == id), "add a case for {id}");

@@ -70,6 +70,7 @@ fn a_sweep_replaces_the_scenarios_narration_and_leads_to_the_measured_event() {
         assert_says(&ending, &["leader of term"]);
         // The walkthrough has only the opening and the ending.
         assert_eq!(run.step_count(), 2);
+        // The walkthrough ends at the measured time, so the CSV has a line that ends with this seed and this time.
         let milliseconds = f64::from(u32::try_from(run.now()).expect("a short run")) / 1e3;
         assert_says(&sweep.csv().expect("it has data"), &[&format!(",{},{milliseconds}\n", run.seed())]);
     }
@@ -115,6 +116,7 @@ fn two_leaders_are_named_and_called_legal() {
         let Explained { opening, ending, .. } =
             explain_found(&Work::at(&address("find?goal=leaders+2", &format!("protocol {id}"))));
         assert_says(&opening, &["Two leaders at once", "Seed = "]);
+        // `), n` is the boundary between two leaders in the list.
         assert_says(&ending, &["Leaders: n", "), n", "This is legal"]);
     }
 }
@@ -135,7 +137,8 @@ fn futures_and_published_runs_say_why_they_were_picked() {
     let scenario = "protocol raft\nmutant vote-twice\nat 5ms timeout n1\ntimeout n2\nrun 60ms";
     let mut causes = finished(&address("causes?futures=20", scenario));
     let row = report(causes.as_mut(), "").tables.remove(0).rows.remove(0);
-    // Column 1 opens a future with the violation, and column 2 one without it.
+    // Column 1 opens a future that has the violation, and column 2 opens a future that does not. Both openings quote
+    // the text of column 1.
     for (column, said) in [(1, "violated at"), (2, "still holds")] {
         let Explained { opening, ending, .. } = explain(causes.as_ref(), row[column].pick.expect("such a future"));
         assert_says(&opening, &["Of 20 random futures", &row[1].text]);
@@ -166,7 +169,7 @@ fn the_time_to_the_first_leader_does_not_depend_on_the_runs_length() {
         let [short, long] =
             ["800ms", "2s"].map(|until| finished(&address(&format!("{ELECTIONS}&until={until}"), &scenario)).csv());
         assert_eq!(short, long);
-        // No run lacks a value, which would leave the last cell of its line empty.
+        // Every run has a value. A missing value would leave the last cell of a line empty.
         assert!(!short.expect("it has data").contains(",\n"));
     }
 }
@@ -176,6 +179,8 @@ fn the_default_metric_is_the_time_to_the_first_leader_except_in_old_links() {
     let released = address("sweep", "#/p/raft/start");
     let subject = Subject::open(&released).expect("a valid run");
     assert_eq!(subject.complete(released).get("metric"), "time_to_leader_ms");
-    let fresh = subject.complete(Subject::address_of(Address::default(), "#/p/raft/start".into(), 0));
-    assert_eq!([fresh.get("metric"), &subject.quantities()[0].id], ["time_to_first_leader_ms"; 2]);
+    let simulated_until = 0;
+    let fresh = subject.complete(Subject::address_of(Address::default(), "#/p/raft/start".into(), simulated_until));
+    assert_eq!(fresh.get("metric"), "time_to_first_leader_ms");
+    assert_eq!(subject.quantities()[0].id, "time_to_first_leader_ms");
 }

@@ -1,4 +1,7 @@
-//! The protocols reproduce the values in [`PUBLICATIONS`]. A test chooses only the rows, seeds and tolerances.
+//! Tests that the protocols reproduce the published results in [`PUBLICATIONS`].
+//!
+//! A publication is a table. Each row has a scenario and one published value for each column. A test chooses only the
+//! rows, the number of seeds and the tolerances.
 //!
 //! `sampling` reduces the number of simulated runs when the tests are to be quick.
 
@@ -51,11 +54,13 @@ impl Case {
         for index in 0..runs_per_seed * seeds {
             let run = experiment.run(index);
             if run.point == self.point {
+                // `execute` returns `None` only while a search shrinks a run, which these experiments never do.
                 let outcome = experiment.execute(run).expect(id).expect("nothing is shrunk");
                 experiment.add(run, outcome).expect("a small result");
             }
         }
         let report = report(experiment.as_mut(), "");
+        // The report would have sentences if a run had halted or had no value.
         assert_eq!(report.sentences, [""; 0], "{id}: every run ends and has a value");
 
         // The table rounds to four digits, and the CSV does not.
@@ -69,7 +74,8 @@ impl Case {
         let value_cells = &report.tables[0].rows[self.point as usize][1..];
         for (pair, value) in value_cells.chunks(2).zip(&values) {
             let measured = &pair[1];
-            self.assert_near(measured.text.parse().expect(id), *value, 0.000_5 * value);
+            let rounding_error = 0.000_5 * value;
+            self.assert_near(measured.text.parse().expect(id), *value, rounding_error);
         }
         values
     }
@@ -103,13 +109,13 @@ impl Case {
     }
 }
 
-/// Returns the standard error of a percentage of some runs.
+/// Returns the standard error of a percentage that is estimated from this number of runs.
 fn standard_error(percent: f64, runs: u32) -> f64 {
     (percent * (100.0 - percent) / f64::from(runs)).sqrt()
 }
 
-/// Returns the factor by which a standard error grows when only a sample of `runs` is executed. Without sampling it is
-/// 1.
+/// Returns the factor by which a standard error grows when only a sample of `runs` is executed. The factor is 1
+/// if all runs are executed.
 fn sampling_factor(runs: u32) -> f64 {
     (f64::from(runs) / f64::from(sampling::count(runs))).sqrt()
 }
@@ -123,7 +129,8 @@ fn results_that_need_one_run_are_exact() {
     }
 }
 
-/// This catches a wrong definition, for which a few runs of the middle row suffice.
+/// This rough test catches an experiment that is set up wrongly, such as with the wrong metric. It runs only the middle
+/// row, with a fiftieth of the seeds and a tolerance of 25%.
 #[test]
 fn a_sample_of_each_other_experiment_is_near_its_published_values() {
     for publication in sampling::of(PUBLICATIONS.iter().filter(|known| known.seeds > 1 && !TESTED.contains(&known.id)))
@@ -141,15 +148,17 @@ fn leaders_are_elected_as_fast_as_in_the_dissertation() {
     }
 }
 
-/// Returns the probability of a split vote. Below, s is `live`, n is `servers`, and l is `latency`, as a share of the
+/// Returns the probability of a split vote, if `live` of the `servers` are up. `latency` is given as a fraction of the
 /// range of election timeouts.
 ///
-/// P = Σ C(s,k) l^k (1−l)^(s−k) over k from c−1 to s, with c = s − ⌊n/2⌋ + 1: the probability that so many servers time
-/// out within one latency of the first that none wins a majority.
+/// The vote splits if so many servers time out within one latency of the first server that no candidate can win a
+/// majority. The dissertation's closed form for this is the tail of a binomial distribution:
+/// Σ C(live, k) · latency^k · (1 − latency)^(live − k), for k from `live − ⌊servers/2⌋` to `live`.
 fn split_vote_probability(live: i32, servers: i32, latency: f64) -> f64 {
+    // This is the binomial coefficient C(live, k).
     let choose = |k: i32| (0..k).fold(1.0, |product, i| product * f64::from(live - i) / f64::from(i + 1));
-    let needed = live - servers / 2;
-    (needed..=live).map(|k| choose(k) * latency.powi(k) * (1.0 - latency).powi(live - k)).sum()
+    let k_min = live - servers / 2;
+    (k_min..=live).map(|k| choose(k) * latency.powi(k) * (1.0 - latency).powi(live - k)).sum()
 }
 
 #[test]
@@ -167,7 +176,8 @@ fn first_elections_split_as_often_as_the_closed_form_says() {
 #[test]
 fn reads_are_as_fresh_as_published() {
     const RUNS: u32 = 20_000;
-    // Yammer needs a wider tolerance: the paper rounds the parameters of its latencies, and those give 88.7%.
+    // Yammer needs a wider tolerance. The paper prints rounded latency parameters, which give 88.7% fresh reads instead
+    // of the published 89.3%.
     for (name, tolerance) in [("LinkedIn", 0.3), ("Yammer", 0.8), ("exp", 0.4)] {
         let case = Case::named("fresh-reads", name);
         case.assert_near(case.measure(sampling::count(RUNS))[0], case.row.values[0], tolerance * sampling_factor(RUNS));
@@ -191,6 +201,7 @@ fn reads_are_as_far_behind_as_the_closed_form_says() {
     for (name, missed) in [("3 · 1 · 1", 2.0_f64 / 3.0), ("5 · 1 · 2", 3.0 / 5.0), ("3 · 2 · 1", 1.0 / 3.0)] {
         let case = Case::named("versions-behind", name);
         let reads: Vec<_> = (1..=runs).map(|seed| case.value(&Overrides::default(), seed, "versions_behind")).collect();
+        // The scenario has six writes, so a read is between 0 and 6 versions behind.
         assert!(reads.iter().all(|behind| behind.fract() == 0.0 && (0.0..=6.0).contains(behind)), "of six writes");
         for (k, published) in (1..).zip(case.row.values) {
             let exact = 100.0 * missed.powi(k);
@@ -208,7 +219,8 @@ fn a_chain_has_its_published_throughput() {
     }
 }
 
-/// The parameter k says how long a node keeps spreading a rumour.
+/// The parameter k says how long a node keeps spreading a rumour. The three tolerances are for the share of nodes that
+/// miss the rumour, the traffic, and the number of rounds.
 #[test]
 fn rumours_spread_as_published() {
     for k in ["1", "2", "3"] {
@@ -249,7 +261,10 @@ fn chord_lookups_succeed_when_half_the_nodes_have_failed() {
 }
 
 /// Returns a job's mean time in the supermarket model, in which each job joins the shortest of d random queues. The
-/// time is in service times: Σ λ^(d + d² + … + dⁱ) over i from 0, where d is `choices` and λ is `utilisation`.
+/// unit is the mean service time.
+///
+/// With d = `choices` and λ = `utilisation`, the result is 1 + λ^d + λ^(d + d²) + …. Each term is the previous term
+/// times λ, raised to the power d.
 fn supermarket_time(choices: i32, utilisation: f64) -> f64 {
     let terms = std::iter::successors(Some(1.0), |term: &f64| Some((term * utilisation).powi(choices)));
     terms.take_while(|term| *term > f64::EPSILON).sum()
@@ -264,6 +279,7 @@ fn the_supermarket_has_its_published_times() {
         let exact = supermarket_time(choices, f64::from(percent) / 100.0);
         case.assert_near(case.row.values[0], exact, 0.005);
         let seed = 1;
+        // This metric gives each job's time in thousandths of the mean service time.
         let times = case.values(&until(seconds), seed, "service_times_permille");
         case.assert_near(mean(times.into_iter()) / 1e3, exact, 0.04 * exact);
         // The mean service time is 10 ms.
@@ -278,10 +294,10 @@ fn swim_detection_time_is_as_published() {
     }
 }
 
-/// Returns the percentage of probes that fail under 20% loss, if a share of the possible helpers is up. The direct
-/// probe takes two messages, and each indirect one four.
-fn failed_probes_percent(helpers: i32, up: f64) -> f64 {
-    100.0 * (1.0 - 0.8_f64.powi(2)) * (1.0 - up * 0.8_f64.powi(4)).powi(helpers)
+/// Returns the percentage of probes that fail if 20% of messages are lost. A probe fails if the direct ping (two
+/// messages) fails, and the indirect ping (four messages) through each helper fails too.
+fn failed_probes_percent(helpers: i32, share_of_helpers_up: f64) -> f64 {
+    100.0 * (1.0 - 0.8_f64.powi(2)) * (1.0 - share_of_helpers_up * 0.8_f64.powi(4)).powi(helpers)
 }
 
 #[test]

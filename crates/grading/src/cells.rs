@@ -19,7 +19,8 @@ pub(crate) fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Returns an id in plain digits, if a program has written it as `2026.0`, `="2026"`, `'2026` or in full width.
+/// Removes a spreadsheet's formatting from an id. `2026.0`, `="2026"`, `'2026` and the full-width `２０２６` all become
+/// `2026`.
 pub(crate) fn plain_id(cell: &str) -> Cow<'_, str> {
     let in_formula = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     let after_apostrophe = || cell.strip_prefix('\'').filter(|rest| is_number(rest));
@@ -33,6 +34,7 @@ pub(crate) fn plain_id(cell: &str) -> Cow<'_, str> {
 
 /// Converts the full-width form of an ASCII character to that character, and leaves any other as it is.
 fn from_full_width(character: char) -> char {
+    // Unicode has the full-width forms in the same order as the ASCII characters from `!` to `~`.
     let mut pairs = ('！'..='～').zip('!'..);
     pairs.find(|(full_width, _)| *full_width == character).map_or(character, |(_, ascii)| ascii)
 }
@@ -69,14 +71,14 @@ pub(crate) fn is_incidental(cell: &str) -> bool {
 /// Returns whether a cell has a time of day, or is a date in digits.
 pub(crate) fn is_time(cell: &str) -> bool {
     let has_clock = cell.as_bytes().windows(3).any(|bytes| matches!(bytes, [b'0'..=b'9', b':', b'0'..=b'9']));
-    // A date has three numbers. A fourth is read only to rule out a cell that has more.
-    let lengths: Vec<usize> = numbers(cell).take(4).map(str::len).collect();
+    // A date has exactly three numbers, so reading four is enough to tell whether there are too many.
+    let digit_counts: Vec<usize> = numbers(cell).take(4).map(str::len).collect();
     // The year comes first, as in `2026-10-05`, or last, as in `5.10.26`.
-    let is_date = matches!(lengths[..], [4, 1 | 2, 1 | 2] | [1 | 2, 1 | 2, 2 | 4]);
+    let is_date = matches!(digit_counts[..], [4, 1 | 2, 1 | 2] | [1 | 2, 1 | 2, 2 | 4]);
     has_clock || (is_date && !cell.contains(|character: char| character.is_ascii_alphabetic()))
 }
 
-/// Returns whether a cell starts with a digit, and all its words are units of time, as in `5 mins 3 secs`.
+/// Returns whether a cell starts with a digit, and has no words except units of time, as in `5 mins 3 secs`.
 fn is_duration(cell: &str) -> bool {
     let mut words = cell.split(|character: char| !character.is_alphabetic()).filter(|word| !word.is_empty()).peekable();
     cell.starts_with(|character: char| character.is_ascii_digit())

@@ -7,10 +7,10 @@ use csv::StringRecord;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The delimiters, in order of preference. The tab also suits a file with one link per line, because no link contains
-/// one.
+/// The delimiters, in order of preference. The tab comes first because links contain no tabs: a file with one link per
+/// line is then not split at all.
 const DELIMITERS: [u8; 3] = *b"\t;,";
-/// The number of rows with links from which the delimiter is detected.
+/// Detecting the delimiter stops after this number of rows with links.
 const SAMPLE_ROWS: usize = 200;
 
 /// Returns the rows that are not blank.
@@ -25,6 +25,7 @@ pub(crate) fn rows(text: &str) -> Result<Vec<Row>, SheetError> {
 fn declared_delimiter(text: &str) -> (Option<u8>, &str) {
     const KEY: &[u8] = b"sep=";
     let (first, rest) = text.split_at(text.find('\n').unwrap_or(text.len()));
+    // A spreadsheet may have quoted the declaration, or added empty cells after it, as in `"sep=;",,`.
     let is_padding = |byte: &u8| matches!(byte, b'"' | b' ') || DELIMITERS.contains(byte);
     match first.trim_start_matches('"').as_bytes().split_at_checked(KEY.len()) {
         Some((key, [delimiter, padding @ ..]))
@@ -36,8 +37,11 @@ fn declared_delimiter(text: &str) -> (Option<u8>, &str) {
     }
 }
 
-/// Returns whether a quotation mark opens a cell that is never closed, or that spans lines and has more text after its
-/// closing mark. Such a mark was typed by hand, and a CSV parser would lose the rows after it.
+/// Returns whether a cell starts with a quotation mark that was typed by hand. A CSV parser would read the following
+/// rows as part of that cell.
+///
+/// There are two signs of such a mark. Either the quotation is never closed, or it spans several lines and more text
+/// follows the closing mark.
 fn has_stray_quote(text: &str, delimiter: u8) -> bool {
     let is_boundary = |byte: u8| byte == delimiter || byte == b'\n';
     let mut bytes = text.bytes().peekable();
@@ -67,7 +71,8 @@ fn records(text: &str, delimiter: u8) -> impl Iterator<Item = StringRecord> {
     let mut builder = csv::ReaderBuilder::new();
     builder.has_headers(false).flexible(true).delimiter(delimiter).quoting(!has_stray_quote(text, delimiter));
     let mut reader = builder.from_reader(text.as_bytes());
-    // The library's iterator would allocate the size of the largest record so far for every record.
+    // The `csv` crate's iterator is avoided to save memory. After one huge record, it allocates a huge buffer for every
+    // later record.
     std::iter::from_fn(move || {
         let mut record = StringRecord::new();
         // Valid UTF-8 with an ASCII delimiter and a flexible number of cells always parses.
@@ -79,7 +84,7 @@ fn records(text: &str, delimiter: u8) -> impl Iterator<Item = StringRecord> {
 /// semicolons too, so counting them is not enough.
 fn detect_delimiter(text: &str) -> u8 {
     let scored = DELIMITERS.into_iter().filter_map(|delimiter| Some((delimiter, score(text, delimiter)?)));
-    // Of equal scores, `min_by_key` returns the first.
+    // Take the highest score. A tie must go to the first delimiter, but `max_by_key` would return the last.
     scored.min_by_key(|(_, score)| Reverse(*score)).map_or(DELIMITERS[0], |(delimiter, _)| delimiter)
 }
 
@@ -88,8 +93,8 @@ fn detect_delimiter(text: &str) -> u8 {
 struct Score {
     /// The number of rows with a link that are split into several cells.
     split_rows: usize,
-    /// Evidence that the links in those rows have cells to themselves. A row gives one point if its cell starts like a
-    /// link, and one if the cell has no delimiter before the link's query.
+    /// Points for signs that a link is alone in its cell. Each split row can earn two points. It earns one if the
+    /// link's cell starts like a link, and one if that cell contains no delimiter before the `?` of the query.
     signs_of_clean_split: usize,
     /// The number of rows that have the most common width, not counting rows with one cell.
     regular_rows: usize,
@@ -121,7 +126,8 @@ fn score(text: &str, delimiter: u8) -> Option<Score> {
         if ["http", "#", "<"].iter().any(|start| cell.trim_start().starts_with(start)) {
             score.signs_of_clean_split += 1;
         }
-        // A link has no delimiter before its query, so one there shows that the cell has more than the link.
+        // A link can contain delimiters only in its query. A delimiter before the `?` therefore means that the cell
+        // contains more than the link.
         let mut path = cell.bytes().take_while(|byte| *byte != b'?');
         if !path.any(|byte| DELIMITERS.contains(&byte)) {
             score.signs_of_clean_split += 1;
@@ -153,6 +159,6 @@ fn parse_rows(text: &str, delimiter: u8) -> Result<Vec<Row>, SheetError> {
 fn line_of(text: &str, record: &StringRecord) -> usize {
     let Some(position) = record.position() else { return 1 };
     let [start, line] = [position.byte(), position.line()].map(|number| usize::try_from(number).unwrap_or(0));
-    // The position is the end of the previous record, before any empty lines.
+    // The parser reports the position at which the previous record ended. Add the empty lines that follow there.
     line + text.as_bytes().iter().skip(start).take_while(|byte| **byte == b'\n').count()
 }

@@ -7,9 +7,10 @@ use crate::student_titles;
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-/// The number of rows that are searched for a header, when the first link does not show where the header must be.
+/// The header is normally sought above the first link. Searches that cannot rely on that link look only at this number
+/// of rows from the top.
 pub(crate) const TOP_ROWS: usize = 20;
-/// Common column titles, in lower case.
+/// The known column titles, in lower case. [`student_titles`] knows more.
 const TITLES: [&str; 19] = [
     "link",
     "links",
@@ -43,15 +44,18 @@ pub(crate) struct HeaderRow {
 /// Finds the header of a list whose first link is in the row `first_link`. `column` is the likely link column, and
 /// `chosen_column` is the title or number that the user has given for it.
 ///
-/// The rows above the first link may also be a preamble, or submissions without a link. The row of the first link can
-/// itself be the header, if a form's question quotes the assignment's link.
+/// The header is usually above the first link, but a preamble and submissions without a link can be there too. The
+/// first link can also be in the header itself: a form uses its questions as titles, and a question may quote the
+/// assignment's link.
 pub(crate) fn find(rows: &[Row], first_link: usize, column: usize, chosen_column: Option<&str>) -> Option<HeaderRow> {
+    // A column that was chosen by its number says nothing about the titles.
     let chosen_title =
         chosen_column.map(|title| title.trim().to_lowercase()).filter(|title| title.parse::<usize>().is_err());
     let is_chosen = |cell: &str| chosen_title.as_ref() == Some(&cell.to_lowercase());
     let is_title = |cell: &str| is_common_title(cell) || is_chosen(cell);
     let title_count = |row: &Row| row.cells.iter().filter(|cell| is_title(cell)).count();
 
+    // Find the row above the first link that looks most like a header.
     let mut best: Option<(usize, Likeness)> = None;
     for (index, row) in rows[..first_link].iter().enumerate() {
         let titles = title_count(row);
@@ -72,8 +76,10 @@ pub(crate) fn find(rows: &[Row], first_link: usize, column: usize, chosen_column
         let is_certain = rows[..index].iter().all(|row| filled(row) < likeness.filled);
         return Some(HeaderRow { index, is_certain });
     }
-    let is_link_row_fullest = best.is_none_or(|(_, likeness)| likeness.filled < filled(&rows[first_link]));
-    if is_link_row_fullest && is_question_with_link(&rows[first_link], &rows[first_link + 1..], &is_title) {
+    // That row has no known title, so the header may instead be the row with the first link. The row with the link is
+    // considered only if it has more filled cells.
+    let link_row_has_more_cells = best.is_none_or(|(_, likeness)| likeness.filled < filled(&rows[first_link]));
+    if link_row_has_more_cells && is_question_with_link(&rows[first_link], &rows[first_link + 1..], &is_title) {
         return Some(HeaderRow { index: first_link, is_certain: false });
     }
     best.map(|(index, _)| HeaderRow { index, is_certain: false })
@@ -102,7 +108,7 @@ fn is_question_with_link(row: &Row, below: &[Row], is_title: &dyn Fn(&str) -> bo
         && row.cells.iter().enumerate().any(|(column, cell)| is_title(cell) && !recurs(column, cell))
 }
 
-/// Returns whether a cell contains a common title, as `Student name` does. An email address or a URL is no title.
+/// Returns whether a cell contains a known title, as `Student name` does. An email address or a URL is no title.
 fn has_title_word(cell: &str) -> bool {
     let cell = cell.to_lowercase();
     let has_word = |title: &&str| {
@@ -113,22 +119,23 @@ fn has_title_word(cell: &str) -> bool {
     !cell.contains('@') && !cell.contains("://") && TITLES.iter().any(has_word)
 }
 
-/// Returns the index of the header if it stands below a preamble that has a link, such as the link of the assignment.
+/// Handles a list whose preamble has a link, such as the link of the assignment. Returns the index of the header below
+/// that preamble, or `None` if the list has no such preamble.
 pub(crate) fn below_link(rows: &[Row]) -> Option<usize> {
     let index = most_titled(rows)?;
     let header = &rows[index];
-    let linked: Vec<&Row> = rows[..index].iter().filter(|row| row.has_link()).collect();
-    // If the rows with links have as many cells as the supposed header, they are submissions and no preamble. The
-    // supposed header is then a student's text, or belongs to a second list that was appended.
-    let are_shorter = linked.iter().all(|row| filled(row) < filled(header));
-    // A single such row is still a preamble if the header is unmistakable.
-    let is_single_line = linked.len() == 1 && common_titles(header) > 1;
-    let is_preamble = !linked.is_empty() && (are_shorter || is_single_line);
+    let link_rows_above: Vec<&Row> = rows[..index].iter().filter(|row| row.has_link()).collect();
+    // A preamble normally has fewer cells than the header. Rows with a link and as many cells are submissions. In that
+    // case the supposed header is a student's text, or the header of a second list that was appended.
+    let have_fewer_cells = link_rows_above.iter().all(|row| filled(row) < filled(header));
+    // As an exception, one row of any width counts as a preamble if the header has several known titles.
+    let is_one_row_above_clear_header = link_rows_above.len() == 1 && known_title_count(header) > 1;
+    let is_preamble = !link_rows_above.is_empty() && (have_fewer_cells || is_one_row_above_clear_header);
     let below = &rows[index + 1..];
     if !is_preamble || !below.iter().any(Row::has_link) {
         return None;
     }
-    // Unlike a title, a value recurs in the submissions below.
+    // A cell such as "student" is a value and not a title if the submissions below repeat it in the same column.
     let recurs =
         |column: usize, cell: &str| below.iter().any(|row| row.has_link() && row.cells.get(column) == Some(cell));
     let has_title =
@@ -138,7 +145,7 @@ pub(crate) fn below_link(rows: &[Row]) -> Option<usize> {
 
 /// Returns the index of the header of a list that has no links.
 pub(crate) fn without_links(rows: &[Row]) -> Option<usize> {
-    most_titled(rows).filter(|index| common_titles(&rows[*index]) > 1)
+    most_titled(rows).filter(|index| known_title_count(&rows[*index]) > 1)
 }
 
 /// Returns the first row that repeats the header's titles in other columns. That happens when two lists with different
@@ -151,10 +158,11 @@ pub(crate) fn reordered<'a>(header: &Row, rows: &'a [Row]) -> Option<&'a Row> {
     })
 }
 
-/// Among the top rows without a link, returns the index of the one with the most common titles. The first wins a tie.
+/// Returns the index of the row with the greatest number of known titles. Only the top rows that have no link are
+/// considered, and the earliest row wins a tie.
 fn most_titled(rows: &[Row]) -> Option<usize> {
     let candidates = (0..rows.len().min(TOP_ROWS)).filter(|index| !rows[*index].has_link());
-    candidates.min_by_key(|index| Reverse(common_titles(&rows[*index])))
+    candidates.min_by_key(|index| Reverse(known_title_count(&rows[*index])))
 }
 
 /// Returns the number of cells that are not empty.
@@ -162,7 +170,7 @@ fn filled(row: &Row) -> usize {
     row.cells.iter().filter(|cell| !cell.is_empty()).count()
 }
 
-fn common_titles(row: &Row) -> usize {
+fn known_title_count(row: &Row) -> usize {
     row.cells.iter().filter(|cell| is_common_title(cell)).count()
 }
 

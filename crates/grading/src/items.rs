@@ -14,15 +14,15 @@ use consistory_session::words::args::{nested, plain};
 pub struct ItemResult {
     /// The item's number in its assignment, from 1.
     pub number: usize,
-    /// Its title.
+    /// The item's title.
     pub title: Text,
-    /// The share of its points, from 0 to 100.
+    /// The share of the item's points, from 0 to 100.
     pub percent: usize,
     /// The evidence for that share.
     pub basis: Basis,
     /// What the lecturer should know about the item, such as a missed goal.
     pub remarks: Vec<Text>,
-    /// The outcome of its run or program.
+    /// The outcome of the item's run or program.
     outcome: Option<Outcome>,
 }
 
@@ -34,12 +34,12 @@ pub enum Basis {
     Replayed,
     /// The student's own report, which an edited submission can forge.
     Reported,
-    /// Nothing was handed in for it.
+    /// Nothing was handed in for the item.
     Missing,
 }
 
 impl Basis {
-    /// Returns its name in JSON.
+    /// Returns the name of this basis in JSON.
     pub fn id(self) -> &'static str {
         match self {
             Self::Replayed => "replayed",
@@ -93,7 +93,7 @@ impl Outcome {
         if self.is_met() {
             return 100;
         }
-        // A program's credit is counted in stages of its test, and a run's in goals.
+        // A program earns credit for each stage of its test, and a run for each goal. `goals_earned` counts either.
         let total = self.program_credits.first().map_or(self.goals.len(), |credit| credit.stages);
         (100 * self.goals_earned()).checked_div(total).unwrap_or(0)
     }
@@ -106,7 +106,8 @@ impl Row {
         let mut outcome = Outcome::default();
         for item in &items {
             outcome.earned += item.percent;
-            // Each item counts like a program with 100 stages, so that `Outcome::credit` gives their mean.
+            // `Outcome::credit` averages `earned / stages` over `program_credits`. Adding each item there as a share
+            // of 100 therefore gives the mean of the items.
             outcome.program_credits.push(Credit { earned: item.percent, stages: 100 });
             if item.percent < 100 {
                 outcome.unmet.push(item.text());
@@ -122,7 +123,8 @@ impl Row {
         Self { items, ..Self::new(submission, Ok(outcome)) }
     }
 
-    /// Returns the row of a submission that cannot be graded. It is undecided if a program's test gave no verdict.
+    /// Returns the row of a submission that cannot be graded. `is_undecided` says whether the reason is that the test
+    /// of a program gave no verdict.
     pub fn ungraded(submission: &Submission, problem: SessionError, is_undecided: bool) -> Self {
         Self { is_undecided, ..Self::new(submission, Err(problem)) }
     }
@@ -130,8 +132,8 @@ impl Row {
     /// Returns the part of the credit that rests on the student's own report, if the row is for a whole assignment.
     pub fn reported_credit(&self) -> Option<f64> {
         let reported = self.items.iter().filter(|item| item.basis == Basis::Reported).map(|item| item.percent).sum();
-        let number = |count: usize| f64::from(u32::try_from(count).unwrap_or(u32::MAX));
-        (!self.items.is_empty()).then(|| number(reported) / number(100 * self.items.len()))
+        let as_f64 = |count: usize| f64::from(u32::try_from(count).unwrap_or(u32::MAX));
+        (!self.items.is_empty()).then(|| as_f64(reported) / as_f64(100 * self.items.len()))
     }
 }
 

@@ -1,4 +1,6 @@
-//! Decides which column of a list holds the students' links.
+//! Decides which column of a spreadsheet holds the students' links.
+//!
+//! A cell's [`Evidence`] says how certain it is that the cell has a link to be graded.
 
 use crate::links::program_links;
 use crate::spreadsheet::{Evidence, Row};
@@ -16,7 +18,7 @@ const ANSWERS: [&str; 8] = ["link", "url", "answer", "response", "online text", 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Content {
     Answers,
-    /// The same link in every row. It is the link of the assignment, or all students have the same answer.
+    /// The same link in every row. This may be the assignment's own link, or an answer that all students gave.
     SameLink,
     /// Remarks that quote a link.
     Remarks,
@@ -54,28 +56,28 @@ impl LinkCounts {
         let rank = |column: &usize| (hidden.contains(column), self.content(header, rows, *column));
         let best = self.counts.keys().map(rank).min()?;
         let candidates: Vec<_> = self.counts.iter().filter(|(column, _)| rank(column) == best).collect();
-        // Take the first candidate with more than half as many links as the fullest one. This rules out a column of
-        // comments with a few links.
-        let most = candidates.iter().map(|(_, count)| **count).max()?;
-        candidates.into_iter().find(|(_, count)| **count * 2 > most).map(|(column, _)| *column)
+        // A column of comments may have a few links too. To rule it out, a candidate must have more than half of the
+        // highest link count. The leftmost such candidate wins.
+        let highest_count = candidates.iter().map(|(_, count)| **count).max()?;
+        candidates.into_iter().find(|(_, count)| **count * 2 > highest_count).map(|(column, _)| *column)
     }
 
     fn content(&self, header: Option<&Row>, rows: &[Row], column: usize) -> Content {
-        let has_words = |row: &Row| row.cells.get(column).is_some_and(|cell| cell.contains(' '));
+        let has_prose = |row: &Row| row.cells.get(column).is_some_and(|cell| cell.contains(' '));
         if rows.iter().all(|row| row.cells.get(column) == rows[0].cells.get(column)) {
-            return if has_words(&rows[0]) { Content::Question } else { Content::SameLink };
+            return if has_prose(&rows[0]) { Content::Question } else { Content::SameLink };
         }
         let title = header.and_then(|header| header.cells.get(column)).unwrap_or_default().to_lowercase();
         let is_titled = |words: &[&str]| words.iter().any(|word| title.contains(word));
         let mut linked = rows.iter().filter(|row| row.links.iter().any(|(link_column, _)| *link_column == column));
         // At most half of the rows have a link in this column, and each of those links has words around it.
-        let is_occasional = header.is_some() && self.counts[&column] * 2 <= rows.len() && linked.all(has_words);
+        let is_occasional = header.is_some() && self.counts[&column] * 2 <= rows.len() && linked.all(has_prose);
         let seems_remarks = is_titled(&REMARKS) || is_occasional;
         if seems_remarks && !is_titled(&ANSWERS) { Content::Remarks } else { Content::Answers }
     }
 }
 
-/// Raises the evidence of each cell with a link to a program to `Strong`, like that of a link to a run.
+/// Makes links to programs count as much as links to runs, by giving their cells `Evidence::Strong`.
 pub(crate) fn accept_programs(rows: &mut [Row]) {
     for Row { cells, links, .. } in rows {
         for (_, evidence) in links.iter_mut().filter(|(column, _)| !program_links(&cells[*column]).is_empty()) {
@@ -84,7 +86,7 @@ pub(crate) fn accept_programs(rows: &mut [Row]) {
     }
 }
 
-/// Returns the columns in which a teacher's comments have links, such as that of a model answer.
+/// Returns the columns of teacher's comments that contain links. A comment may link to a model answer, for example.
 pub(crate) fn feedback(header: &Row, rows: &[Row]) -> Vec<usize> {
     let linked: BTreeSet<usize> = rows.iter().flat_map(|row| &row.links).map(|(column, _)| *column).collect();
     let is_feedback = |title: &str| FEEDBACK.iter().any(|start| title.to_lowercase().starts_with(start));

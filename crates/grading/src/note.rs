@@ -3,14 +3,15 @@
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{count, nested, plain};
 
-/// The number of items that a list in a message names.
+/// A list in a message shows at most this many items, and only counts the remaining items.
 const NAMED_MAX: usize = 8;
 
 /// A message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Note {
-    /// Whole sentences. They mention no command-line option and no control of the page, since both show the same note.
+    /// The message, in whole sentences. The command line and the web page show the same text, so the text must not
+    /// name a command-line option or a control of the page.
     pub text: Text,
     /// The option with which the user can change the behaviour that the text describes.
     pub remedy: Option<Remedy>,
@@ -39,7 +40,7 @@ impl Note {
         Self { text, remedy: Some(remedy) }
     }
 
-    /// Returns a note that lists names after the text of `key`, unless there are none.
+    /// Returns a note with the text of `key` and a list of `names`. Returns `None` if there are no names.
     pub(crate) fn naming(key: &'static str, names: &[impl AsRef<str>]) -> Option<Self> {
         if names.is_empty() {
             return None;
@@ -63,5 +64,6 @@ pub(crate) fn enumerate(items: impl ExactSizeIterator<Item = Text>) -> Arg {
     if others == 0 {
         return listed;
     }
+    // The text `grading.more` calls its list "actions", whatever the items are.
     nested(Text::key("grading.more").with("actions", listed).with("count", count(others)))
 }

@@ -22,15 +22,17 @@ const TOTALS: [&str; 8] = [
 
 /// Writes a gradebook with one assignment. Fails if Canvas would misread a column with this title.
 pub(super) fn gradebook(title: &str, points: f64, entries: &[Entry<'_>]) -> Result<Table, Note> {
-    let total = TOTALS.into_iter().find(|total| title.contains(total));
-    if let Some(reserved) = total.or_else(|| STUDENT_COLUMNS.into_iter().find(|column| *column == title)) {
+    let contained_total = TOTALS.into_iter().find(|total| title.contains(total));
+    let equal_column = || STUDENT_COLUMNS.into_iter().find(|column| *column == title);
+    if let Some(reserved) = contained_total.or_else(equal_column) {
         return Err(Note::new(Text::key("grading.gradebook.reserved").with("words", plain(reserved)), Remedy::Title));
     }
     let mut lines = vec![
         line(&[&STUDENT_COLUMNS[..], &[title]].concat()),
         line(&["Points Possible", "", "", "", "", &points.to_string()]),
     ];
-    for entry @ Entry { student, .. } in entries {
+    for entry in entries {
+        let student = entry.student;
         let login = if student.login.is_empty() { &student.email } else { &student.login };
         let name = if student.name.is_empty() { &student.label() } else { &student.name };
         let section = "";

@@ -1,7 +1,7 @@
 //! Grades as files that Moodle and Canvas import.
 //!
 //! A [`Row`] is one graded submission, and a student may have several. A row is undecided if the test of a program gave
-//! no verdict, and hidden if it was hidden in the uploaded spreadsheet.
+//! no verdict. A hidden row comes from a line that the uploaded spreadsheet does not display.
 
 mod canvas;
 mod moodle;
@@ -27,7 +27,8 @@ pub const TITLE_DEFAULT: &str = "Consistory";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Platform {
-    /// Moodle: an assignment's grading worksheet if the submissions come from one, and else the gradebook.
+    /// Moodle. Submissions from an assignment's grading worksheet are exported as a worksheet. Other submissions are
+    /// exported for the gradebook.
     Moodle,
     /// The gradebook of Canvas.
     Canvas,
@@ -123,12 +124,14 @@ impl Export<'_> {
         if rows.iter().all(|row| row.outcome.is_err()) {
             return Err(ungraded(rows.iter()));
         }
+        // Refuse to export if the students' names or ids may have been read from the wrong place.
         if let Some(doubt) = rows.iter().find_map(|row| row.submission.student.doubt.clone()) {
             return Err(doubt);
         }
         let roster = Roster::new(rows);
-        // Moodle finds students by one column. Canvas needs no such choice, and gets `None`.
+        // `identifier` is the one column by which Moodle will look students up. It is `None` for Canvas.
         let identifier = (self.platform == Platform::Moodle).then(|| moodle::identifier(rows));
+        // Says for each row whether to report it as omitted. The loop clears the flags of the students who get a grade.
         let mut is_omitted = vec![true; rows.len()];
         let mut entries = Vec::new();
         for group in &roster.groups {
@@ -138,8 +141,7 @@ impl Export<'_> {
             }
             let student_rows = group.rows.iter().map(|index| &rows[*index]).collect();
             let Some(entry) = self.entry(&group.student, student_rows) else {
-                // The student gets no grade. Only their ungraded rows are reported as omitted, since those are the
-                // cause.
+                // The student gets no grade, because some of their rows could not be graded. Report only those rows.
                 for index in &group.rows {
                     is_omitted[*index] = rows[*index].outcome.is_err();
                 }
@@ -193,7 +195,10 @@ impl Export<'_> {
         let all_or_nothing = |row: &Row| if row.is_met() { 1.0 } else { 0.0 };
         let share = |row: &Row| if has_credit(row) { row.credit().unwrap_or(0.0) } else { all_or_nothing(row) };
         let graded = rows.iter().copied().filter(|row| row.outcome.is_ok());
-        let best = graded.reduce(|best, row| if best.is_met() || share(best) > share(row) { best } else { row })?;
+        let best = graded.reduce(|earlier, later| {
+            let earlier_wins = earlier.is_met() || share(earlier) > share(later);
+            if earlier_wins { earlier } else { later }
+        })?;
         if !best.is_met() && rows.iter().any(|row| row.is_undecided) {
             return None;
         }
@@ -238,7 +243,8 @@ fn ungraded<'a>(rows: impl ExactSizeIterator<Item = &'a Row>) -> Note {
 
 /// Returns the error for rows in which the platform would find no student.
 fn unidentified(rows: &[Row]) -> Note {
-    // A student's origin says where the name was read. If that was a file's name, a pattern can extract an id from it.
+    // `origin` says where a student's name came from. If the names came from file names, suggest a pattern that
+    // extracts ids from the file names. Otherwise suggest choosing a column.
     let mut origins = rows.iter().filter_map(|row| row.submission.student.origin.as_ref());
     if origins.any(|origin| origin.remedy == Some(Remedy::StudentPattern)) {
         return Note::new(Text::key("grading.gradebook.no-ids"), Remedy::StudentPattern);

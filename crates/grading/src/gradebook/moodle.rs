@@ -1,8 +1,8 @@
 //! The formats of Moodle's `grade/import/csv` and `mod/assign/feedback/offline`.
 //!
-//! A worksheet is the CSV file that Moodle offers for grading an assignment offline. Its importer silently skips a
-//! grade that is above the maximum or not in the scale. If there is a column of comments, each of its cells replaces
-//! the student's comment, even an empty cell.
+//! A worksheet is the CSV file that Moodle offers for grading an assignment offline. Moodle's importer silently skips
+//! a grade that is above the maximum or not in the scale. If a worksheet has a column of comments, the import
+//! overwrites the teacher's comments in Moodle, even with empty cells.
 
 use super::{Entry, Export, Table, line};
 use crate::Outcome;
@@ -14,12 +14,13 @@ use consistory_session::words::args::plain;
 
 const GRADE: &str = "Grade";
 const MAXIMUM: &str = "Maximum grade";
-/// The column that replaces the maximum if the assignment is graded in words.
+/// A worksheet has this column instead of the maximum if its grades are words, such as "competent".
 const SCALE: &str = "Scale";
-/// The column with which Moodle protects the grades that were entered since the worksheet's download.
+/// Moodle reads this column to avoid overwriting a grade that was changed after the worksheet was downloaded.
 const MODIFIED: &str = "Last modified (grade)";
 const COMMENTS: &str = "Feedback comments";
-/// Starts each line of feedback in a comment, so that grading again can replace those lines and keep the teacher's.
+/// The prefix of each line that the grader adds to a comment. A later export replaces the lines with this prefix, and
+/// keeps the lines that the teacher wrote.
 const FEEDBACK_MARK: &str = "[Consistory]";
 
 /// A column by which Moodle finds students.
@@ -63,7 +64,8 @@ pub(super) fn gradebook(
     render: Render<'_>,
 ) -> Table {
     let mut lines = vec![line(&[title, "Full name", assignment, "Feedback"])];
-    for entry @ Entry { student, .. } in entries {
+    for entry in entries {
+        let student = entry.student;
         let feedback = without_formulas(&feedback(entry, render));
         lines.push(line(&[student.field(field), &student.name, &entry.grade(points), &feedback]));
     }
@@ -93,7 +95,8 @@ pub(super) fn worksheet(
             warnings.push(Note::new(text, Remedy::Points));
         }
     }
-    // The column of comments overwrites those in Moodle, so it is written only if that is wanted or loses nothing.
+    // Importing a column of comments overwrites the comments in Moodle. The column is therefore written only if the
+    // user wants to replace the comments, or if every existing comment is known and can be copied.
     let has_comments = export.replaces_comments || entries.iter().all(|entry| cell(entry, COMMENTS).is_some());
     if !has_comments {
         warnings.push(Note::new(Text::key("grading.gradebook.no-comments"), Remedy::ReplaceComments));
@@ -104,11 +107,13 @@ pub(super) fn worksheet(
     }
     let mut lines = vec![header];
     let mut changes = Vec::new();
-    for entry @ Entry { student, .. } in entries {
+    for entry in entries {
+        let student = entry.student;
         let grade = entry.grade(points);
         if let Some(old) = cell(entry, GRADE).and_then(number).map(|old| old.to_string())
             && old != grade
         {
+            // The student's label is cut to 80 characters.
             changes.push(Text::plain(format!("{:.80} ({old} → {grade})", student.label())));
         }
         // Moodle writes `-` for a grade that has never been modified.
@@ -137,7 +142,8 @@ fn number(cell: &str) -> Option<f64> {
     cell.replace(',', ".").parse().ok().filter(|number: &f64| number.is_finite())
 }
 
-/// Returns why a student's submission fails, as HTML. Flags and notes are left out, since they name other students.
+/// Returns why a student's submission fails, as HTML. Remarks for the teacher, such as a suspected copy, are left out
+/// because they name other students.
 fn feedback(entry: &Entry<'_>, render: Render<'_>) -> String {
     let reasons: Vec<String> = entry.best.outcome.iter().flat_map(Outcome::failures).map(render).collect();
     html_escape::encode_text(&reasons.join("\n")).into_owned()
@@ -145,6 +151,7 @@ fn feedback(entry: &Entry<'_>, render: Render<'_>) -> String {
 
 /// Returns the teacher's part of a comment, followed by the feedback.
 fn comment(existing: &str, feedback: &str) -> String {
+    // In each line, everything from the mark onward is earlier feedback, and is dropped.
     let teacher_lines = existing.lines().filter_map(|line| match line.split_once(FEEDBACK_MARK) {
         Some(("", _)) => None,
         Some((before_mark, _)) => Some(before_mark.trim_end().to_owned()),
@@ -159,7 +166,8 @@ fn comment(existing: &str, feedback: &str) -> String {
 fn without_formulas(html: &str) -> String {
     let mut safe = String::new();
     for mut part in html.split_inclusive(CELL_BREAKS) {
-        // A spreadsheet may also start a new cell after the semicolon of a reference, so the rest is checked again.
+        // `=` becomes `&#61;`, which ends in a semicolon. A spreadsheet may start a new cell at that semicolon, so the
+        // text after the reference must not start a formula either.
         while let Some((start, sign)) = formula_start(part) {
             safe.extend([&part[..start], "&#", &u32::from(sign).to_string(), ";"]);
             part = &part[start + sign.len_utf8()..];

@@ -1,4 +1,4 @@
-//! Who gets a line in a gradebook, and what the platforms' importers need of it.
+//! Tests of which students a gradebook includes, and of the formats that Moodle and Canvas import.
 //!
 //! A line for Canvas has the name, the Canvas id, the student id, the login or email address, the section and the
 //! grade.
@@ -34,7 +34,15 @@ fn column(file: &Gradebook, index: usize) -> Vec<String> {
 
 #[test]
 fn rows_that_share_any_identifier_are_merged_and_reported() {
-    let rows = grade(format!("Email,Student ID,Name,Link\na@x,,A,{FAIL}\nb@x,2,A,{FAIL}\n,1,a,{PASS}\nA@x,1,,{FAIL}"));
+    // Line 5 has the email address of line 2 and the id of line 4, so these three lines are one student. Line 3 is
+    // another student with the same name.
+    let rows = grade(format!(
+        "Email,Student ID,Name,Link\n\
+         a@x,,A,{FAIL}\n\
+         b@x,2,A,{FAIL}\n\
+         ,1,a,{PASS}\n\
+         A@x,1,,{FAIL}"
+    ));
     assert_eq!(canvas(&rows).unwrap(), ["A,,1,a@x,,100", "A,,2,b@x,,0"]);
     let merges: Vec<Note> = Roster::new(&rows).merges().collect();
     assert_eq!(sentences(&merges), "Merged as one student, “A, 1”: file:2; file:4; file:5.");
@@ -42,6 +50,7 @@ fn rows_that_share_any_identifier_are_merged_and_reported() {
 
 #[test]
 fn ambiguous_rows_are_refused_until_a_column_is_chosen() {
+    // Each case has the id, name and email address in two rows, and a part of the expected error.
     for (first, second, cause) in [
         ("1,A,a@x", "1,B,b@x", "one has “A” and another “B”: file:2; file:3"),
         ("1,A,a@x", "1,A,b@x", "one has “a@x” and another “b@x”"),
@@ -55,16 +64,19 @@ fn ambiguous_rows_are_refused_until_a_column_is_chosen() {
             let options = Options { student_column: Some(column), ..Options::default() };
             canvas(&grade_upload(&read("file", list.as_bytes(), options).unwrap())).unwrap()
         };
+        // A column is chosen by its number or its title. Seat is column 4.
         assert_eq!(identified_by("4")[0], "A,,7,,,100");
         assert!(identified_by("seat")[1].ends_with(",,8,,,0"));
-        assert_eq!(identified_by("name").len(), if second.contains('B') { 2 } else { 1 });
+        // The first row's name is always A.
+        let names_differ = second.contains('B');
+        assert_eq!(identified_by("name").len(), if names_differ { 2 } else { 1 });
     }
     let options = Options { student_column: Some("link"), ..Options::default() };
     assert!(matches!(read("", b"id,link\na,#/p/raft", options), Err(SheetError::NoStudentColumn(_))));
 }
 
 #[test]
-fn a_shared_id_does_not_hide_a_copy() {
+fn a_copied_link_is_flagged_even_if_both_rows_have_the_same_id() {
     let rows = grade(format!("id,name,link\n1,A,{PASS}\n1,B,{PASS}"));
     assert!(rows[1].why(&english).contains("duplicate of A"));
 }
@@ -124,6 +136,7 @@ fn comments_are_kept_and_earlier_feedback_is_replaced() {
     assert_eq!(column(&replaced, COMMENTS), [String::new(), format!("[Consistory] {FEEDBACK}")]);
 }
 
+/// An archive of submitted files lacks the teacher's comments. Only the worksheet has them.
 #[test]
 fn an_archive_changes_no_comment_unless_its_worksheet_is_graded_with_it() {
     let mut rows = grade(zip(&[("A_1_assignsubmission_file/a.txt", PASS), ("B_2_assignsubmission_file/b.txt", FAIL)]));

@@ -12,12 +12,21 @@ use consistory_scene::{Arg, Text};
 use consistory_session::words::args::plain;
 use std::collections::{HashMap, HashSet};
 
-/// The students who handed in some rows.
+/// The most characters of a name or a cell that a note quotes.
+const VALUE_CHARS_MAX: usize = 80;
+/// The most characters of a column's title that a note quotes.
+const TITLE_CHARS_MAX: usize = 60;
+
+/// A list of rows, grouped by student.
 ///
-/// Rows belong to one student if they share an identifier and contradict each other in nothing. Rows are ambiguous if
-/// they share only a name, or agree in one field and differ in another. Rows that differ in a column of unknown meaning
-/// are ambiguous too, unless the user has chosen what identifies a student, or the rows identify their student beyond
-/// doubt.
+/// Rows belong to one student if they share an identifier and do not contradict each other. Rows are ambiguous in
+/// these cases:
+///
+/// - They share only a name.
+/// - They agree in one field, such as the student id, but differ in another, such as the email address.
+/// - They differ in a column of unknown meaning. This is tolerated if the user has chosen what identifies a student. It
+///   is also tolerated if every row identifies its student reliably, for example by both name and email address.
+/// - They come from different lists, and share only a short id.
 #[derive(Debug)]
 pub struct Roster<'a> {
     rows: &'a [Row],
@@ -37,14 +46,14 @@ pub(crate) struct Group {
     doubt: Option<Doubt>,
 }
 
-/// Two values that the rows of a group have under one title.
+/// Two different values that a group's rows have in the column with this title.
 #[derive(Debug)]
 struct Difference {
     title: String,
     values: [String; 2],
 }
 
-/// Why the rows of a group may be those of several students.
+/// Why the rows of a group may belong to several students.
 #[derive(Debug)]
 enum Doubt {
     /// The rows have both of these values for one field.
@@ -53,7 +62,7 @@ enum Doubt {
     OnlyName,
     /// The rows differ in columns that are not known to identify a student.
     Differences,
-    /// The rows are in different lists and share only a short id, which may be a number within one class.
+    /// The rows are in different lists and share only a short id. Two classes may each have a student number 7.
     ShortId,
 }
 
@@ -79,7 +88,7 @@ impl<'a> Roster<'a> {
             }
         }
         for group in roster.groups.iter_mut().filter(|group| group.rows.len() > 1) {
-            group.compare(rows);
+            group.look_for_second_student(rows);
         }
         roster
     }
@@ -99,11 +108,10 @@ impl<'a> Roster<'a> {
         }
         let text = match group.doubt.as_ref()? {
             Doubt::Contradiction([one, other]) => Text::key("grading.roster.contradiction")
-                .with("one", plain(format!("{one:.80}")))
-                .with("other", plain(format!("{other:.80}"))),
-            Doubt::OnlyName => {
-                Text::key("grading.roster.only-name").with("name", plain(format!("{:.80}", group.student.name)))
-            }
+                .with("one", plain(format!("{one:.VALUE_CHARS_MAX$}")))
+                .with("other", plain(format!("{other:.VALUE_CHARS_MAX$}"))),
+            Doubt::OnlyName => Text::key("grading.roster.only-name")
+                .with("name", plain(format!("{:.VALUE_CHARS_MAX$}", group.student.name))),
             Doubt::Differences => Text::key("grading.roster.differences")
                 .with("student", group.label())
                 .with("differences", group.describe_differences()),
@@ -136,11 +144,12 @@ impl<'a> Roster<'a> {
     /// Returns an author number for each row, for the detection of copies. Rows of a group get the same number, unless
     /// there are signs that the group has several students. A shared name alone is not such a sign.
     pub(crate) fn authors(&self) -> Vec<usize> {
-        let author = |index| match self.group(index) {
-            None | Some(Group { doubt: Some(Doubt::Contradiction(_) | Doubt::Differences | Doubt::ShortId), .. }) => {
-                index
+        let author = |index| {
+            let Some(group) = self.group(index) else { return index };
+            match group.doubt {
+                None | Some(Doubt::OnlyName) => group.rows[0],
+                Some(Doubt::Contradiction(_) | Doubt::Differences | Doubt::ShortId) => index,
             }
-            Some(group) => group.rows[0],
         };
         (0..self.rows.len()).map(author).collect()
     }
@@ -150,6 +159,7 @@ impl<'a> Roster<'a> {
         Some(&self.groups[group_index])
     }
 
+    /// Lists where the group's rows are in the upload, such as `file:2`.
     fn places(&self, group: &Group) -> Arg {
         enumerate(group.rows.iter().map(|index| Text::plain(&self.rows[*index].submission.place)))
     }
@@ -168,6 +178,7 @@ impl Group {
             // If the user has chosen the identifier, the name is only displayed, and may differ.
             let may_differ = is_chosen && field == Field::Name;
             match (self.student.comparable(field), other.comparable(field)) {
+                // The group does not know this field yet, so it is copied from the new row.
                 (None, _) => other.field(field).clone_into(self.student.field_mut(field)),
                 (Some(known), Some(new)) if known != new && !may_differ => {
                     let values = [&self.student, other].map(|student| student.field(field).to_owned());
@@ -179,7 +190,7 @@ impl Group {
     }
 
     /// Looks for signs of a second student: differences in the rows' other columns, or a short id in several lists.
-    fn compare(&mut self, rows: &[Row]) {
+    fn look_for_second_student(&mut self, rows: &[Row]) {
         let submissions: Vec<&Submission> = self.rows.iter().map(|index| &rows[*index].submission).collect();
         self.differences = differences(&submissions);
         if submissions.iter().all(|submission| submission.student.is_chosen || submission.student.is_certain()) {
@@ -196,7 +207,7 @@ impl Group {
     }
 
     fn label(&self) -> Arg {
-        plain(format!("{:.80}", self.student.label()))
+        plain(format!("{:.VALUE_CHARS_MAX$}", self.student.label()))
     }
 
     fn describe_differences(&self) -> Arg {
@@ -218,16 +229,17 @@ fn differences(submissions: &[&Submission]) -> Vec<Difference> {
         let value = comparable(cell);
         let (first_cell, first_value) = first_by_title.entry(title).or_insert_with(|| (cell, value.clone()));
         if *first_value != value && reported.insert(title) {
-            let values = [*first_cell, cell].map(|value| format!("{value:.80}"));
-            differences.push(Difference { title: format!("{title:.60}"), values });
+            let values = [*first_cell, cell].map(|value| format!("{value:.VALUE_CHARS_MAX$}"));
+            differences.push(Difference { title: format!("{title:.TITLE_CHARS_MAX$}"), values });
         }
     }
     differences
 }
 
 /// Returns, for each student, the index of the first student who is connected to them by a chain of shared identifiers.
-/// A shared name connects only if some student with that name has no identifier, because a platform then matches by
-/// name.
+///
+/// A shared name usually does not connect students. It does if one student with that name has no identifier, because a
+/// learning platform would have to match that student's grade by name.
 fn first_connected(students: &[&Student]) -> Vec<usize> {
     let unidentified = students.iter().filter(|student| !student.has_identifier());
     let bare_names: HashSet<String> = unidentified.filter_map(|student| student.comparable(Field::Name)).collect();

@@ -1,5 +1,5 @@
-//! Reads who handed in each row of a list, from the columns' titles and values or from the column that the user has
-//! chosen.
+//! Finds the student who handed in each row of a list. The user may choose the column that identifies students.
+//! Otherwise, the columns are detected by their titles and values.
 //!
 //! A list is a spreadsheet of submissions. A column's subject is what its title asks for, such as `name` for "What is
 //! your name?". A counter is a column that numbers the rows, and so identifies no student.
@@ -18,8 +18,10 @@ use std::collections::{BTreeSet, HashSet};
 
 /// What Moodle writes before the number of a participant, in English and Chinese.
 const PARTICIPANT_PREFIXES: [&str; 3] = ["Participant ", "参与者", "参与人"];
-/// A counter has gaps where responses were deleted. It is still recognised with one gap for each row, plus this many.
+/// A counter has gaps where responses were deleted. Its highest number may be twice the number of rows, plus this much.
 const DELETED_MAX: usize = 10;
+/// The most characters of a cell that a note quotes.
+const QUOTED_CHARS_MAX: usize = 80;
 
 /// The students of a list.
 #[derive(Default)]
@@ -43,7 +45,7 @@ struct Columns<'a> {
     subjects: Vec<String>,
 }
 
-/// A column that holds a field.
+/// A column from which one field of a student, such as the email address, is read.
 #[derive(Clone, Copy)]
 struct Source<'a> {
     sheet: &'a Sheet,
@@ -85,14 +87,15 @@ impl Students {
         let name_parts = NAME_PARTS
             .map(|titles| columns.titled(titles).next().map(|column| Source::new(sheet, Field::Name, column)));
         let addresses = columns.addresses_by_value();
-        // If the titles give no identifier, the only column whose values are email addresses provides one.
+        // If no title names an identifier, but exactly one column holds email addresses, that column is the identifier.
         if let [only] = addresses[..]
             && sources.iter().all(|source| source.field == Field::Name)
         {
-            // A word beside a known title may say whose address it is, as in “Partner email”.
-            let is_qualified = ["email", "邮箱"].iter().any(|word| columns.subjects[only.column].contains(word));
+            // A title such as “Partner email” suggests that the addresses are other people's. Such a column is used
+            // only if the students have no names.
+            let may_be_other_people = ["email", "邮箱"].iter().any(|word| columns.subjects[only.column].contains(word));
             let has_name = !sources.is_empty() || name_parts.iter().all(Option::is_some);
-            if !(is_qualified && has_name) {
+            if !may_be_other_people || !has_name {
                 sources.push(only);
             }
         }
@@ -122,15 +125,15 @@ impl Students {
         self.note_ignored_values(titled);
         let counters_titled_id = self.counters.iter().copied().filter(|column| columns.subjects[*column] == ID);
         self.note_columns(sheet, "grading.sheet.counter", &counters_titled_id.collect());
-        // Report unused columns whose values differ from the student's own. They seem to name other people, who get no
-        // grade.
-        let names_others = |source: &Source<'_>| {
+        // An unused column may list other people, such as team members. They get no grade, so the user is told.
+        let lists_other_people = |source: &Source<'_>| {
             let differs = |(row, student): (&Row, &Student)| {
                 source.value(row).is_some_and(|value| !value.eq_ignore_ascii_case(student.field(source.field)))
             };
             !self.columns.contains(&source.column) && sheet.rows.iter().zip(&self.all).any(differs)
         };
-        let others = repeated.into_iter().chain(addresses).filter(names_others).map(|source| source.column).collect();
+        let others =
+            repeated.into_iter().chain(addresses).filter(lists_other_people).map(|source| source.column).collect();
         self.note_columns(sheet, "grading.sheet.other-people", &others);
     }
 
@@ -143,13 +146,13 @@ impl Students {
         if !has_real_name {
             return String::new();
         }
-        // If one part is a real name, the other is kept even if it looks like a placeholder, as the surname “Null”
-        // does.
+        // One part is a real name, so keep the other part even if it looks like a placeholder. “Null” is a surname.
         let cells = parts.into_iter().filter_map(|part| part.cell(row));
         cells.filter(|cell| cell.contains(char::is_alphanumeric)).collect::<Vec<_>>().join(" ")
     }
 
-    /// Reads the chosen column as the field that its title names, or else as an email address or an id.
+    /// Reads each row's student from the column that the user has chosen. The column's title says which field it
+    /// holds. If the title is unknown, each cell is read as an email address or an id.
     fn read_chosen(&mut self, columns: &Columns<'_>, titled: &[Source<'_>], column: usize) {
         let of_column = titled.iter().copied().filter(|source| source.column == column);
         let guessed = [Field::Email, Field::Number].map(|field| Source::new(columns.sheet, field, column));
@@ -159,7 +162,10 @@ impl Students {
         let member = columns.subjects[..column].iter().filter(|title| **title == columns.subjects[column]).count();
         let mut names: Vec<&Source<'_>> = titled.iter().filter(|source| source.field == Field::Name).collect();
         if member > 0 && !columns.subjects[column].is_empty() {
-            names = names.get(member).copied().into_iter().collect();
+            names = match names.get(member) {
+                Some(&member_name) => vec![member_name],
+                None => Vec::new(),
+            };
         }
         for row in &columns.sheet.rows {
             let mut student = Student { is_chosen: true, ..Student::default() };
@@ -185,12 +191,12 @@ impl Students {
     fn name_by_all_cells(&mut self, sheet: &Sheet, titled: &[Source<'_>]) {
         let rounded: HashSet<usize> =
             titled.iter().filter(|source| source.is_rounded).map(|source| source.column).collect();
-        let may_name = |(column, cell): &(usize, &str)| {
+        let may_be_name = |(column, cell): &(usize, &str)| {
             !is_incidental(cell) && !is_placeholder(cell) && !cell.contains("://") && !rounded.contains(column)
         };
         for (student, row) in self.all.iter_mut().zip(&sheet.rows).filter(|(student, _)| student.key().is_none()) {
             let (counters, others): (Vec<_>, Vec<_>) =
-                row.plain_cells(sheet).filter(may_name).partition(|(column, _)| self.counters.contains(column));
+                row.plain_cells(sheet).filter(may_be_name).partition(|(column, _)| self.counters.contains(column));
             // The number of the row serves as a name only if there is nothing else.
             let parts = if others.is_empty() { counters } else { others };
             self.columns.extend(parts.iter().map(|(column, _)| column));
@@ -205,7 +211,7 @@ impl Students {
             let cells = source.sheet.rows.iter().filter_map(|row| source.cell(row));
             for cell in cells.filter(|cell| source.ignores(cell)) {
                 let values = if is_shortened(&cell) || is_number(&cell) { &mut rounded } else { &mut placeholders };
-                values.insert(format!("{cell:.80}"));
+                values.insert(format!("{cell:.QUOTED_CHARS_MAX$}"));
             }
         }
         self.notes.extend(Note::naming("grading.sheet.rounded", &Vec::from_iter(rounded)));
@@ -251,7 +257,8 @@ impl<'a> Columns<'a> {
         sources
     }
 
-    /// Returns the columns with an unknown title in which most cells are different email addresses.
+    /// Returns the columns that have an unknown title, but hold email addresses. More than half of a column's cells
+    /// must be distinct addresses.
     fn addresses_by_value(&self) -> Vec<Source<'a>> {
         let has_addresses = |column: &usize| {
             let addresses: HashSet<&str> = self.cells(*column).filter(|cell| is_email(cell)).collect();
@@ -266,13 +273,13 @@ impl<'a> Columns<'a> {
     fn is_counter(&self, column: usize) -> bool {
         let rows = self.sheet.rows.len();
         if self.subjects[column] == ID {
-            // Microsoft Forms follows its counter with the times at which a response was begun and completed.
+            // Microsoft Forms exports its counter as the first column, followed by the start and end times.
             let has_times = |column| self.cells(column).filter(|cell| is_time(cell)).count() == rows;
             let has_start_time = self.titled(&["start time", "开始时间"]).next().is_some();
             let is_forms_counter = column == 0 && (has_start_time || (has_times(1) && has_times(2)));
             !self.is_from_canvas() && (is_forms_counter || self.has_serial_numbers(column))
         } else {
-            // Two rows are too few to tell a counter from the numbers of two sections.
+            // At least three rows are required. In two rows, the values 1 and 2 could be the students' sections.
             column == 0 && rows > 2 && !is_title(&self.subjects[column]) && self.has_serial_numbers(column)
         }
     }
@@ -297,11 +304,12 @@ impl<'a> Source<'a> {
         }
         let cells = sheet.rows.iter().filter_map(|row| source.cell(row)).filter(|cell| !is_placeholder(cell));
         let (words, ids): (HashSet<_>, HashSet<_>) = cells.partition(|cell| numbers(cell).next().is_none());
-        let mut dropped = ids.iter().filter_map(|id| dropped_digits(id)).peekable();
-        let has_long_ids = dropped.peek().is_some();
+        // For each long id, the last digits, which a spreadsheet would have replaced with zeros.
+        let mut endings = ids.iter().filter_map(|id| dropped_digits(id)).peekable();
+        let has_long_ids = endings.peek().is_some();
         Self {
             is_numeric: field == Field::Number && ids.len() >= words.len() && ids.iter().all(|id| is_number(id)),
-            is_rounded: has_long_ids && dropped.all(|digits| digits.bytes().all(|digit| digit == b'0')),
+            is_rounded: has_long_ids && endings.all(|digits| digits.bytes().all(|digit| digit == b'0')),
             ..source
         }
     }
@@ -335,7 +343,8 @@ impl<'a> Source<'a> {
     }
 }
 
-/// Returns the digits of a number that a spreadsheet does not keep, if there are any.
+/// Returns the digits after the first [`DIGITS_KEPT`], which a spreadsheet rounds away. Returns `None` if the value is
+/// not such a long number.
 fn dropped_digits(value: &str) -> Option<&str> {
     (is_number(value) && value.len() > DIGITS_KEPT).then(|| &value[DIGITS_KEPT..])
 }

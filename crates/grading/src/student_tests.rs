@@ -1,4 +1,4 @@
-//! Which columns of a list identify its students, and when their rows are merged.
+//! Tests which columns of a list identify its students, and when a student's rows are merged.
 //!
 //! The expected lines are those of a Canvas gradebook. Each has the name, the Canvas id, the student id, the login or
 //! email address, the section and the grade.
@@ -51,7 +51,7 @@ fn a_resubmission_may_differ_in_its_number_and_its_times() {
 }
 
 #[test]
-fn a_name_with_an_address_or_a_long_id_is_one_student_whatever_else_differs() {
+fn rows_with_the_same_name_and_email_or_long_id_are_merged_despite_other_differences() {
     check("Name,Email,Attempt,IP address\nA,a@x,1,10.0.0.1\nA,a@x,2,10.0.0.2", &["A,,,a@x,,100"]);
     check("姓名,学号,说明\n甲,20260001,先这样\n甲,20260001,改过了", &["甲,,20260001,,,100"]);
     assert!(canvas(&grade(with_links("姓名,学号,班级\n甲,01,1班\n甲,01,2班"))).is_err());
@@ -66,23 +66,26 @@ fn ids_are_exported_in_plain_digits() {
 }
 
 #[test]
-fn a_column_of_equal_answers_is_preferred_to_a_remark_with_a_link() {
+fn the_column_of_answers_is_found_even_if_another_column_has_links() {
+    // All students have the same answer, and one also mentions a link in a remark.
     for title in ["Comment", "Anything else?"] {
         let list = format!("Name,Run,{title}\nA,{PASS},\nB,{PASS},At first {FAIL}\nC,{PASS},");
         assert_eq!(canvas(&grade(list)).unwrap(), ["A,,,,,100", "B,,,,,100", "C,,,,,100"]);
     }
+    // Every row repeats the task's link, and only one student has answered.
     let few_answers = format!("Name,Task,Answer\nA,{OTHER},\nB,{OTHER},Here: {FAIL}");
     assert_eq!(upload(few_answers).submissions[1].link, format!("Here: {FAIL}"));
 }
 
 #[test]
 fn short_ids_in_different_lists_are_ambiguous() {
-    let classes = |list: &str| canvas(&grade(zip(&["a.csv", "b.csv"].map(|name| (name, with_links(list))))));
+    // Grades an archive with two lists that have the same content.
+    let grade_twice = |list: &str| canvas(&grade(zip(&["a.csv", "b.csv"].map(|name| (name, with_links(list))))));
     for list in ["ID\n1\n2", "学号\n01\n02"] {
-        assert!(classes(list).unwrap_err().contains("Grade the lists separately"), "{list}");
+        assert!(grade_twice(list).unwrap_err().contains("Grade the lists separately"), "{list}");
     }
-    assert_eq!(classes("学号\n20260001").unwrap().len(), 1);
-    assert_eq!(classes("学号,姓名\n01,甲").unwrap().len(), 1);
+    assert_eq!(grade_twice("学号\n20260001").unwrap().len(), 1);
+    assert_eq!(grade_twice("学号,姓名\n01,甲").unwrap().len(), 1);
 }
 
 #[test]
@@ -104,23 +107,24 @@ fn row_numbers_are_not_ids_and_email_addresses_are_recognised_under_any_title() 
     let by_address = ["a@x,,,a@x,,100", "b@x,,,b@x,,0"];
     let notes = check("ID,Courriel\n1,a@x\n2,b@x\n4,a@x", &by_address);
     assert!(notes.contains("column 1 (“ID”) seem to count"), "{notes}");
+    // The numbers do not start at 1, but the two columns of times show that they count the responses to a form.
     check("ID,Début,Fin,Courriel\n57,9:00,9:01,a@x\n58,9:00,9:02,b@x", &by_address);
     check("ID,E-Mail,Wer?\n1,anonym,A\n2,anonym,B", &["A,,,,,100", "B,,,,,0"]);
     check("ID\n7001\n7002", &["7001,,7001,,,100", "7002,,7002,,,0"]);
     check("Name,Kontakt\nA,a@x\nB,b@x", &["A,,,a@x,,100", "B,,,b@x,,0"]);
-    for others in ["Name,Partner email\nA,b@x\nB,a@x", "Name,Tuteur\nA,t@x\nB,t@x"] {
-        check(others, &["A,,,,,100", "B,,,,,0"]);
+    // These addresses belong to a partner or a tutor.
+    for list in ["Name,Partner email\nA,b@x\nB,a@x", "Name,Tuteur\nA,t@x\nB,t@x"] {
+        check(list, &["A,,,,,100", "B,,,,,0"]);
     }
 }
 
 #[test]
-fn words_among_numbers_and_rounded_numbers_are_no_ids() {
-    let by_name = ["A,,,,,100", "B,,,,,0"];
-    let notes = check("Name,Student ID\nA,pending\nB,pending\nC,7001", &["C,,7001,,,0", by_name[0], by_name[1]]);
+fn words_among_numbers_and_rounded_numbers_are_not_ids() {
+    let notes = check("Name,Student ID\nA,pending\nB,pending\nC,7001", &["C,,7001,,,0", "A,,,,,100", "B,,,,,0"]);
     assert!(notes.contains("ignored: “pending”"), "{notes}");
     check("Student ID\nab\nab2", &["ab,,ab,,,100", "ab2,,ab2,,,0"]);
 
-    let notes = check("Name,Student ID\nA,202610050000001000\nB,202610050000001000", &by_name);
+    let notes = check("Name,Student ID\nA,202610050000001000\nB,202610050000001000", &["A,,,,,100", "B,,,,,0"]);
     assert!(notes.contains("has rounded these ids"), "{notes}");
     check(
         "Name,Student ID\nA,2026000000000010\nB,2026000000000011",
@@ -129,7 +133,7 @@ fn words_among_numbers_and_rounded_numbers_are_no_ids() {
 }
 
 #[test]
-fn a_surname_is_no_placeholder() {
+fn a_surname_is_not_mistaken_for_a_placeholder() {
     check("Given name,Surname\nA,Null\nB,-", &["A Null,,,,,100", "B,,,,,0"]);
 }
 

@@ -11,25 +11,25 @@ pub(crate) const TITLES: [(Field, &[&str]); 5] = [
     (Field::Number, &["id number", "student id", "student number", "sis user id", "sis_id", "学号"]),
     (Field::Name, &["full name", "student name", "name", "student", "姓名", "全名"]),
 ];
-/// The titles of the two parts of a name, in the order in which they are written.
+/// The titles of the two parts of a name, in the order in which they are written. In Chinese, the surname comes first.
 pub(crate) const NAME_PARTS: [&[&str]; 2] =
     [&["first name", "given name", "姓"], &["last name", "surname", "family name", "名"]];
 /// The title of a column that may number the students, or only the rows.
 pub(crate) const ID: &str = "id";
 /// The words that precede the subject of a question, like "your" in "What is your name?".
-const QUESTION_LEADS: [&str; 5] = ["your ", "你的", "您的", "请输入", "请填写"];
+const SUBJECT_PREFIXES: [&str; 5] = ["your ", "你的", "您的", "请输入", "请填写"];
 
-/// Words that show that a bracketed remark only says how to fill in a field. Other remarks, such as `(partner)`, change
-/// what the title means.
+/// A remark in brackets with one of these words is an instruction, such as `(8 digits)`, and can be ignored. Other
+/// remarks, such as `(partner)`, change what the title means.
 const INSTRUCTIONS: [&str; 11] =
     ["digit", "required", "optional", "e.g.", "format", "as on", "填", "位", "数字", "如", "格式"];
 
-/// Returns whether a title in lower case names something about a student.
+/// Returns whether a lower-case title is one of the known titles in [`TITLES`] or [`NAME_PARTS`].
 pub(crate) fn is_title(title: &str) -> bool {
     TITLES.iter().map(|(_, titles)| titles).chain(&NAME_PARTS).any(|titles| titles.contains(&title))
 }
 
-/// Returns whether the header of a list has a title that names something about a student.
+/// Returns whether the header of a list has a known title, or the title [`ID`].
 pub(crate) fn has_student_titles(sheet: &Sheet) -> bool {
     sheet.header.iter().flat_map(|header| &header.cells).map(subject).any(|title| title == ID || is_title(&title))
 }
@@ -37,8 +37,9 @@ pub(crate) fn has_student_titles(sheet: &Sheet) -> bool {
 /// Returns what a title asks for, in lower case: `student id` for `2. What is your student ID? (8 digits)`.
 pub(crate) fn subject(title: &str) -> String {
     let title = title.to_lowercase();
-    // In a question, the subject runs from the last of its leading words to the next punctuation mark or 是 ("is").
-    let start = QUESTION_LEADS.iter().filter_map(|words| Some(title.find(words)? + words.len())).max();
+    // In a question, the subject starts after a prefix such as "your". If there are several prefixes, the last counts.
+    // The subject ends at the next punctuation mark, or at 是 ("is").
+    let start = SUBJECT_PREFIXES.iter().filter_map(|prefix| Some(title.find(prefix)? + prefix.len())).max();
     let asked = match start {
         Some(start) => title[start..].split(['?', '？', ':', '：', '(', '（', '是']).next().unwrap_or_default(),
         None => without_instruction(&title),

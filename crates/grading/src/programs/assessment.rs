@@ -1,6 +1,7 @@
 //! [`Assessment`]: the verdict and the partial credit of one program.
 //!
-//! A challenge is tested in stages of rising difficulty. Its starter is the code that students begin with.
+//! A challenge is tested in stages of rising difficulty. The "starter" is the code that students are given
+//! to begin with.
 
 use super::Load;
 use consistory_programs::{Challenge, Script, Test};
@@ -14,7 +15,7 @@ use std::cell::Cell;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Credit {
-    /// The number of stages before the first failure. It is 0 if the unchanged starter passes at least as many.
+    /// The number of stages before the first failure. A program that gets no further than the starter code earns 0.
     pub earned: usize,
     /// The number of all stages.
     pub stages: usize,
@@ -26,7 +27,7 @@ impl Credit {
     }
 }
 
-/// The test of a program with its challenge's stages, up to the first run that does not pass.
+/// Tests one program, stage by stage, until a run fails or all stages have passed.
 pub(super) struct Assessment {
     challenge: &'static Challenge,
     script: Script,
@@ -82,7 +83,7 @@ impl Assessment {
 
     /// Returns whether some stages have passed, but not all. Only then does the credit depend on the baseline.
     fn is_partial(&self) -> bool {
-        self.test.stages_before_failure().is_some_and(|stage| stage > 0)
+        self.test.stages_before_failure().is_some_and(|passed| passed > 0)
     }
 }
 
@@ -108,12 +109,13 @@ impl Baseline {
         advance_to_failure(&mut self.test, is_due)
     }
 
-    /// Returns the credit of a program that passes this many stages. Unless it passes none or all of them, the
-    /// starter's test must have been [finished](Self::advance) first.
+    /// Returns the credit of a program that has passed `passed` stages.
+    ///
+    /// For a program that passes only some stages, first call [`Self::advance`] until the starter's test is finished.
     pub fn credit(&self, passed: usize) -> Credit {
-        let is_matched_by_starter =
+        let is_no_better_than_starter =
             self.test.stages_before_failure().is_some_and(|starter_passed| passed <= starter_passed);
-        Credit { earned: if is_matched_by_starter { 0 } else { passed }, stages: self.stages }
+        Credit { earned: if is_no_better_than_starter { 0 } else { passed }, stages: self.stages }
     }
 }
 
@@ -123,9 +125,10 @@ impl Baseline {
 /// no grade.
 fn advance_to_failure(test: &mut Test, is_due: &dyn Fn() -> bool) -> bool {
     while test.failed().is_none() {
-        // The test is told that its time is up the second time it asks, which is after one event.
-        let has_stepped = Cell::new(false);
-        let is_finished = test.advance(&|| has_stepped.replace(true));
+        // The test asks before each event whether time is up. Answering no once, and then yes, runs one event.
+        let was_asked = Cell::new(false);
+        let is_due_after_one_event = || was_asked.replace(true);
+        let is_finished = test.advance(&is_due_after_one_event);
         if is_finished {
             break;
         }

@@ -15,7 +15,10 @@ pub(super) fn of(challenge: &'static Challenge, source: &str) -> Option<Fingerpr
     let starter_lines: HashSet<&str> = starter.lines().collect();
     let program = strip(source);
     let own_bytes: usize = program.lines().filter(|line| !starter_lines.contains(line)).map(str::len).sum();
-    (own_bytes >= OWN_BYTES_MIN).then(|| Fingerprint::new(Some(challenge.title), &program.replace('\n', "")))
+    if own_bytes < OWN_BYTES_MIN {
+        return None;
+    }
+    Some(Fingerprint::new(Some(challenge.title), &program.replace('\n', "")))
 }
 
 /// Removes comments, and all white space except line breaks. Text in a string that looks like a comment is removed too,
@@ -35,7 +38,8 @@ fn strip(source: &str) -> String {
                 continue;
             }
         };
-        characters = rest.split_once(comment_end).map_or("", |(_, after)| after).chars();
+        let after_comment = rest.split_once(comment_end).map_or("", |(_, after)| after);
+        characters = after_comment.chars();
         stripped.push('\n');
     }
     stripped

@@ -1,7 +1,10 @@
-//! Grades programs by running the tests of their challenges. A submission holds source code, and never a result.
+//! Grades programs by running the tests of their challenges. Students hand in source code, not test results.
 //!
-//! Read the submissions with [`Options::has_programs`](crate::spreadsheet::Options::has_programs), advance a
-//! [`Grading`] of each until it gives a row, and pass the rows to [`Grader::finish`](crate::Grader::finish).
+//! To grade a class:
+//!
+//! 1. Read the submissions with [`Options::has_programs`](crate::spreadsheet::Options::has_programs).
+//! 2. Create a [`Grading`] for each submission, and advance it until it returns a row of results.
+//! 3. Pass the rows to [`Grader::finish`](crate::Grader::finish).
 
 mod assessment;
 mod fingerprint;
@@ -21,7 +24,7 @@ use consistory_session::SessionError;
 use consistory_session::words::args::{nested, plain};
 use std::time::Duration;
 
-/// The real time allowed for the test of one program. It is many times what a correct solution needs in the page.
+/// The real time allowed for the test of one program. A correct solution needs far less, even in a browser.
 const TIME_PER_PROGRAM: Duration = Duration::from_mins(5);
 
 /// Turns source code into a script that has a JavaScript engine to run on.
@@ -51,7 +54,7 @@ struct Part {
 }
 
 impl<'a> Grading<'a> {
-    /// Finds the submission's program for each challenge. None of them runs yet.
+    /// Finds the submission's program for each challenge, but does not run the programs yet.
     pub fn new(challenges: &[&'static Challenge], submission: &'a Submission, load: Load<'_>) -> Self {
         Self { submission, parts: parts(challenges, submission, load) }
     }
@@ -81,21 +84,25 @@ impl<'a> Grading<'a> {
     /// each event of a program, but a test has many thousands of events.
     pub fn time_allowed(&self) -> Duration {
         let Ok(parts) = &self.parts else { return Duration::ZERO };
-        parts.iter().filter(|part| part.assessment.is_some()).map(|_| TIME_PER_PROGRAM).sum()
+        let handed_in = parts.iter().filter(|part| part.assessment.is_some());
+        handed_in.map(|_| TIME_PER_PROGRAM).sum()
     }
 
     /// Returns the row of a submission whose tests were not finished. The row is undecided: it has no grade.
     pub fn out_of_time(&self) -> Row {
         let seconds = plain(self.time_allowed().as_secs());
         let problem = SessionError::new(Text::key("grading.program.out-of-time").with("seconds", seconds));
-        let programs = self.parts.iter().flatten().filter_map(Part::program).collect();
+        let parts = self.parts.as_deref().unwrap_or_default();
+        let programs = parts.iter().filter_map(Part::program).collect();
         Row { is_undecided: true, programs, ..Row::new(self.submission, Err(problem)) }
     }
 }
 
 impl Part {
     fn program(&self) -> Option<Program> {
-        Some(Program { challenge: self.challenge, link: self.challenge.submission(self.assessment.as_ref()?.source()) })
+        let source = self.assessment.as_ref()?.source();
+        let link = self.challenge.submission(source);
+        Some(Program { challenge: self.challenge, link })
     }
 
     /// Returns the reason why this challenge is not passed, or `None` if it is.
@@ -124,7 +131,8 @@ fn parts(
 /// Combines the results of all challenges. Each stage of a challenge counts as one goal.
 fn outcome(parts: &[Part]) -> Outcome {
     let mut outcome = Outcome::default();
-    for part @ Part { challenge, assessment } in parts {
+    for part in parts {
+        let Part { challenge, assessment } = part;
         let passed = assessment.as_ref().map_or(0, Assessment::stages_passed);
         let goal = |stage| GoalResult { expected: format!("{} stage {stage}", challenge.id), is_met: stage <= passed };
         let credit = assessment.as_ref().map_or_else(|| Credit::none(challenge), Assessment::credit);
@@ -144,11 +152,12 @@ fn outcome(parts: &[Part]) -> Outcome {
 fn undecided(parts: &[Part]) -> SessionError {
     let passed = |part: &Part| in_challenge(part.challenge.title, Text::key("grading.program.passed"));
     let results = parts.iter().map(|part| part.failure().unwrap_or_else(|| passed(part)));
-    let append = |all, next| Text::key("grading.sentences").with("one", nested(all)).with("other", nested(next));
-    SessionError::new(results.fold(Text::key("grading.program.undecided"), append))
+    let join_sentences =
+        |all, next| Text::key("grading.sentences").with("one", nested(all)).with("other", nested(next));
+    SessionError::new(results.fold(Text::key("grading.program.undecided"), join_sentences))
 }
 
-/// Puts the title of a challenge, which is a translation key, before a reason.
+/// Prefixes a reason with a challenge's title, as in "Echo: no program was handed in". `title` is a translation key.
 pub(crate) fn in_challenge(title: &'static str, reason: Text) -> Text {
     Text::key("grading.reason").with("subject", Arg::Word(title)).with("reason", nested(reason))
 }

@@ -11,9 +11,9 @@ use consistory_scene::Text;
 use consistory_session::SessionError;
 use consistory_session::words::args::{nested, plain};
 
-/// What stands between the words of a file's name.
+/// The characters that separate the words of a file's name.
 const SEPARATORS: [char; 4] = ['_', '-', ' ', '.'];
-/// What students and their systems append to the name of a later version.
+/// Words that students or file managers append to the name of a file's later version. The last is Chinese for "copy".
 const VERSION_WORDS: [&str; 6] = ["copy", "final", "fixed", "new", "solution", "副本"];
 
 /// A program as it was handed in.
@@ -23,13 +23,13 @@ pub(crate) enum Submitted {
     Link(String),
     /// A file. It has no text if it is too large or binary.
     File { name: String, text: Option<String> },
-    /// A workbook's cell that shows one link and opens another.
+    /// A workbook's cell whose text is one link, but whose hyperlink opens a different link.
     Mismatch,
 }
 
 /// A program that has been read.
 struct Candidate {
-    /// The challenge that its link or its file's name gives.
+    /// The challenge that the program is for, according to its link or its file's name.
     challenge: Option<&'static Challenge>,
     source: Result<String, SessionError>,
 }
@@ -51,8 +51,8 @@ impl Submitted {
                     Some(text) => Script::decode(text.as_bytes()).map_err(|problem| problem.text),
                     None => Err(Text::key("grading.program.unread")),
                 };
-                let located = Text::key("grading.reason").with("subject", plain(name));
-                let source = source.map_err(|reason| SessionError::new(located.with("reason", nested(reason))));
+                let about_file = Text::key("grading.reason").with("subject", plain(name));
+                let source = source.map_err(|reason| SessionError::new(about_file.with("reason", nested(reason))));
                 Candidate { challenge: named_in(name), source }
             }
         }
@@ -73,13 +73,13 @@ pub(super) fn sources(
     let candidates: Vec<Candidate> = submission.programs.iter().map(Submitted::read).collect();
     let mut sources = Vec::new();
     for challenge in challenges.iter().copied() {
-        let is_named = candidates.iter().any(|candidate| candidate.challenge == Some(challenge));
-        // If no program names this challenge, those that name no challenge are considered.
-        let required_name = if is_named { Some(challenge) } else { None };
-        let matching = candidates.iter().filter(|candidate| candidate.challenge == required_name);
+        let has_own_program = candidates.iter().any(|candidate| candidate.challenge == Some(challenge));
+        // If no program names this challenge, fall back to the programs that name no challenge at all.
+        let named_challenge = if has_own_program { Some(challenge) } else { None };
+        let matching = candidates.iter().filter(|candidate| candidate.challenge == named_challenge);
         let mut matching = matching.map(|candidate| candidate.source.clone()).collect::<Result<Vec<_>, _>>()?;
         matching.dedup();
-        let is_challenge_unclear = !matching.is_empty() && !is_named && challenges.len() > 1;
+        let is_challenge_unclear = !matching.is_empty() && !has_own_program && challenges.len() > 1;
         let problem = if is_challenge_unclear {
             Some("grading.program.unnamed")
         } else if matching.len() > 1 {
@@ -96,28 +96,29 @@ pub(super) fn sources(
         sources.push(matching.pop());
     }
     if sources.iter().all(Option::is_none) {
-        let reason =
-            if submission.hand_ins.is_empty() { absence(&candidates) } else { Text::key("grading.link.hand-in") };
+        // The student may have sent the link for a whole assignment instead of a program.
+        let has_assignment_link = !submission.hand_ins.is_empty();
+        let reason = if has_assignment_link { Text::key("grading.link.hand-in") } else { why_no_program(&candidates) };
         return Err(SessionError::new(reason));
     }
     Ok(sources)
 }
 
 /// Says why a submission has no program to grade.
-fn absence(candidates: &[Candidate]) -> Text {
-    let others: Vec<Text> =
+fn why_no_program(candidates: &[Candidate]) -> Text {
+    let other_titles: Vec<Text> =
         candidates.iter().filter_map(|candidate| Some(Text::key(candidate.challenge?.title))).collect();
-    if others.is_empty() {
+    if other_titles.is_empty() {
         return Text::key("grading.program.none");
     }
-    Text::key("grading.program.other").with("titles", enumerate(others.into_iter()))
+    Text::key("grading.program.other").with("titles", enumerate(other_titles.into_iter()))
 }
 
 fn read_link(link: &str) -> Candidate {
     let named = link.split_once('?').and_then(|(path, _)| named_in(path));
     match Address::parse(link) {
         Ok(Address::Shared { options, source, .. }) => {
-            // Otherwise, the link's options may be those of a stage of some challenge.
+            // If the link's path names no challenge, look for a challenge that has a stage with the link's options.
             let by_options = || CHALLENGES.iter().find(|challenge| challenge.stage_of(&options).is_some());
             Candidate { challenge: named.or_else(by_options), source: Ok(source) }
         }
@@ -131,18 +132,21 @@ fn named_in(name: &str) -> Option<&'static Challenge> {
     find_id(name).map(|(challenge, _)| challenge)
 }
 
-/// Finds the last challenge id among the words of a name, and returns the challenge and the offset of its id. Of ids
-/// that end at the same place, the longer wins, so `efficient-broadcast` is not taken for `broadcast`.
+/// Finds the last challenge id among the words of a name. Returns the challenge, and the offset of its id in `name`.
+///
+/// If two ids end at the same offset, the longer id wins. So `efficient-broadcast` is not mistaken for `broadcast`.
 fn find_id(name: &str) -> Option<(&'static Challenge, usize)> {
-    // Each byte that is no letter becomes a hyphen, so that a whole word is found as `-id-`. The added hyphen at the
-    // start shifts the text by one, so the offset of a match is that of the id in `name`.
-    let letter = |byte: u8| if byte.is_ascii_alphabetic() { char::from(byte.to_ascii_lowercase()) } else { '-' };
-    let words = format!("-{}-", name.bytes().map(letter).collect::<String>());
+    // Replace everything but letters with hyphens, and add a hyphen at each end: `Ann_Echo` becomes `-ann-echo-`. A
+    // search for `-echo-` then finds only whole words. The match starts at the same offset as `Echo` does in `name`.
+    let letter_or_hyphen =
+        |byte: u8| if byte.is_ascii_alphabetic() { char::from(byte.to_ascii_lowercase()) } else { '-' };
+    let words = format!("-{}-", name.bytes().map(letter_or_hyphen).collect::<String>());
     let matches =
         CHALLENGES.iter().filter_map(|challenge| Some((challenge, words.rfind(&format!("-{}-", challenge.id))?)));
     matches.max_by_key(|(challenge, start)| {
         let length = challenge.id.len();
-        (start + length, length)
+        let end = start + length;
+        (end, length)
     })
 }
 

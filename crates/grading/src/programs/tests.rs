@@ -1,4 +1,4 @@
-//! Programs as students hand them in, from the upload to the gradebook.
+//! Tests the grading of students' programs, from the uploaded file to the gradebook.
 
 use super::Grading;
 use crate::report::{Row, csv};
@@ -16,10 +16,12 @@ const VOLATILE_IDS: &str =
     "let n = 0; node.on('generate', (request) => node.reply(request, { type: 'generate_ok', id: [node.id, n++] }));";
 /// A program that throws an error in line 2.
 const BROKEN: &str = "\nnull.field;";
-/// The program that gets the [`Overloaded`] engine.
+/// [`load`] runs this program on the [`Overloaded`] engine.
 const SLOW: &str = "// slow";
+/// An offset in the middle of a program's link, at which tests break the link.
+const MID_LINK: usize = 70;
 
-/// An engine that always exceeds its real time.
+/// An engine that always exceeds its time limit.
 struct Overloaded;
 
 impl Engine for Overloaded {
@@ -47,7 +49,12 @@ fn graded(ids: &[&str], file: impl AsRef<[u8]>) -> Vec<Row> {
     let upload = upload::read("file", file.as_ref(), Options { has_programs: true, ..Options::default() }).unwrap();
     let row = |submission: &Submission| {
         let mut grading = Grading::new(&challenges, submission, &load);
-        (0..u32::MAX).find_map(|_| grading.advance(&|| true)).unwrap()
+        let is_always_due = || true;
+        loop {
+            if let Some(row) = grading.advance(&is_always_due) {
+                break row;
+            }
+        }
     };
     let mut rows: Vec<Row> = upload.submissions.iter().map(row).collect();
     Grader::new(Criteria::default()).unwrap().finish(&mut rows);
@@ -62,7 +69,7 @@ fn assert_says(row: &Row, expected: &str) {
 #[test]
 fn a_link_survives_prose_html_line_breaks_and_workbooks() {
     let url = link("echo", ECHO);
-    let (start, end) = url.split_at(70);
+    let (start, end) = url.split_at(MID_LINK);
     for cell in [
         format!("Here it is: {url} thank you"),
         format!("答案{url}。"),
@@ -82,10 +89,10 @@ fn a_link_survives_prose_html_line_breaks_and_workbooks() {
 }
 
 #[test]
-fn what_cannot_be_tested_gets_a_remedy_and_no_grade() {
+fn an_untestable_submission_gets_an_explanation_and_no_grade() {
     let url = link("echo", ECHO);
     for (cell, expected) in [
-        (url[..70].to_owned(), "damaged"),
+        (url[..MID_LINK].to_owned(), "damaged"),
         (format!("{url} {}", link("echo", BROKEN)), "Echo: several different programs"),
         (link("raft", ECHO), "only programs for other challenges (Raft)"),
         (challenge("echo").address(), "no program; ask for"),
@@ -95,11 +102,13 @@ fn what_cannot_be_tested_gets_a_remedy_and_no_grade() {
         assert_says(row, expected);
         assert_eq!(row.credit(), None);
     }
+    // `grade` expects links to runs, so it refuses the link to a program.
     assert_says(&grade(url)[0], "holds a program, not a run");
 }
 
 #[test]
 fn the_options_in_a_link_do_not_replace_the_stages() {
+    // The link has the options of the first, easiest stage. The program must still be tested with all stages.
     let options = Box::new(challenge("unique-ids").stages().remove(0));
     let easy = Address::Shared { options, source: VOLATILE_IDS.to_owned(), run: None };
     let row = &graded(&["echo", "unique-ids"], format!("Name,One,Two\nAnn,{},{easy}\n", link("echo", ECHO)))[0];
@@ -117,7 +126,7 @@ fn the_stages_that_the_starter_passes_earn_nothing() {
 
 #[test]
 fn files_are_matched_to_students_and_challenges() {
-    for [first, second, other] in [
+    for [ann_echo, ann_broadcast, bob_echo] in [
         ["ann/echo.js", "ann/efficient-broadcast.js", "bob/echo.js"],
         ["ann_echo.js", "ann_efficient-broadcast.js", "bob_echo.js"],
         [
@@ -126,8 +135,11 @@ fn files_are_matched_to_students_and_challenges() {
             "bob_2_assignsubmission_file/echo.js",
         ],
     ] {
-        let rows = graded(&["echo", "efficient-broadcast"], zip(&[(first, ECHO), (second, BROKEN), (other, ECHO)]));
-        assert_eq!(rows.iter().map(Row::credit).collect::<Vec<_>>(), [Some(0.5); 2], "{first}");
+        let rows = graded(
+            &["echo", "efficient-broadcast"],
+            zip(&[(ann_echo, ECHO), (ann_broadcast, BROKEN), (bob_echo, ECHO)]),
+        );
+        assert_eq!(rows.iter().map(Row::credit).collect::<Vec<_>>(), [Some(0.5); 2], "{ann_echo}");
         assert_says(&rows[0], "in line 2. TypeError");
         assert_says(&rows[1], "no program was handed in");
         assert!(canvas(&rows).unwrap()[1].starts_with("bob"));
@@ -156,6 +168,7 @@ fn only_a_copy_of_substantial_work_is_flagged() {
     let long = format!("{ECHO}\n{}", "node.show({ count: 1 });\n".repeat(20));
     let disguised = format!("/* Mine */\n{}", long.replace(";\n", " ; // mine\r\n\t"));
     let sources = [&long, &disguised, &long.replace("count", "total"), ECHO, ECHO];
+    // The files are named `s10.js`, `s11.js` and so on.
     let files: Vec<_> = (10..).zip(sources).map(|(id, source)| (format!("s{id}.js"), source)).collect();
     let rows = graded(&["echo"], zip(&files));
     assert_eq!(rows.iter().map(Row::needs_review).collect::<Vec<_>>(), [true, true, false, false, false]);

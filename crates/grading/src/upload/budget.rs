@@ -1,4 +1,4 @@
-//! Counts what reading workbooks has cost, so that a small file cannot expand without limit.
+//! Limits the memory and the work spent on reading workbooks, so that a small file cannot expand without limit.
 
 use super::{SHEETS_MAX, UNPACKED_MAX};
 use crate::spreadsheet::{BYTES_MAX, ROWS_MAX, SheetError};

@@ -1,4 +1,4 @@
-//! Archives and folders, from their bytes to the files of grades.
+//! Tests the grading of archives and folders, from the uploaded bytes to the exported gradebook.
 //!
 //! A line for Canvas has the name, the Canvas id, the student id, the login or email address, the section and the
 //! grade.
@@ -15,7 +15,7 @@ use encoding_rs::{BIG5, GBK};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-/// Returns an archive with these paths, each of which holds a link of its own.
+/// Returns an archive with these paths, in which each file holds a different link.
 fn with_own_links(paths: &[&str]) -> Vec<u8> {
     zip(&paths.iter().zip(1..).map(|(path, seed)| (path, format!("{PASS}&seed={seed}"))).collect::<Vec<_>>())
 }
@@ -36,8 +36,8 @@ fn replace(bytes: &mut [u8], old: &[u8], new: &[u8]) {
 #[test]
 fn a_canvas_archive_becomes_a_canvas_gradebook() {
     let page = format!("<!DOCTYPE html>\n<title>Task 2: Student A</title>\n<a href=\"{PASS}\">my run</a>");
-    let alone = read("saved/a_11_text.html", page.as_bytes(), Options::default()).unwrap();
-    assert_eq!(alone.submissions[0].name, "Student A, 11");
+    let single_file = read("saved/a_11_text.html", page.as_bytes(), Options::default()).unwrap();
+    assert_eq!(single_file.submissions[0].name, "Student A, 11");
     let rows = grade(zip(&[
         ("a_LATE_11_text.html", page.as_str()),
         ("b_12_7_run.txt", FAIL),
@@ -69,9 +69,10 @@ fn a_moodle_archive_becomes_a_worksheet() {
 #[test]
 fn a_blackboard_attempt_and_a_plain_folder_are_one_row_each() {
     let receipt = "Name: Student A (s_1)\r\nAssignment: Task\r\nDate Submitted: today\r\nCurrent Grade: none\r\n\r\n";
-    let alone = format!("{receipt}<p>{PASS}</p>");
-    let alone = read("Task_s_1_Versuch_2026-10-05-10-15-00.txt", alone.as_bytes(), Options::default()).unwrap();
-    assert_eq!(alone.submissions[0].name, "Student A, s_1");
+    let receipt_with_link = format!("{receipt}<p>{PASS}</p>");
+    let single_file =
+        read("Task_s_1_Versuch_2026-10-05-10-15-00.txt", receipt_with_link.as_bytes(), Options::default()).unwrap();
+    assert_eq!(single_file.submissions[0].name, "Student A, s_1");
     let rows = grade(zip(&[
         ("Task_s_1_attempt_2026-10-05-10-15-00.txt", receipt),
         ("Task_s_1_attempt_2026-10-05-10-15-00_run.txt", PASS),
@@ -154,8 +155,7 @@ fn a_link_that_a_student_repeats_is_one_answer() {
 
 #[test]
 fn a_layout_with_two_readings_is_refused_with_a_pattern_for_each() {
-    // Each case has the paths, the pattern if the folders are students, and the pattern if they are sections of a
-    // class.
+    // The folders could be students, or sections of a class. Each case lists the paths and a pattern for each reading.
     for (paths, students, sections) in [
         (&["s01/try1.txt", "s01/try2.txt", "s02/hw.txt", "s03/link.txt"][..], "{id}/", "{name}"),
         (&["s1/a.txt", "s1/b.txt", "s2/a.txt"], "{name}/", "{name}"),
@@ -182,18 +182,18 @@ fn a_pattern_says_where_a_path_names_the_student() {
     assert_eq!(authors(&["hw/s1/src/a.txt", "hw/s2/a.txt"], Some("*/{login}/")), ["s1", "s2"]);
 
     let archive = zip(&[("notes.txt", OTHER), ("s1-1.txt", FAIL), ("s1-2.txt", PASS), ("s2-1.txt", FAIL)]);
-    let with = |pattern| read("file", &archive, Options { student_pattern: Some(pattern), ..Options::default() });
-    let upload = with("{name}-*").unwrap();
+    let read_with = |pattern| read("file", &archive, Options { student_pattern: Some(pattern), ..Options::default() });
+    let upload = read_with("{name}-*").unwrap();
     assert_eq!(canvas(&grade_upload(&upload)).unwrap(), ["s1,,,,,100", "s2,,,,,0"]);
     assert!(sentences(&upload.notes).ends_with("do not match the pattern: “notes.txt”."));
-    assert_eq!(with("{id}_*").unwrap_err(), SheetError::NoMatch("notes.txt".to_owned()));
+    assert_eq!(read_with("{id}_*").unwrap_err(), SheetError::NoMatch("notes.txt".to_owned()));
     for malformed in ["*", "{id}*", "{id}-{id}", "{id}-{group}"] {
-        assert_eq!(with(malformed).unwrap_err(), SheetError::Pattern, "{malformed}");
+        assert_eq!(read_with(malformed).unwrap_err(), SheetError::Pattern, "{malformed}");
     }
 }
 
 #[test]
-fn a_submission_is_located_at_the_file_with_its_link_and_other_files_are_reported() {
+fn a_submission_points_to_the_file_with_its_link_and_other_files_are_reported() {
     let text = "A_7_assignsubmission_onlinetext/onlinetext.html";
     let upload = upload(zip(&[("A_7_assignsubmission_file/a.pdf", "%PDF"), (text, PASS), (".DS_Store", "")]));
     assert_eq!(upload.submissions[0].place, text);
@@ -208,31 +208,37 @@ fn a_submission_is_located_at_the_file_with_its_link_and_other_files_are_reporte
 fn lists_in_an_archive_are_read_as_lists() {
     let csv = format!("id,link\ns1,{PASS}\ns2,{FAIL}").into_bytes();
     let workbook = xlsx(&[Tab::new("A", xlsx_rows(&format!("link,id\n{FAIL},s3\n{PASS},s4")))]);
-    let places = |files: &[(&str, &Vec<u8>)]| -> Vec<String> {
+    // Describes each submission by its author and its location.
+    let describe = |files: &[(&str, &Vec<u8>)]| -> Vec<String> {
         upload(zip(files)).submissions.iter().map(Submission::describe).collect()
     };
-    assert_eq!(places(&[("a.csv", &csv), ("__MACOSX/._a.csv", &vec![0])]), ["s1 (file:2)", "s2 (file:3)"]);
-    assert_eq!(places(&[("x/b.xlsx", &workbook)]), ["s3 (file:2)", "s4 (file:3)"]);
-    assert_eq!(places(&[("a.csv", &csv), ("b.xlsx", &workbook)])[1..3], ["s2 (file[a.csv]:3)", "s3 (file[b.xlsx]:2)"]);
+    assert_eq!(describe(&[("a.csv", &csv), ("__MACOSX/._a.csv", &vec![0])]), ["s1 (file:2)", "s2 (file:3)"]);
+    assert_eq!(describe(&[("x/b.xlsx", &workbook)]), ["s3 (file:2)", "s4 (file:3)"]);
+    assert_eq!(
+        describe(&[("a.csv", &csv), ("b.xlsx", &workbook)])[1..3],
+        ["s2 (file[a.csv]:3)", "s3 (file[b.xlsx]:2)"]
+    );
     assert_eq!(authors(&["s1.csv", "s2.csv"], None), ["s1", "s2"]);
 }
 
 #[test]
 fn the_names_in_an_archive_share_an_encoding() {
+    // Reads an archive whose two file names are the bytes in `raw`. `encoding` is the user's choice, if any.
     let check = |raw: [&[u8]; 2], encoding, expected: [&str; 2]| {
         // The ZIP writer accepts only UTF-8, so it gets placeholder names, which are then overwritten with the raw
         // bytes.
-        let markers = ["#".repeat(raw[0].len()), "%".repeat(raw[1].len())].map(|marker| format!("{marker}.txt"));
-        let mut archive = zip(&markers.each_ref().map(|name| (name, PASS)));
-        for (marker, name) in markers.iter().zip(raw) {
-            replace(&mut archive, marker.as_bytes(), &[name, b".txt"].concat());
+        let placeholders = ["#".repeat(raw[0].len()), "%".repeat(raw[1].len())].map(|stem| format!("{stem}.txt"));
+        let mut archive = zip(&placeholders.each_ref().map(|name| (name, PASS)));
+        for (placeholder, name) in placeholders.iter().zip(raw) {
+            replace(&mut archive, placeholder.as_bytes(), &[name, b".txt"].concat());
         }
         let upload = read("file", &archive, Options { encoding, ..Options::default() }).unwrap();
         assert_eq!(upload.submissions.iter().map(|submission| &*submission.name).collect::<Vec<_>>(), expected);
         assert_eq!(sentences(&upload.notes).contains("are read as"), encoding.is_none());
     };
+    // These names are in code page 437, the default of the ZIP format.
     check([b"a \x9Abung", b"b \x82l\x8Ave"], None, ["a Übung", "b élève"]);
-    // The second name is also valid UTF-8.
+    // The GBK bytes of the second name happen to be valid UTF-8 too.
     check([&GBK.encode("张三").0, &GBK.encode("陆茅").0], None, ["张三", "陆茅"]);
     check([&BIG5.encode("張三").0, &BIG5.encode("李四").0], Some(BIG5), ["張三", "李四"]);
 }
@@ -257,6 +263,7 @@ fn an_unreadable_archive_names_its_cause() {
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
 
+    // The name is a random mix of the pieces that learning platforms use in their file names.
     #[test]
     fn no_file_name_loses_its_submission(name in "(_|7|-|值|a/|_assignsubmission_|2026-10-05-10-15-00|text.html){0,8}") {
         let upload = read("", &zip(&[(format!("{name}x").as_str(), PASS), ("other.txt", OTHER)]), Options::default()).unwrap();

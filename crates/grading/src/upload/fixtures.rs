@@ -8,11 +8,11 @@ use crate::{Criteria, Grader, Note, english};
 use std::fmt::Write as _;
 use std::io::{Cursor, Write};
 
-/// A run that meets the expectation of [`grader`].
+/// A link to a run that meets the expectation of [`grader`].
 pub(crate) const PASS: &str = "https://c.example/#/p/raft/start?nodes=3";
-/// Another run that meets it.
+/// A link to another passing run.
 pub(crate) const OTHER: &str = "https://c.example/#/p/raft/start?nodes=4";
-/// A run that does not meet it.
+/// A link to a failing run.
 pub(crate) const FAIL: &str = "https://c.example/#/p/raft/start?latency=const:9s";
 
 /// A sheet of a workbook.
@@ -40,8 +40,11 @@ pub(crate) fn zip(files: &[(impl AsRef<str>, impl AsRef<[u8]>)]) -> Vec<u8> {
 
 /// Returns the parts of an Excel workbook. Each part is a path and its XML.
 ///
-/// Cells can use style 1, which pads numbers to six digits, the shared strings `id` and `link`, and the hyperlink
-/// `site`, which leads to `https://c.example/`.
+/// The workbook defines these things for its cells to use:
+///
+/// - Style 1 pads numbers to six digits.
+/// - Shared string 0 is `id`, and shared string 1 is `link`.
+/// - The hyperlink with the id `site` leads to `https://c.example/`.
 pub(crate) fn xlsx_parts(tabs: &[Tab]) -> Vec<(String, String)> {
     let mut parts = Vec::new();
     let mut sheets = String::new();
@@ -56,6 +59,7 @@ pub(crate) fn xlsx_parts(tabs: &[Tab]) -> Vec<(String, String)> {
     }
     let styles = "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='000000'/></numFmts>
         <cellStyleXfs><xf/></cellStyleXfs><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/></cellXfs></styleSheet>";
+    // To exercise the reader, `link` is split in two, and followed by an escaped line break and a phonetic guide.
     let strings = "<x:sst><x:si><x:t>id</x:t></x:si>
         <x:si><x:r><x:t>li</x:t></x:r><x:r><x:t>nk_x000D_</x:t></x:r><x:rPh><x:t>x</x:t></x:rPh></x:si></x:sst>";
     let shared = [
@@ -82,25 +86,27 @@ pub(crate) fn xlsx_rows(text: &str) -> String {
     format!("<sheetData><row>{}</row></sheetData>", rows.join("</row><row>"))
 }
 
-/// Returns an `OpenDocument` workbook. The XML of its sheets may use the abbreviations listed in `names` below.
+/// Returns an `OpenDocument` workbook. The XML of a sheet may use abbreviations: `ROW` and `CELL` for the
+/// elements, `DOWN` for the attribute that repeats a row, and `RIGHT` for the attribute that repeats a cell.
 pub(crate) fn ods(tabs: &[Tab]) -> Vec<u8> {
-    // The style that hides a sheet is named `true`, so that a sheet can give `is_hidden` as the name of its style.
+    // A sheet is hidden through its style. Below, each sheet gets the style named `true` or `false`, from `is_hidden`.
+    // Only the style `true` is defined, and it hides the sheet.
     let mut xml =
         "<style:style style:name='true'><style:table-properties table:display='false'/></style:style>".to_owned();
     for Tab { name, is_hidden, xml: rows } in tabs {
         write!(xml, "<table:table table:name='{name}' table:style-name='{is_hidden}'>{rows}</table:table>").unwrap();
     }
-    let names = [
+    let abbreviations = [
         ("ROW", "table:table-row"),
         ("CELL", "table:table-cell"),
         ("DOWN", "table:number-rows-repeated"),
         ("RIGHT", "table:number-columns-repeated"),
     ];
-    let content = names.iter().fold(xml, |xml, (short, long)| xml.replace(short, long));
+    let content = abbreviations.iter().fold(xml, |xml, (short, long)| xml.replace(short, long));
     zip(&[("mimetype", ""), ("content.xml", &content)])
 }
 
-/// Does the same as [`xlsx_rows`] for an `OpenDocument` sheet.
+/// Returns the XML of an `OpenDocument` sheet. `text` has the same form as for [`xlsx_rows`].
 pub(crate) fn ods_rows(text: &str) -> String {
     let cell = |cell: &str| if cell.starts_with('<') { cell.to_owned() } else { format!("<CELL>{cell}</CELL>") };
     let rows: Vec<String> = text.lines().map(|row| row.split(',').map(cell).collect()).collect();

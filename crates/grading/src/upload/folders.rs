@@ -1,9 +1,10 @@
 //! Finds the students in an archive that does not come from a learning platform. Either its files or its folders are
 //! named after them.
 //!
-//! In `A/s01.txt`, the folder `A` may be a student, or a section of the class in which `s01` is the student. A file's
-//! "owner" at a depth is the folder at that depth that contains it, or else the file itself. An "answer" is a file with
-//! something to grade.
+//! In `A/s01.txt`, the folder `A` may be a student. It may also be a section of the class, in which `s01` is a student.
+//!
+//! A file's "owner" is the part of its path that may stand for a student. The owner of `A/s01.txt` is `A` at depth 0,
+//! and `A/s01` at depth 1 or deeper. An "answer" is a file with something to grade.
 
 use super::student_files::{Entry, Group, answers, first_stems};
 use crate::cells::{is_email, numbers};
@@ -15,7 +16,7 @@ use std::collections::{BTreeMap, HashSet};
 
 /// The deepest level at which folders may be named after students.
 const DEPTH_MAX: usize = 16;
-/// Folders with at least this many answers on average are taken for sections rather than for one student's attempts.
+/// Folders with at least this many answers on average are probably sections, and not one student's attempts.
 const SECTION_MIN: usize = 3;
 
 /// Files by their owner, which is the path of a folder, or the path of a file without its extension.
@@ -30,7 +31,7 @@ enum Level {
     Unclear(Note),
 }
 
-/// Groups files by student. Also returns the paths of the READMEs beside the students, which are skipped.
+/// Groups files by student. Also returns the paths of the skipped READMEs, which are outside all students' folders.
 pub(super) fn groups<'a>(entries: &[&'a Entry<'a>]) -> (Vec<Group<'a>>, Vec<&'a str>) {
     // Descend through the levels of sections until the level of the students.
     let mut depth = 0;
@@ -42,10 +43,11 @@ pub(super) fn groups<'a>(entries: &[&'a Entry<'a>]) -> (Vec<Group<'a>>, Vec<&'a 
         }
     };
     let groups = owners(entries, depth).into_iter().flat_map(|(owner, entries)| {
-        let is_folder = entries.iter().any(|entry| is_below(entry, depth));
+        let is_folder = entries.iter().any(|entry| is_in_folder(entry, depth));
         let origin = Text::key(if is_folder { "grading.origin.folder" } else { "grading.origin.file" });
         let origin = Some(Note::new(origin, Remedy::StudentPattern));
-        // The stem of a program's file lacks the challenge's id, so it may be empty. The enclosing folder is used then.
+        // The student's name is the last part of the owner. For `ann/echo.js`, that part is empty, because the
+        // challenge's id `echo` was removed from it. The folder `ann` is used instead.
         let name = owner.rsplit('/').find(|part| !part.is_empty()).unwrap_or(entries[0].path);
         let student = Student { name: name.to_owned(), origin, doubt: doubt.clone(), ..Student::default() };
         Group { student, entries }.split()
@@ -56,49 +58,52 @@ pub(super) fn groups<'a>(entries: &[&'a Entry<'a>]) -> (Vec<Group<'a>>, Vec<&'a 
 
 /// Decides what the folders at a depth stand for, by comparing their names with those of the files and folders inside.
 fn level<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Level {
-    let below: Vec<&Entry<'_>> = entries.iter().copied().filter(|entry| is_below(entry, depth)).collect();
-    let is_all_in_one_folder = !below.is_empty() && owners(entries, depth).len() == 1;
+    let in_folders: Vec<&Entry<'_>> = entries.iter().copied().filter(|entry| is_in_folder(entry, depth)).collect();
+    let is_all_in_one_folder = !in_folders.is_empty() && owners(entries, depth).len() == 1;
     if is_all_in_one_folder {
         return Level::Sections;
     }
-    let folders = owners(&below, depth);
-    let inside = owners(&below, depth + 1);
+    let folders = owners(&in_folders, depth);
+    // The files and subfolders that are directly inside those folders.
+    let children = owners(&in_folders, depth + 1);
     let answer_counts: Vec<usize> = folders.values().map(|entries| answers(entries).len()).collect();
     // Whether some folder has different answers in files with different names.
     let has_several_answers = folders.values().any(|entries| {
         let stems: HashSet<&str> = first_stems(entries).into_values().collect();
         stems.len() > 1
     });
-    let has_several_inside = folders.values().any(|entries| owners(entries, depth + 1).len() > 1);
-    // Different students often give their files the same name, but the students in different sections have different
-    // names.
+    let has_several_children = folders.values().any(|entries| owners(entries, depth + 1).len() > 1);
+    // If a name such as `run.txt` occurs in several folders, the children are not students, and so the folders are not
+    // sections.
     let mut names = HashSet::new();
-    let are_inner_names_unique = inside.keys().all(|path| names.insert(file_name(path)));
-    let may_be_sections = has_several_inside && are_inner_names_unique && !are_ids(&folders);
+    let are_child_names_unique = children.keys().all(|path| names.insert(file_name(path)));
+    let may_be_sections = has_several_children && are_child_names_unique && !are_ids(&folders);
     let has_many_answers = answer_counts.iter().sum::<usize>() >= SECTION_MIN * folders.len();
-    if may_be_sections && (are_ids(&inside) || has_many_answers) {
+    if may_be_sections && (are_ids(&children) || has_many_answers) {
         return Level::Sections;
     }
-    // Ids inside the folders suggest sections, unless each folder is itself an id and holds just one of them.
-    let has_ids_inside = are_ids(&inside) && (has_several_inside || !are_ids(&folders));
-    let is_unclear = may_be_sections || has_ids_inside || has_several_answers;
+    // Children that are named like ids, as in `A/s01.txt`, suggest sections. The exception is `s01/s01.txt`, where
+    // each folder is named like an id too, and has only one child.
+    let has_id_children = are_ids(&children) && (has_several_children || !are_ids(&folders));
+    let is_unclear = may_be_sections || has_id_children || has_several_answers;
     if !is_unclear {
         return Level::Students;
     }
     // Propose one pattern for the case that the folders are students, and one for the case that they are sections.
     let above = "*/".repeat(depth);
-    let has_subfolders = below.iter().any(|entry| is_below(entry, depth + 1));
-    let section = if has_subfolders { format!("{above}*/") } else { String::new() };
-    let example = below.iter().find(|entry| !is_skipped(entry, depth + 1)).unwrap_or(&below[0]);
+    let has_subfolders = in_folders.iter().any(|entry| is_in_folder(entry, depth + 1));
+    // A pattern without slashes matches the file's name at any depth. So only subfolders need a prefix.
+    let section_prefix = if has_subfolders { format!("{above}*/") } else { String::new() };
+    let example = in_folders.iter().find(|entry| !is_skipped(entry, depth + 1)).unwrap_or(&in_folders[0]);
     let text = Text::key("grading.files.unclear")
         .with("path", plain(example.path))
         .with("students", plain(format!("{above}{}/", pattern_field(&folders))))
-        .with("sections", plain(section + pattern_field(&inside)));
+        .with("sections", plain(section_prefix + pattern_field(&children)));
     Level::Unclear(Note::new(text, Remedy::StudentPattern))
 }
 
-/// Returns whether the owners' names look like ids: each is a different email address, or contains exactly one number,
-/// which has at least two digits and is unique. A date or a time has several numbers, so it does not count.
+/// Returns whether all the owners' names look like distinct ids. An id is an email address, or a name that contains
+/// exactly one number of at least two digits, such as `s01`. A date or a time has several numbers, so it is not an id.
 fn are_ids(owners: &Owners<'_>) -> bool {
     let mut seen = HashSet::new();
     let is_id = |name| {
@@ -113,7 +118,7 @@ fn are_ids(owners: &Owners<'_>) -> bool {
     !owners.is_empty() && owners.keys().map(|path| file_name(path)).all(is_id)
 }
 
-/// Returns the field of a pattern that suits these names.
+/// Returns the placeholder that best describes the owners' names in a file name pattern.
 fn pattern_field(owners: &Owners<'_>) -> &'static str {
     if owners.keys().all(|path| is_email(file_name(path))) {
         "{email}"
@@ -134,13 +139,13 @@ fn owners<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Owners<'a> {
     owners
 }
 
-/// Returns whether a file is inside a folder of this depth.
-fn is_below(entry: &Entry<'_>, depth: usize) -> bool {
+/// Returns whether a file is inside a folder at this depth. `A/s01.txt` is inside a folder at depth 0, but not at 1.
+fn is_in_folder(entry: &Entry<'_>, depth: usize) -> bool {
     entry.path.matches('/').nth(depth).is_some()
 }
 
 fn is_skipped(entry: &Entry<'_>, depth: usize) -> bool {
-    entry.is_readme && !is_below(entry, depth)
+    entry.is_readme && !is_in_folder(entry, depth)
 }
 
 pub(super) fn is_readme(path: &str) -> bool {

@@ -1,6 +1,7 @@
 //! The cells of one sheet of a workbook, with the targets of their hyperlinks.
 //!
-//! A share link is a link to a run or a program of the simulator. [`is_certain`] says whether a text clearly has one.
+//! A share link is a link to a run or a program of the simulator. [`is_certain`] says whether a text clearly contains
+//! a share link.
 
 use super::budget::Budget;
 use crate::links::{fragments, is_certain};
@@ -8,13 +9,17 @@ use crate::spreadsheet::{COLUMNS_MAX, Flaw, Row, SheetError, Table};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-/// A sheet. The cells of a hidden one are not read.
+/// The most characters of a sheet's name that are kept. The name is copied into every submission's location, as in
+/// `file[Sheet]:3`.
+const NAME_CHARS_MAX: usize = 60;
+
+/// A sheet of a workbook. The cells of a hidden sheet are not read.
 pub(super) struct Grid {
     pub(super) name: String,
     pub(super) is_hidden: bool,
-    /// The number, from 1, of the first row that has a cell beyond [`COLUMNS_MAX`]. Such cells are not kept.
+    /// The number of the first row that is wider than [`COLUMNS_MAX`], counted from 1. The excess cells are dropped.
     pub(super) wide_line: Option<usize>,
-    /// Whether any cell beyond [`COLUMNS_MAX`] has a share link.
+    /// Whether a cell that was dropped for being beyond [`COLUMNS_MAX`] has a share link.
     pub(super) has_far_link: bool,
     /// The rows that are not blank, by index.
     lines: BTreeMap<usize, Line>,
@@ -48,16 +53,15 @@ pub(super) struct Area {
 #[derive(Clone)]
 pub(super) enum Target {
     Url(String),
-    /// A formula computes it from other cells.
+    /// A formula computes the target from other cells.
     Computed,
 }
 
 impl Grid {
     pub(super) fn new(name: &str, is_hidden: bool, budget: &mut Budget) -> Result<Self, SheetError> {
         budget.add_sheet()?;
-        // The name is shortened, because the place of every submission repeats it.
         Ok(Self {
-            name: format!("{name:.60}"),
+            name: format!("{name:.NAME_CHARS_MAX$}"),
             is_hidden,
             wide_line: None,
             has_far_link: false,
@@ -90,14 +94,16 @@ impl Grid {
         Ok(())
     }
 
-    /// Adds the target of a hyperlink to its cell, if it is a share link that the cell does not show in full.
+    /// Appends a hyperlink's target to the text of its cell. Nothing is appended if the target is not a share link, or
+    /// if the cell already shows the whole target.
     pub(super) fn add_link(&mut self, at: Position, target: &Target, budget: &mut Budget) -> Result<(), SheetError> {
         let Target::Url(url) = target else {
             self.mark(at, Flaw::Computed);
             return budget.add_items(1);
         };
         let shown = self.text(at);
-        // Searching counts too, since any number of hyperlinks may name one cell or one target.
+        // Both texts are searched for links below. That work is charged to the budget, because a file can repeat a
+        // hyperlink any number of times. Even empty texts cost 1.
         budget.add_text(shown.len().max(url.len()).max(1))?;
         if !is_certain(url) {
             return Ok(());
@@ -123,11 +129,12 @@ impl Grid {
         self.add(at, url, budget)
     }
 
-    /// Adds a hyperlink to the first cell of an area, and to the others that are not empty.
+    /// Adds a hyperlink to the first cell of an area, and to every other cell of the area that is not empty.
     pub(super) fn add_links(&mut self, area: &Area, target: &Target, budget: &mut Budget) -> Result<(), SheetError> {
         let mut positions = vec![Position { row: area.rows.start, column: area.columns.start }];
         for (row, line) in self.lines.range(area.rows.clone()) {
             let columns = area.columns.start..area.columns.end.min(line.cells.len());
+            // Charge the budget for scanning the row: 1 for each cell, and at least 1.
             budget.add_text(columns.len().max(1))?;
             let filled = columns.filter(|column| !line.cells[*column].is_empty());
             let others = filled.filter(|column| (*row, *column) != (area.rows.start, area.columns.start));
@@ -168,7 +175,7 @@ impl Grid {
             budget.add_text(text.len())?;
             budget.add_items(covered.len())?;
             for at in covered.into_iter().map(|row| Position { row, ..first }) {
-                // A covered cell may keep a value that nobody sees.
+                // A cell under the merged cell may still hold an old, invisible value. Discard that value.
                 if let Some(hidden) = self.lines.get_mut(&at.row).and_then(|line| line.cells.get_mut(at.column)) {
                     hidden.clear();
                 }
@@ -209,7 +216,7 @@ impl Target {
     }
 }
 
-/// Evaluates the first of a function's arguments, if it consists of string literals.
+/// Evaluates a function's first argument, such as `"a" & "b"`. Returns `None` unless it consists of string literals.
 fn joined_strings(mut arguments: &str) -> Option<String> {
     let mut joined = String::new();
     loop {

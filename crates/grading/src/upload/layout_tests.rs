@@ -13,8 +13,11 @@ use proptest::sample::select;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-/// Templates of paths, each with the pattern that matches it, or `None` if it is a platform's. `ID` stands for a
-/// student's id, `SEC` for a section of two students, `NUM` for a number per student, and `TRY` for a number per file.
+/// Templates for the path of a student's file, each with the file name pattern that finds the student in it. The paths
+/// that a learning platform generates need no pattern.
+///
+/// `ID` stands for the student's id, and `SEC` for a section of two students. `NUM` is a number that differs for each
+/// student, and `TRY` is a number that differs for each attempt.
 const PATHS: [(&str, Option<&str>); 12] = [
     ("ID.txt", Some("{id}")),
     ("ID_TRY.html", Some("{id}_*")),
@@ -29,8 +32,8 @@ const PATHS: [(&str, Option<&str>); 12] = [
     ("ID_NUM_link.html", None),
     ("Task 2_ID_attempt_2026-10-05-10-15-TRY_run.txt", None),
 ];
-/// Templates of folders whose names no platform has chosen. `WORD` stands for a student's name, and `OWN` for a name
-/// that differs for each file.
+/// Templates for paths that people have made up, without a learning platform. In addition to the placeholders above,
+/// `WORD` stands for the student's name, and `OWN` for a name that differs for each file.
 const FOLDERS: [&str; 8] = [
     "ID/OWN.txt",
     "ID/tryTRY.txt",
@@ -47,7 +50,7 @@ const NAME_TITLES: [&str; 4] = ["Name", "What is your full name?", "1、您的�
 const ID_TITLES: [&str; 5] = ["Student ID", "Your student number", "2、您的学号：", "Matrikel", "Courriel"];
 /// A wrong id that looks like a real one, so that several students may share it.
 const PLAUSIBLE_ID: &str = "12345";
-/// What surrounds the link in a student's file.
+/// Templates for the content of a student's file. `LINK` stands for the link.
 const CONTENTS: [&str; 3] =
     ["LINK", "<html><title>Task: Raft</title>LINK</html>", "Course: Systems (CS1)\nTask: 2\nGroup: 4\nDay: 1\nLINK"];
 
@@ -64,7 +67,7 @@ static GRADED: LazyLock<[Row; 2]> = LazyLock::new(|| {
 struct Person {
     /// Whether each of their submissions passes.
     attempts: Vec<bool>,
-    /// What they entered in place of their id, if anything.
+    /// What they entered instead of their id. `None` if they entered the right id.
     wrong_id: Option<&'static str>,
     /// Whether they have the name that several students share.
     is_namesake: bool,
@@ -109,21 +112,23 @@ fn gradebook(bytes: &[u8], options: Options<'_>) -> Result<Vec<String>, String> 
     canvas(&rows.collect::<Vec<_>>())
 }
 
-/// Checks that there is one line for each student, which has their grade. `mark` gives the text by which the line of
-/// the student with an index is recognised.
-fn check(lines: &[String], class: &[Person], mark: impl Fn(usize) -> String) -> Result<(), TestCaseError> {
+/// Checks that each student has exactly one line, with the right grade. `identifying_text` takes a student's index, and
+/// returns a text that this student's line contains.
+fn check(lines: &[String], class: &[Person], identifying_text: impl Fn(usize) -> String) -> Result<(), TestCaseError> {
     prop_assert_eq!(lines.len(), class.len(), "{:?}", lines);
     let mut unclaimed: BTreeSet<usize> = (0..lines.len()).collect();
     for (student, person) in class.iter().enumerate() {
         let grade = if person.attempts.contains(&true) { ",100" } else { ",0" };
-        let student_line =
-            unclaimed.iter().copied().find(|at| lines[*at].contains(&mark(student)) && lines[*at].ends_with(grade));
+        let student_line = unclaimed
+            .iter()
+            .copied()
+            .find(|at| lines[*at].contains(&identifying_text(student)) && lines[*at].ends_with(grade));
         prop_assert!(student_line.is_some_and(|line| unclaimed.remove(&line)), "student {} in {:?}", student, lines);
     }
     Ok(())
 }
 
-/// Returns a word that stands for a number, and has no digits.
+/// Returns a name without digits for a number: `xa` for 0, `xb` for 1, and so on.
 fn word(number: usize) -> String {
     format!("x{}", char::from(b'a' + u8::try_from(number).unwrap()))
 }
@@ -155,16 +160,17 @@ proptest! {
     fn any_list_gives_each_student_their_own_grade(
         class in class(),
         container in select(&[Container::Csv, Container::ZippedCsv, Container::Xlsx, Container::Ods][..]),
-        // The order of the columns in each of one or two lists.
+        // There are one or two lists. Each has its four columns in a random order.
         orders in vec(Just(vec![0, 1, 2, 3]).prop_shuffle(), 1..3),
         has_preamble in any::<bool>(),
     ) {
-        // Namesakes who enter the same wrong id cannot be told apart by anyone.
+        // Nobody could distinguish namesakes who also enter the same wrong id, so that case is not generated.
         let name = |student: usize| {
             let is_shared = class[student].is_namesake && class[student].wrong_id != Some(PLAUSIBLE_ID);
             if is_shared { "Same Name".to_owned() } else { format!("Name {student}.") }
         };
         let line = |order: &[usize], cells: [&str; 4]| order.iter().map(|at| cells[*at]).collect::<Vec<_>>().join(",") + "\n";
+        // The column `Seat` always holds the right id, even if `Student ID` does not.
         let mut lists: Vec<String> = orders.iter().map(|order| line(order, ["Student ID", "Name", "Link", "Seat"])).collect();
         if has_preamble {
             lists[0].insert_str(0, &format!("Assignment: {FAIL}\n"));
@@ -175,17 +181,17 @@ proptest! {
         }
         let bytes = pack(container, &lists);
         // One CSV file with two different headers is refused.
-        let is_joined = matches!(container, Container::Csv) && orders.first() != orders.last();
+        let has_two_headers = matches!(container, Container::Csv) && orders.first() != orders.last();
         match gradebook(&bytes, Options::default()) {
             Ok(lines) => check(&lines, &class, |student| match class[student].wrong_id {
                 None => format!("{},,s{student:02},", name(student)),
                 Some(PLAUSIBLE_ID) => format!("{},,12345,", name(student)),
                 Some(_) => format!("{},,,", name(student)),
             })?,
-            Err(error) if is_joined => prop_assert!(error.contains("second header"), "{}", error),
+            Err(error) if has_two_headers => prop_assert!(error.contains("second header"), "{}", error),
             Err(error) => prop_assert!(is_ambiguity(&error) && class.iter().any(|person| person.wrong_id.is_some()), "{}", error),
         }
-        if !is_joined {
+        if !has_two_headers {
             let chosen = gradebook(&bytes, Options { student_column: Some("seat"), ..Options::default() });
             check(&chosen.unwrap(), &class, |student| format!(",s{student:02},"))?;
         }
@@ -203,7 +209,8 @@ proptest! {
     ) {
         let is_name_known = name_title != "Wer bist du?";
         let is_id_known = !["Matrikel", "Courriel"].contains(&id_title);
-        // Only a known title tells a list in an archive from a student's file, or a short sheet from instructions.
+        // Without a known title, the grader would mistake a list in an archive for one student's file, and a short
+        // sheet for instructions. Such a form is therefore tested only as a CSV file.
         let container = if is_name_known || is_id_known { container } else { Container::Csv };
         let name = |student: usize| format!("Name {student}.");
         let id = |student: usize| match (id_title, class[student].wrong_id) {
@@ -258,30 +265,32 @@ proptest! {
         mut class in class(),
         path in select(&FOLDERS[..]),
     ) {
-        let has_attempts = path.contains("OWN") || path.contains("TRY");
-        if !has_attempts {
+        let allows_several_attempts = path.contains("OWN") || path.contains("TRY");
+        if !allows_several_attempts {
             for person in &mut class {
                 person.attempts.truncate(1);
             }
         }
         let files = attempts(&class).enumerate().map(|(index, Attempt { student, id, link })| {
-            let number = attempts(&class).take(index).filter(|earlier| earlier.student == student).count() + 1;
-            let path = path.replace("ID", &id).replace("WORD", &word(student)).replace("TRY", &number.to_string());
+            let attempt_number = attempts(&class).take(index).filter(|earlier| earlier.student == student).count() + 1;
+            let path = path.replace("ID", &id).replace("WORD", &word(student)).replace("TRY", &attempt_number.to_string());
             (path.replace("SEC", &format!("group {}", student / 2)).replace("OWN", &format!("run {}", word(index))), link)
         });
         let bytes = zip(&files.collect::<Vec<_>>());
-        let mark = |student| if path.contains("ID") { format!("s{student:02}") } else { word(student) };
+        let identifying_text = |student| if path.contains("ID") { format!("s{student:02}") } else { word(student) };
         let lines = gradebook(&bytes, Options::default()).or_else(|error| {
-            // The error quotes a path and two patterns. Retry with the pattern that is right for these folders.
+            // The error quotes a path, then a pattern for folders of students, then a pattern for folders of sections.
+            // Retry with the pattern that is right here. Every second piece of the split is a quotation.
             let quoted: Vec<&str> = error.split(['“', '”']).skip(1).step_by(2).collect();
             let pattern_for_students = quoted[1];
+            let pattern_for_sections = quoted[2];
+            // The first pattern ends at the folder that the grader is unsure about: `{id}/` at depth 0, `*/{id}/` at 1.
             let unclear_depth = pattern_for_students.matches('/').count() - 1;
             let is_section = path.split('/').nth(unclear_depth) == Some("SEC");
-            let pattern_for_sections = quoted[2];
             let pattern = if is_section { pattern_for_sections } else { pattern_for_students };
             gradebook(&bytes, Options { student_pattern: Some(pattern), ..Options::default() })
         });
-        check(&lines.unwrap(), &class, mark)?;
+        check(&lines.unwrap(), &class, identifying_text)?;
     }
 
     #[test]
@@ -291,9 +300,10 @@ proptest! {
         content in select(&CONTENTS[..]),
         extras in prop::sample::subsequence(&["README.txt", "__MACOSX/._a.txt"][..], 0..=2),
     ) {
-        // A student's several attempts are recognised only in Blackboard's names, or with a pattern.
-        let has_attempts = path.contains("TRY") && (student_pattern.is_some() || path.contains("attempt"));
-        let pack = |class: &[Person]| {
+        // To see that several files are attempts of one student, the grader needs a pattern or Blackboard's file names.
+        let allows_several_attempts = path.contains("TRY") && (student_pattern.is_some() || path.contains("attempt"));
+        let archive = |class: &[Person]| {
+            // The files are numbered from 10, because `TRY` may be a day or a second, which needs two digits.
             let files = attempts(class).zip(10..).map(|(Attempt { student, id, link }, number)| {
                 let path = path.replace("ID", &id).replace("NUM", &(700 + student).to_string());
                 let path = path.replace("SEC", &format!("group {}", student / 2)).replace("TRY", &number.to_string());
@@ -303,13 +313,13 @@ proptest! {
             });
             zip(&files.chain(extras.iter().map(|path| ((*path).to_owned(), "Notes".to_owned()))).collect::<Vec<_>>())
         };
-        let mark = |student| format!("s{student:02}");
-        if has_attempts {
-            check(&gradebook(&pack(&class), Options { student_pattern, ..Options::default() }).unwrap(), &class, mark)?;
+        let identifying_text = |student| format!("s{student:02}");
+        if allows_several_attempts {
+            check(&gradebook(&archive(&class), Options { student_pattern, ..Options::default() }).unwrap(), &class, identifying_text)?;
         }
         for person in &mut class {
             person.attempts.truncate(1);
         }
-        check(&gradebook(&pack(&class), Options::default()).unwrap(), &class, mark)?;
+        check(&gradebook(&archive(&class), Options::default()).unwrap(), &class, identifying_text)?;
     }
 }

@@ -1,5 +1,7 @@
-//! Turns the numbers of a workbook into text. A numeric id keeps the leading zeros and the letters that its cell format
-//! adds, and all its digits even if the format hides some.
+//! Turns the numbers of a workbook into text.
+//!
+//! The numbers that matter are students' ids. An id keeps the leading zeros and letters that its cell's format adds, so
+//! 41 may become `S-0041`. An id also keeps all its digits, even if the format hides some.
 
 use crate::cells::{DIGITS_KEPT, is_number};
 use std::time::Duration;
@@ -14,7 +16,7 @@ const EPOCH_1900: u64 = 693_899;
 /// Day 0 of the 1904 epoch, 1 January 1904, in days since 1 March of year 0.
 const EPOCH_1904: u64 = 695_361;
 
-/// What a number format of ECMA-376, part 1, section 18.8.31, means for grading.
+/// A cell's number format (ECMA-376, part 1, section 18.8.31), reduced to what matters for grading.
 #[derive(Debug, PartialEq)]
 pub(super) enum Format {
     /// The value is written in full.
@@ -28,9 +30,9 @@ pub(super) enum Format {
 /// One position in a template.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Slot {
-    /// A digit, or else 0.
+    /// `0` in a format. It shows a digit, or a zero if the number has no digit left.
     Padded,
-    /// A digit, or else nothing.
+    /// `#` in a format. It shows a digit, or nothing if the number has no digit left.
     Optional,
     Literal(char),
 }
@@ -46,12 +48,14 @@ impl Format {
     /// Returns one of Excel's built-in formats, which a file names only by id. None of them pads a number with zeros.
     pub(super) fn built_in(id: usize) -> &'static Self {
         match id {
+            // The standard assigns these ids to formats of dates and times.
             14..=22 | 27..=36 | 45..=47 | 50..=58 => &Self::Date,
             _ => &Self::General,
         }
     }
 
-    /// Reads the first section of a code, which is that of positive numbers.
+    /// Parses a format code such as `000000;-0`. Only the part before the first `;` is read, which formats positive
+    /// numbers.
     pub(super) fn parse(code: &str) -> Self {
         if code.len() > CODE_MAX || code.to_ascii_lowercase().contains("general") {
             return Self::General;
@@ -75,7 +79,7 @@ impl Format {
                     characters.find(|next| *next == ']');
                 }
                 'y' | 'm' | 'd' | 'h' | 's' => return Self::Date,
-                // Fractions, separators of thousands, percentages, exponents and text are no templates for an id.
+                // Formats with fractions, thousands separators, percentages, exponents or text are not meant for ids.
                 '.' | ',' | '%' | 'e' | '?' | '/' | '@' => is_template = false,
                 _ => slots.push(Slot::Literal(character)),
             }
@@ -83,7 +87,7 @@ impl Format {
         if is_template && slots.contains(&Slot::Padded) { Self::Template(slots) } else { Self::General }
     }
 
-    /// Formats a value as it is stored in the file.
+    /// Applies the format to `value`, which is the raw number from the file.
     pub(super) fn apply(&self, value: &str, epoch: Epoch) -> String {
         let number = in_full(value);
         match self {
@@ -99,14 +103,14 @@ impl Format {
 pub(super) fn shown_or_stored(shown: &str, value: &str) -> String {
     let number = in_full(value);
     let digits: String = shown.chars().filter(char::is_ascii_digit).collect();
-    let is_template = digits.trim_start_matches('0') == number.trim_start_matches('0')
-        && shown.trim().chars().all(|character| character.is_alphanumeric() || character == '-');
-    let hides_digits = digits.is_empty() || !is_template;
-    if is_number(&number) && hides_digits { number } else { shown.to_owned() }
+    let has_all_digits = !digits.is_empty() && digits.trim_start_matches('0') == number.trim_start_matches('0');
+    let looks_like_id = shown.trim().chars().all(|character| character.is_alphanumeric() || character == '-');
+    let is_shown_usable = has_all_digits && looks_like_id;
+    if is_number(&number) && !is_shown_usable { number } else { shown.to_owned() }
 }
 
-/// Writes a value without an exponent, unless that would invent digits that were rounded away. A value that is already
-/// all digits stays as it is, since it may have more of them than a float keeps.
+/// Writes a value without an exponent: `2.5E+3` becomes `2500`. A number that is too long for a spreadsheet keeps its
+/// exponent, since its last digits are lost. A value of only digits is not changed, since a float might round it.
 fn in_full(value: &str) -> String {
     let value = value.trim();
     match value.parse::<f64>() {
@@ -143,8 +147,8 @@ fn date(days: &str, epoch: Epoch) -> Option<String> {
     let seconds = Duration::from_secs_f64((days * f64::from(DAY_SECONDS)).round()).as_secs();
     let time = seconds % u64::from(DAY_SECONDS);
     let epoch_day = match epoch {
-        // Excel counts a 29 February 1900, which did not exist, as day 60. To make up for that, the earlier days
-        // are counted from one day later.
+        // Excel wrongly treats 1900 as a leap year, with 29 February as day 60. `EPOCH_1900` is right for the days
+        // after that. For the days before it, the epoch is one day later.
         Epoch::Year1900 if days < 60.0 => EPOCH_1900 + 1,
         Epoch::Year1900 => EPOCH_1900,
         Epoch::Year1904 => EPOCH_1904,

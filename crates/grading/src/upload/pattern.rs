@@ -6,8 +6,8 @@ use crate::student::{Field, Student};
 const FIELDS: [(&str, Field); 4] =
     [("{id}", Field::Number), ("{name}", Field::Name), ("{email}", Field::Email), ("{login}", Field::Login)];
 
-/// A pattern with slashes has one part for each component of a path, from its start. A pattern without slashes has a
-/// single part, which matches the file's name.
+/// A pattern is split into parts at its slashes. The first part matches the first component of a path, and so on. A
+/// pattern without slashes matches the file's name instead, in whatever folder the file is.
 pub(super) struct Pattern<'a> {
     parts: Vec<Part<'a>>,
 }
@@ -54,7 +54,7 @@ impl<'a> Pattern<'a> {
                 value.trim().clone_into(student.field_mut(field));
             }
         }
-        // With a single field, the user has chosen that field to identify students.
+        // If the pattern captures just one field, that field counts as the user's choice of what identifies a student.
         student.is_chosen = FIELDS.iter().filter(|(_, field)| !student.field(*field).is_empty()).count() == 1;
         student.key().is_some().then_some(student)
     }
@@ -66,9 +66,11 @@ impl<'a> Part<'a> {
         let (prefix, mut rest) = split_before_wildcard(text);
         let mut wildcards = Vec::new();
         while !rest.is_empty() {
-            let (field, after) = match rest.strip_prefix('*') {
-                Some(after) => (None, after),
-                None => FIELDS.iter().find_map(|(name, field)| Some((Some(*field), rest.strip_prefix(name)?)))?,
+            let (field, after) = if let Some(after) = rest.strip_prefix('*') {
+                (None, after)
+            } else {
+                let (name, field) = FIELDS.into_iter().find(|(name, _)| rest.starts_with(name))?;
+                (Some(field), &rest[name.len()..])
             };
             let (suffix, next) = split_before_wildcard(after);
             if suffix.is_empty() && !next.is_empty() {

@@ -12,12 +12,14 @@ use std::collections::{BTreeMap, HashMap};
 /// The length of the time in a Blackboard file's name: `2026-10-05-10-15-00`.
 const TIME_LENGTH: usize = 19;
 
-/// The name of a file from Canvas, as its `lib/content_zipper.rb` composes it: `NAME[_LATE]_USER_`, followed by
-/// `text.html`, `link.html`, or an attachment's id and name.
+/// The name of a file from Canvas, which is `NAME[_LATE]_USER_`, followed by `text.html`, `link.html`, or an
+/// attachment's id and name. See `lib/content_zipper.rb` in the source of Canvas.
 struct CanvasName<'a> {
     /// The whole name of the file or folder.
     whole: &'a str,
+    /// The student's name.
     student: &'a str,
+    /// The student's user id in Canvas.
     user: &'a str,
     /// The attachment's id. A page with a text or a link has none.
     attachment: Option<&'a str>,
@@ -46,7 +48,7 @@ pub(super) fn receipt(text: &str) -> Option<(&str, &str)> {
     has_more_fields.then_some((name.trim(), login))
 }
 
-/// Returns the value in a line such as `Label: value`, unless the line has a link.
+/// Returns the value in a line such as `Label: value`, unless the line has a link to the simulator (`#/…`).
 fn field_value(line: &str) -> Option<&str> {
     if line.contains("#/") {
         return None;
@@ -54,7 +56,8 @@ fn field_value(line: &str) -> Option<&str> {
     line.split_once([':', '：']).map(|(_, value)| value.trim())
 }
 
-/// Returns a student without fields, whose origin is the file names of this platform.
+/// Returns a blank student for the caller to fill in. The student's `origin` tells the user that this platform's file
+/// names identified the student.
 fn named_by(platform: &str) -> Student {
     let origin = Text::key("grading.origin.platform").with("platform", plain(platform));
     Student { origin: Some(Note::new(origin, Remedy::StudentPattern)), ..Student::default() }
@@ -95,9 +98,9 @@ fn blackboard_key(path: &str) -> Option<&str> {
     let is_time = |time: &str| time.split('-').filter(|part| is_number(part)).count() == 6;
     path.split('/').find_map(|part| {
         // Try the text after each underscore as the time.
-        let mut ends = part.match_indices('_').map(|(start, _)| start + TIME_LENGTH + 1);
-        let end = ends.find(|end| part.get(end - TIME_LENGTH..*end).is_some_and(is_time))?;
-        Some(&part[..end])
+        let mut starts = part.match_indices('_').map(|(underscore, _)| underscore + 1);
+        let time_start = starts.find(|start| part.get(*start..start + TIME_LENGTH).is_some_and(is_time))?;
+        Some(&part[..time_start + TIME_LENGTH])
     })
 }
 
@@ -105,15 +108,16 @@ fn blackboard_key(path: &str) -> Option<&str> {
 fn take_blackboard<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
     let attempts = take_by(entries, blackboard_key);
     // Returns `ASSIGNMENT_LOGIN`, if the key has the English word `attempt`.
-    let before_attempt = |key: &'a str| key[..key.len() - TIME_LENGTH].strip_suffix("_attempt_");
-    let prefixes: Vec<&str> = attempts.keys().filter_map(|key| before_attempt(key)).collect();
+    let assignment_and_login = |key: &'a str| key[..key.len() - TIME_LENGTH].strip_suffix("_attempt_");
+    let all_prefixes: Vec<&str> = attempts.keys().filter_map(|key| assignment_and_login(key)).collect();
     let mut groups = Vec::new();
     for (key, files) in attempts {
         let mut receipts = files.iter().filter(|entry| file_name(entry.path).strip_suffix(".txt") == Some(key));
         let receipt = receipts.find_map(|entry| receipt(entry.text.as_deref()?));
-        let (name, login) = match (receipt, before_attempt(key)) {
+        let (name, login) = match (receipt, assignment_and_login(key)) {
+            // A receipt is trusted only if its login also occurs in the file's name.
             (Some((name, login)), _) if key.contains(&format!("_{login}_")) => (name, login),
-            (_, Some(start)) => ("", without_assignment(start, &prefixes)),
+            (_, Some(prefix)) => ("", without_assignment(prefix, &all_prefixes)),
             (_, None) => {
                 // These files are not from Blackboard after all.
                 entries.extend(files);
@@ -126,15 +130,17 @@ fn take_blackboard<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
     groups
 }
 
-/// Returns the login in `ASSIGNMENT_LOGIN`. Both parts may contain underscores, so the assignment is taken to be the
-/// beginning that all `sorted_prefixes` of this form share.
-fn without_assignment<'a>(start: &'a str, sorted_prefixes: &[&str]) -> &'a str {
-    // In a sorted list, whatever the first and the last begin with is shared by all.
+/// Returns the login in `prefix`, which has the form `ASSIGNMENT_LOGIN`.
+///
+/// Both parts may contain underscores. The assignment is therefore recognised as the beginning that the prefixes of all
+/// attempts share. For `Task_2_ann` and `Task_2_bob`, the logins are `ann` and `bob`.
+fn without_assignment<'a>(prefix: &'a str, sorted_prefixes: &[&str]) -> &'a str {
+    // In a sorted list, it is enough to compare the first text with the last.
     let first = sorted_prefixes.first().copied().unwrap_or_default();
     let last = sorted_prefixes.last().copied().unwrap_or_default();
     let shared = first.bytes().zip(last.bytes()).take_while(|(one, other)| one == other).count();
-    let separator = start.bytes().take(shared).rposition(|byte| byte == b'_');
-    separator.map_or(start, |separator| &start[separator + 1..])
+    let separator = prefix.bytes().take(shared).rposition(|byte| byte == b'_');
+    separator.map_or(prefix, |separator| &prefix[separator + 1..])
 }
 
 fn take_canvas<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
@@ -144,15 +150,17 @@ fn take_canvas<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
     }
     let students: HashMap<&str, &str> = names.iter().map(|name| (name.user, name.student)).collect();
     let groups = take_by(entries, |path| Some(CanvasName::of(path)?.user)).into_iter().map(|(user, entries)| {
-        let is_page = |entry: &&&Entry<'_>| CanvasName::of(entry.path).is_some_and(|name| name.attachment.is_none());
-        let author = entries.iter().filter(is_page).find_map(|entry| page_author(entry.text.as_deref()?));
+        // A page that Canvas has generated has the student's full name in its title.
+        let is_page = |entry: &Entry<'_>| CanvasName::of(entry.path).is_some_and(|name| name.attachment.is_none());
+        let author =
+            entries.iter().filter(|entry| is_page(entry)).find_map(|entry| page_author(entry.text.as_deref()?));
         let name = author.unwrap_or_else(|| students[user].to_owned());
         Group { student: Student { name, canvas_id: user.to_owned(), ..named_by("Canvas") }, entries }
     });
     groups.collect()
 }
 
-/// Returns whether the numbers in the names behave as Canvas's ids do, and are not dates or the numbers of tasks.
+/// Returns whether the numbers in the names are really Canvas ids. They could also be dates, or the numbers of tasks.
 fn are_from_canvas(names: &[CanvasName<'_>]) -> bool {
     let mut students = HashMap::new();
     let mut attachments = HashMap::new();
@@ -162,7 +170,7 @@ fn are_from_canvas(names: &[CanvasName<'_>]) -> bool {
         let first_file = name.attachment.map(|id| *attachments.entry(id).or_insert(name.whole));
         first_student == name.student && first_file.is_none_or(|file| file == name.whole)
     });
-    is_consistent && !names.iter().all(CanvasName::may_be_dated)
+    is_consistent && !names.iter().all(CanvasName::may_be_date)
 }
 
 impl<'a> CanvasName<'a> {
@@ -183,13 +191,14 @@ impl<'a> CanvasName<'a> {
     }
 
     /// Returns whether the two supposed ids may be part of a date, as in `2026_10`, `20261005_101500` or `5_10_2026`.
-    fn may_be_dated(&self) -> bool {
+    fn may_be_date(&self) -> bool {
         let Some(attachment) = self.attachment else { return false };
         let may_be_year = self.user.starts_with("20");
         match (self.user.len(), attachment.len()) {
             // A year and a month, or a date and a time.
             (4, ..=2) | (8, ..=6) => may_be_year,
-            // Two short numbers are a date if the first is the year 20, or if the name has a third number for the year.
+            // Two short numbers are a date if the first is `20`, which may be a two-digit year. They are also a date
+            // if the name has a third number, as in `5_10_2026`.
             (..=2, ..=2) => {
                 let number_count = self.whole.split(['_', '.']).filter(|part| is_number(part)).count();
                 may_be_year || number_count > 2

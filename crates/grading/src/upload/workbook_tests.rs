@@ -1,7 +1,7 @@
-//! Workbooks in both formats: their sheets, numbers, hyperlinks and limits.
+//! Tests the reading of workbooks: their sheets, numbers, hyperlinks and limits.
 //!
-//! The formats are Excel's (`xlsx`) and `OpenDocument` (`ods`). In the XML of the latter, `DOWN` repeats a row and
-//! `RIGHT` repeats a cell.
+//! The two formats are Excel (`xlsx`) and `OpenDocument` (`ods`). The XML of an `OpenDocument` sheet is abbreviated
+//! here: the attribute `DOWN` repeats a row, and `RIGHT` repeats a cell.
 
 use super::fixtures::{
     FAIL, OTHER, PASS, Tab, canvas, grade, grade_upload, ods, ods_rows, results, sentences, upload, xlsx, xlsx_parts,
@@ -28,15 +28,17 @@ const ODS: &str = "<ROW><CELL>id</CELL><CELL/><CELL>link</CELL><CELL RIGHT='1600
     <ROW DOWN='1000000'><CELL RIGHT='16000'/></ROW>";
 
 /// Returns a workbook of each format with one sheet, given as XML.
-fn in_both_formats(excel: impl Into<String>, open: impl Into<String>) -> [Vec<u8>; 2] {
-    [xlsx(&[Tab::new("A", excel)]), ods(&[Tab::new("A", open)])]
+fn in_both_formats(excel: impl Into<String>, open_document: impl Into<String>) -> [Vec<u8>; 2] {
+    [xlsx(&[Tab::new("A", excel)]), ods(&[Tab::new("A", open_document)])]
 }
 
-/// Returns the offset of the unpacked size that an archive's central directory declares for its last entry.
-fn last_declared_size(archive: &[u8]) -> usize {
+/// Overwrites the unpacked size of an archive's last file, as declared in the archive's central directory.
+fn declare_last_size(archive: &mut [u8], size: usize) {
     const ENTRY_SIGNATURE: &[u8] = b"PK\x01\x02";
     const SIZE_OFFSET: usize = 24;
-    archive.windows(ENTRY_SIGNATURE.len()).rposition(|start| start == ENTRY_SIGNATURE).unwrap() + SIZE_OFFSET
+    let last_entry = archive.windows(ENTRY_SIGNATURE.len()).rposition(|start| start == ENTRY_SIGNATURE).unwrap();
+    let size = u32::try_from(size).unwrap().to_le_bytes();
+    archive[last_entry + SIZE_OFFSET..][..size.len()].copy_from_slice(&size);
 }
 
 fn error(bytes: &[u8]) -> SheetError {
@@ -86,9 +88,9 @@ fn a_visible_column_is_preferred_to_a_hidden_one() {
         "<cols><col min='1' max='2' hidden='1'/><col min='5' max='16384' hidden='1'/></cols>{}",
         xlsx_rows(&list)
     );
-    let open =
+    let open_document =
         format!("<table:table-column RIGHT='2' table:visibility='collapse'/><table:table-column/>{}", ods_rows(&list));
-    for upload in in_both_formats(excel, open).map(upload) {
+    for upload in in_both_formats(excel, open_document).map(upload) {
         assert_eq!(canvas(&grade_upload(&upload)).unwrap(), ["s1,,s1,,,100", "s2,,s2,,,0"]);
         assert!(sentences(&upload.notes).ends_with("visible column has: column 1 (“Student ID”), column 2 (“Old”)."));
     }
@@ -96,6 +98,7 @@ fn a_visible_column_is_preferred_to_a_hidden_one() {
 
 #[test]
 fn a_hidden_row_is_graded_unless_it_would_improve_a_visible_grade() {
+    // Uploads a list in both formats. `row` becomes its last row, which is hidden.
     let with_hidden = |row: String| {
         let list = format!("id,link\ns1,{FAIL}\ns2,{PASS}\n{row}");
         let hide_last = |xml: String, tag: &str, hidden: &str| {
@@ -120,17 +123,18 @@ fn a_hidden_row_is_graded_unless_it_would_improve_a_visible_grade() {
 fn ids_keep_their_zeros_and_all_their_digits() {
     let list = |ids: [&str; 2]| format!("id,link\n{},{PASS}\n{},{FAIL}", ids[0], ids[1]);
     let excel = list(["<c s='1'><v>41</v></c>", "<c><v>2026000000000001</v></c>"]);
-    let open = list([
+    let open_document = list([
         "<CELL office:value-type='float' office:value='41'>000041</CELL>",
         "<CELL office:value-type='float' office:value='2026000000000001'>2.026E+15</CELL>",
     ]);
-    for rows in in_both_formats(xlsx_rows(&excel), ods_rows(&open)).map(grade) {
+    for rows in in_both_formats(xlsx_rows(&excel), ods_rows(&open_document)).map(grade) {
         assert_eq!(results(&rows), [("000041", Some(true)), ("2026000000000001", Some(false))]);
     }
 }
 
 #[test]
 fn the_target_of_a_formula_is_read_unless_it_is_computed() {
+    // The three targets are one literal, two joined literals, and a literal joined with the cell Z1.
     let list = |cell: fn(&str) -> String| {
         let joined = "\"https://c.example/#/p/raft\" &amp; \"/start?latency=const:9s\"";
         let cells = [&format!("\"{PASS}\""), joined, "\"https://c.example/\"&amp;Z1"].map(cell);
@@ -138,8 +142,8 @@ fn the_target_of_a_formula_is_read_unless_it_is_computed() {
     };
     // `xlsx_rows` splits at commas, so `COMMA` stands in for the one in the formula.
     let excel = list(|url| format!("<c t='str'><f>HYPERLINK({url}COMMA\"open\")</f><v>open</v></c>"));
-    let open = list(|url| format!("<CELL table:formula='of:=HYPERLINK({url};\"open\")'>open</CELL>"));
-    for rows in in_both_formats(xlsx_rows(&excel).replace("COMMA", ","), ods_rows(&open)).map(grade) {
+    let open_document = list(|url| format!("<CELL table:formula='of:=HYPERLINK({url};\"open\")'>open</CELL>"));
+    for rows in in_both_formats(xlsx_rows(&excel).replace("COMMA", ","), ods_rows(&open_document)).map(grade) {
         assert_eq!(results(&rows), [("s1", Some(true)), ("s2", Some(false)), ("s3", None)]);
         assert!(rows[2].why(&english).starts_with("a formula computes"));
     }
@@ -147,12 +151,13 @@ fn the_target_of_a_formula_is_read_unless_it_is_computed() {
 
 #[test]
 fn a_shown_link_does_not_override_its_target() {
+    // All three hyperlinks open `PASS`. The cells show that link, a shortened form of it, and a different link.
     let shown = [PASS, "https://c.example/#/p/raft/st…", FAIL];
     let excel = xlsx_rows(&format!("id,link\ns1,{}\ns2,{}\ns3,{}", shown[0], shown[1], shown[2]))
         + "<hyperlinks><hyperlink ref='B2:B4' r:id='site' location='/p/raft/start?nodes=3'/></hyperlinks>";
     let cells = shown.map(|text| format!("<CELL><text:a xlink:href='{PASS}'>{text}</text:a></CELL>"));
-    let open = ods_rows(&format!("id,link\ns1,{}\ns2,{}\ns3,{}", cells[0], cells[1], cells[2]));
-    for rows in in_both_formats(excel, open).map(grade) {
+    let open_document = ods_rows(&format!("id,link\ns1,{}\ns2,{}\ns3,{}", cells[0], cells[1], cells[2]));
+    for rows in in_both_formats(excel, open_document).map(grade) {
         assert_eq!(results(&rows), [("s1", Some(true)), ("s2", Some(true)), ("s3", None)]);
         assert!(rows[2].why(&english).contains("its hyperlink opens another"));
     }
@@ -162,8 +167,8 @@ fn a_shown_link_does_not_override_its_target() {
 fn a_merged_cell_names_the_student_of_each_of_its_rows() {
     let list = |first: &str, covered: &str| format!("id,link\n{first},{FAIL}\n{covered},{PASS}\n,{OTHER}");
     let excel = xlsx_rows(&list("s1", "")) + "<mergeCells><mergeCell ref='A2:A3'/></mergeCells>";
-    let open = ods_rows(&list("<CELL table:number-rows-spanned='2'>s1</CELL>", "<table:covered-table-cell/>"));
-    for upload in in_both_formats(excel, open).map(upload) {
+    let open_document = ods_rows(&list("<CELL table:number-rows-spanned='2'>s1</CELL>", "<table:covered-table-cell/>"));
+    for upload in in_both_formats(excel, open_document).map(upload) {
         let authors: Vec<_> = upload.submissions.iter().map(Submission::author).collect();
         assert_eq!(authors, [Some("s1".to_owned()), Some("s1".to_owned()), None]);
     }
@@ -171,30 +176,32 @@ fn a_merged_cell_names_the_student_of_each_of_its_rows() {
 
 #[test]
 fn a_small_file_cannot_expand_without_limit() {
-    let open = |xml: &str| error(&ods(&[Tab::new("A", xml)]));
-    assert_eq!(open("<ROW DOWN='999999999'><CELL>a</CELL></ROW>"), SheetError::TooManyRows);
-    assert_eq!(open("<ROW DOWN='40000'><CELL RIGHT='400'/><CELL>a</CELL></ROW>"), SheetError::WorkbookTooLarge);
-    assert_eq!(open(&["<a>", "</a>"].map(|tag| tag.repeat(200)).concat()), SheetError::TooDeep);
+    let ods_error = |xml: &str| error(&ods(&[Tab::new("A", xml)]));
+    assert_eq!(ods_error("<ROW DOWN='999999999'><CELL>a</CELL></ROW>"), SheetError::TooManyRows);
+    assert_eq!(ods_error("<ROW DOWN='40000'><CELL RIGHT='400'/><CELL>a</CELL></ROW>"), SheetError::WorkbookTooLarge);
+    assert_eq!(ods_error(&["<a>", "</a>"].map(|tag| tag.repeat(200)).concat()), SheetError::TooDeep);
     // XFD is Excel's last column.
     assert_eq!(error(&xlsx(&[Tab::new("A", XLSX.replace("C4", "XFD4"))])), SheetError::TooManyColumns(4));
     let tabs: Vec<Tab> = (0..=SHEETS_MAX).map(|_| Tab::new("A", "")).collect();
     assert_eq!(error(&ods(&tabs)), SheetError::TooManySheets);
 
-    let edited = |tabs: &[Tab], old: &str, new: &str| {
+    let error_after_replacing = |tabs: &[Tab], old: &str, new: &str| {
         let parts = xlsx_parts(tabs).into_iter().map(|(path, xml)| (path, xml.replace(old, new)));
         error(&zip(&parts.collect::<Vec<_>>()))
     };
     // Each hyperlink names the same long target.
     let hyperlinks = "<hyperlink ref='A1' r:id='site'/>".repeat(3_000);
-    assert_eq!(edited(&[Tab::new("A", hyperlinks)], "c.example", &"a".repeat(1 << 16)), SheetError::WorkbookTooLarge);
-    // Each sheet names the same part.
-    assert_eq!(edited(&tabs[..2], "worksheets/1.xml", "/xl/Worksheets/0.xml"), SheetError::Damaged);
+    assert_eq!(
+        error_after_replacing(&[Tab::new("A", hyperlinks)], "c.example", &"a".repeat(1 << 16)),
+        SheetError::WorkbookTooLarge
+    );
+    // Both sheets refer to the same XML file in the archive.
+    assert_eq!(error_after_replacing(&tabs[..2], "worksheets/1.xml", "/xl/Worksheets/0.xml"), SheetError::Damaged);
 
     // The archive declares a size that is too large, or smaller than the real one.
     for (size, expected) in [(UNPACKED_MAX + 1, SheetError::ArchiveTooLarge), (1, SheetError::Damaged)] {
         let mut bytes = xlsx(&[Tab::new("A", XLSX)]);
-        let declared = last_declared_size(&bytes);
-        bytes[declared..][..4].copy_from_slice(&size.to_le_bytes()[..4]);
+        declare_last_size(&mut bytes, size);
         assert_eq!(error(&bytes), expected);
     }
 }
@@ -229,9 +236,9 @@ fn a_wide_sheet_is_skipped_unless_it_has_links() {
         let far = format!("<c r='ZZ1' t='inlineStr'><is><t>{text}</t></is></c>");
         xlsx(&[Tab::new("List", XLSX), Tab::new("Attendance", xlsx_rows(&far))])
     };
-    let read = upload(with_wide("present"));
-    assert_eq!(read.submissions.len(), 2);
-    assert!(sentences(&read.notes).contains("without links: “Attendance”"));
+    let accepted = upload(with_wide("present"));
+    assert_eq!(accepted.submissions.len(), 2);
+    assert!(sentences(&accepted.notes).contains("without links: “Attendance”"));
     assert!(english(&error(&with_wide(PASS)).text()).starts_with("Attendance: line 1 has more than"));
 }
 
@@ -240,8 +247,7 @@ fn a_large_picture_does_not_count_as_text() {
     let mut parts = xlsx_parts(&[Tab::new("A", XLSX)]);
     parts.push(("xl/media/image1.png".to_owned(), String::new()));
     let mut bytes = zip(&parts);
-    let declared = last_declared_size(&bytes);
-    bytes[declared..][..4].copy_from_slice(&(UNPACKED_MAX + 1).to_le_bytes()[..4]);
+    declare_last_size(&mut bytes, UNPACKED_MAX + 1);
     assert_eq!(upload(bytes).submissions.len(), 2);
 }
 
@@ -265,7 +271,10 @@ proptest! {
         let mut packed = xlsx(&[Tab::new("A", XLSX)]);
         *at.get_mut(&mut packed) = byte;
         for bytes in in_both_formats(changed(XLSX), changed(ODS)).into_iter().chain([packed]) {
-            prop_assert!(read("", &bytes, Options::default()).ok().is_none_or(|upload| (1..=6).contains(&upload.submissions.len())));
+            // An error is fine. Otherwise, the damage may split or join the two submissions, but not multiply them.
+            if let Ok(upload) = read("", &bytes, Options::default()) {
+                prop_assert!((1..=6).contains(&upload.submissions.len()));
+            }
         }
     }
 }

@@ -17,14 +17,14 @@ use std::collections::{HashMap, HashSet};
 pub(super) const USUAL_WORKBOOK: &str = "xl/workbook.xml";
 /// The types of relationship through which a part is found.
 const PART_TYPES: [&str; 3] = ["officeDocument", "sharedStrings", "styles"];
-/// The elements whose text is not that of a cell: phonetic guides and extensions.
+/// The elements for phonetic guides and extensions. Their text is not part of a cell's content.
 const SKIPPED: [&str; 2] = ["rPh", "extLst"];
 
 /// The parts of a workbook, which refer to each other by path.
 struct Package<'a, 'b> {
     archive: &'a mut Archive<'b>,
-    /// The indices of the entries that have been read. Each may be read only once, or many sheets could name the same
-    /// part and multiply its cost.
+    /// The indices of the entries that have been read. An entry may be read only once. Otherwise, many sheets could
+    /// refer to one large part, which would be parsed again for each sheet.
     read: HashSet<usize>,
 }
 
@@ -36,7 +36,7 @@ struct Relationships {
     by_type: HashMap<&'static str, String>,
 }
 
-/// What the cells of all sheets refer to.
+/// The shared strings and the styles, which the cells of all sheets refer to.
 struct Tables {
     strings: Vec<String>,
     /// The id of each cell style's number format.
@@ -54,7 +54,7 @@ struct SheetReader<'a> {
     urls: HashMap<String, String>,
     /// The targets of formulas that several cells share, by id.
     shared: HashMap<usize, Target>,
-    /// The position of the current cell. Between cells, it is that of the next cell, unless that cell states its own.
+    /// The position of the current cell. After a cell, it moves one column right, because a cell may omit its position.
     at: Position,
     is_row_hidden: bool,
     cell: Cell,
@@ -69,7 +69,7 @@ struct Cell {
     /// An index into [`Tables::styles`].
     style: usize,
     value: String,
-    /// The text that stands in the cell itself, and overrides the value.
+    /// A string that is stored in the cell instead of the shared strings. It overrides `value`.
     inline: String,
     formula: String,
     /// The id of the formula, if the cell shares it with others.
@@ -97,11 +97,11 @@ pub(super) fn read(archive: &mut Archive<'_>, budget: &mut Budget) -> Result<Vec
         Ok(())
     })?;
     require(is_workbook, SheetError::Binary)?;
-    let mut parts = package.relationships(&workbook, budget)?;
-    let tables = Tables::read(&mut package, &parts, epoch, budget)?;
+    let mut relationships = package.relationships(&workbook, budget)?;
+    let tables = Tables::read(&mut package, &relationships, epoch, budget)?;
     for (grid, id) in sheets.iter_mut().filter(|(grid, _)| !grid.is_hidden) {
-        let target = id.as_ref().and_then(|id| parts.by_id.remove(id)).ok_or(SheetError::Damaged)?;
-        let path = parts.resolve(&target);
+        let target = id.as_ref().and_then(|id| relationships.by_id.remove(id)).ok_or(SheetError::Damaged)?;
+        let path = relationships.resolve(&target);
         require(package.archive.find(&path).is_some(), SheetError::Damaged)?;
         let mut reader = SheetReader {
             grid,
@@ -126,7 +126,7 @@ impl Package<'_, '_> {
         xml::walk(&self.archive.unpack(index)?, &SKIPPED, visit)
     }
 
-    /// Returns what a part refers to. The package's own path is empty.
+    /// Returns the relationships of the part at `path`. An empty `path` gives the relationships of the package itself.
     fn relationships(&mut self, path: &str, budget: &mut Budget) -> Result<Relationships, SheetError> {
         let (folder, file) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
         let mut relationships =
@@ -159,27 +159,27 @@ impl Relationships {
 
     /// Returns the path within the archive of a relationship's target.
     fn resolve(&self, target: &str) -> String {
-        // Some programs repeat the folder without a leading slash.
+        // Some programs write an absolute path without its leading slash, such as `xl/styles.xml`.
         let is_absolute = target.starts_with('/') || target.starts_with(&self.folder);
-        let mut parts = Vec::new();
+        let mut components = Vec::new();
         let base = if is_absolute { "" } else { &self.folder };
-        for part in base.split('/').chain(target.split('/')) {
-            match part {
+        for component in base.split('/').chain(target.split('/')) {
+            match component {
                 "" | "." => {}
                 ".." => {
-                    parts.pop();
+                    components.pop();
                 }
-                _ => parts.push(part),
+                _ => components.push(component),
             }
         }
-        parts.join("/")
+        components.join("/")
     }
 }
 
 impl Tables {
     fn read(
         package: &mut Package<'_, '_>,
-        parts: &Relationships,
+        relationships: &Relationships,
         epoch: Epoch,
         budget: &mut Budget,
     ) -> Result<Self, SheetError> {
@@ -187,7 +187,7 @@ impl Tables {
         let mut string = String::new();
         let mut is_in_text = false;
         // Each `si` element is one string, whose text is in one or more `t` elements.
-        package.walk(&parts.path_of("sharedStrings", "xl/sharedStrings.xml"), |node| {
+        package.walk(&relationships.path_of("sharedStrings", "xl/sharedStrings.xml"), |node| {
             match node {
                 Node::Start("t", _) => is_in_text = true,
                 Node::Text(text) if is_in_text => string.push_str(text),
@@ -203,15 +203,18 @@ impl Tables {
         // The section `numFmts` lists the number formats, and `cellXfs` the styles of cells. Other sections use the
         // same elements for other purposes, and are skipped.
         let mut section = "";
-        package.walk(&parts.path_of("styles", "xl/styles.xml"), |node| {
+        package.walk(&relationships.path_of("styles", "xl/styles.xml"), |node| {
             match (section, node) {
                 (_, Node::Start("numFmts", _)) => section = "numFmts",
                 (_, Node::Start("cellXfs", _)) => section = "cellXfs",
                 (_, Node::End("numFmts" | "cellXfs")) => section = "",
                 ("numFmts", Node::Start("numFmt", tag)) => {
                     let code = tag.get("formatCode").unwrap_or_default();
+                    // The format is one item, and each character of its code may become another.
                     budget.add_items(1 + code.len())?;
-                    tables.formats.extend(tag.number("numFmtId").map(|id| (id, Format::parse(&code))));
+                    if let Some(id) = tag.number("numFmtId") {
+                        tables.formats.insert(id, Format::parse(&code));
+                    }
                 }
                 ("cellXfs", Node::Start("xf", tag)) => {
                     budget.add_items(1)?;
@@ -235,10 +238,12 @@ impl Tables {
                 let string = cell.value.trim().parse().ok().and_then(|index: usize| self.strings.get(index));
                 unescaped(string.ok_or(SheetError::Damaged)?)
             }
-            Some("b") => if cell.value == "0" { "false" } else { "true" }.into(),
+            Some("b") if cell.value == "0" => "false".into(),
+            Some("b") => "true".into(),
             Some("n") | None => {
                 let id = self.styles.get(cell.style).copied().unwrap_or(0);
-                self.formats.get(&id).unwrap_or(Format::built_in(id)).apply(&cell.value, self.epoch).into()
+                let format = self.formats.get(&id).unwrap_or(Format::built_in(id));
+                format.apply(&cell.value, self.epoch).into()
             }
             Some(_) => unescaped(&cell.value),
         })
@@ -252,6 +257,7 @@ impl SheetReader<'_> {
         match node {
             Node::Start("col", tag) if is_set(tag, "hidden") => {
                 let (first, last) = tag.number("min").zip(tag.number("max")).ok_or(SheetError::Damaged)?;
+                // The file counts columns from 1, and includes the last.
                 self.grid.hide_columns(first.saturating_sub(1)..last, budget)?;
             }
             Node::Start("row", tag) => {
@@ -284,7 +290,7 @@ impl SheetReader<'_> {
             Node::Start("mergeCell", tag) => self.grid.merge(area(tag).ok_or(SheetError::Damaged)?, budget)?,
             Node::Start("hyperlink", tag) => {
                 let url = tag.get("id").and_then(|id| self.urls.get(&id)).map(String::as_str);
-                // Excel stores a URL's fragment separately, as the `location`.
+                // Excel stores a URL's fragment separately, as the `location`. Either piece may be missing.
                 let location = tag.get("location");
                 let url = url.into_iter().chain(location.as_deref()).collect::<Vec<_>>().join("#");
                 self.grid.add_links(&area(tag).ok_or(SheetError::Damaged)?, &Target::Url(url), budget)?;
@@ -297,7 +303,7 @@ impl SheetReader<'_> {
     fn end_cell(&mut self, budget: &mut Budget) -> Result<(), SheetError> {
         let cell = std::mem::take(&mut self.cell);
         self.grid.add(self.at, &self.tables.text_of(&cell)?, budget)?;
-        // Of the cells that share a formula, only the first has its text.
+        // If several cells share a formula, only the first cell contains it. Remember its target for the later cells.
         let own_target = Target::of_formula(&cell.formula);
         if let Some((id, target)) = cell.shared_formula.zip(own_target.as_ref()) {
             self.shared.insert(id, target.clone());
@@ -325,7 +331,7 @@ fn position(reference: &str) -> Option<Position> {
     Some(Position { row: digits.parse::<usize>().ok()?.checked_sub(1)?, column: column.checked_sub(1)? })
 }
 
-/// Reads the reference of an element to a cell, or to an area such as `A2:B3`.
+/// Reads an element's attribute `ref`, which is a cell such as `A2` or an area such as `A2:B3`.
 fn area(tag: Tag<'_>) -> Option<Area> {
     let reference = tag.get("ref")?;
     let (from, to) = reference.split_once(':').unwrap_or((&reference, &reference));
@@ -334,7 +340,7 @@ fn area(tag: Tag<'_>) -> Option<Area> {
     Some(Area { rows: between(from.row, to.row), columns: between(from.column, to.column) })
 }
 
-/// Decodes the characters that Excel writes as `_x000D_`.
+/// Decodes Excel's hexadecimal escapes, such as `_x000D_` for a carriage return.
 fn unescaped(text: &str) -> Cow<'_, str> {
     if !text.contains("_x") {
         return text.into();

@@ -1,4 +1,4 @@
-//! Walks the XML of a workbook once, without building a tree. Names have no namespace prefix.
+//! Walks the XML of a workbook once, without building a tree. Namespace prefixes are removed from all names.
 
 use super::budget::require;
 use crate::spreadsheet::SheetError;
@@ -8,10 +8,10 @@ use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use std::borrow::Cow;
 
-/// The maximum depth of elements. The parser keeps the name of each open one.
+/// The maximum depth of elements. It limits memory, since the parser keeps the name of each open element.
 const DEPTH_MAX: usize = 100;
 
-/// A piece of a document. An empty element has a start and an end too.
+/// A piece of a document. An empty element such as `<a/>` gives both a `Start` and an `End`.
 #[derive(Clone, Copy)]
 pub(super) enum Node<'a> {
     Start(&'a str, Tag<'a>),
@@ -23,7 +23,7 @@ pub(super) enum Node<'a> {
 #[derive(Clone, Copy)]
 pub(super) struct Tag<'a>(&'a BytesStart<'a>);
 
-/// Visits each node, except those of the elements that `skipped` names.
+/// Visits each node. The elements named in `skipped` are left out, with everything inside them.
 pub(super) fn walk(
     bytes: &[u8],
     skipped: &[&str],

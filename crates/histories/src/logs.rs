@@ -35,7 +35,8 @@ pub struct LogOperation {
     pub process: String,
     /// `send`, `poll` or `txn`.
     pub function: String,
-    /// Its sends and polls, with their results if it has succeeded. A map is a list of pairs.
+    /// Its sends and polls, with their results if it has succeeded. A poll's result, which is a map in the
+    /// file, is stored as a list of pairs.
     pub value: Value,
     /// Whether it has succeeded, or `None` if that is unknown.
     pub has_succeeded: Option<bool>,
@@ -76,6 +77,7 @@ impl LogHistory {
         let mut pending = None;
         let end_of_history = u64::MAX;
         for mut anomaly in logs.unpolled(end_of_history) {
+            // An unseen message may still be polled. Any other anomaly here is a lost write, which is definite.
             if anomaly.kind != Kind::Unseen {
                 return invalid(anomaly);
             }
@@ -94,10 +96,13 @@ impl LogHistory {
         LogVerdict { verdict, anomaly: None, summary }
     }
 
-    /// Returns a final poll of a record's key that began after the record was acknowledged.
+    /// Returns the index of the final poll that should have returned an unseen message. The poll must have begun after
+    /// the message was acknowledged.
     fn final_poll_after(&self, unseen: &Anomaly) -> Option<usize> {
         let poll = *self.final_polls.get(&unseen.record.key)?;
-        let acknowledged = self.operations[unseen.last].positions.ended?;
+        // The only operation of this kind of anomaly is the send.
+        let send = unseen.last;
+        let acknowledged = self.operations[send].positions.ended?;
         let polled = self.operations[poll].positions.invoked;
         (acknowledged < polled).then_some(poll)
     }

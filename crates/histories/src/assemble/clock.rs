@@ -21,7 +21,8 @@ impl Clock {
         Self { has_timestamps, is_in_seconds: clients().any(|record| matches!(record.time, Some(Time::Seconds(_)))) }
     }
 
-    /// Returns the time of a record in nanoseconds, or `index` if some records have no time.
+    /// Returns the time of a record in nanoseconds. In a file without timestamps, `index` serves as the time. Only a
+    /// record of the nemesis can give `None`.
     pub(super) fn time(&self, record: &Record, index: usize) -> Option<u64> {
         if !self.has_timestamps {
             return Some(index as u64);

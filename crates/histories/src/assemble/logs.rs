@@ -29,15 +29,14 @@ fn is_log_function(name: &str) -> bool {
 /// Builds the history of a parsed document.
 pub(crate) fn assemble_logs(document: Document) -> Result<LogHistory, ParseError> {
     let Document { records, mut skipped, .. } = document;
-    // The numbers of the processes.
-    let numbers = numbers(&records);
-    let (operations, events) = operations(&records, &numbers, &mut skipped)?;
+    let process_numbers = numbers(&records);
+    let (operations, events) = operations(&records, &process_numbers, &mut skipped)?;
     let clock = Clock::new(&records);
     let mut positions = vec![Positions { invoked: 0, ended: None }; operations.len()];
     for (position, (event, _)) in events.iter().enumerate() {
         match *event {
-            Event::Begins(number) => positions[number].invoked = position,
-            Event::Ends(number) => positions[number].ended = Some(position),
+            Event::Begins(index) => positions[index].invoked = position,
+            Event::Ends(index) => positions[index].ended = Some(position),
         }
     }
     let time = |position: usize| {
@@ -58,16 +57,17 @@ pub(crate) fn assemble_logs(document: Document) -> Result<LogHistory, ParseError
     let mut lacks_offsets = false;
     for (operation, Positions { invoked, ended }) in operations.iter().zip(positions) {
         let consumer = consumers.entry(operation.process).or_default();
-        let Some(function) = consumer.track(operation)? else { continue };
+        let Some(function) = consumer.function_or_apply(operation)? else { continue };
         let value = operation.returned().unwrap_or(&operation.value);
         let accesses: Vec<Access> = consumer.accesses(operation, value)?;
         if let Some(result) = operation.returned() {
             require_same_sends(operation, result)?;
-            lacks_offsets |= sends(result).any(|(_, acknowledged)| parts(acknowledged).first() == Some(&Value::Nil));
+            lacks_offsets |= has_send_without_offset(result);
         }
         has_transactions |= accesses.len() > 1;
         if operation.kind() == Kind::Ok && value.members().any(is_poll) {
-            // A successful poll from the beginning of a log is its final poll, unless a later one follows.
+            // A log's final poll is the last successful poll after a seek to the log's beginning. So each such poll
+            // replaces the previous entry.
             history.final_polls.extend(consumer.rewound.iter().map(|key| (key.clone(), history.operations.len())));
         }
         let has_succeeded = match operation.kind() {
@@ -106,18 +106,18 @@ pub(crate) fn assemble_logs(document: Document) -> Result<LogHistory, ParseError
 /// A process's position in the logs.
 #[derive(Default)]
 struct Consumer {
-    /// The offset at which its next poll of a key must continue.
+    /// For each key, the offset at which the next poll must continue.
     next: BTreeMap<Value, i64>,
     /// Whether the system assigns keys to the consumer, and so may change its position between any two polls.
     is_subscribed: bool,
-    /// The keys for which its last assignment has sought to the beginning of the log.
+    /// The keys whose logs were rewound to the beginning by the consumer's last `assign` or `subscribe`.
     rewound: BTreeSet<Value>,
 }
 
 impl Consumer {
-    /// Returns the function of an operation that sends or polls. For any other operation, applies its effect on the
-    /// consumer's keys and positions, and returns `None`.
-    fn track<'o>(&mut self, operation: &'o Operation<'_>) -> Result<Option<&'o str>, ParseError> {
+    /// If the operation is a `send`, `poll` or `txn`, returns that function name. Any other operation, such as
+    /// `assign`, only changes the consumer. In that case, applies the change and returns `None`.
+    fn function_or_apply<'o>(&mut self, operation: &'o Operation<'_>) -> Result<Option<&'o str>, ParseError> {
         if let Some(mismatch) = &operation.mismatch {
             return Err(mismatch.clone());
         }
@@ -160,10 +160,10 @@ impl Consumer {
     fn access(&mut self, access: &Value, has_result: bool) -> Option<Access> {
         let [Value::Text(function), arguments @ ..] = parts(access) else { return None };
         match (&**function, arguments) {
-            ("send", [name, message]) if !has_result => Some(Access::send(key(name), message.clone(), None)),
-            ("send", [name, result]) => match parts(result) {
-                [Value::Number(offset), message] => Some(Access::send(key(name), message.clone(), Some(*offset))),
-                [Value::Nil, message] => Some(Access::send(key(name), message.clone(), None)),
+            ("send", [raw_key, message]) if !has_result => Some(Access::send(key(raw_key), message.clone(), None)),
+            ("send", [raw_key, result]) => match parts(result) {
+                [Value::Number(offset), message] => Some(Access::send(key(raw_key), message.clone(), Some(*offset))),
+                [Value::Nil, message] => Some(Access::send(key(raw_key), message.clone(), None)),
                 _ => None,
             },
             ("poll", [logs]) if has_result => self.poll(logs),
@@ -180,8 +180,8 @@ impl Consumer {
         let mut start = BTreeMap::new();
         let mut records = Vec::new();
         for log in logs.members() {
-            let [name, pairs] = parts(log) else { return None };
-            let key = key(name);
+            let [raw_key, pairs] = parts(log) else { return None };
+            let key = key(raw_key);
             if let Some(&next) = self.next.get(&key) {
                 start.insert(key.clone(), next);
             }
@@ -199,17 +199,26 @@ impl Consumer {
 /// and message in a result.
 fn sends(accesses: &Value) -> impl Iterator<Item = (Value, &Value)> {
     accesses.members().filter_map(|access| match parts(access) {
-        [Value::Text(function), name, rest] if &**function == "send" => Some((key(name), rest)),
+        [Value::Text(function), raw_key, payload] if &**function == "send" => Some((key(raw_key), payload)),
         _ => None,
     })
+}
+
+/// Returns whether a result acknowledges a send as `[nil message]`, without an offset.
+fn has_send_without_offset(result: &Value) -> bool {
+    sends(result).any(|(_, offset_and_message)| matches!(parts(offset_and_message), [Value::Nil, ..]))
 }
 
 /// Requires that a result repeats the keys and messages that the invocation sent.
 fn require_same_sends(operation: &Operation<'_>, result: &Value) -> Result<(), ParseError> {
     let requested = sends(&operation.value).map(|(key, message)| (key, Some(message)));
     let acknowledged = sends(result).map(|(key, acknowledged)| (key, parts(acknowledged).last()));
-    let has_argument = operation.invocation.value.as_ref().is_some_and(|value| *value != Value::Nil);
-    if has_argument && !requested.eq(acknowledged) { Err(operation.error(Message::new("log.repeat"))) } else { Ok(()) }
+    let invocation_has_value = operation.invocation.value.as_ref().is_some_and(|value| *value != Value::Nil);
+    if invocation_has_value && !requested.eq(acknowledged) {
+        Err(operation.error(Message::new("log.repeat")))
+    } else {
+        Ok(())
+    }
 }
 
 fn is_poll(access: &Value) -> bool {
@@ -221,10 +230,10 @@ fn parts(value: &Value) -> &[Value] {
     if let Value::List(parts) = value { parts } else { &[] }
 }
 
-/// Reads `"4"` as 4, because the keys of a JSON object are always strings.
-fn key(name: &Value) -> Value {
-    match name {
-        Value::Text(text) => text.parse().map_or_else(|_| name.clone(), Value::Number),
-        _ => name.clone(),
+/// Normalises a log's key. The text `"4"` becomes the number 4, because the keys of a JSON object are always strings.
+fn key(raw_key: &Value) -> Value {
+    match raw_key {
+        Value::Text(text) => text.parse().map_or_else(|_| raw_key.clone(), Value::Number),
+        _ => raw_key.clone(),
     }
 }

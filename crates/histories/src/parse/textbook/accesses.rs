@@ -22,9 +22,9 @@ pub(super) struct Access<'s> {
 pub(super) fn resolve<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Result<Vec<Vec<Access<'s>>>, ParseError> {
     let operands = resolve_values(steps, notes)?;
     let all_operands = || operands.iter().flatten();
-    // The items that are written into each predicate, as in `w2[y in P]`. Each gets an artificial item `y in P`, and a
-    // read of `P` reads all of those. So such a write conflicts with the reads of `P`, but not with other writes into
-    // `P`.
+    // `w2[y in P]` writes the item `y` into the predicate `P`. This is modelled with an artificial item named `y in P`.
+    // A read of `P` reads all the artificial items of `P`. The write thus conflicts with every read of `P`, but not
+    // with `w3[z in P]`. `members` maps each predicate to the items that are written into it.
     let mut members = BTreeMap::<&str, BTreeSet<&str>>::new();
     for operand in all_operands() {
         if let Some(predicate) = operand.predicate {
@@ -65,10 +65,11 @@ pub(super) fn resolve<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Resu
         notes.push(Message::new("note.versions"));
         notes.extend(misspelt(names().map(unversioned)));
     } else {
-        // Warn about names that may be typos of each other, or else that look like versions of one item.
-        let words = names().filter(|name| !is_literal(name));
-        let stem = |name: &str| unversioned(name).to_lowercase();
-        notes.extend(misspelt(names()).or_else(|| similar("note.no-versions", words, stem)));
+        // Warn about two names that may be typos of each other. Failing that, warn about two names such as `x1` and
+        // `x2`, which look like versions but were read as separate items.
+        let non_literals = names().filter(|name| !is_literal(name));
+        let without_version = |name: &str| unversioned(name).to_lowercase();
+        notes.extend(misspelt(names()).or_else(|| similar("note.no-versions", non_literals, without_version)));
     }
     Ok(accesses)
 }
@@ -115,12 +116,14 @@ fn resolve_values<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Result<V
     if let Some(step) = steps_spelt(Spelling::Suffix).find(|step| lacks_values && named_value(step).is_some()) {
         return Err(step.error("textbook.suffix"));
     }
-    // `[x,y]` is either item `x` with value `y`, or a set of two items. It is read as a set if some step has no value,
-    // or if the second name of any such pair is an item in another step.
+    // `[x,y]` is either item `x` with value `y`, or a set of two items. All such pairs are read as sets if some step
+    // has no value. They are also read as sets if a second name, here `y`, is used as an item elsewhere.
     let has_sets = lacks_values
         || steps_spelt(Spelling::Pair).filter_map(|step| named_value(step)).any(|name| items.contains(name));
-    let key = if has_sets { "note.item-set" } else { "note.item-value" };
-    notes.extend(steps_spelt(Spelling::Pair).next().map(|step| step.message(key)));
+    let note_key = if has_sets { "note.item-set" } else { "note.item-value" };
+    if let Some(first_pair) = steps_spelt(Spelling::Pair).next() {
+        notes.push(first_pair.message(note_key));
+    }
     let operands = |step: &&Step<'s>| match step.operands[..] {
         [Operand { item, value: Some(second), .. }] if has_sets && step.spelling == Spelling::Pair => {
             [item, second].map(|item| Operand { item, value: None, predicate: None }).to_vec()
@@ -130,8 +133,8 @@ fn resolve_values<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Result<V
     Ok(steps.iter().map(operands).collect())
 }
 
-/// Returns whether each item of a step ends with the number of a transaction that could have written it, as in
-/// `r1[x0] w1[x1]`.
+/// Returns whether all of a step's operands name versions. A version is an item followed by its writer's number, as in
+/// `r1[x0] w1[x1]`. A write must use the number of its own transaction.
 fn names_only_versions(step: &Step<'_>, operands: &[Operand<'_>]) -> bool {
     let is_version = |item| Version::parse(item).is_some_and(|version| version.fits(step));
     operands.iter().all(|operand| is_version(operand.item))

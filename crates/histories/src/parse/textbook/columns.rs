@@ -1,4 +1,5 @@
-//! Places the steps of a figure in time, which runs from left to right through the columns of a fixed-width font.
+//! Orders the steps of a figure by their columns. A figure is a text with one row per process or transaction, written
+//! in a fixed-width font. Time runs from left to right.
 
 use super::row::Row;
 use super::step::Step;
@@ -8,7 +9,7 @@ use std::collections::BTreeSet;
 /// The distance between tab stops.
 const TAB: usize = 8;
 
-/// A step in a figure with one row per process or transaction.
+/// A step, and its position in a figure.
 pub(super) struct Placed<'r> {
     pub(super) row: &'r Row<'r>,
     pub(super) step: &'r Step<'r>,
@@ -20,8 +21,8 @@ pub(super) struct Placed<'r> {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Column {
-    /// A long figure may be wrapped into several blocks of rows, each later in time than the one above. A new block
-    /// begins when a row's label recurs. This is the number of the block.
+    /// The number of the block. A long figure may be wrapped into several blocks of rows, each later in time than the
+    /// block above. A new block begins when a row's label recurs.
     block: usize,
     /// The column within the block.
     index: usize,

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 /// A line above the first step. It is either a title, or the row of a process that does nothing.
 struct Heading<'t> {
     line: Scanner<'t>,
-    /// The line parsed as a row, which has a label but no steps.
+    /// The result of parsing the line as a row. If that succeeds, the row has a label but no steps.
     row: Result<Row<'t>, ParseError>,
 }
 

@@ -1,4 +1,5 @@
-//! Finds the names in a schedule that would be read as separate items, but are probably sets or versions of others.
+//! Finds names in a schedule that the parser would misread. It would read `x'` or `xy` as a new item, although the
+//! author probably means a version of `x`, or the set of `x` and `y`.
 
 use super::step::{Action, Step};
 use super::versions::{Version, unversioned};
@@ -8,10 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Textbooks name their items with neighbouring letters, such as `w` to `z`. This is the greatest distance in the
 /// alphabet at which letters count as neighbours.
 const ALPHABET_DISTANCE_MAX: u8 = 3;
-/// A name with at most this many letters gets a note if it is read as one item, although it shares a letter with
-/// another item.
+/// A short word such as `tax` could also be a set that includes the item `x`. It is read as one item, and the user gets
+/// a note if the word has at most this many letters.
 const NOTED_LETTERS_MAX: usize = 3;
-/// The maximum number of items in a set without commas. A longer name is taken for a word.
+/// The maximum number of items in a set without commas. A longer name is assumed to be a word.
 const MEMBERS_MAX: usize = 8;
 
 /// One use of an item's name.
@@ -41,7 +42,7 @@ pub(super) fn refuse_primes(names: &[Name<'_>]) -> Result<(), ParseError> {
 }
 
 /// Refuses a write such as `w1[x1.1]`, which clearly names a version of `x`, if `x` also occurs under another name.
-/// This is for schedules that are not read as versions, in which the two names would be unrelated items.
+/// Call this only if the schedule's names are not read as versions. The two names would then be unrelated items.
 pub(super) fn refuse_numbered_writes(names: &[Name<'_>]) -> Result<(), ParseError> {
     for name in names.iter().filter(|name| name.step.action == Action::Write) {
         if let Some(version) = Version::parse(name.text)
@@ -56,18 +57,20 @@ pub(super) fn refuse_numbered_writes(names: &[Name<'_>]) -> Result<(), ParseErro
     Ok(())
 }
 
-/// Refuses a name such as `xy` beside `x` or `yz`, which is probably a set without commas. If such a name is more
-/// likely a word, returns a note that it was read as one item.
+/// Refuses a name such as `xy` if the schedule also has `x` or `yz`. Then `xy` is probably a set without commas.
+/// If the name is more likely a word, such as `tax`, returns a note that it was read as one item.
 pub(super) fn check_sets(names: &[Name<'_>]) -> Result<Option<Message>, ParseError> {
     // Each name that could be a list of items, with the letters of those items.
-    let with_letters: Vec<_> = names.iter().filter_map(|name| Some((name, sorted_letters(name.text)?))).collect();
+    let possible_sets: Vec<_> = names.iter().filter_map(|name| Some((name, sorted_letters(name.text)?))).collect();
     let single_letter_items: BTreeSet<u8> =
-        with_letters.iter().filter(|(_, letters)| letters.len() == 1).map(|(_, letters)| letters[0]).collect();
-    let items_or_sets: Vec<_> = with_letters.iter().filter(|(_, letters)| are_neighbours(letters)).collect();
+        possible_sets.iter().filter(|(_, letters)| letters.len() == 1).map(|(_, letters)| letters[0]).collect();
+    // The names that do not look like words: single letters, and neighbouring letters such as `yz`.
+    let non_words: Vec<_> = possible_sets.iter().filter(|(_, letters)| are_neighbours(letters)).collect();
     let mut note = None;
-    for (name, letters) in with_letters.iter().filter(|(name, letters)| !name.has_value && letters.len() > 1) {
+    for (name, letters) in possible_sets.iter().filter(|(name, letters)| !name.has_value && letters.len() > 1) {
+        // Look for another name that has one of this name's letters, and is not just another version of it.
         let shares_letter = |other_letters: &[u8]| other_letters.iter().any(|letter| letters.contains(letter));
-        let overlapping = items_or_sets.iter().find(|(other, other_letters)| {
+        let overlapping = non_words.iter().find(|(other, other_letters)| {
             unversioned(other.text) != unversioned(name.text) && shares_letter(other_letters)
         });
         let Some((other, _)) = overlapping else { continue };

@@ -10,10 +10,13 @@ use super::steps;
 use crate::{Message, ParseError};
 use std::collections::BTreeSet;
 
-/// Turns a list such as `T1:R(A), T2:W(A)` into a schedule. The parser has taken the first `T1:` of each line for the
-/// label of a row, so its number is moved to the step that follows. The list may also have one step on each line.
+/// Turns a list such as `T1:R(A), T2:W(A)` into the schedule `R1(A) W2(A)`. The list may also have one step per line.
+///
+/// The parser has mistaken the `T1:` at the start of a line for the row's label. This function removes that label, and
+/// gives the label's number to the row's first step.
 pub(super) fn number_listed_steps(rows: &mut [Row<'_>]) {
-    if !steps(&*rows).any(Step::has_prefix) && !is_one_step_per_line(rows) {
+    let is_list = steps(&*rows).any(Step::has_prefix) || is_one_step_per_line(rows);
+    if !is_list {
         return;
     }
     for row in rows.iter_mut().filter(|row| row.is_transaction()) {
@@ -25,14 +28,17 @@ pub(super) fn number_listed_steps(rows: &mut [Row<'_>]) {
     }
 }
 
-/// Returns whether transactions take turns in one column, so that time can only run downwards.
+/// Returns whether the rows are a vertical list, such as the lines `T1: R(A)`, `T2: W(A)` and `T1: W(B)`. The steps are
+/// directly below each other, so time must run downwards.
 fn is_one_step_per_line(rows: &[Row<'_>]) -> bool {
     let labels: BTreeSet<&str> = rows.iter().map(|row| row.label).collect();
-    let last_start = steps(rows).map(|step| step.columns.start).max();
-    let first_end = steps(rows).map(|step| step.columns.end).min();
-    let share_a_column = last_start < first_end;
+    // All steps overlap in some column if the rightmost start is left of the leftmost end.
+    let rightmost_start = steps(rows).map(|step| step.columns.start).max();
+    let leftmost_end = steps(rows).map(|step| step.columns.end).min();
+    let share_a_column = rightmost_start < leftmost_end;
     let has_repeated_label = labels.len() < rows.len();
-    // If every step reads or writes one value, the rows are those of processes instead.
+    // If every step has one item and states its value, as `W(x)1` does, the text is a history of processes. Labels
+    // such as `T1` then name processes, not transactions.
     let are_processes = steps(rows).all(super::is_operation);
     has_repeated_label
         && rows.iter().all(|row| row.is_transaction() && row.steps.len() == 1)
@@ -49,7 +55,8 @@ pub(super) fn of_schedule<'r>(rows: &'r [Row<'r>], notes: &mut Vec<Message>) -> 
     let by_line: Vec<&Step<'_>> = steps(rows).collect();
     let is_one_transaction = |row: &Row<'_>| row.steps.windows(2).all(|pair| pair[0].number == pair[1].number);
     let has_one_step_per_row = by_line.len() == rows.len();
-    let may_be_figure = rows.len() != 1 && !has_one_step_per_row && rows.iter().all(is_one_transaction);
+    let is_single_line = rows.len() == 1;
+    let may_be_figure = !is_single_line && !has_one_step_per_row && rows.iter().all(is_one_transaction);
     if !may_be_figure {
         return Ok(by_line);
     }
@@ -58,9 +65,8 @@ pub(super) fn of_schedule<'r>(rows: &'r [Row<'r>], notes: &mut Vec<Message>) -> 
     let mut by_column = by_line.clone();
     by_column.sort_by_key(|step| step.columns.start);
     let are_columns_disjoint = by_column.windows(2).all(|pair| pair[0].columns.end <= pair[1].columns.start);
-    if are_columns_disjoint
-        && let Some([_, later]) = by_line.windows(2).find(|pair| pair[1].columns.start < pair[0].columns.start)
-    {
+    let goes_left = |pair: &&[&Step<'_>]| pair[1].columns.start < pair[0].columns.start;
+    if are_columns_disjoint && let Some([_, later]) = by_line.windows(2).find(goes_left) {
         return Err(later.error("textbook.two-orders"));
     }
     notes.push(Message::new("note.lines"));
@@ -79,7 +85,7 @@ pub(super) fn of_transactions<'r>(
     }
     let rows: &'r [Row<'r>] = rows;
     let placed = columns::place(rows);
-    // Steps that share a column have no order: such rows merely list their transactions, without interleaving them.
+    // If two steps share a column, the figure does not say which step comes first.
     if let Some([earlier, later]) = placed.windows(2).find(|pair| pair[1].first <= pair[0].last) {
         let message = later.step.message("textbook.overlap").with("other", earlier.step.text);
         return Err(later.step.error_with(message.with("label", earlier.row.label)));

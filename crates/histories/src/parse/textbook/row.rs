@@ -1,6 +1,6 @@
 //! The syntax of one line: a label, steps with separators or interval bars, and a comment.
 //!
-//! [`Row::parse`] succeeds only at the end of the line, so it never skips a character.
+//! [`Row::parse`] must understand the whole line. It reports unknown text as an error, and never skips it.
 
 use super::columns;
 use super::scanner::{Scanner, without_zeros};
@@ -15,7 +15,7 @@ pub(super) struct Row<'t> {
     pub(super) label: &'t str,
     pub(super) steps: Vec<Step<'t>>,
     pub(super) decoration: Decoration<'t>,
-    /// Whether a tab comes before a step, whose column then depends on the editor.
+    /// Whether a tab comes before a step. The step's column then depends on the editor's tab width.
     pub(super) has_tabs: bool,
     /// A note for the user, if the row's comment contains what looks like a read or a write.
     pub(super) comment: Option<Message>,
@@ -27,12 +27,13 @@ pub(super) enum Decoration<'t> {
     None,
     /// A line of dashes, which does not say where an operation begins or ends.
     Dashes,
-    /// A bar before and after each step. The scanner is at the first bar.
+    /// A bar before and after each step, as in `|--W(x)1--|`. The scanner points at the first bar, for error messages.
     Bars(Scanner<'t>),
 }
 
 impl<'t> Row<'t> {
-    /// Parses a line. `original` is the same line with its characters in their original widths.
+    /// Parses a line. In the scanner's text, full-width characters were replaced with ASCII. `original` is the line as
+    /// the user wrote it, which determines the columns of the steps.
     pub(super) fn parse(mut scanner: Scanner<'t>, original: &str) -> Result<Self, ParseError> {
         let columns = columns::of_characters(original);
         // The cursor counts characters from 1.
@@ -93,11 +94,11 @@ pub(super) fn label<'t>(scanner: &mut Scanner<'t>) -> &'t str {
     ahead.spaces();
     let start = ahead;
     let label = ahead.take(|next| next.is_alphanumeric() || next.is_whitespace() || "_.'-".contains(next)).trim_end();
-    // A label may look like a step, as the client in `C1: …` does, but only if it is a single word. `c1 T2: …` is a
-    // commit followed by a step of T2.
+    // Both `C1: …` and `c1 T2: …` begin with what looks like a commit. The single word `C1` is a label, such as a
+    // client's name. But `c1 T2` is really a commit, followed by a step of T2.
     let is_single_word = label.chars().all(|next| next.is_alphanumeric() || next == '_');
-    let hides_step = step::begins_numbered_step(start) && !is_single_word;
-    if hides_step || !label.starts_with(char::is_alphanumeric) || !ahead.eat(&[":", "="]) {
+    let is_really_a_step = step::begins_numbered_step(start) && !is_single_word;
+    if is_really_a_step || !label.starts_with(char::is_alphanumeric) || !ahead.eat(&[":", "="]) {
         return "";
     }
     *scanner = ahead;
@@ -123,8 +124,12 @@ pub(super) fn note(key: &'static str, scanner: Scanner<'_>) -> Message {
 /// Reads what may stand between two steps: spaces, punctuation, dashes and arrows to the right.
 fn separators<'t>(scanner: &mut Scanner<'t>) -> &'t str {
     let start = *scanner;
-    while scanner.eat(&["->", "-", "→", ",", ";", ".", "…", "、"]) || !scanner.spaces().is_empty() {}
-    scanner.since(start)
+    loop {
+        scanner.spaces();
+        if !scanner.eat(&["->", "-", "→", ",", ";", ".", "…", "、"]) {
+            return scanner.since(start);
+        }
+    }
 }
 
 /// Reads a step between two bars: `|---W(x)1---|`.

@@ -1,4 +1,4 @@
-//! [`Scanner`]: a position in one line. Every method that advances it says which text it consumes, so nothing can be
+//! [`Scanner`]: a position in one line. To advance it, a caller must describe the text to consume, so nothing can be
 //! skipped by accident.
 
 use crate::parse::cursor::Cursor;
@@ -17,7 +17,7 @@ impl<'t> Scanner<'t> {
         Self { cursor, rest: cursor.rest().lines().next().unwrap_or_default() }
     }
 
-    /// Consumes the first of `texts` that comes next, and returns whether there is one.
+    /// If the unread text starts with one of `texts`, consumes it and returns `true`. The texts are tried in order.
     pub(super) fn eat(&mut self, texts: &[&str]) -> bool {
         let Some(text) = texts.iter().find(|text| self.rest.starts_with(**text)) else { return false };
         self.advance(text.len());

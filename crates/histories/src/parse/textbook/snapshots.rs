@@ -23,11 +23,12 @@ pub(super) struct Event<'s> {
     pub(super) source: Option<usize>,
 }
 
-/// For each committed transaction, by its number: the range from the index of its first step to that of its commit.
+/// For each committed transaction, by its number: the range from the index of its first step to the index of its
+/// commit. No two transactions have the same range, so equal ranges mean the same transaction.
 pub(super) type Lifetimes<'s> = BTreeMap<&'s str, Range<usize>>;
 
 impl ParsedHistory {
-    /// Removes the notes that only concern other models than `model`.
+    /// Removes the notes that do not apply to `model`.
     pub fn retain_notes_for(&mut self, model: Model) {
         if model != Model::SnapshotIsolation {
             self.notes.retain(|note| ![OVERLAPPING_WRITERS, OUTSIDE_SNAPSHOT].contains(&note.key));

@@ -20,6 +20,7 @@ pub struct Card {
     pub source: Option<&'static str>,
     pub(crate) titles: Bilingual,
     pub(crate) summaries: Bilingual,
+    /// The phrases that find this card in a search, separated by `|`.
     pub(crate) keywords: &'static str,
 }
 

@@ -1,4 +1,5 @@
-//! Word lists for searching by whole questions: filler words, which carry little meaning, and synonyms.
+//! Word lists that let a user type a whole question as a search query. Filler words carry little meaning, and synonyms
+//! stand for each other.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -97,7 +98,8 @@ const SYNONYMS: &[&str] = &[
 pub(super) fn chinese_filler(text: &str) -> Option<&'static str> {
     static INITIALS: LazyLock<Vec<char>> =
         LazyLock::new(|| CHINESE_FILLER.iter().filter_map(|filler| filler.chars().next()).collect());
-    // This is called at every character of the indexed texts. For speed, check the first character before the list.
+    // This function is called at every character of the indexed texts. For speed, scan the list only if some filler
+    // starts with this character.
     let first = text.chars().next()?;
     if first.is_ascii() || !INITIALS.contains(&first) {
         return None;

@@ -1,5 +1,5 @@
-//! Checks the claims in the answers to the catalog's questions. Each must hold in the question's run, either as it is
-//! or under the settings that the answer recommends.
+//! Checks the claims in the answers to the catalog's questions. Each question links to a run. A claim must hold in that
+//! run, either with the run's own settings or with the settings that the answer recommends.
 
 use consistory_catalog::QUESTIONS;
 use consistory_session::scenario::expect;
@@ -8,7 +8,7 @@ use consistory_session::{Overrides, Source, open_run};
 use std::collections::BTreeSet;
 
 /// Each claim has the id of a question, a query to append to the address of its run, and the expectations that must
-/// hold.
+/// hold. In Kafka's expectations, `leo` is a node's log end offset, and `hw` is its high watermark.
 const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("cache-order", "t=1s", &["stores db x 2", "stores cache x 1"]),
     ("cache-order", "strategy=update-delete&t=1s", &["returned c2 2", "no-stale-entry holds"]),

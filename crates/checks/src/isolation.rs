@@ -15,7 +15,7 @@ pub struct Isolation {
     pub(crate) order: Order,
 }
 
-/// The levels of Adya (1999), and the two of Bailis et al. that concern atomic visibility.
+/// An isolation level. Monotonic atomic view and read atomic come from Bailis et al., and the rest from Adya (1999).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Level {
     ReadUncommitted,
@@ -75,8 +75,10 @@ pub struct Violation {
     pub extra_check: Option<ExtraCheck>,
 }
 
-/// A check that this crate makes and Elle does not. The comparison is with Elle's option `wfr-keys`, under which it
-/// assumes only that a transaction's writes follow its reads.
+/// A check that this crate makes and Elle does not.
+///
+/// Here, Elle is taken to run with its option `wfr-keys`. With that option, Elle's only assumption about the order of
+/// versions is that a transaction's writes follow its reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ExtraCheck {
@@ -192,7 +194,7 @@ impl Level {
         }
     }
 
-    /// Returns whether this level forbids every anomaly of a kind.
+    /// Returns whether this level always forbids a phenomenon, rather than never or only in some cases.
     pub(crate) fn forbids(self, phenomenon: Phenomenon) -> bool {
         self.basic().is_at_least(phenomenon.forbidden_by())
             || matches!(

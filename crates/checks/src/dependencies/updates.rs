@@ -1,7 +1,8 @@
 //! When one transaction has read from another (a write–read edge), their other reads and writes can reveal the order of
 //! versions, a fractured read or a lost update. This module draws those conclusions.
 //!
-//! An edge's `first` is the value that its source wrote or read, and `second` is the value that its target wrote.
+//! An edge leads from a source transaction to a target transaction. `edge.first` is the value that the source wrote or
+//! read, and `edge.second` is the value that the target wrote.
 
 use super::cycles::{CYCLE_SEARCH_EDGES, classify};
 use super::graph::{Edge, Edges, Graph, Kind, Shape};
@@ -26,9 +27,9 @@ impl<'h> Dependencies<'h> {
         self.found.edges.all.append(&mut edges);
     }
 
-    /// Finds a fractured read: a transaction saw one write of another transaction, but also read a version known to
-    /// precede a second write of that transaction. Monotonic atomic view forbids this only if the stale read comes
-    /// last.
+    /// Finds a fractured read. For example, a writer changes both x and y, and a reader sees the new x but the old y.
+    ///
+    /// Monotonic atomic view forbids this only if the reader reads the old y after it has seen the new x.
     pub(super) fn fractured_read(&self, level: Level, initial: &Value) -> Option<Anomaly> {
         self.write_read_edges().find_map(|edge| {
             let key = edge.key?;
@@ -54,10 +55,10 @@ impl<'h> Dependencies<'h> {
         })
     }
 
-    /// Finds a cycle of overwrites and anti-dependencies on one key, which is Adya's G-cursor: a transaction has read a
-    /// version, and its write has replaced a later one.
-    pub(super) fn overwritten_unseen(&self) -> Option<Anomaly> {
-        // Nodes with higher numbers are auxiliary.
+    /// Finds a lost update, which Adya calls G-cursor. For example, T1 reads x, T2 overwrites x, and then T1 overwrites
+    /// T2's version. In the graph, this is a cycle of write–write and read–write edges that all concern one key.
+    pub(super) fn lost_update(&self) -> Option<Anomaly> {
+        // The graph numbers the transactions first. The nodes after them are auxiliary.
         let is_transaction = |node: u32| node < self.found.edges.txns;
         let is_about_versions = |edge: &&Edge<'h>| {
             matches!(edge.kind, Kind::WriteWrite | Kind::ReadWrite)
@@ -75,10 +76,11 @@ impl<'h> Dependencies<'h> {
         let renumber = |edge: &Edge<'h>| Edge { from: node(edge.from, edge.key), to: node(edge.to, edge.key), ..*edge };
         let renumbered = version_edges.iter().map(renumber).collect();
         let edges = Edges { all: renumbered, ..Edges::new(u32::try_from(nodes.len()).ok()?) };
-        let graph = Graph::new(&edges, Shape::Instants, |_| true);
+        let every_edge = |_: &Edge<'h>| true;
+        let graph = Graph::new(&edges, Shape::Instants, every_edge);
         let cycle = graph.cycle(&graph.components(), |edge| edge.kind == Kind::ReadWrite, CYCLE_SEARCH_EDGES)?;
-        // Look up the original edges, which are in the same order as the renumbered ones.
-        let cycle: Vec<Edge<'h>> = cycle.into_iter().map(|number| version_edges[number as usize]).collect();
+        // The cycle is a list of edge indices. Renumbering kept the order, so they also index the original edges.
+        let cycle: Vec<Edge<'h>> = cycle.into_iter().map(|index| version_edges[index as usize]).collect();
         Some(Anomaly { phenomenon: Phenomenon::LostUpdate, ..classify(&self.found, &cycle) })
     }
 
@@ -87,7 +89,7 @@ impl<'h> Dependencies<'h> {
     }
 }
 
-/// Returns the result of a transaction's first access to a key, if that is a read.
+/// Returns the value that a transaction read in its first access to a key, or `None` if that access is not a read.
 pub(super) fn first_read<'h>(operation: &'h Operation, key: &Value) -> Option<&'h Value> {
     let first_access = actions(operation).iter().find(|action| action.key() == key)?;
     let Action::Read(_) = first_access else { return None };
@@ -110,11 +112,11 @@ fn missed_write(writer: &Operation, key: &Value, seen: &Value, initial: &Value) 
     let evidence = |seen: &Value, written: &Value| {
         Some(Evidence::Missed { key: key.clone(), seen: seen.clone(), written: written.clone() })
     };
-    // A register's version is older if it is the initial one, or if the writer read it before writing.
+    // In a register, `seen` is older if it is the key's initial value, or if the writer read it before writing.
     let is_older_version = || holds(initial, key, seen) || first_read(writer, key) == Some(seen);
     match last_update(writer, key)? {
         Action::Write(_, written) if is_older_version() => evidence(seen, written),
-        // A list is older if it lacks the appended element. Its last element identifies its version.
+        // A list is older if it lacks the appended element. The evidence names the list by its last element.
         Action::Append(_, written) if seen.members().all(|element| element != written) => {
             evidence(seen.members().last().unwrap_or(&Value::Nil), written)
         }

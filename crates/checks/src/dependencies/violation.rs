@@ -1,8 +1,9 @@
 //! Finds the first anomaly that an [`Isolation`] forbids.
 //!
-//! A version order is the order in which the writes to each key took effect. If the reads do not determine it, the
-//! possible orders are searched, and the history is in violation only if each of them has a forbidden cycle. Elle is
-//! Jepsen's checker of transactions, whose models and names are used here.
+//! A version order is the order in which the writes to each key took effect. The reads may leave that order open. Then
+//! the possible orders are searched, and the history violates the model only if every order has a forbidden cycle.
+//!
+//! The models and the names of anomalies come from Elle, Jepsen's checker of transactions.
 
 use super::cycles::{most_severe, weakest};
 use super::graph::{Edge, Shape};
@@ -16,16 +17,18 @@ use crate::{
     Reason, Step, TransactionId, Violation,
 };
 
-/// A proof that every version order has a cycle is minimised only if it has at most this many transactions.
+/// The most transactions that [`minimized`] accepts. A larger proof is reported as it is.
 const MINIMIZED_MAX: usize = 200;
 
 /// The value of `Operation::ended` for an operation that has not ended.
 const NOT_ENDED: u32 = u32::MAX;
 
-/// An anomaly, the transactions that prove it, and the check that found it if Elle lacks that check.
+/// An anomaly with its proof.
 struct Finding {
     anomaly: Anomaly,
+    /// The transactions that prove the anomaly.
     transactions: Vec<TransactionId>,
+    /// The check that found the anomaly, or `None` if Elle would find the anomaly too.
     extra_check: Option<ExtraCheck>,
 }
 
@@ -38,9 +41,9 @@ pub(crate) fn first_violation(
     let all = case.history.operations().iter().chain(case.history.aborted());
     let mut ended: Vec<&Operation> = all.filter(|operation| operation.ended != NOT_ENDED).collect();
     ended.sort_unstable_by_key(|operation| operation.ended);
-    // Searches the prefix of the history that stops at the end of `ended[last]`.
+    // Looks for an anomaly in the history up to the moment at which the operation `ended[last]` ended.
     let find_until = |last: usize, search: Option<&Budget<'_>>| {
-        // Do not cut the history at its final completion, which would drop the operations invoked after that.
+        // For the last operation to end, use the whole history. A cut there would drop any operation invoked later.
         let is_whole_history = last + 1 == ended.len();
         let prefix = if is_whole_history { case.history } else { &case.history.until(ended[last].ended) };
         let finding = find(Case { history: prefix, ..case }, isolation, search)?;
@@ -49,18 +52,18 @@ pub(crate) fn first_violation(
     };
     let mut last = ended.len().checked_sub(1).ok_or(Reason::Empty)?;
     let Some(mut finding) = find_until(last, Some(budget))? else { return Ok(None) };
-    // Searching version orders is expensive, so prefixes are searched only if the whole history needed that too.
+    // Searching version orders is expensive. Allow that search in the prefixes only if it found the anomaly above.
     let search = (finding.extra_check == Some(ExtraCheck::VersionOrders)).then_some(budget);
     // Narrow `earliest..=last` down to the shortest prefix with an anomaly. An anomaly is usually certain once its
-    // transactions have ended, so every other round guesses that point. The rounds in between bisect, which bounds the
-    // total number of rounds.
+    // transactions have ended, so the prefix that stops there is a good guess. Rounds alternate between guessing and
+    // bisecting, so that bad guesses cannot make the loop slow.
     let mut earliest = 0;
     let mut should_bisect = false;
     while earliest < last {
         let ends = finding.transactions.iter().map(|id| case.history.transaction(*id).ended);
         let latest_end = ends.filter(|end| *end <= ended[last].ended).max().unwrap_or(0);
-        let guess = ended.partition_point(|operation| operation.ended < latest_end);
-        let guess = guess.clamp(earliest, last - 1);
+        let index_of_latest_end = ended.partition_point(|operation| operation.ended < latest_end);
+        let guess = index_of_latest_end.clamp(earliest, last - 1);
         let probe = if should_bisect { earliest.midpoint(last) } else { guess };
         should_bisect = !should_bisect;
         match find_until(probe, search) {
@@ -112,7 +115,7 @@ fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Re
         return Ok(Some(Finding::new(anomaly, extra_check)));
     }
     if level == Level::CursorStability
-        && let Some(anomaly) = dependencies.overwritten_unseen()
+        && let Some(anomaly) = dependencies.lost_update()
     {
         return Ok(Some(Finding::new(anomaly, None)));
     }
@@ -132,26 +135,27 @@ fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Re
     Ok(finding.map(|finding| minimized(case, isolation, &finding, budget).unwrap_or(finding)))
 }
 
-/// Proves with as few transactions as possible that every version order has a cycle.
+/// Shrinks a proof that every version order has a cycle, so that the proof has as few transactions as possible.
 fn minimized(case: Case<'_>, isolation: Isolation, finding: &Finding, budget: &Budget<'_>) -> Option<Finding> {
     let index = |id: &TransactionId| if let TransactionId::Committed(index) = id { Some(*index) } else { None };
     let members: Vec<usize> = finding.transactions.iter().filter_map(index).collect();
     if members.len() > MINIMIZED_MAX {
         return None;
     }
+    // This proof concerns only lists and registers, so no read returns a sum of several additions.
     let with_sums = false;
-    let relevant = relevant(case.history.operations(), &members, with_sums);
-    // Repeats the search with only the `strict` transactions constrained. The others may take effect at any time or
-    // never.
+    let members_and_their_writers = relevant(case.history.operations(), &members, with_sums);
+    // Repeats the search. Only the transactions in `strict` must behave as recorded. All other transactions may take
+    // effect at any time, or never.
     let proof_among = |strict: &[usize]| {
-        let dependencies = Dependencies::relaxed(case.history, case.initial, &relevant, strict)?;
+        let dependencies = Dependencies::relaxed(case.history, case.initial, &members_and_their_writers, strict)?;
         dependencies.with_elle_edges(isolation.order).cycle_in_every_order(isolation, budget).ok()?
     };
     let needed = shrink(members, budget, |strict| proof_among(strict).is_some());
     proof_among(&needed)
 }
 
-/// Returns the check that Elle lacks to find this anomaly, or `None` if Elle finds it too.
+/// Returns `None` if Elle would find this anomaly too. Otherwise returns the check that Elle is missing.
 fn extra_check(history: &History, level: Level, anomaly: &Anomaly) -> Option<ExtraCheck> {
     let all = history.operations().iter().chain(history.aborted());
     let has_lists = all.flat_map(actions).any(|action| matches!(action, Action::Append(..)));
@@ -162,6 +166,7 @@ fn extra_check(history: &History, level: Level, anomaly: &Anomaly) -> Option<Ext
             || matches!(&step.tie, Evidence::Read { key, value } if first_read(target, key) != Some(value))
     };
     match (anomaly.phenomenon, anomaly.steps.as_slice()) {
+        // These two anomalies lie within the accesses of a single transaction.
         (Phenomenon::Internal, _) if level == Level::RepeatableRead => Some(ExtraCheck::OwnAccesses),
         (_, [Step { tie: Evidence::Reordered { .. }, .. }]) => Some(ExtraCheck::OwnAccesses),
         // The remaining gaps in Elle's checks concern only registers.
@@ -173,7 +178,7 @@ fn extra_check(history: &History, level: Level, anomaly: &Anomaly) -> Option<Ext
 }
 
 impl Dependencies<'_> {
-    /// Adjusts the edges to those that Elle uses for a model with this order.
+    /// Makes the edges match Elle's. `order` says whether the model requires session order or real-time order.
     fn with_elle_edges(mut self, order: Order) -> Self {
         self.order_writes_after_reads();
         if order == Order::Session {
@@ -182,8 +187,8 @@ impl Dependencies<'_> {
         self
     }
 
-    /// Searches for a version order without a forbidden cycle. Returns `None` if there is one, and otherwise the least
-    /// severe of the cycles that rule out every order.
+    /// Checks whether every version order has a forbidden cycle, and if so returns the least severe of these cycles.
+    /// Returns `None` if some version order has no forbidden cycle.
     fn cycle_in_every_order(&self, isolation: Isolation, budget: &Budget<'_>) -> Result<Option<Finding>, Reason> {
         let model = isolation.level.basic();
         if !self.is_traceable {
@@ -191,8 +196,8 @@ impl Dependencies<'_> {
         }
         let has_unordered_versions = !self.found.open.is_empty();
         if isolation.level == Level::ConsistentView && has_unordered_versions {
-            // There is no search for this level, so use the one for snapshot isolation, which is stronger. If that
-            // fails on a cycle which this level allows, the result is undecided.
+            // Consistent view has no search of its own, so borrow the search of the stronger snapshot isolation. That
+            // search may find a cycle which consistent view allows. The result is then undecided.
             let mut budget = *budget;
             return match self.completion(Model::SnapshotIsolation, &mut budget) {
                 Completion::Order(_) => Ok(None),
@@ -204,11 +209,13 @@ impl Dependencies<'_> {
                 }
             };
         }
+        // The levels below snapshot isolation need no search of version orders.
         if !model.is_at_least(Model::SnapshotIsolation) {
             return Ok(None);
         }
         let shape = if model == Model::SnapshotIsolation { Shape::Snapshots } else { Shape::Instants };
         let mut budget = *budget;
+        // Try to extend the known part of the version order to a complete order.
         let completion = match isolation.order {
             Order::None => self.completion(model, &mut budget),
             Order::Session | Order::RealTime => self.complete(shape, RealTimeScope::All, &mut budget),
@@ -220,8 +227,8 @@ impl Dependencies<'_> {
         }
     }
 
-    /// Builds the finding for `cycles`, which together rule out every version order. It has the least severe cycle, and
-    /// the sorted transactions of all of them.
+    /// Builds the finding for `cycles`, which together rule out every version order. The finding has the least severe
+    /// cycle as its anomaly, and lists the transactions of all the cycles in ascending order.
     fn finding_from_cycles(&self, cycles: &[Vec<Edge<'_>>]) -> Result<Finding, Reason> {
         let anomaly = weakest(&self.found, cycles).ok_or(Reason::Ambiguous)?;
         let mut finding = Finding::new(anomaly, Some(ExtraCheck::VersionOrders));

@@ -1,9 +1,11 @@
 //! Checks atomic visibility for registers whose reads do not reveal the order of the writes.
 //!
-//! A transaction that reads one write of a transaction W must also see W's other writes, or later versions. So if it
-//! reads another transaction's version of a key that W wrote, that version is *forced* to come after W's. The history
-//! has atomic visibility exactly if the forced orders and the reads form no cycle: Biswas and Enea, "On the Complexity
-//! of Checking Transactional Consistency" (OOPSLA 2019).
+//! A transaction that reads one write of a transaction W must also see W's other writes, or later versions. Suppose
+//! that W wrote x and y, and that a reader gets x from W but y from a rival writer. The rival's y is then *forced* to
+//! come after W's y.
+//!
+//! The history has atomic visibility exactly if the forced orders and the reads form no cycle. See Biswas and Enea, "On
+//! the Complexity of Checking Transactional Consistency" (OOPSLA 2019).
 
 use super::cycles::CYCLE_SEARCH_EDGES;
 use super::graph::{Edge, Edges, Graph, Kind, Shape};
@@ -15,8 +17,8 @@ use std::collections::BTreeMap;
 
 /// A forced order of two versions of a key.
 ///
-/// A reader has read from a writer W, and has read the key from a rival writer. W also wrote the key, so W must have
-/// written it before the rival did. Both reads are write–read edges, whose `first` is the value that was read.
+/// A reader got some value from a writer W, and got this key's value from a rival writer. W also wrote this key, so W's
+/// version must precede the rival's. Both reads are write–read edges, in which `first` is the value that was read.
 struct Forced<'a, 'h> {
     read_from_writer: &'a Edge<'h>,
     read_from_rival: &'a Edge<'h>,
@@ -29,19 +31,21 @@ impl<'h> Dependencies<'h> {
     /// these fractured reads, and all transactions that the proof needs.
     pub(super) fn fractured_in_every_order(&self, level: Level) -> Option<(Anomaly, Vec<TransactionId>)> {
         let forced = self.forced_orders(level);
+        // Start from the same transactions and auxiliary nodes as the known graph, but without its edges.
         let mut edges = Edges::new(self.found.edges.txns);
         edges.nodes = self.found.edges.nodes;
         // The forced edges come first, so their indices in `edges.all` are also their indices in `forced`.
         edges.all.extend(forced.iter().map(Forced::edge));
         let is_information_flow = |edge: &&Edge<'h>| matches!(edge.kind, Kind::WriteRead | Kind::WriteWrite);
         edges.all.extend(self.found.edges.all.iter().filter(is_information_flow));
-        let graph = Graph::new(&edges, Shape::Instants, |_| true);
-        // The cycle must contain a forced edge, which is marked as assumed. It is a list of indices into `edges.all`.
+        let every_edge = |_: &Edge<'h>| true;
+        let graph = Graph::new(&edges, Shape::Instants, every_edge);
+        // Find a cycle through a forced edge, which has `is_assumed` set. The result lists indices into `edges.all`.
         let cycle = graph.cycle(&graph.components(), |edge| edge.is_assumed, CYCLE_SEARCH_EDGES)?;
 
-        let forced_in_cycle = || cycle.iter().filter_map(|number| forced.get(*number as usize));
+        let forced_in_cycle = || cycle.iter().filter_map(|index| forced.get(*index as usize));
         let is_transaction = |node: &u32| *node < edges.txns;
-        let members = cycle.iter().map(|number| edges.all[*number as usize].from).filter(is_transaction);
+        let members = cycle.iter().map(|index| edges.all[*index as usize].from).filter(is_transaction);
         let readers = forced_in_cycle().map(|order| order.read_from_writer.to);
         let mut transactions: Vec<_> = members.chain(readers).map(|txn| self.found.txn_id(txn)).collect();
         transactions.sort_unstable();
@@ -95,6 +99,7 @@ impl<'h> Dependencies<'h> {
         let writer = self.found.txn_id(read_from_writer.from);
         let reader = self.found.txn_id(read_from_writer.to);
         let read = Evidence::Read { key: read_from_writer.key?.clone(), value: read_from_writer.first?.clone() };
+        // Suppose that the reader read the rival's version (`first`) before W replaced it with `second`.
         let missed = Evidence::Supposed {
             key: read_from_rival.key?.clone(),
             is_read: true,

@@ -41,7 +41,7 @@ pub enum Kind {
         /// Whether that happened within one poll.
         is_internal: bool,
     },
-    /// The producer's offsets do not increase: its previous message got this offset, which is at least the record's.
+    /// The record's offset is not above the offset of the producer's previous message. Holds that previous offset.
     NonmonotonicSend(i64),
     /// The record is in the log, although its send has failed.
     AbortedRead,
@@ -50,7 +50,7 @@ pub enum Kind {
     /// The record was acknowledged, but no poll has returned it, although a poll has returned a later record of its
     /// log.
     LostWrite,
-    /// The record was acknowledged, but no poll has reached it. A further poll still could.
+    /// The record was acknowledged, but no poll has read that far in the log. A further poll could still return it.
     Unseen,
 }
 

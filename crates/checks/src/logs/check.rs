@@ -1,5 +1,7 @@
 //! Reconstructs logs from their sends and polls. The operations are processed in the order in which they ended, so each
-//! anomaly is reported at the first operation that shows it.
+//! anomaly is reported at the first operation that reveals it.
+//!
+//! A record becomes known when a poll returns it, or when its send is acknowledged with an offset.
 
 use super::operation::{End, Request};
 use super::{Access, Anomaly, Kind, Operation, Record};
@@ -29,7 +31,7 @@ struct Log<'h> {
 
 struct Entry {
     message: Value,
-    /// The first operation that has shown this entry.
+    /// The send or poll through which this entry first became known.
     source: usize,
     /// The first poll that has returned this entry.
     first_poll: Option<usize>,
@@ -47,7 +49,7 @@ struct Gap {
 
 type Checked = Result<(), Box<Anomaly>>;
 
-/// Returns an [`Anomaly`] with these fields as an error.
+/// Builds an [`Anomaly`], and returns it as an error.
 fn anomaly<T>(kind: Kind, record: &Record, operations: &[usize], last: usize) -> Result<T, Box<Anomaly>> {
     Err(Box::new(Anomaly { kind, record: record.clone(), operations: operations.to_vec(), last }))
 }
@@ -78,8 +80,9 @@ impl<'h> Logs<'h> {
         Ok(logs)
     }
 
-    /// Returns an anomaly for each key that has a record which was acknowledged before the instant `before` and which
-    /// no poll has returned. The anomaly is about the first such record. Its kind is [`Kind::LostWrite`] or
+    /// Looks for records that were acknowledged before the instant `before`, but that no poll has returned.
+    ///
+    /// Returns an anomaly for the first such record of each key. The anomaly's kind is [`Kind::LostWrite`] or
     /// [`Kind::Unseen`], and its first operation is the send.
     pub fn unpolled(&self, before: u64) -> impl Iterator<Item = Anomaly> {
         let is_unpolled = move |entry: &Entry| {
@@ -97,7 +100,7 @@ impl<'h> Logs<'h> {
         })
     }
 
-    /// Returns whether no operation has shown a record.
+    /// Returns whether no record is known in any log.
     pub fn is_empty(&self) -> bool {
         self.by_key.values().all(|log| log.entries.is_empty())
     }
@@ -134,7 +137,8 @@ impl<'h> Logs<'h> {
             let entry = log.add(record, poll)?;
             entry.first_poll.get_or_insert(poll);
             log.check_origin(operations, &record.key, &record.message, poll)?;
-            // The record should follow the poll's previous record of this key, or else be where the poll started.
+            // A poll's first record of a key is expected at the poll's start offset. Each further record is expected
+            // right after the previous record.
             let previous_in_poll = previous_offsets.insert(&record.key, record.offset);
             let next_in_poll = previous_in_poll.map(|offset| offset.saturating_add(1));
             let Some(expected) = next_in_poll.or_else(|| start.get(&record.key).copied()) else { continue };
@@ -147,13 +151,13 @@ impl<'h> Logs<'h> {
                 gaps.push((&record.key, Gap { start: expected, end: record.offset, poll, is_internal }));
             }
         }
-        // Gaps are checked last, because messages in the wrong order also leave gaps, although none was skipped.
+        // Check the gaps last. Offsets in the order 1, 3, 2 leave a gap too, but must be reported as a wrong order.
         gaps.into_iter().try_for_each(|(key, gap)| self.log(key).pass_over(key, gap))
     }
 }
 
 impl Log<'_> {
-    /// Notes that `operation` has shown `record`, and returns the record's entry.
+    /// Notes that `record` is known through `operation`, and returns the record's entry.
     fn add(&mut self, record: &Record, operation: usize) -> Result<&mut Entry, Box<Anomaly>> {
         match self.entries.get(&record.offset) {
             Some(known) if known.message == record.message => {}
@@ -163,12 +167,12 @@ impl Log<'_> {
             }
             None => self.add_offset(record, operation)?,
         }
-        let new = || Entry { message: record.message.clone(), source: operation, first_poll: None };
-        Ok(self.entries.entry(record.offset).or_insert_with(new))
+        let new_entry = || Entry { message: record.message.clone(), source: operation, first_poll: None };
+        Ok(self.entries.entry(record.offset).or_insert_with(new_entry))
     }
 
-    /// Notes a new offset. A message may have only as many offsets as sends, and no poll may have passed over the
-    /// offset.
+    /// Notes that a message is at an offset that was not known before. Fails if the message is now in the log more
+    /// often than it was sent, or if a poll has passed over this offset.
     fn add_offset(&mut self, record: &Record, operation: usize) -> Checked {
         let offsets = self.offsets.entry(record.message.clone()).or_default();
         let send_count = self.sends.get(&record.message).map_or(0, Vec::len);
@@ -179,6 +183,7 @@ impl Log<'_> {
             return anomaly(Kind::Duplicate(other), record, &[first, operation], operation);
         }
         offsets.push(record.offset);
+        // Gaps are keyed by their ends, so this is the first gap that ends at or after the offset.
         match self.gaps.range(record.offset..).next() {
             Some((_, gap)) if gap.start <= record.offset => {
                 anomaly(gap.kind(), record, &[operation, gap.poll], operation)
@@ -211,22 +216,25 @@ impl Log<'_> {
         Ok(())
     }
 
-    /// Checks that a message, if it is in the log, comes from a send that had begun and not failed when `last` ended.
-    fn check_origin(&self, operations: &[Operation], key: &Value, message: &Value, last: usize) -> Checked {
+    /// Checks that a message in the log has really been sent. A message that is not in the log passes.
+    ///
+    /// `current` is the index of the operation being processed. When that operation ended, some send of the message
+    /// must have begun and not failed.
+    fn check_origin(&self, operations: &[Operation], key: &Value, message: &Value, current: usize) -> Checked {
         let Some(&offset) = self.offsets.get(message).and_then(|offsets| offsets.first()) else { return Ok(()) };
-        let Some(now) = operations[last].ended() else { return Ok(()) };
+        let Some(now) = operations[current].ended() else { return Ok(()) };
         let sends = self.sends.get(message).into_iter().flatten().copied();
         let mut begun = sends.filter(|send| operations[*send].invoked <= now);
         let has_failed = |send: usize| matches!(operations[send].end, End::Failed(instant) if instant <= now);
-        let may_have_been_sent = !begun.clone().all(has_failed);
+        let may_have_been_sent = begun.clone().any(|send| !has_failed(send));
         if may_have_been_sent {
             return Ok(());
         }
         let record = Record::new(key.clone(), offset, message.clone());
         let poll = self.entries[&offset].source;
         match begun.next() {
-            Some(send) => anomaly(Kind::AbortedRead, &record, &[send, poll], last),
-            None => anomaly(Kind::GarbageRead, &record, &[poll], last),
+            Some(send) => anomaly(Kind::AbortedRead, &record, &[send, poll], current),
+            None => anomaly(Kind::GarbageRead, &record, &[poll], current),
         }
     }
 }

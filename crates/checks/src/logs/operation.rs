@@ -1,4 +1,4 @@
-//! [`Operation`]: what a client did with logs.
+//! [`Operation`]: a client's sends to logs and polls of logs, with their outcome.
 
 use crate::Value;
 use std::collections::BTreeMap;

@@ -43,17 +43,20 @@ fn each_model_forbids_its_own_anomalies() {
 #[test]
 fn ambiguous_histories_are_decided_by_search_or_left_undecided() {
     let models = ["cursor-stability", "strong-read-committed", "repeatable-read"];
+    // The value 1 is written twice, so a read of it cannot be traced to one write.
     let repeated = "c1 0..1 txn w:x:1\nc2 2..3 txn w:x:1\nc3 4..5 txn r:x -> [1]";
     assert_eq!(verdicts(repeated, &models), "yyy");
     assert_eq!(verdicts(&repeated.replace("[1]", "[7]"), &models), "nnn");
+    // A lost update in which both transactions write the same value.
     assert_eq!(verdicts("c1 0..9 txn r:x w:x:1 -> [nil]\nc2 0..9 txn r:x w:x:1 -> [nil]", &models), "??n");
     assert_eq!(verdicts("", &models), "???");
+    // The read contradicts the order of the appends, so the order of the writes is unknown.
     let reversed = "c1 0..1 txn append:x:1 append:x:2\nc1 2..3 txn r:x -> [[2,1]]";
     assert_eq!(verdicts(reversed, &["read-uncommitted", "strong-read-uncommitted"]), "??");
 }
 
 #[test]
-fn both_checks_give_a_cycle_through_a_session_the_same_name() {
+fn consistency_model_and_isolation_agree_on_the_names_of_session_cycles() {
     for (text, expected) in [
         ("c1 0..1 txn append:x:1\nc1 2..3 txn r:x -> [[]]", "G-single-process"),
         ("c1 0..1 txn append:x:1\nc1 2..3 txn append:x:2\nc2 4..5 txn r:x -> [[2,1]]", "G0-process"),
@@ -76,15 +79,16 @@ const KEYS: [&str; 3] = ["x", "y", "z"];
 
 /// A transaction that reads some keys, and then writes its own index to some keys.
 struct Txn {
-    /// For each read in order: the index of the key, and that of the transaction that it reads from, if any.
+    /// The reads in order, as pairs of a key's index and a writer's index. `None` means a read of the initial value.
     reads: Vec<(usize, Option<usize>)>,
     /// Whether it writes each of the [`KEYS`].
     writes: [bool; 3],
 }
 
-/// Returns whether some commit order that begins with `order` satisfies the definition of atomic visibility: no read is
-/// older than a write of a transaction that the reader has seen. If `is_monotonic` is set, a transaction counts as seen
-/// only after the read that saw it.
+/// Tries every commit order that begins with `order`, and returns whether any of them has atomic visibility. That
+/// means: if a reader has seen a writer, none of its reads is older than that writer's writes.
+///
+/// If `is_monotonic` is set, a writer counts as seen only from the read that saw the writer onwards.
 fn has_atomic_order(txns: &[Txn], order: &mut Vec<usize>, is_monotonic: bool) -> bool {
     if order.len() < txns.len() {
         return (0..txns.len()).any(|next| {
@@ -138,12 +142,14 @@ proptest! {
         writers in prop::collection::vec(any::<[bool; 3]>(), 2..4),
         readers in prop::collection::vec((0..3_usize, any::<[usize; 3]>()), 1..3),
     ) {
-        // Every writer must write at least one key, so one that does not write y is made to write x.
+        // Each writer has a flag for each of the keys x, y and z. Make it write x unless it writes y, so that every
+        // writer writes something.
         let writers: Vec<[bool; 3]> = writers.into_iter().map(|[x, y, z]| [x || !y, y, z]).collect();
         // Builds a read of `key` from one of its writers, selected by the random number `choice`.
         let read = |key: usize, choice: usize| {
             let sources: Vec<usize> = (0..writers.len()).filter(|writer| writers[*writer][key]).collect();
-            (key, sources.get(choice % sources.len().max(1)).copied())
+            let source = if sources.is_empty() { None } else { Some(sources[choice % sources.len()]) };
+            (key, source)
         };
         // A reader reads all three keys in rotation, starting with the key `first`.
         let reader = |(first, choices): &(usize, [usize; 3])| Txn {

@@ -1,4 +1,4 @@
-//! Elle's models: which of them forbid each anomaly, and when it becomes certain.
+//! Tests which of Elle's models forbid each anomaly, and at which transaction the anomaly is reported.
 //!
 //! Histories use the notation of `crate::notation`, with `;` between operations. Names such as `G1a` (anomalies) and
 //! `PL-2` (models) are Adya's.
@@ -17,9 +17,15 @@ fn violation(text: &str, model: &str) -> Option<Violation> {
     Isolation::from_name(model).unwrap().first_violation(case, &Budget::default())
 }
 
-/// Checks which models reject a history. `forbidden` has a character for each model of [`Isolation::ALL`], `x` if it
-/// rejects the history. Spaces divide the models into three groups: those without an order, those with session order,
-/// and those with real-time order. The first model that rejects the history must report the anomaly `name`.
+/// Checks which models reject a history. The first model that rejects it must report the anomaly `name`.
+///
+/// `forbidden` has a character for each model of [`Isolation::ALL`]: `x` if the model rejects the history, and `.` if
+/// not. Spaces divide the characters into three groups:
+///
+/// 1. Nine plain levels: read uncommitted, read committed, monotonic atomic view, read atomic, cursor stability,
+///    consistent view, snapshot isolation, repeatable read, serializable.
+/// 2. Four levels with session order: read uncommitted, read committed, snapshot isolation, serializable.
+/// 3. The same four levels with real-time order.
 #[track_caller]
 fn check(forbidden: &str, name: &str, text: &str) {
     let found: Vec<_> = Isolation::ALL.iter().map(|model| violation(text, model.id())).collect();
@@ -34,8 +40,8 @@ fn each_level_forbids_its_anomalies() {
     check(".xxxxxxxx .xxx .xxx", "G1c", "c1 0..9 txn w:x:1 r:y -> [1]; c2 0..9 txn w:y:1 r:x -> [1]");
     check(".xxxxxxxx .xxx .xxx", "G1b", "c1 0..9 txn w:x:1 w:x:2; c2 0..9 txn r:x -> [1]");
     check("..xx.xxxx ..xx ..xx", "G-single", FRACTURED_READ);
-    let with_lists = FRACTURED_READ.replace("w:", "append:").replace("1,", "[1],");
-    check("..xx.xxxx ..xx ..xx", "G-single", &with_lists);
+    let with_lists = "c1 0..9 txn append:x:1 append:y:1; c2 0..9 txn r:x r:y -> [[1],nil]";
+    check("..xx.xxxx ..xx ..xx", "G-single", with_lists);
     let with_stale_read_first = FRACTURED_READ.replace("1,nil", "nil,1");
     check("...x.xxxx ..xx ..xx", "G-single", &with_stale_read_first);
     check("...x.xxxx ..xx ..xx", "internal", CHANGED_READ);
@@ -46,7 +52,7 @@ fn each_level_forbids_its_anomalies() {
 }
 
 #[test]
-fn sessions_and_real_time_order_transactions() {
+fn session_order_and_real_time_order_forbid_more_histories() {
     let swapped = "c1 0..1 txn append:x:1; c2 2..3 txn append:x:2; c3 4..5 txn r:x -> [[2,1]]";
     check("......... .... xxxx", "G0-realtime", swapped);
     let in_one_session = swapped.replace("c2", "c1");
@@ -54,7 +60,8 @@ fn sessions_and_real_time_order_transactions() {
     let with_unknown_outcome = swapped.replace("0..1", "0..?");
     check("......... .... ....", "", &with_unknown_outcome);
     check("......... .... ..xx", "G-single-realtime", STALE_READ);
-    check("......... ..xx ..xx", "G-single-process", &STALE_READ.replace("c2", "c1").replace("c3", "c1"));
+    let stale_read_in_one_session = STALE_READ.replace("c2", "c1").replace("c3", "c1");
+    check("......... ..xx ..xx", "G-single-process", &stale_read_in_one_session);
 }
 
 #[test]
@@ -62,7 +69,7 @@ fn the_earliest_anomaly_is_reported() {
     let text = "c1 0..5 txn w:x:1 -> aborted; c2 1..2 txn r:x -> [1]; c3 3..7 txn w:y:1 w:y:2; c2 8..9 txn r:y -> [1]";
     let first = violation(text, "PL-2").unwrap();
     assert_eq!((first.name, first.last), ("G1a", Aborted(0)));
-    // If c1 aborts only at time 15, the intermediate read by the third committed transaction is certain first.
+    // Now c1 aborts only at time 15. The intermediate read of y is certain before that, so it is reported instead.
     let first = violation(&text.replace("0..5", "0..15"), "PL-2").unwrap();
     assert_eq!((first.name, first.last), ("G1b", Committed(2)));
     assert_eq!(first.transactions, [1, 2].map(Committed));
@@ -76,11 +83,12 @@ fn a_proof_about_version_orders_has_only_the_transactions_that_it_needs() {
 
 #[test]
 fn checks_beyond_elle_are_marked() {
+    let writer_with_unknown_outcome = FRACTURED_READ.replacen("0..9", "0..?", 1);
     for (text, model, expected) in [
         (STALE_READ, "strict-serializable", Some(ExtraCheck::VersionOrders)),
         (FRACTURED_READ, "read-atomic", Some(ExtraCheck::FracturedReads)),
         (FRACTURED_READ, "serializable", None),
-        (&FRACTURED_READ.replacen("0..9", "0..?", 1), "serializable", Some(ExtraCheck::AllReads)),
+        (&writer_with_unknown_outcome, "serializable", Some(ExtraCheck::AllReads)),
         (CHANGED_READ, "repeatable-read", Some(ExtraCheck::OwnAccesses)),
         (CHANGED_READ, "serializable", None),
     ] {

@@ -18,13 +18,13 @@ pub(crate) fn text_of(loaded: &Loaded) -> Option<&str> {
 /// Parses a script, and returns it with `overrides` plus two defaults: `engine` is detected from the text, and `level`
 /// is the default isolation level of that engine's real server.
 pub(crate) fn read(text: &str, overrides: &Overrides) -> Result<(Script, Overrides), SessionError> {
-    let read = if overrides.settings.iter().any(|(name, _)| name == "engine") {
+    let parsed = if overrides.settings.iter().any(|(name, _)| name == "engine") {
         let engine = Engine::of(&overrides.settings);
         Script::read(text, engine).map(|script| (script, engine))
     } else {
         Script::read_for_any_engine(text)
     };
-    let (script, engine) = read.map_err(in_english)?;
+    let (script, engine) = parsed.map_err(in_english)?;
     let defaults = [("level", engine.default_level()), ("engine", engine.id())];
     let mut overrides = overrides.clone();
     // Later settings win, so the defaults are inserted at the front.
@@ -33,7 +33,8 @@ pub(crate) fn read(text: &str, overrides: &Overrides) -> Result<(Script, Overrid
     Ok((script, overrides))
 }
 
-/// Translates an error of the SQL reader now, because the code that prints errors lacks the reader's translations.
+/// Translates an error of the SQL crate into English. This must happen here, because the code that prints errors does
+/// not have that crate's translations.
 pub(crate) fn in_english(error: SessionError) -> SessionError {
     SessionError { text: Text::plain(english(&error.text)), ..error }
 }
@@ -58,7 +59,7 @@ pub(crate) fn as_scenario(loaded: Loaded, overrides: &Overrides) -> Result<Loade
     Ok(Loaded::Text { name: name.clone(), text: run.scenario_text() })
 }
 
-/// Translates a text of the SQL reader.
+/// Translates a text of the SQL crate into English.
 pub(crate) fn english(text: &Text) -> String {
     sentence_with(Language::English, &[WORDS], text, &|id| id.to_string())
 }

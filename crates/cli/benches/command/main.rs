@@ -14,7 +14,7 @@ const TIME_LIMIT: Duration = Duration::from_secs(20);
 const MICROSECONDS_PER_SECOND: f64 = 1e6;
 /// The unit of the times in `/proc/PID/stat`.
 const TICK: Duration = Duration::from_millis(10);
-/// The number of each challenge, and the options that produce its load.
+/// Each challenge's name on Fly.io, and the options that produce its load.
 const CHALLENGES: [(&str, &str); 3] = [
     ("3d", "-w broadcast --node-count 25 --rate 100 --latency 100"),
     ("5a", "-w kafka --node-count 1 --concurrency 2n --rate 1000"),
@@ -41,7 +41,7 @@ fn measure(name: &str, options: &str) -> Result<()> {
     }
     let number = |value: &Value| value.as_f64().ok_or("the report lacks a figure");
     let stage = &report["stages"][0];
-    // The average number of busy cores. This overestimates it slightly, because the processor time also includes the
+    // The average number of busy cores. The figure is slightly too high, because the processor time also includes the
     // work before and after the load: starting the nodes, their recovery, and checking the history.
     let cores = processor_time.map_or("-".to_owned(), |time| format!("{:.2}", time.div_duration_f64(TIME_LIMIT)));
     println!(
@@ -56,10 +56,15 @@ fn measure(name: &str, options: &str) -> Result<()> {
 
 /// Returns the user and system time of all threads of a process, without its children.
 fn processor_time(id: u32) -> Option<Duration> {
-    // In `stat`, the process's name is in parentheses. This many fields lie between it and `utime` and `stime`.
+    // In `stat`, the process's name is in parentheses. This many fields follow the name, and then come the user time
+    // (`utime`) and the system time (`stime`).
     const FIELDS_FROM_NAME_TO_UTIME: usize = 11;
     let stat = std::fs::read_to_string(format!("/proc/{id}/stat")).ok()?;
     let (_, fields) = stat.rsplit_once(") ")?;
     let user_and_system_ticks = fields.split(' ').skip(FIELDS_FROM_NAME_TO_UTIME).take(2);
-    user_and_system_ticks.map(|ticks| Some(TICK * ticks.parse().ok()?)).sum()
+    let mut time = Duration::ZERO;
+    for ticks in user_and_system_ticks {
+        time += TICK * ticks.parse::<u32>().ok()?;
+    }
+    Some(time)
 }

@@ -31,19 +31,19 @@ impl Node {
     /// Handles one message. Returns `None` if it is malformed or of an unknown type.
     fn handle(&mut self, message: &Value) -> Option<()> {
         let [src, me, body] = ["src", "dest", "body"].map(|field| &message[field]);
-        let name = body["type"].as_str()?;
-        let mut response = json!({ "type": format!("{name}_ok"), "in_reply_to": body["msg_id"] });
-        match name {
+        let kind = body["type"].as_str()?;
+        let mut response = json!({ "type": format!("{kind}_ok"), "in_reply_to": body["msg_id"] });
+        match kind {
             "init" => {}
             "topology" => self.neighbours.clone_from(body["topology"][me.as_str()?].as_array()?),
             "broadcast" => {
                 if self.messages.insert(body["message"].as_u64()?) {
-                    let gossip = json!({ "type": name, "message": body["message"] });
+                    let gossip = json!({ "type": kind, "message": body["message"] });
                     self.neighbours.iter().filter(|node| *node != src).for_each(|node| send(me, node, &gossip));
                 }
             }
             "read" => response["messages"] = json!(self.messages),
-            _ if me == LEADER => self.access_logs(name, body, &mut response)?,
+            _ if me == LEADER => self.access_logs(kind, body, &mut response)?,
             _ => {
                 // Forward the request in the client's name, so that the leader responds to the client directly.
                 send(src, &LEADER.into(), body);
@@ -58,9 +58,9 @@ impl Node {
     }
 
     /// Serves a request of the `kafka` workload, and fills in `response`.
-    fn access_logs(&mut self, name: &str, body: &Value, response: &mut Value) -> Option<()> {
+    fn access_logs(&mut self, kind: &str, body: &Value, response: &mut Value) -> Option<()> {
         let offsets = || serde_json::from_value::<BTreeMap<String, usize>>(body["offsets"].clone()).ok();
-        match name {
+        match kind {
             "send" => {
                 let log = self.logs.entry(body["key"].as_str()?.to_owned()).or_default();
                 response["offset"] = log.len().into();

@@ -64,6 +64,7 @@ fn status(runs: &[LoggedRun]) -> Status {
     if runs.iter().any(|run| run.violation().is_some()) {
         Status::Violated
     } else if runs.iter().any(|run| run.checked_rules().is_empty()) {
+        // Some run's records say too little to check any of Raft's rules.
         Status::Undecided
     } else {
         Status::Success
@@ -102,7 +103,7 @@ fn output_lines(logs: &RaftLogs) -> Vec<String> {
             Some(violation) => violation_lines(violation),
             None => leader_lines(run, is_only_run),
         };
-        // Only the details mention nodes, so the aliases are not needed without them.
+        // The aliases explain the node names in the details, so print aliases only if there are details.
         let aliases = if details.is_empty() { Vec::new() } else { alias_lines(run) };
         let own_notes = notes.iter().filter(|note| !common.contains(note));
         lines.extend(aliases.iter().chain(&details).chain(own_notes).map(|line| format!("  {line}")));
@@ -114,22 +115,22 @@ fn output_lines(logs: &RaftLogs) -> Vec<String> {
     lines
 }
 
-/// Returns a line for each node that has a different name (its alias) in the logs than in this report.
+/// Returns a line for each node that has an alias, which means that the logs and this report name it differently.
 fn alias_lines(run: &LoggedRun) -> Vec<String> {
     node_ids(run).filter_map(|id| Some(format!("{} is {}", run.names().name(id), run.alias(id)?))).collect()
 }
 
-/// Lists a run's leaders, if it is the only run or comes from etcd (whose tenures have a `clock`). Otherwise lists
-/// none, because the leaders of a whole test suite would make the output too long.
+/// Lists a run's leaders. The leaders of a whole test suite would make the output too long, so with several runs only
+/// etcd's leaders are listed. They are recognised by `tenure.clock`, the wall-clock time that etcd logs.
 fn leader_lines(run: &LoggedRun, is_only_run: bool) -> Vec<String> {
     let tenures: Vec<&Tenure> = run.tenures().iter().filter(|tenure| is_only_run || tenure.clock.is_some()).collect();
-    let (earlier, last) = tenures.split_at(tenures.len().saturating_sub(TENURES_MAX));
+    let (earlier, recent) = tenures.split_at(tenures.len().saturating_sub(TENURES_MAX));
     let line = |tenure: &&Tenure| {
         let text = english(&tenure.text(run.names()));
         tenure.clock.as_ref().map_or_else(|| timed(tenure.time, &text), |clock| format!("{clock}  {text}"))
     };
     let omitted = (!earlier.is_empty()).then(|| format!("Earlier leaders, which --json lists: {}", earlier.len()));
-    omitted.into_iter().chain(last.iter().map(line)).collect()
+    omitted.into_iter().chain(recent.iter().map(line)).collect()
 }
 
 fn violation_lines(violation: &LoggedViolation) -> Vec<String> {

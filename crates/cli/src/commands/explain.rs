@@ -15,8 +15,8 @@ pub(crate) fn execute(arguments: &Explain) -> Result<Status, CliError> {
     let loaded = source::load_for(&arguments.course.scenario.name, &overrides)?;
     let opened = open_run(loaded.source(), &overrides).map_err(|problem| loaded.error_for(&problem, &overrides))?;
     let Opened { session: mut run, notice, .. } = opened;
-    // `halt` says whether a limit stopped the run before its end.
-    let halt = halt::seek_end(&mut run);
+    // Play the run to its end, unless a resource limit stops it earlier.
+    let early_stop = halt::seek_end(&mut run);
     let names = run.names();
     let translate = |text: &Text| sentence(arguments.language.into(), text, &|id| names.name(id));
     let steps = steps_until(&run, run.now());
@@ -34,5 +34,5 @@ pub(crate) fn execute(arguments: &Explain) -> Result<Status, CliError> {
         note(&describe_problem(&notice));
     }
     source::warn_about_run(Box::new(run));
-    Ok(halt::report(halt))
+    Ok(halt::report(early_stop))
 }

@@ -19,24 +19,25 @@ const TROUBLE_IDS: [&str; 3] = ["deadlock", "abort", "not_serializable"];
 pub(super) fn execute(arguments: &Run) -> Result<Status, CliError> {
     let loaded = source::locate(&arguments.course.scenario.name)?;
     let overrides = source::run_overrides(&arguments.course);
-    let text =
+    let sql =
         script::text_of(&loaded).ok_or_else(|| CliError::new("--all-orders needs a file whose name ends in .sql."))?;
     let progress = Progress::spinner("trying all orders");
-    let report = search(text, &overrides).map_err(|problem| loaded.error_for(&problem, &overrides));
+    let report = search(sql, &overrides).map_err(|problem| loaded.error_for(&problem, &overrides));
     drop(progress);
-    let (value, text) = report?;
+    let (json, text) = report?;
     if arguments.json {
-        print_json(&value)?;
+        print_json(&json)?;
     } else {
         print(&text)?;
     }
     Ok(Status::Success)
 }
 
-/// Tries all orders of the script `text`, and returns the report both as JSON and as text.
-fn search(text: &str, overrides: &Overrides) -> Result<(Value, String), SessionError> {
-    let (script, overrides) = script::read(text, overrides)?;
+/// Tries all orders of the script `sql`, and returns the report both as JSON and as text.
+fn search(sql: &str, overrides: &Overrides) -> Result<(Value, String), SessionError> {
+    let (script, overrides) = script::read(sql, overrides)?;
     let mut orders = Orders::new(&script, &overrides).map_err(script::in_english)?;
+    // `advance` executes a limited number of statements per call. This command needs no limit.
     let mut is_done = false;
     while !is_done {
         is_done = orders.advance(usize::MAX)?;
@@ -45,12 +46,12 @@ fn search(text: &str, overrides: &Overrides) -> Result<(Value, String), SessionE
     let mut rows = vec![("level".to_owned(), titles.into())];
     let mut levels = Vec::new();
     let mut examples = Vec::new();
-    for (index, result) in orders.results().iter().enumerate() {
+    for (level_index, result) in orders.results().iter().enumerate() {
         rows.push((result.level.to_owned(), result.findings.iter().map(|finding| finding.count.to_string()).collect()));
         let mut level = json!({"level": result.level});
         for (trouble, id) in Trouble::ALL.into_iter().zip(TROUBLE_IDS) {
             level[id] = json!({"count": result.findings[trouble as usize].count, "shortest": null});
-            let Some((shortest, settings)) = orders.shortest(index, trouble) else { continue };
+            let Some((shortest, settings)) = orders.shortest(level_index, trouble) else { continue };
             let statements: Vec<String> = shortest
                 .statements()
                 .iter()

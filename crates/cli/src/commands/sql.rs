@@ -50,17 +50,23 @@ fn results(report: &Report, run: &dyn Session) -> Results {
         let session = if row.is_setup { "setup".to_owned() } else { session_name(row.entry.client) };
         let sql = &row.entry.sql;
         let result = english(&describe(&row.entry.response));
-        let row_notes: Vec<&String> = row.notes.iter().map(|index| &notes[*index]).collect();
-        let index = row.entry.access.as_ref().and_then(|access| access.index.as_ref());
-        statements.push(
-            json!({"session": session, "sql": sql, "resumed": row.is_resumed, "result": result, "notes": row_notes, "index": index}),
-        );
+        let row_notes: Vec<&String> = row.notes.iter().map(|note| &notes[*note]).collect();
+        let used_index = row.entry.access.as_ref().and_then(|access| access.index.as_ref());
+        statements.push(json!({
+            "session": session,
+            "sql": sql,
+            "resumed": row.is_resumed,
+            "result": result,
+            "notes": row_notes,
+            "index": used_index,
+        }));
         // A search by the primary key needs no mention.
-        let result = match index {
+        let mut result_cell = match used_index {
             Some(index) if !is_primary_key(index) => format!("{result} (by index {index})"),
             _ => result,
         };
-        let result_with_footnotes = row.notes.iter().fold(result, |text, note| format!("{text} [{}]", note + 1));
+        // Append the numbers of the row's footnotes, which count from 1.
+        result_cell.extend(row.notes.iter().map(|note| format!(" [{}]", note + 1)));
         let statement = if row.is_resumed {
             "… resumes".to_owned()
         } else if row.is_setup {
@@ -68,9 +74,9 @@ fn results(report: &Report, run: &dyn Session) -> Results {
         } else {
             sql.clone()
         };
-        lines.push((session, vec![statement, result_with_footnotes]));
+        lines.push((session, vec![statement, result_cell]));
     }
-    // An anomaly is a property of the kind "sometimes happens" that this run has reached.
+    // The protocol declares each anomaly as something that sometimes happens. Keep those that happened in this run.
     let mut anomalies = run.checks();
     anomalies.retain(|check| check.expectation == Expectation::Sometimes && check.state == CheckState::Reached);
     let mut summary = Vec::new();
@@ -89,11 +95,16 @@ fn results(report: &Report, run: &dyn Session) -> Results {
         "not decided".to_owned()
     };
     summary.push(format!("anomalies  {anomaly_list}\n"));
-    summary.extend(report.open_text().map(|text| format!("open       {}\n", english(&text))));
+    if let Some(unfinished_transactions) = report.open_text() {
+        summary.push(format!("open       {}\n", english(&unfinished_transactions)));
+    }
     let waiting = session_names(&report.waiting);
     summary
         .extend(waiting.iter().map(|session| format!("waiting    {session}, whose later statements were not sent\n")));
-    summary.extend((1..).zip(&notes).map(|(number, note)| format!("{:<10} {note}\n", format!("[{number}]"))));
+    for (number, note) in (1..).zip(&notes) {
+        let label = format!("[{number}]");
+        summary.push(format!("{label:<10} {note}\n"));
+    }
     value["sessions"] = json!(session_names(&report.sessions));
     value["open"] = json!(session_names(&report.open));
     value["statements"] = json!(statements);

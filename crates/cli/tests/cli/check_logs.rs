@@ -16,6 +16,7 @@ fn a_violation_is_reported_with_its_line() {
 
 #[test]
 fn the_exit_statuses_match_those_of_the_check_command() {
+    // A record is a line of JSON in which the field `raft` names the node.
     let status = |input| run_cli_with_input("check-logs -", input).status;
     assert_eq!(status(r#"{"raft":1,"term":1}"#), 0, "valid");
     assert_eq!(status("no record"), 2, "invalid input");
@@ -27,11 +28,9 @@ fn control_characters_in_names_are_escaped() {
     // The node's name would clear the screen, and the run's name would fake a line that says "valid".
     let output =
         run_cli_with_input("check-logs -", r#"{"raft":"\u001b[2J","run":"a\nvalid","term":1,"role":"leader"}"#);
-    assert!(
-        output.out.contains("[2J") && !output.out.contains('\x1B') && !output.out.contains("a\n"),
-        "{}",
-        output.out
-    );
+    assert!(output.out.contains("[2J"), "{}", output.out);
+    assert!(!output.out.contains('\x1B'), "{}", output.out);
+    assert!(!output.out.contains("a\n"), "{}", output.out);
 }
 
 #[test]

@@ -21,9 +21,10 @@ fn slides_have_generated_steps_only_on_request() {
     let file = temp_file("explained-slides.scn", SCENARIO);
     let folder = format!("{file}.slides");
     for option in [None, Some("--explain")] {
-        let paths =
+        let output =
             consistory(["export", &file, "--format", "walkthrough", "--dir", &folder].into_iter().chain(option));
-        let last_slide = std::fs::read_to_string(paths.out.lines().last().expect("a slide")).expect("it was written");
+        // The command prints the path of each slide.
+        let last_slide = std::fs::read_to_string(output.out.lines().last().expect("a slide")).expect("it was written");
         assert_eq!(last_slide.contains("can reach each other"), option.is_some());
     }
 }

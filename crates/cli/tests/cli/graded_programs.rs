@@ -12,7 +12,9 @@ fn programs_in_files_and_links_are_graded_by_running_them() {
     let assignment = "#/course/assignment?item=lesson/cap&item=program/echo";
     let output = consistory(["grade", &right, &wrong, "--from", assignment, "--json"]);
     let rows = output.json();
-    assert_eq!((output.status, rows[0]["met"].as_bool(), rows[1]["met"].as_bool()), (1, Some(true), Some(false)));
+    assert_eq!(output.status, 1);
+    assert_eq!(rows[0]["met"].as_bool(), Some(true));
+    assert_eq!(rows[1]["met"].as_bool(), Some(false));
     let link = rows[0]["programs"][0]["link"].as_str().unwrap();
     assert_eq!(consistory(["grade", link, "--from", "#/code/challenge/echo"]).status, 0);
     let table = consistory(["grade", &wrong, "--from", assignment]).out;
@@ -21,8 +23,14 @@ fn programs_in_files_and_links_are_graded_by_running_them() {
 
 #[test]
 fn invalid_arguments_name_a_remedy() {
-    // The errors are an unknown challenge, an option that does not apply to programs, and the missing file.
-    for (arguments, expected) in [("rat", "one of echo, "), ("raft --until 1s", "omit"), ("raft", "check the path")] {
+    for (arguments, expected) in [
+        // There is no such challenge.
+        ("rat", "one of echo, "),
+        // The option does not apply to programs.
+        ("raft --until 1s", "omit"),
+        // The challenge exists, but the file does not.
+        ("raft", "check the path"),
+    ] {
         let output = run_cli(&format!("grade missing.js --from #/code/challenge/{arguments}"));
         assert!(output.status == 2 && output.err.contains(expected), "{arguments}: {}", output.err);
     }

@@ -25,20 +25,22 @@ fn a_hand_in_is_graded_with_its_challenges_and_programs() {
     let links = [link(&[(0, "at 1ms timeout n3\n"), (2, ECHO)]), link(&[(0, "at 1ms timeout n1\n")])];
     let list = temp_file("hand-ins.csv", &format!("Username,Link\ns1,{}\ns2,{}\n", links[0], links[1]));
     let rows = consistory(["grade", &list, "--from", ASSIGNMENT, "--json"]).json();
-    let of_each_item = |name: &str| {
+    let field_of_items = |name: &str| {
         rows[0]["items"].as_array().expect("items").iter().map(|item| item[name].clone()).collect::<Vec<_>>()
     };
     assert_eq!(
-        json!([of_each_item("percent"), of_each_item("basis")]),
+        json!([field_of_items("percent"), field_of_items("basis")]),
         json!([[100, 0, 100], ["replayed", "missing", "replayed"]])
     );
-    // No score of s1 is merely self-reported, since both solutions were replayed.
+    // `reported` is the credit that rests only on the student's word. For s1 it is zero, because the grader has
+    // replayed both solutions.
     assert_eq!(rows[0]["reported"], json!(0.0));
     assert_eq!(rows[1]["credit"], json!(0.0));
     assert_eq!(rows[0]["wrong_answers"][0]["count"], json!(1));
 
     let output =
         consistory(["grade", &list, "--from", ASSIGNMENT, "--item", "1", "--gradebook", "moodle", "--points", "10"]);
+    // In the gradebook, s1 gets all 10 points for the first item, and s2 gets none.
     assert!(output.out.contains("\ns1,,10,") && output.out.contains("\ns2,,0,"), "{}", output.out);
     assert!(output.err.contains("wrong for 1 of 2 in item 1"), "{}", output.err);
 
@@ -53,8 +55,9 @@ fn a_hand_in_is_graded_with_its_challenges_and_programs() {
 fn a_question_bank_is_random_unless_it_has_a_seed() {
     let bank = |options: &str| run_cli(&format!("question-bank --topics fingers --variants 2 {options}")).out;
     assert!(bank("--seed a") == bank("--seed a") && bank("") != bank(""));
-    // Each of the two questions has the Chinese title "Chord: finger tables", followed by its number.
+    // Each of the two questions has the Chinese title "Chord: finger tables", followed by a zero-padded number.
     assert_eq!(bank("--lang zh").matches("<text>Chord：指针表 00").count(), 2);
+    // An unknown topic and a count of zero are errors, and the message names the option at fault.
     for (options, start) in [("--topics cut", "consistory: --topics: "), ("--variants 0", "consistory: --variants: ")] {
         let output = run_cli(&format!("question-bank {options}"));
         assert!(output.status == 2 && output.err.starts_with(start), "{}", output.err);

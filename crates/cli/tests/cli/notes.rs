@@ -19,8 +19,9 @@ fn prefixed(prefix: &str, text: &str) -> String {
     text.lines().flat_map(|line| [prefix, line, "\n"]).collect()
 }
 
-/// Checks a text, and asserts how each line of the output starts after the file's name. The last expected line also
-/// determines the expected exit status.
+/// Runs `lesson check` on a text. `expected` has the start of each output line, without the file's name.
+///
+/// Also asserts the exit status that goes with the last line: "ok", "undecided", or else a problem.
 #[track_caller]
 fn check(text: &str, expected: &[&str]) {
     let output = run_cli_with_input("lesson check -", text);
@@ -41,6 +42,7 @@ fn the_example_of_the_manual_passes() {
     // The example is the manual's first block with four backticks.
     let example = MANUAL.split("````").nth(1).unwrap().trim_start_matches("markdown\n");
     check(example, &["ok (figures: 2)"]);
+    // If another node times out, the expectation on line 7 is not met.
     check(&example.replace("timeout n2", "timeout n1"), &["7:"]);
 }
 
@@ -50,9 +52,11 @@ fn blocks_without_backticks_are_checked_too() {
         (":::{code-block} consistory", ":::"),
         ("::: warning\n{% highlight consistory linenos %}", "{% endhighlight %}\n:::"),
         ("<pre><code class=\"language-consistory\">", "</code></pre>"),
+        // In reStructuredText, any unindented text ends the block.
         (".. code-block:: consistory", "Text"),
     ] {
         let notes = |code: &str| format!("{start}\n{}{end}\n", prefixed("  ", code));
+        // The expectation is the third line of `UNMET`.
         let line_of_expectation = start.lines().count() + 3;
         check(&notes(UNMET), &[&format!("{line_of_expectation}:")]);
         check(&notes("protocol raft"), &["ok (figures: 1)"]);
@@ -70,7 +74,7 @@ fn the_figures_of_the_manual_pass() {
     }
 }
 
-/// The manual labels these examples `scenario`, because a `consistory` block would become a figure and hide its text.
+/// The manual labels these examples `scenario`, so that readers see their text instead of a figure.
 #[test]
 fn the_examples_of_the_scenario_language_pass() {
     check(&LANGUAGE.replace("```scenario", "```consistory"), &["ok (figures: 6)"]);
@@ -79,13 +83,19 @@ fn the_examples_of_the_scenario_language_pass() {
 #[test]
 fn problems_in_nested_blocks_are_reported_at_their_positions_in_the_file() {
     let unmet = block(UNMET);
+    // Two blocks after front matter.
     check(&format!("---\ntitle: Raft\n---\n{unmet}{unmet}"), &["7:1:", "12:1:"]);
+    // An indented note, nested quotes, and nested lists.
     check(&format!("!!! note\n\n{}", prefixed("    ", &unmet)), &["6:5:"]);
     check(&format!("> [!NOTE]\n{}", prefixed("> > ", &unmet)), &["5:5:"]);
     check(&format!("1. - {}", prefixed("     ", &unmet).trim_start()), &["4:6:"]);
+    // Directives that contain Markdown.
     check(&format!("````{{note}}\n{unmet}````\n:::tip\n{unmet}:::\n"), &["5:1:", "12:1:"]);
+    // A block after a quoted block that has no closing fence.
     check(&format!("> ```text\n> The quote ends this block.\n{unmet}"), &["6:1:"]);
+    // A code directive with an option.
     check(&format!("```{{code-block}} consistory\n:caption: Raft\n{UNMET}\n```"), &["5:1:"]);
+    // Other ways to write the language.
     for info in ["{#raft .consistory}", " consistory title=\"Raft\"", "consistory,ignore"] {
         check(&format!("~~~{info}\n{UNMET}\n~~~~"), &["4:1:"]);
     }
@@ -94,6 +104,7 @@ fn problems_in_nested_blocks_are_reported_at_their_positions_in_the_file() {
 #[test]
 fn examples_and_comments_are_not_run() {
     let unmet = block(UNMET);
+    // The block is inside a Markdown example, an HTML comment and a code directive. The last line is inline code.
     let skipped =
         format!("````markdown\n{unmet}````\n<!--\n{unmet}-->\n~~~{{code}} md\n{unmet}~~~\n```consistory``` is it.\n");
     check(&(skipped + &block("protocol paxos")), &["ok (figures: 1)"]);
@@ -120,11 +131,12 @@ fn the_accepted_options_are_those_of_fences_js() {
     let (array_elements, _) = rest.split_once(']').unwrap();
     let names = array_elements.replace('"', "");
     let expected = format!("2:1: Write an option as “#| NAME: VALUE”. Names: {names}.");
+    // A misspelt option makes the command list all the names that it accepts.
     check(&block("#| storey: true\nprotocol paxos"), &[&expected]);
 }
 
 #[test]
-fn a_file_that_is_not_clearly_notes_is_checked_as_a_lesson_without_the_notes_flag() {
+fn an_ambiguous_file_is_checked_as_a_lesson_by_default() {
     let lesson = "# Raft\n## Start\n```scenario\nprotocol raft\n```\n";
     check(&format!("{lesson}````text\n{}````", block(UNMET)), &["ok (steps: 1, questions: 0)"]);
     let mixed = format!("{lesson}{}", block("protocol paxos"));

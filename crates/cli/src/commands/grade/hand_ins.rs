@@ -19,16 +19,18 @@ pub(super) fn grade(
     assignment: &Assignment,
     submissions: &Submissions,
 ) -> Result<(Vec<Row>, Vec<WrongAnswer>), CliError> {
-    programs::reject_options_of_runs(arguments, "each item of an assignment has its own goals")?;
+    programs::reject_run_only_options(arguments, "each item of an assignment has its own goals")?;
     // `--item` counts from 1.
     let only_item = arguments.grading.item.map(|number| number.get() - 1);
     let option_at_fault = if only_item.is_some() { "--item" } else { "--from" };
     // This command does not download documents from other sites.
-    let grader = HandInGrader::new(assignment, only_item, Language::English, &|_url| None)
+    let no_download = |_url: &str| None;
+    let grader = HandInGrader::new(assignment, only_item, Language::English, &no_download)
         .map_err(|problem| CliError::new(format!("{option_at_fault}: {}", message(&problem))))?;
     let results = row_of_each(submissions, |submission: &Submission| {
-        let handed_in = grader.programs(submission).into_iter();
-        let program_rows = handed_in.map(|(challenge, program)| programs::row(&[challenge], &program)).collect();
+        let programs_by_challenge = grader.programs(submission).into_iter();
+        let program_rows =
+            programs_by_challenge.map(|(challenge, program)| programs::row(&[challenge], &program)).collect();
         grader.grade(submission, program_rows)
     })?;
     let mut wrong_answers = common_wrong_answers(&results);

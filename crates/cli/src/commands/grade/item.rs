@@ -12,13 +12,17 @@ use consistory_session::words::Language;
 
 /// Returns the assignment, if `--from` is the link of one.
 pub(super) fn assignment(arguments: &Grade) -> Option<Assignment> {
-    match Address::parse(&unwrapped(arguments.from.as_deref()?))? {
+    // A mail filter may have wrapped the link in a redirecting URL.
+    let link = unwrapped(arguments.from.as_deref()?);
+    match Address::parse(&link)? {
+        // `Assigning` is the link of the form in which a teacher edits the assignment.
         Address::Assignment(assignment) | Address::Assigning(assignment) => Some(assignment),
         _ => None,
     }
 }
 
-/// Returns `--from`. If that is an assignment's link, returns the link of the part to grade instead.
+/// Returns what to grade against. This is usually the value of `--from`. For an assignment's link, it is the link of
+/// the part to grade.
 pub(super) fn graded_source(arguments: &Grade) -> Result<Option<String>, CliError> {
     // `--item` counts from 1.
     let chosen = arguments.grading.item.map(|number| number.get() - 1);
@@ -34,6 +38,7 @@ pub(super) fn graded_source(arguments: &Grade) -> Result<Option<String>, CliErro
         None => CliError::new(format!("--from: {}", message(&problem))),
     })?;
     let page = page.ok_or_else(|| CliError::new(format!("--from: the assignment has several challenges. {advice}")))?;
+    // `graded_page` returns an assignment, rather than one item, if the programs are to be graded.
     let grades_programs = matches!(page, Address::Assignment(_));
     let has_challenges = !advice.is_empty();
     if grades_programs && has_challenges {
@@ -51,7 +56,7 @@ fn item_advice(assignment: &Assignment) -> String {
     if options.is_empty() { String::new() } else { format!("To grade one, add {}.", options.join(" or ")) }
 }
 
-/// Returns a challenge's title, or its URL if it is on another site.
+/// Returns a challenge's title, or its URL if it is on another site. Returns "damaged" if it cannot be read.
 fn title(item: &Address) -> String {
     let document = match item {
         Address::Document(Origin::Url(url), _) => return url.clone(),

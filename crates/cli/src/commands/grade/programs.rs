@@ -13,11 +13,13 @@ use std::time::Instant;
 /// Returns the programming challenges of `--from`. An empty list means that the submissions are runs of the simulator
 /// rather than programs.
 pub(super) fn assigned(arguments: &Grade, from: Option<&str>) -> Result<Vec<&'static Challenge>, CliError> {
+    // A mail filter may have wrapped the link in a redirecting URL.
     let link = unwrapped(from.unwrap_or_default());
     let challenges = Address::parse_task(&link).map(|address| address.programs()).unwrap_or_default();
     if !challenges.is_empty() {
-        reject_options_of_runs(arguments, "a programming challenge has its own test")?;
+        reject_run_only_options(arguments, "a programming challenge has its own test")?;
     } else if link.contains("#/code") {
+        // The link leads to the code editor, so the user meant a programming challenge.
         let ids: Vec<&str> = CHALLENGES.iter().map(|challenge| challenge.id).collect();
         return Err(CliError::new(format!(
             "--from: no such programming challenge; use \"#/code/challenge/ID\" with one of {}.",
@@ -40,8 +42,8 @@ pub(super) fn row(challenges: &[&'static Challenge], submission: &Submission) ->
     })
 }
 
-/// Fails with `reason` if an option is given that applies only to grading runs.
-pub(super) fn reject_options_of_runs(arguments: &Grade, reason: &str) -> Result<(), CliError> {
+/// Some options apply only when runs of the simulator are graded. Fails with `reason` if any of these options is given.
+pub(super) fn reject_run_only_options(arguments: &Grade, reason: &str) -> Result<(), CliError> {
     let limits = &arguments.grading.limits;
     let options = [
         ("--expect", !arguments.expect.is_empty()),

@@ -10,8 +10,11 @@ use html_escape::decode_html_entities;
 use std::iter::Peekable;
 
 const DELIMITER_LENGTH_MIN: usize = 3;
+/// In Markdown, a fence does not close a block if it is indented this much further than the opening fence.
+const CODE_INDENT: usize = 4;
 const HTML_END: &str = "</code>";
-/// The directives whose argument is a language. Any other directive, such as `{note}`, may contain blocks.
+/// The directives that contain code, as in `{code-block} python`. Any other directive, such as `{note}`, contains
+/// Markdown, which may have blocks of its own.
 const CODE_DIRECTIVES: [&str; 4] = ["code", "code-block", "code-cell", "sourcecode"];
 
 /// A code block.
@@ -20,7 +23,7 @@ pub(super) struct Block<'a> {
     pub(super) label: &'a str,
     /// The 1-based line of its opening fence.
     pub(super) line: u32,
-    /// Its lines. The `>` of block quotes are replaced by spaces, so that columns match those of the file.
+    /// Its lines. Each `>` that marks a block quote is replaced by a space, so that the columns match the file.
     pub(super) code: String,
 }
 
@@ -32,12 +35,12 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
     let mut is_in_comment = false;
     let mut lines = text.lines().zip(1..).peekable();
     while let Some((line, number)) = lines.next() {
-        if is_in_comment || without_markers(line).starts_with("<!--") {
+        if is_in_comment || strip_line_prefix(line).starts_with("<!--") {
             is_in_comment = !line.contains("-->");
             continue;
         }
         let Some(fence) = Fence::parse(line) else {
-            blocks.extend(tagged_block(line, number, &mut lines));
+            blocks.extend(unfenced_block(line, number, &mut lines));
             continue;
         };
         let closed_directive = directives.pop_if(|directive| directive.is_closed_by(line));
@@ -52,8 +55,11 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
         // A directive may begin with options such as `:caption: Raft`. They become blank lines, to keep the line
         // numbers.
         let mut is_in_options = fence.directive().is_some();
-        while let Some(content) = lines.peek().and_then(|(line, _)| fence.unquoted(line)) {
-            if lines.next().is_some_and(|(line, _)| fence.is_closed_by(line)) {
+        while let Some(&(next, _)) = lines.peek() {
+            // A line outside the block's quote ends the block. Leave that line for the outer loop.
+            let Some(content) = fence.unquoted(next) else { break };
+            lines.next();
+            if fence.is_closed_by(next) {
                 break;
             }
             is_in_options = is_in_options && content.trim_start().starts_with(':');
@@ -68,12 +74,12 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
 }
 
 /// Reads a block of Liquid, HTML or reStructuredText, if one starts on this line.
-fn tagged_block<'a>(
+fn unfenced_block<'a>(
     line: &'a str,
     number: u32,
     lines: &mut Peekable<impl Iterator<Item = (&'a str, u32)>>,
 ) -> Option<Block<'a>> {
-    let content = without_markers(line);
+    let content = strip_line_prefix(line);
     if let Some(label) = CODE_DIRECTIVES.iter().find_map(|name| content.strip_prefix(&format!(".. {name}::"))) {
         // In reStructuredText, a block continues as long as its lines are blank or indented further.
         let indent = |line: &str| line.len() - line.trim_start().len();
@@ -101,7 +107,8 @@ fn tagged_block<'a>(
     if end == HTML_END {
         code = decode_html_entities(&code).into_owned();
     }
-    // The code starts on the line of the tag, so the line before that counts as the opening fence.
+    // Callers expect the code to start one line below `Block::line`. Here the code starts on the tag's own line, so
+    // subtract one.
     Some(Block { label, line: number - 1, code })
 }
 
@@ -121,7 +128,7 @@ fn liquid_start(line: &str) -> Option<OpeningTag<'_>> {
     Some(OpeningTag { label: arguments.split_whitespace().next()?, rest_of_line: rest, end: "endhighlight" })
 }
 
-/// Parses `<pre><code class="language-LANGUAGE">`. The class `consistory` needs no prefix.
+/// Parses `<pre><code class="language-LANGUAGE">`. Also accepts `class="consistory"`, without `language-`.
 fn html_start(line: &str) -> Option<OpeningTag<'_>> {
     let (_, inside) = line.strip_prefix("<pre")?.split_once("<code")?;
     let (_, rest) = inside.split_once('>')?;
@@ -145,7 +152,7 @@ struct Fence<'a> {
 
 impl<'a> Fence<'a> {
     fn parse(line: &'a str) -> Option<Self> {
-        let rest = without_markers(line);
+        let rest = strip_line_prefix(line);
         let character = rest.chars().next().filter(|first| ['`', '~', ':'].contains(first))?;
         let info = rest.trim_start_matches(character);
         let delimiter = &rest[..rest.len() - info.len()];
@@ -159,8 +166,7 @@ impl<'a> Fence<'a> {
 
     fn is_closed_by(&self, line: &str) -> bool {
         Fence::parse(line).is_some_and(|other| {
-            // As in CommonMark, a fence that is indented by four more spaces is part of the code.
-            let is_aligned = other.quotes == self.quotes && other.indent < self.indent + 4;
+            let is_aligned = other.quotes == self.quotes && other.indent < self.indent + CODE_INDENT;
             is_aligned && other.info.is_empty() && other.delimiter.starts_with(self.delimiter)
         })
     }
@@ -187,8 +193,8 @@ impl<'a> Fence<'a> {
         Some(label.unwrap_or_default())
     }
 
-    /// Replaces the `>` of block quotes in a line with spaces. Returns `None` if the line is outside the fence's quote,
-    /// which ends the code block too.
+    /// Replaces a line's leading `>` with spaces, once for each block quote around this fence. Returns `None` if the
+    /// line has too few `>`, which means that a quote has ended.
     fn unquoted(&self, line: &str) -> Option<String> {
         let mut rest = line;
         for _ in 0..self.quotes {
@@ -199,7 +205,7 @@ impl<'a> Fence<'a> {
 }
 
 /// Removes the indentation, and the markers of block quotes, list items and definitions.
-fn without_markers(mut line: &str) -> &str {
+fn strip_line_prefix(mut line: &str) -> &str {
     loop {
         line = line.trim_start_matches([' ', '\t', '>']);
         let Some((marker, rest)) = line.split_once([' ', '\t']) else { return line };

@@ -75,8 +75,8 @@ struct Report {
 }
 
 impl Input {
-    /// Reads a file, or standard input for `-`. It is taken for course notes if `is_notes` is set, or if its code
-    /// blocks show that it is neither a lesson nor a challenge.
+    /// Reads a file, or standard input for `-`. If `is_notes` is set, the file is treated as course notes. Otherwise
+    /// its code blocks decide whether it is course notes.
     fn read(argument: &str, is_notes: bool) -> Result<Self, CliError> {
         // Read one byte past the limit, to detect a file that is too large.
         let (name, bytes) = read_at_most(argument, notes::FILE_MAX as u64 + 1)?;
@@ -87,13 +87,15 @@ impl Input {
                     "{name}: larger than {mebibytes_max} MiB; split the notes into several files."
                 )));
             }
-        } else if let Ok((text, _)) = spreadsheet::decode(&bytes, None) {
+        } else if let Ok((text, _encoding)) = spreadsheet::decode(&bytes, None) {
+            // The decoder for spreadsheets detects the encoding of any text file, such as UTF-16.
             let text = text.replace("\r\n", "\n").replace('\r', "\n");
             if is_notes || notes::is_notes(&text) {
                 return Ok(Self { name, text, is_notes: true });
             }
         }
-        // It is a lesson or a challenge. `decode` reports a wrong encoding, or a size above their own limit.
+        // Treat the file as a lesson or a challenge. `decode` fails if the encoding is wrong, or if the file exceeds
+        // the size limit for lessons and challenges.
         Ok(Self { text: decode(&name, &bytes)?, name, is_notes: false })
     }
 
@@ -147,14 +149,14 @@ fn solution_count(challenge: &Challenge) -> usize {
     challenge.examples(is_solution).count()
 }
 
-/// Counts the challenge's examples of attempts that must not pass.
+/// Counts a challenge's near misses: example attempts that must not pass.
 fn near_miss_count(challenge: &Challenge) -> usize {
     let is_solution = false;
     challenge.examples(is_solution).count()
 }
 
-/// Returns the grading criteria of a challenge, if `argument` (the value of `--from`) is a Markdown file or a link into
-/// the course. Returns `None` for any other argument.
+/// Returns the grading criteria of the challenge that `--from` names. `argument` is that option's value. Returns `None`
+/// if it is neither a Markdown file nor a link into the course.
 pub(crate) fn challenge_criteria(argument: &str) -> Result<Option<Criteria>, CliError> {
     let is_markdown = Path::new(argument).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md"));
     let link = unwrapped(argument);
@@ -179,6 +181,7 @@ fn linked_text(link: &str) -> Result<String, CliError> {
             Err(error(&format!("the document is on another site; download {url} and use that Markdown file.")))
         }
         Some(Address::Document(origin, _) | Address::Essay(origin, _)) => {
+            // Only a document on another site has no text, and the arm above handles that case.
             let Some(text) = origin.text(Language::English) else { return Ok(String::new()) };
             text.map_err(|problem| CliError::new(describe("--from", &problem)))
         }
@@ -213,5 +216,6 @@ fn describe(name: &str, problem: &SessionError) -> String {
 
 /// Renders a problem of the course in English.
 pub(crate) fn message(problem: &SessionError) -> String {
+    // Process ids count from 0, but the names of nodes count from `n1`.
     sentence_with(Language::English, &WORDS, &problem.text, &|id| format!("n{}", id.0 + 1))
 }

@@ -17,8 +17,8 @@ const LABEL: &str = "consistory";
 const OPTIONS: [&str; 12] =
     ["title", "height", "lang", "theme", "autoplay", "story", "code", "goal", "stops", "loop", "settings", "as"];
 
-/// Returns whether a text has a `consistory` block and is neither a lesson nor a challenge. A `scenario` or `challenge`
-/// block marks it as one of those, even if it has errors.
+/// Returns whether a text has a `consistory` block and is neither a lesson nor a challenge. A text with a `scenario`
+/// or `challenge` block counts as a lesson or a challenge, even if the text does not parse.
 pub(super) fn is_notes(text: &str) -> bool {
     let blocks = blocks(text);
     let has = |label: &str| blocks.iter().any(|block| block.label.eq_ignore_ascii_case(label));
@@ -42,7 +42,7 @@ pub(super) fn check(name: &str, text: &str) -> Report {
         if has_remote_document(&address) {
             unchecked
                 .push(format!("{name}:{}:1: not checked: a document on another site; check its file.", block.line));
-            // An assignment still counts as checked, because its other items were.
+            // An assignment still counts as checked, because its other items have been checked.
             if !matches!(address, Address::Assignment(_)) {
                 unchecked_figures += 1;
             }
@@ -102,8 +102,8 @@ fn link_of(block: &Block<'_>) -> Option<(String, u32)> {
     Some((fragment_of(link)?, number))
 }
 
-/// Returns the fragment of a line that is just a link. Like `fences.js`, it does not look for a link inside other text
-/// or inside a redirecting URL.
+/// If the whole line is a link, returns the link's fragment. As in `fences.js`, a link inside other text or inside a
+/// redirecting URL does not count.
 fn fragment_of(line: &str) -> Option<String> {
     // A link has the address either in its fragment or in the query parameter `s`.
     let has_address = ["#/", "?s=", "&s="].iter().any(|part| line.contains(part));
@@ -120,7 +120,10 @@ fn check_run(opened: Result<Opened, SessionError>) -> Vec<SessionError> {
     };
     // A comparison consists of several runs, any of which may stop early.
     let halt = if let Some(comparison) = session.as_any().downcast_ref::<ComparisonRun>() {
-        comparison.entries().iter().find_map(|entry| halt::seek_end(&mut **entry.session.borrow_mut()))
+        comparison.entries().iter().find_map(|entry| {
+            let mut run = entry.session.borrow_mut();
+            halt::seek_end(&mut **run)
+        })
     } else {
         halt::seek_end(&mut *session)
     };
@@ -163,7 +166,10 @@ fn check_page(address: &Address) -> Vec<String> {
 fn has_remote_document(address: &Address) -> bool {
     match address {
         Address::Assignment(assignment) => assignment.items.iter().any(has_remote_document),
-        Address::Document(origin, _) | Address::Essay(origin, _) => origin.text(Language::English).is_none(),
+        Address::Document(origin, _) | Address::Essay(origin, _) => {
+            // The text is missing only if it would have to be downloaded.
+            origin.text(Language::English).is_none()
+        }
         _ => false,
     }
 }

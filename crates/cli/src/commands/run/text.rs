@@ -13,9 +13,7 @@ use serde_json::Value;
 /// The entries of the summary that describe the run as a whole.
 const HEADER: [&str; 9] = ["title", "protocol", "seed", "until_us", "events", "sent", "delivered", "dropped", "digest"];
 /// The greatest width of a table of nodes, in characters. Further nodes go into another table.
-const COLUMNS_MAX: usize = 100;
-/// The smallest number with three digits. A rounded metric keeps at least three significant digits.
-const THREE_DIGITS: f64 = 100.0;
+const TABLE_WIDTH_MAX: usize = 100;
 /// The most decimal places of a rounded metric.
 const DECIMALS_MAX: u8 = 9;
 
@@ -99,12 +97,17 @@ fn nodes(run: &LiveRun) -> Vec<Node> {
 /// Formats a table with a row for each field and a column for each node. Nodes that would make it too wide continue in
 /// another table. A running node without fields is left out.
 fn node_tables(nodes: &[Node]) -> String {
-    let shown: Vec<&Node> = nodes.iter().filter(|node| !node.fields.as_ref().is_some_and(Vec::is_empty)).collect();
+    let is_running_without_fields = |node: &Node| node.fields.as_ref().is_some_and(Vec::is_empty);
+    let shown: Vec<&Node> = nodes.iter().filter(|node| !is_running_without_fields(node)).collect();
     let mut tables = Vec::new();
     let mut rest = &shown[..];
     while !rest.is_empty() {
-        let fits = |count: &usize| table::widest_line(&node_table(&rest[..*count])) <= COLUMNS_MAX;
-        let count = (2..=rest.len()).take_while(fits).last().unwrap_or(1);
+        // Take as many nodes as fit into one table, but at least one.
+        let fits = |count: usize| table::widest_line(&node_table(&rest[..count])) <= TABLE_WIDTH_MAX;
+        let mut count = 1;
+        while count < rest.len() && fits(count + 1) {
+            count += 1;
+        }
         tables.push(node_table(&rest[..count]));
         rest = &rest[count..];
     }
@@ -140,14 +143,16 @@ fn row(name: &str, value: String) -> Line {
 
 /// Rounds a metric to one decimal, or to as many as it needs for three significant digits. Trailing zeros are dropped.
 fn rounded(value: f64) -> String {
-    let is_precise_enough = |decimals: &u8| value.abs() * 10_f64.powi((*decimals).into()) >= THREE_DIGITS;
+    // Two decimals are enough for 1.256, because 1.256 × 10² has three digits before the point.
+    const SMALLEST_WITH_THREE_DIGITS: f64 = 100.0;
+    let is_precise_enough = |decimals: &u8| value.abs() * 10_f64.powi((*decimals).into()) >= SMALLEST_WITH_THREE_DIGITS;
     let decimals = (1..DECIMALS_MAX).find(is_precise_enough).unwrap_or(DECIMALS_MAX);
     let precision = usize::from(decimals);
     let text = format!("{value:.precision$}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// Returns a value as text, and a string without its quotation marks.
+/// Formats a JSON value. A string loses its quotation marks.
 fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
@@ -194,6 +199,6 @@ mod tests {
             |number| Node { name: format!("n{number}"), fields: Some(vec![("Log".to_owned(), json!("x".repeat(40)))]) };
         let text = node_tables(&[1, 2, 3].map(node));
         assert_eq!(text.split("\n\n").count(), 2, "{text}");
-        assert!(table::widest_line(&text) <= COLUMNS_MAX && text.contains("n3"), "{text}");
+        assert!(table::widest_line(&text) <= TABLE_WIDTH_MAX && text.contains("n3"), "{text}");
     }
 }

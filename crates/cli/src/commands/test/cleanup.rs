@@ -10,7 +10,8 @@ use std::process::{Child, Command, Stdio};
 pub(super) struct Cleanup(Child);
 
 impl Cleanup {
-    /// Makes `member` start in a new process group, which the shell leads and kills when it cleans up.
+    /// Starts a shell in a new process group, and makes `member` join that group when it starts. To clean up, the shell
+    /// kills the whole group.
     pub(super) fn of_process(member: &mut Command) -> io::Result<Self> {
         // The process id 0 stands for every process in the shell's own group.
         let leader = shell("kill -s KILL 0").spawn()?;

@@ -2,9 +2,10 @@
 
 use consistory_grading::programs::Load;
 
-/// Calls `work` with a function that loads scripts, and returns its result. If a script takes too long to handle an
-/// event, that call of `work` is abandoned and `work` starts over. So `work` must not have side effects such as
-/// printing.
+/// Returns the result of `work`, which gets a function that loads scripts.
+///
+/// If a script takes too long to handle an event, the call of `work` is abandoned and `work` starts over. So `work`
+/// must not have side effects such as printing.
 #[cfg(feature = "javascript")]
 pub(crate) fn with_engine<T: Send + 'static>(work: impl Fn(Load<'_>) -> T + Send + Sync + 'static) -> T {
     use consistory_programs::{Script, Supervised};

@@ -27,8 +27,9 @@ impl Input {
             // respond.
             for line in waiting {
                 let _ = pipe.write_all(line.as_bytes());
-                let is_last_waiting = waiting_bytes.fetch_sub(line.len(), Ordering::Relaxed) == line.len();
-                if is_last_waiting {
+                let waiting_before = waiting_bytes.fetch_sub(line.len(), Ordering::Relaxed);
+                let is_queue_empty = waiting_before == line.len();
+                if is_queue_empty {
                     let _ = pipe.flush();
                 }
             }
@@ -48,7 +49,7 @@ impl Input {
     }
 }
 
-/// A reader that estimates when the data that it returns arrived in the pipe.
+/// Reads from a pipe, and estimates when the data arrived in the pipe.
 struct Timed<R> {
     pipe: R,
     /// The estimated arrival time of the data of the last read.
@@ -62,8 +63,8 @@ impl<R: Read> Read for Timed<R> {
         let start = Instant::now();
         let length = self.pipe.read(buffer)?;
         self.arrived_at = if self.has_backlog {
-            // The data was left over from the previous read, so it keeps that arrival time. If the pipe was in fact
-            // empty, this read has blocked, and the estimate moves forward by that long.
+            // The data was probably left over from the previous read, so keep the previous arrival time. But the pipe
+            // may have been empty after all, so add the time for which this read has blocked.
             self.arrived_at + start.elapsed()
         } else {
             Instant::now()
@@ -79,7 +80,8 @@ pub(super) fn read_lines(pipe: impl Read) -> impl Iterator<Item = (String, Insta
     let mut reader = BufReader::new(Timed { pipe, arrived_at: Instant::now(), has_backlog: false });
     let read = move || {
         let mut bytes = Vec::new();
-        let length = reader.by_ref().take((LINE_BYTES_MAX + "\r\n".len()) as u64).read_until(b'\n', &mut bytes).ok()?;
+        let limit = (LINE_BYTES_MAX + "\r\n".len()) as u64;
+        let length = reader.by_ref().take(limit).read_until(b'\n', &mut bytes).ok()?;
         let line = String::from_utf8_lossy(&bytes);
         let line = line.trim_start_matches(BYTE_ORDER_MARK).trim_end_matches(['\r', '\n']);
         (length > 0).then(|| (line.to_owned(), reader.get_ref().arrived_at))

@@ -1,5 +1,5 @@
-//! Saves the recording of a test of an executable, which the web page can replay. It is saved if the user asks for it
-//! with `--record`, or if the test has not passed.
+//! Saves a recording of a test, so that the web page can replay what the tested executable did. The recording is saved
+//! if the user asks for it with `--record`, or if the test has not passed.
 
 use crate::output::CliError;
 use consistory_programs::Trial;

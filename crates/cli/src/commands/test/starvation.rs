@@ -37,7 +37,7 @@ pub(super) struct Starvation {
     cores: u32,
     sampled_at: Instant,
     threads: BTreeMap<u32, Usage>,
-    /// The total length of the latest consecutive samples in which some thread was starved.
+    /// How long the current starvation has lasted. A sample without a starved thread resets this to zero.
     length: Duration,
 }
 
@@ -64,8 +64,8 @@ impl Starvation {
 
 /// Returns whether other programs have kept any of the nodes' threads waiting for too much of the interval.
 ///
-/// Nodes in an endless loop keep each other waiting too. That is not the fault of other programs, so each wait is
-/// multiplied by the share of the processor time that the nodes did not use.
+/// Nodes in an endless loop keep each other waiting too, which is not the fault of other programs. So only a part of
+/// each wait counts: if the nodes used 30% of the processor time, other programs are blamed for 70% of the wait.
 fn is_starved(threads: &[Usage], interval: Duration, cores: u32) -> bool {
     let running: Duration = threads.iter().map(|thread| thread.running).sum();
     let others_share = 1.0 - running.div_duration_f64(interval * cores);
@@ -99,6 +99,7 @@ mod tests {
         // The nodes and the other programs all compute without a pause for one second, on two cores. Times are in
         // nanoseconds.
         let starves = |nodes: usize, others: usize| {
+            // They share two seconds of processor time equally, and each waits for the rest of the second.
             let running = 2_000_000_000 / (nodes + others);
             // The third field of `schedstat`, the number of time slices, is ignored.
             let usage = Usage::parse(&format!("{running} {} 7\n", 1_000_000_000 - running)).unwrap();

@@ -1,7 +1,10 @@
 //! Checks that a protocol's diagram is legible in the page, in an embed and on a phone, in both languages.
 //!
-//! A card is the box that represents a process. A view is one of the sizes in [`VIEWS`]. `sampling` selects a share of
-//! the cases for a quick test run, and all of them otherwise.
+//! A card is the box that represents a process. A view is one of the sizes in [`VIEWS`]. A frame is a box around the
+//! state of one process.
+//!
+//! A quick test run checks only a sample of the cases, which the functions of `sampling` select. Their argument `turn`
+//! shifts the sample, so that different calls cover different cases.
 
 use super::labels::Labels;
 use super::violations;
@@ -65,6 +68,7 @@ pub fn diagrams_are_legible_throughout_every_scenario(suite: &Suite) -> Vec<Stri
     }
     match description {
         None => defects.push("no diagram was checked; add a scenario with a small cluster".to_owned()),
+        // A description of a single line cannot cover the state of the nodes.
         Some(lines) if lines.len() < 2 => defects.push(format!("screen readers get only {lines:?}; {MISSING_DIAGRAM}")),
         Some(_) => {}
     }
@@ -72,8 +76,8 @@ pub fn diagrams_are_legible_throughout_every_scenario(suite: &Suite) -> Vec<Stri
     defects
 }
 
-/// Checks that each process has its own card in clusters of unusual sizes, under random faults. Diagrams index into the
-/// nodes' state, so that is where they would panic or lose a card.
+/// Checks that each process has its own card in clusters of unusual sizes, under random faults. These conditions expose
+/// a diagram that assumes a certain number of nodes: it may panic on an index, or leave out a card.
 pub fn diagrams_place_every_process_in_any_cluster(suite: &Suite) -> Vec<String> {
     let spec = suite.spec;
     let sizes = [1 + spec.control_nodes(), 2 + spec.control_nodes(), spec.defaults().nodes, LARGE_CLUSTER];
@@ -85,11 +89,11 @@ pub fn diagrams_place_every_process_in_any_cluster(suite: &Suite) -> Vec<String>
         for statement in ["inject-faults"].into_iter().chain(workload) {
             session.apply(Command::Edit(EditCommand::Statement(statement.to_owned()))).expect(statement);
         }
-        // There are 40 instants, 67 ms apart, which cycle through the views. The offset makes each cluster size
-        // use a different sample of the instants.
+        // Look at the run 40 times, 67 ms apart, and use the next view each time.
         let instants = (0..40).zip(VIEWS.into_iter().cycle());
-        let sample_offset = 9 * seed;
-        for (index, (view, viewport)) in sampling::in_turn(sample_offset, instants) {
+        // Each cluster size has its own seed. Shift the sample by 9 instants per seed, so that the samples differ.
+        let turn = 9 * seed;
+        for (index, (view, viewport)) in sampling::in_turn(turn, instants) {
             session.apply(Command::Advance { to: u64::from(index) * 67 * MS }).expect("time passes");
             let figure = figure(&*session, Some(ProcessId(index % nodes)), viewport, Language::English);
             if !has_separate_cards(&figure.layout) {
@@ -109,22 +113,26 @@ fn has_separate_cards(layout: &Layout) -> bool {
     })
 }
 
-/// Returns the defects of a scenario's diagram, and adds the labels of its messages to `labels`. `is_first` says
-/// whether it is the protocol's first scenario, which must fit without scrolling except on a phone.
+/// Returns the defects of a scenario's diagram, and adds the labels of its messages to `labels`. `is_first` is set
+/// for the protocol's first scenario. That scenario must fit without scrolling, except on a phone.
 fn layout_defects(session: &mut LiveRun, is_first: bool, labels: &mut Labels) -> BTreeSet<String> {
     seek(session, 0);
     // The layouts at the start, without any partition. The cards must stay in these places.
     let unpartitioned = Scene { groups: Vec::new(), ..(*session.scene()).clone() };
     let diagram = session.diagram(None);
-    let initial_layouts = VIEWS
-        .map(|(_, viewport)| Figure::new(&unpartitioned, diagram.as_deref(), viewport, "", &|_| String::new()).layout);
+    let no_caption = "";
+    let initial_layouts = VIEWS.map(|(_, viewport)| {
+        Figure::new(&unpartitioned, diagram.as_deref(), viewport, no_caption, &|_text| String::new()).layout
+    });
     let until = session.timeline_outline().until;
     let mut defects = BTreeSet::new();
     for (index, time) in instants(session).into_iter().enumerate() {
         seek(session, time);
         let scene = session.scene();
-        let mut selections = vec![None, Some(scene.cards[index % scene.cards.len()].id)];
-        // Check the diagram without a selected node and with one, but only once if the selection makes no difference.
+        // Check the diagram without a selected node, and with one. Each instant selects the next node.
+        let node = scene.cards[index % scene.cards.len()].id;
+        let mut selections = vec![None, Some(node)];
+        // If both selections give the same diagram, check it only once.
         selections.dedup_by_key(|selected| session.diagram(*selected));
         for selected in selections {
             defects.extend(view_defects(session, selected, is_first, &initial_layouts, index));
@@ -138,7 +146,7 @@ fn layout_defects(session: &mut LiveRun, is_first: bool, labels: &mut Labels) ->
     defects
 }
 
-/// Returns the times of a run's walkthrough steps, and others spread over the run.
+/// Returns the times of a run's walkthrough steps, and further times at equal intervals over the run.
 fn instants(session: &dyn Session) -> BTreeSet<Time> {
     let until = session.timeline_outline().until;
     session
@@ -150,8 +158,9 @@ fn instants(session: &dyn Session) -> BTreeSet<Time> {
         .collect()
 }
 
-/// Returns the defects at the cursor in each of [`VIEWS`], given their layouts at the start of the run. `turn` selects
-/// the sample of views and languages.
+/// Returns the diagram's defects at the run's current time, in a sample of the views and languages.
+///
+/// `initial_layouts` has the layout of each of [`VIEWS`] at the start of the run.
 fn view_defects(
     session: &dyn Session,
     selected: Option<ProcessId>,
@@ -184,9 +193,12 @@ fn view_defects(
     defects
 }
 
-/// Splits off first one node and then half of the nodes, and reports the frames and tables that the partition's line
-/// enters.
+/// Checks that the line of a partition does not run through frames or tables. Two partitions are tried: one isolates a
+/// single node, and the other divides the nodes in half.
 fn partition_defects(session: &dyn Session) -> BTreeSet<String> {
+    /// A box has rounded corners, so a line may cut this many pixels into the box's bounds.
+    const CORNER_MARGIN: f64 = 3.0;
+
     let scene = session.scene();
     let nodes: Vec<ProcessId> = scene.cards.iter().map(|card| card.id).collect();
     let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
@@ -199,15 +211,15 @@ fn partition_defects(session: &dyn Session) -> BTreeSet<String> {
         let boxes: Vec<_> = uncrossable_boxes(&figure).collect();
         for count in BTreeSet::from([1, nodes.len() / 2]) {
             let (first_side, second_side) = nodes.split_at(count);
-            let lines = partition_lines(&figure.layout, &[[first_side, &clients].concat(), second_side.to_vec()]);
+            let first_side_with_clients = [first_side, &clients].concat();
+            let lines = partition_lines(&figure.layout, &[first_side_with_clients, second_side.to_vec()]);
             if lines.is_empty() {
                 defects.insert(format!("{view}: a partition has no line"));
             }
             let segments = lines.iter().flat_map(|line| line.points.windows(2));
             // Test both ends and the middle of each segment.
             for point in segments.flat_map(|ends| [0.0, 0.5, 1.0].map(|part| ends[0].toward(ends[1], part))) {
-                // A box has rounded corners, so the line may cut a few pixels into its bounds.
-                let entered = boxes.iter().find(|(_, rect)| rect.expanded(-3.0).contains(point));
+                let entered = boxes.iter().find(|(_, rect)| rect.expanded(-CORNER_MARGIN).contains(point));
                 if let Some((key, _)) = entered {
                     defects.insert(format!("{view}: a partition's line enters {key}"));
                 }
@@ -217,17 +229,17 @@ fn partition_defects(session: &dyn Session) -> BTreeSet<String> {
     defects
 }
 
-/// Returns the keys and bounds of the frames and table cells that a partition's line has no reason to enter. A box
-/// around cards, such as a rack, may be divided.
+/// Returns the key and the bounds of each box that a partition's line must not enter: frames, panels and table cells.
+/// A filled box around cards, such as a rack, does not count as a panel, because a partition may divide those cards.
 fn uncrossable_boxes(figure: &Figure) -> impl Iterator<Item = (&str, Rect)> {
     /// The keys of small annotations, which a line may cross.
-    const MARKS: [&str; 5] = ["event/", "remark/", "span/", "chain/", "seats/"];
+    const ANNOTATION_KEYS: [&str; 5] = ["event/", "remark/", "span/", "chain/", "seats/"];
     /// A filled box up to this height is a label rather than a panel.
     const LABEL_HEIGHT_MAX: f64 = 24.0;
 
     let Figure { layout, drawing, .. } = figure;
-    let is_mark = |item: &Item| MARKS.iter().any(|kind| item.key.contains(kind));
-    drawing.items.iter().filter(move |item| !is_mark(item)).filter_map(|item| {
+    let is_annotation = |item: &Item| ANNOTATION_KEYS.iter().any(|kind| item.key.contains(kind));
+    drawing.items.iter().filter(move |item| !is_annotation(item)).filter_map(|item| {
         let bounds = item.bounds.scaled(drawing.scale);
         let is_filled = item.shapes.first().is_some_and(|shape| matches!(shape.fill, Some((Ink::Card, _))));
         let has_cards = layout.boxes().any(|(_, card)| bounds.contains(card.centre));

@@ -1,7 +1,8 @@
 //! Checks that a frame shows the run's majorities, votes, committed entries and waiting requests correctly.
 //!
 //! A card is the box that represents a process, and its face is what is drawn in that box. A side is one of the groups
-//! into which a partition divides the nodes.
+//! into which a partition divides the nodes. A quorum is drawn as a row of seats, and each vote or replica of an entry
+//! fills one seat.
 
 use super::{Defects, Frame};
 use consistory_kernel::{ProcessId, ProcessStatus};
@@ -31,7 +32,8 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>, wo
     defects
 }
 
-/// Returns the title of a partition's side, such as "2 of 5: no majority", whose count or conclusion is wrong.
+/// Each side of a partition has a title such as "2 of 5: no majority". Returns a title that has a wrong count, or that
+/// is wrong about the majority.
 fn miscounted_side(frame: &Frame) -> Option<&Text> {
     frame.texts.iter().find(|text| is_wrong_side_title(text, &frame.scene))
 }
@@ -54,7 +56,8 @@ fn is_wrong_side_title(text: &Text, scene: &Scene) -> bool {
     !matches_a_side || claims_majority != is_majority
 }
 
-/// Returns a client whose card does not show that it waits for a response, or how many requests it has queued.
+/// Returns a client whose card hides a request. A card must show that the client is waiting for a response, and how
+/// many further requests are queued.
 fn hidden_request(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> Option<ProcessId> {
     // The translation of "waits for OPERATION", with the operation left blank.
     let waiting_words = (wording.sentence)(&Text::key("figure.waits").with("operation", Arg::Plain(String::new())));
@@ -63,12 +66,15 @@ fn hidden_request(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> Option
     let is_hidden = |id: &ProcessId| {
         let Some(client) = world.client(*id) else { return false };
         let items = frame.figure.face(*id).into_iter().flat_map(|face| &face.drawing.items);
-        // A card with room only for the client's name shows an hourglass, which is a second shape after its outline.
-        let has_hourglass =
-            |item: &Item| item.shapes.len() > 1 && item.title.iter().any(|title| title.contains(waiting_words));
+        // A small card has no room for these words. It draws an hourglass instead, and has the words in its tooltip
+        // (`title`). The first shape is the card's outline, so a second shape is the hourglass.
+        let has_hourglass = |item: &Item| {
+            item.shapes.len() > 1 && item.title.as_ref().is_some_and(|title| title.contains(waiting_words))
+        };
         let texts: Vec<&str> = items.clone().flat_map(|item| &item.texts).map(|line| &*line.text).collect();
         let queued = format!("+{}", client.queue.len());
         let shows_queue = client.queue.is_empty() || texts.iter().any(|text| text.contains(&queued));
+        // An ellipsis also counts as a sign of waiting.
         let shows_wait = client.pending.is_none()
             || items.clone().any(has_hourglass)
             || texts.iter().any(|text| text.contains('…') || text.contains(waiting_words));
@@ -87,9 +93,9 @@ fn is_dashed(item: &Item) -> bool {
     item.shapes.iter().any(|shape| shape.dashes.is_some())
 }
 
-/// Returns an entry whose outline contradicts the description for screen readers: it is dashed but described as
-/// committed, or solid but described as uncommitted. An entry that is described in both ways (on different nodes)
-/// contradicts nothing.
+/// Returns an entry whose outline contradicts the description for screen readers. A dashed entry must not be described
+/// as committed, nor a solid entry as uncommitted. Different nodes may describe one entry in both ways, and then either
+/// outline is accepted.
 fn misdescribed_entry(frame: &Frame, wording: &Wording<'_>) -> Option<String> {
     entries(frame).find_map(|item| {
         let Some(Subject::Entry(_, index)) = item.subject else { return None };
@@ -118,7 +124,7 @@ fn uncommitted_entry(previous: &Frame, frame: &Frame) -> Option<String> {
     entries(frame).find(|new| is_dashed(new) && was_committed(new)).map(|item| item.key.clone())
 }
 
-/// Returns the key of a seat that was taken and is now empty. A seat is the place of one vote or copy in a quorum.
+/// Returns the key of a seat that was taken and is now empty.
 fn emptied_seat(previous: &Frame, frame: &Frame) -> Option<String> {
     // An empty seat is filled with the cards' background colour.
     let is_empty = |seat: &Item| seat.shapes.first().is_some_and(|shape| matches!(shape.fill, Some((Ink::Card, _))));

@@ -1,5 +1,6 @@
-//! Checks that each message in flight is drawn with the fate that it has in the run, and that the description for
-//! screen readers lists it. A cross on a message's arrow marks where it will be lost or is held.
+//! Checks that the drawing of each message in flight matches what happens to the message in the run. The description
+//! for screen readers must list the message too. A cross on an arrow marks the point at which the message is lost or
+//! held back.
 //!
 //! A track is the drawing of one message. A partition is drawn as a line between its sides.
 
@@ -40,11 +41,12 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> De
         }
         let is_receiver_down =
             world.process(flight.to).is_some_and(|receiver| receiver.status == ProcessStatus::Crashed);
-        // A diagram with a time axis has a lane for some processes, and shows only the messages between those. Other
-        // diagrams have no lanes.
+        // A diagram with a time axis draws processes as lanes, and omits the messages of any process without a lane.
+        // Other diagrams have no lanes, and draw every message.
         let is_in_diagram = lanes.is_empty() || (lanes.contains(&flight.from) && lanes.contains(&flight.to));
         // A doomed message will be lost, and `wall` says whether a cut link is the cause.
         let is_held_or_randomly_lost = matches!(in_world.fate, Fate::Held { .. } | Fate::Doomed { wall: false, .. });
+        // Any other message between two sides is stopped by the partition, so its cross belongs on the line.
         let must_end_on_line = is_separated && !is_held_or_randomly_lost && is_in_diagram && !line_points.is_empty();
         let defect = match (in_world.fate, track.cross()) {
             (Fate::Doomed { .. }, None) => "a message that will be lost has no cross",

@@ -44,11 +44,13 @@ pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
     for (seed, mut play) in RandomPlay::series(suite.spec.id, SEEDS) {
         let language = if seed % 2 == 0 { Language::Chinese } else { Language::English };
         let mut viewer = Viewer::new(suite, language);
+        // There is one frame at the start, and two for each action: one after the action, and one after a wait.
         for frame in 0..=2 * ACTIONS {
             let name = format!("{}.play-{seed}.{frame}", suite.spec.id);
             for (defect, example) in viewer.check_frame(&name, &play.session) {
                 let first_example = format!("{name}, {example}");
-                by_defect.entry(defect).or_insert(Occurrences { frames: 0, first_example }).frames += 1;
+                let occurrences = by_defect.entry(defect).or_insert(Occurrences { frames: 0, first_example });
+                occurrences.frames += 1;
             }
             // Actions and waits alternate.
             if frame % 2 == 0 {
@@ -109,7 +111,7 @@ struct Frame {
     scene: Rc<Scene>,
     figure: Figure,
     layer: MessageLayer,
-    /// The texts that the figure has translated.
+    /// Every text that was translated while the figure was laid out, with its key and arguments.
     texts: Vec<Text>,
     /// What a screen reader gets.
     description: String,

@@ -1,7 +1,7 @@
 //! Checks that a diagram with a time axis draws each partition and each loss where and when it happened.
 //!
-//! Such a diagram has a lane for each process. A trail is the arrow of a past message, and a band is a partition, drawn
-//! as a line between two lanes for as long as it lasted.
+//! Such a diagram has a lane for each process. A trail is the arrow of a past message. A band is the drawing of a
+//! partition: a line between two lanes, from the partition's start to its end.
 
 use super::{Defects, Frame};
 use consistory_kernel::{MessageId, StepId, StepKind, notes};
@@ -17,12 +17,14 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>) ->
     let past = frame.figure.drawing.past();
     let mut defects = Defects::new();
     for trail in &past.trails {
+        // A message must not cross a partition that separates its sender from its receiver.
         if separating_bands(past, trail).any(|band| crosses(trail, band)) {
             defects.insert("a trail passes a partition of its ends", format!("{trail:?}"));
             continue;
         }
+        let loss_in_run = || trail.message.and_then(|id| recorded_loss(run, id));
         let defect = match trail.loss {
-            Some(loss) if trail.message.and_then(|id| recorded_loss(run, id)) != Some(loss) => {
+            Some(drawn_loss) if loss_in_run() != Some(drawn_loss) => {
                 "a lost message does not end at its recorded cause"
             }
             Some(Loss::Partition) if !is_on_partition(past, trail) => "a stopped message does not end at its partition",
@@ -44,7 +46,7 @@ fn changes_to_the_past(previous: &Frame, frame: &Frame) -> Defects {
         let is_same =
             |new: &&DrawnTrail| (&new.key, new.message, new.processes) == (&old.key, old.message, old.processes);
         if let Some(new) = after.trails.iter().find(is_same)
-            && (old.loss, is_on_partition(before, old)) != (new.loss, is_on_partition(after, new))
+            && (old.loss != new.loss || is_on_partition(before, old) != is_on_partition(after, new))
         {
             defects.insert("the end of an earlier message has moved", format!("{old:?} has become {new:?}"));
         }
@@ -75,7 +77,7 @@ fn separating_bands<'a>(past: &'a DrawnPast, trail: &DrawnTrail) -> impl Iterato
     past.partitions.iter().filter(move |band| separates(&band.sides, from, to))
 }
 
-/// Returns whether a trail is that of a lost message, and ends on the line of a partition between its processes.
+/// Returns whether a trail's message was lost, and the trail ends on a band between the sender and the receiver.
 fn is_on_partition(past: &DrawnPast, trail: &DrawnTrail) -> bool {
     let [_, tip] = trail.ends;
     trail.loss.is_some() && separating_bands(past, trail).any(|band| band.line.distance(tip) < TOLERANCE)
@@ -83,21 +85,24 @@ fn is_on_partition(past: &DrawnPast, trail: &DrawnTrail) -> bool {
 
 /// Returns whether a trail goes on beyond the line of a partition.
 fn crosses(trail: &DrawnTrail, band: &DrawnPartition) -> bool {
+    // The line is stored as a rectangle without thickness.
     let line = band.line;
     let is_horizontal = line.height < line.width;
-    // The signed distances of the trail's ends from the line.
-    let [start, end] = trail.ends.map(|end| if is_horizontal { end.y - line.centre.y } else { end.x - line.centre.x });
     let [origin, tip] = trail.ends;
-    // The point of the trail at which that distance is zero.
-    let crossing = origin.toward(tip, start / (start - end));
-    // A trail that only touches a tip of the line does not cross it.
+    // The distances of the trail's ends from the line: positive on one side of the line, and negative on the other.
+    let [origin_offset, tip_offset] =
+        trail.ends.map(|end| if is_horizontal { end.y - line.centre.y } else { end.x - line.centre.x });
+    // The point of the trail at which the distance is zero.
+    let crossing = origin.toward(tip, origin_offset / (origin_offset - tip_offset));
+    // Shorten the line at both ends, so that a trail which only grazes an end does not count as crossing.
     let shortened_line = Rect {
         width: (line.width - 2.0 * TOLERANCE).max(0.0),
         height: (line.height - 2.0 * TOLERANCE).max(0.0),
         ..line
     };
-    let changes_side = start * end < 0.0 && end.abs() > TOLERANCE;
-    changes_side && shortened_line.distance(crossing) < TOLERANCE / 2.0
+    let are_on_opposite_sides = origin_offset * tip_offset < 0.0;
+    let ends_beyond_line = are_on_opposite_sides && tip_offset.abs() > TOLERANCE;
+    ends_beyond_line && shortened_line.distance(crossing) < TOLERANCE / 2.0
 }
 
 /// Returns why the run has lost a message, or `None` if it has not. The cause is a partition if one separated the two

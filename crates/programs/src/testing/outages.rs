@@ -11,11 +11,13 @@ use std::ops::RangeInclusive;
 /// The greatest number of faults that are listed. Earlier ones are only counted.
 const LISTED_MAX: usize = 20;
 
-/// A partition, a cut link or a crash. `edit` has started it, and `end` is `None` if it lasts until the run ends.
+/// A partition, a cut link or a crash.
 struct Outage<'a> {
+    /// The edit that has started the outage.
     edit: &'a Edit,
     text: Text,
     start: Time,
+    /// `None` if the outage lasts until the run ends.
     end: Option<Time>,
 }
 
@@ -26,8 +28,8 @@ pub(super) fn crashes(edits: &[(Moment, Edit)], node: ProcessId) -> impl DoubleE
 }
 
 impl Trial {
-    /// Describes the partitions and crashes before the trial's failure, or all of them if the failure has no time. Only
-    /// the latest are listed.
+    /// Describes the partitions and crashes that began before the trial's failure. If the failure has no time, the
+    /// whole run is covered. A long list is cut down to the latest faults.
     pub fn faults(&self) -> Vec<Text> {
         let failed_at = self.failure.as_ref().and_then(|failure| failure.at);
         let end = failed_at.map_or(Time::MAX, |(_, time)| time);
@@ -53,7 +55,7 @@ impl Trial {
         for (moment, edit) in &self.executed.edits {
             let ended = active.extract_if(.., |outage| outage.is_ended_by(edit));
             all.extend(ended.map(|outage| Outage { end: Some(moment.time), ..outage }));
-            if let Some(text) = effect(&self.config, edit) {
+            if let Some(text) = outage_text(&self.config, edit) {
                 active.push(Outage { edit, text, start: moment.time, end: None });
             }
         }
@@ -85,8 +87,8 @@ impl Outage<'_> {
     }
 }
 
-/// Describes the lasting effect of an edit, if it has one.
-fn effect(config: &Config, edit: &Edit) -> Option<Text> {
+/// Describes the outage that an edit starts. Returns `None` if the edit starts no outage.
+fn outage_text(config: &Config, edit: &Edit) -> Option<Text> {
     let name = |id: &ProcessId| config.names().name(*id);
     // The process of the built-in services, such as `lin-kv`, is on every side of a partition, so it is not listed.
     let side = |group: &Vec<ProcessId>| {

@@ -1,4 +1,5 @@
-//! The types of request that never succeeded in a run. Such a type fails the run, unless it is excused.
+//! Finds the types of request, such as `cas`, that never succeeded in a run. Such a type fails the run, unless there is
+//! an excuse for it.
 
 use super::history::Call;
 use super::plan::operation;
@@ -6,8 +7,8 @@ use crate::host::{Content, Host, unsuccessful};
 use consistory_kernel::{Edit, Moment, World};
 use std::collections::BTreeMap;
 
-/// The greatest number of failed requests of one type that can be blamed on unlucky timing of faults.
-const PREVENTED_MAX: usize = 5;
+/// If at most this many requests of a type were sent, faults may have made all of them fail by bad luck.
+const UNLUCKY_REQUESTS_MAX: usize = 5;
 /// Maelstrom's errors `not-supported` and `malformed-request`, which no fault causes.
 const PERMANENT_ERRORS: [&str; 2] = ["10", "12"];
 
@@ -15,8 +16,8 @@ const PERMANENT_ERRORS: [&str; 2] = ["10", "12"];
 pub(super) struct Unserved<'a> {
     /// The first request of this type.
     pub(super) first: &'a Call,
-    /// Whether the run may pass all the same. A few failed requests that all follow a fault prove nothing, and without
-    /// this excuse some seeds would always fail a correct program.
+    /// Whether the run may pass all the same. This is the case if only a few requests of the type were sent, all of
+    /// them after a fault. Even a correct program may fail those requests.
     pub(super) is_excused: bool,
 }
 
@@ -25,8 +26,8 @@ pub(super) fn unserved<'a>(world: &World<Host>, calls: &'a [Call], edits: &[(Mom
     let is_fault = |edit: &Edit| operation(edit).is_none();
     let first_fault = edits.iter().find(|(_, edit)| is_fault(edit)).map(|(moment, _)| moment.time);
     let has_success = calls.iter().any(|call| call.result().is_some());
-    // Maelstrom requires a success for every type of request. An availability of 0 waives that rule, because faults may
-    // prevent all progress in a short run.
+    // Maelstrom requires a success for every type of request. The option `availability=0` waives that rule, because
+    // faults may prevent all progress in a short run.
     let is_waived = world.config().options.availability == Some(0);
     let mut by_type: BTreeMap<&str, Vec<&Call>> = BTreeMap::new();
     for call in calls {
@@ -37,8 +38,8 @@ pub(super) fn unserved<'a>(world: &World<Host>, calls: &'a [Call], edits: &[(Mom
         let follows_fault = first_fault.is_some_and(|time| time <= requests[0].invoked_at);
         let may_be_chance = has_success
             && follows_fault
-            && requests.len() <= PREVENTED_MAX
-            && !requests.iter().any(|call| is_refused(world, call));
+            && requests.len() <= UNLUCKY_REQUESTS_MAX
+            && !requests.iter().any(|call| has_permanent_error(world, call));
         Unserved { first: requests[0], is_excused: is_waived || may_be_chance }
     };
     let mut all: Vec<Unserved<'a>> = by_type.into_values().map(classify).collect();
@@ -47,7 +48,7 @@ pub(super) fn unserved<'a>(world: &World<Host>, calls: &'a [Call], edits: &[(Mom
 }
 
 /// Returns whether a call has got one of the [`PERMANENT_ERRORS`].
-fn is_refused(world: &World<Host>, call: &Call) -> bool {
+fn has_permanent_error(world: &World<Host>, call: &Call) -> bool {
     let serial = Some(call.id().serial.into());
     let mut responses =
         unsuccessful(world).filter(|message| message.client == call.client && message.in_reply_to == serial);

@@ -35,11 +35,11 @@ use std::collections::{BTreeMap, BTreeSet};
 const CHECK_STEPS: u64 = 1_000_000;
 /// The number of a node's log lines that accompany its error.
 pub(super) const LOGS_MAX: usize = 20;
-/// If an anomaly involves operations without a result, its report says why they have none. This is the greatest number
-/// of operations for which it does so.
+/// An anomaly may involve operations that have no result. Its report explains the missing result for at most this many
+/// operations.
 const REASONS_MAX: usize = 2;
 
-/// Judges a run that has ended, and adds the logs to its failure.
+/// Judges a run that has ended. Returns its failure, with the relevant log lines attached, or `None` if the run passes.
 pub(super) fn finished(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
     let world = run.world.typed::<Host>();
     if let Some(failure) = halt(world, &run.journal) {
@@ -50,7 +50,9 @@ pub(super) fn finished(run: &Execution, calls: &[Call], figures: &Figures) -> Op
         || goals_despite_lag(run, calls, figures).or_else(|| transactions::require_writes_and_reads(calls));
     let mut failure = wrong_response.or_else(missed_goal)?;
     if failure.anomaly.is_some() {
-        let failed = calls.iter().filter(|call| call.result().is_none() && failure.evidence.contains(&call.invoked_at));
+        // `evidence` identifies the calls of the anomaly by their invocation times.
+        let is_involved = |call: &Call| failure.evidence.contains(&call.invoked_at);
+        let failed = calls.iter().filter(|call| call.result().is_none() && is_involved(call));
         let reasons = failed.take(REASONS_MAX).filter_map(|call| unanswered::unanswered(run, calls, call));
         failure.details.extend(reasons.map(|reason| reason.text));
     }
@@ -78,10 +80,11 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
             Failure::of_response(config, call, Text::key("program.wrong.echo").with("value", shown(&payload)), None)
         }),
         Workload::UniqueIds => {
-            let mut owners = BTreeMap::new();
+            let mut calls_by_id = BTreeMap::new();
             calls.into_iter().find_map(|call| {
                 let (_, id) = call.result()?;
-                let first = owners.insert(id, call)?;
+                // `insert` returns the earlier call that got the same id, if there was one.
+                let first = calls_by_id.insert(id, call)?;
                 Failure::of_response(
                     config,
                     call,
@@ -90,8 +93,10 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
                 )
             })
         }
-        Workload::Broadcast | Workload::GSet => check(config, &calls, convergence).or_else(|| vanished(config, &calls)),
-        Workload::GCounter | Workload::PnCounter => check(config, &calls, convergence),
+        Workload::Broadcast | Workload::GSet => {
+            check(config, &calls, check_convergence).or_else(|| find_vanished_element(config, &calls))
+        }
+        Workload::GCounter | Workload::PnCounter => check(config, &calls, check_convergence),
         Workload::Kafka => logs::check(config, &calls),
         Workload::TxnRwRegister | Workload::TxnListAppend => {
             let failures = transactions::check(config, &calls).into_iter().chain(replicas::check(config, &calls));
@@ -101,7 +106,7 @@ pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
         Workload::LinKv => {
             let keys = calls.chunk_by(|one, other| key_of(one) == key_of(other));
             let check_key = |calls| {
-                let failure = check(config, calls, linearizability)?;
+                let failure = check(config, calls, check_linearizability)?;
                 Some(with_refused_write(config, calls, failure))
             };
             // Report the earliest definite failure, or else the earliest undecided one.
@@ -122,22 +127,22 @@ fn describe_earlier_response(config: &Config, key: &'static str, call: &Call) ->
     Text::key(key).with("node", name(node)).with("client", name(call.client)).with("time", rounded(time))
 }
 
-/// A function that checks a history. In its last argument, the call at each index belongs to the history's operation
-/// with that index.
+/// A function that checks a history. Its last argument lists the calls in the order of the history's operations, so
+/// that the index of an operation is also the index of its call.
 type Checker = fn(&Config, Case<'_>, &[&Call]) -> Option<Failure>;
 
 /// Checks the calls on one object, such as a set or a register. If the checker cannot decide, the result is an
 /// undecided failure rather than a pass.
 fn check(config: &Config, calls: &[&Call], checker: Checker) -> Option<Failure> {
     let object = config.options.workload.object();
+    // The history gives each call a process of its own, whose number is the index of the call.
     let history = history(calls).expect("each process has one operation");
-    // The process of each operation is the index of its call.
     let ordered: Vec<&Call> =
         history.operations().iter().map(|operation| calls[usize::try_from(operation.process).unwrap_or(0)]).collect();
     checker(config, Case { history: &history, object, initial: &object.initial() }, &ordered)
 }
 
-fn linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
+fn check_linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
     let verdict = check_model(case, Model::Linearizable, &mut Budget::new(CHECK_STEPS));
     let conflict = match &verdict {
         Verdict::Valid { .. } | Verdict::Undecided { reason: Reason::Empty } => return None,
@@ -155,20 +160,22 @@ fn linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<F
     Some(failure.map_or_else(Failure::undecided, |failure| Failure { stricter, ..failure }))
 }
 
-/// If a wrong response has seen a value whose only write was reported as failed, adds that write to the failure.
+/// Adds a hint for a common bug: a node reports a write as failed, but applies the write anyway. The hint is added if
+/// the wrong response has observed a value that only this failed write can have stored.
 fn with_refused_write(config: &Config, calls: &[&Call], mut failure: Failure) -> Failure {
     let Some(wrong) = calls.iter().find(|call| failure.is_shown_by(call)) else { return failure };
     let Some((end, result)) = wrong.result() else { return failure };
-    let seen = match wrong.op {
+    let observed = match wrong.op {
+        // A successful `cas` has observed the value that it expected.
         Op::Cas { from, .. } if *result == Value::Bool(true) => Value::Number(from.into()),
         _ => result.clone(),
     };
-    let stores_seen_value = |call: &&&Call| match call.op {
-        Op::Write { value, .. } | Op::Cas { to: value, .. } => Value::Number(value.into()) == seen,
+    let stores_observed_value = |call: &Call| match call.op {
+        Op::Write { value, .. } | Op::Cas { to: value, .. } => Value::Number(value.into()) == observed,
         _ => false,
     };
     let writes: Vec<&Call> =
-        calls.iter().filter(stores_seen_value).filter(|call| call.invoked_at < end.time).copied().collect();
+        calls.iter().copied().filter(|call| stores_observed_value(call) && call.invoked_at < end.time).collect();
     let is_refused = |call: &Call| call.end.as_ref().is_some_and(|end| end.outcome == Outcome::Failed);
     if let [write] = writes[..]
         && is_refused(write)
@@ -182,7 +189,7 @@ fn with_refused_write(config: &Config, calls: &[&Call], mut failure: Failure) ->
 }
 
 /// Checks that the reads of a set or a counter return only what was written, and that the final reads return all of it.
-fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
+fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failure> {
     let with_value = |key, value: &Value| Text::key(key).with("value", shown(value));
     let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS));
     let missing = divergence.as_ref().and_then(|divergence| missing_update(config, divergence, calls));
@@ -205,12 +212,12 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
             Some(write),
         ),
         Some(Divergence::WrongSum { read, acknowledged, unknown }) => {
-            // The note on additions with an unknown outcome is an argument of the sentence, so that the sentence has
-            // the same key with and without it. That key becomes the failure's `cause`, which must stay the same when
-            // those additions are removed in search of a smaller failing run.
-            let more = Text::key("program.wrong.unknown").with("unknown", plain(unknown));
-            let more = if unknown == 0 { plain("") } else { nested(more) };
-            (read, with_value("program.wrong.sum", &acknowledged.into()).with("more", more), None)
+            // If some additions have an unknown outcome, a remark is appended to the sentence. The remark is an
+            // argument, so that the sentence always has the same translation key. That key is the failure's `cause`,
+            // and shrinking a run must not change the cause even if it removes those additions.
+            let remark = Text::key("program.wrong.unknown").with("unknown", plain(unknown));
+            let remark = if unknown == 0 { plain("") } else { nested(remark) };
+            (read, with_value("program.wrong.sum", &acknowledged.into()).with("more", remark), None)
         }
         Some(_) => return Some(Failure::undecided()),
     };
@@ -225,9 +232,9 @@ fn convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option<Failu
     }))
 }
 
-/// Finds an element that a read has returned and a final read lacks. Jepsen's `set-full` calls it lost, even if its
-/// addition was never acknowledged.
-fn vanished(config: &Config, calls: &[&Call]) -> Option<Failure> {
+/// Finds an element that has vanished: an earlier read returned it, but a final read does not. Like Jepsen's `set-full`
+/// checker, this counts the element as lost even if its addition was never acknowledged.
+fn find_vanished_element(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let mut first_readers: BTreeMap<&Value, &Call> = BTreeMap::new();
     for call in calls.iter().filter(|call| matches!(call.op, Op::Read { .. })) {
         let Some((_, elements)) = call.result() else { continue };

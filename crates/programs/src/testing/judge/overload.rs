@@ -13,11 +13,11 @@ use consistory_scene::Text;
 use consistory_session::words::args::nested;
 use std::ops::Range;
 
-/// The length of a typical timeout inside a node. An error response may be due to such a timeout, which may have
-/// started before the request was sent.
+/// The length of a typical timeout inside a node. A node may respond with an error because such a timeout has expired.
 const NODE_TIMEOUT: Time = SECOND;
 
-/// Makes a failure undecided if lags took up most of the time that the nodes had to prevent it.
+/// Some failures occur because the nodes did not act within an allowed time. Makes such a failure undecided if lags
+/// took up most of that time.
 pub(super) fn allow_for_lag(config: &Config, failure: Failure) -> Failure {
     let (Some(lags), Some((_, time)), Some(allowed)) = (config.lags(), failure.at, failure.time_allowed) else {
         return failure;
@@ -26,8 +26,8 @@ pub(super) fn allow_for_lag(config: &Config, failure: Failure) -> Failure {
     if lags.dominate(&period) { undecided(failure, &lags) } else { failure }
 }
 
-/// Returns the first missed goal. The failure is undecided if the run meets all goals once the requests and delays that
-/// the lag has affected are left out.
+/// Returns the failure for the first goal that the run has missed. The goals are then checked again, without the
+/// requests and delays that lag has affected. If the run meets all goals this time, the failure is undecided.
 pub(super) fn goals_despite_lag(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
     let failure = goals(run, calls, figures)?;
     let Some(lags) = run.config.lags().filter(|lags| lags.longest() > 0) else { return Some(failure) };
@@ -36,8 +36,8 @@ pub(super) fn goals_despite_lag(run: &Execution, calls: &[Call], figures: &Figur
     let unaffected: Vec<Call> = calls.iter().filter(|call| !is_affected(call)).cloned().collect();
     Some(match goals(run, &unaffected, &figures.without_lag(&unaffected, &lags)) {
         None => undecided(failure, &lags),
-        // Failures without a step are about figures of the whole run, such as a latency. Report the figure that was
-        // really measured, not the one without the lag.
+        // A failure without `at` concerns a figure of the whole run, such as a latency. Report the original failure,
+        // because it quotes the figure that was really measured.
         Some(remaining) if remaining.at.is_none() && failure.at.is_none() => failure,
         Some(remaining) => remaining,
     })
@@ -46,7 +46,9 @@ pub(super) fn goals_despite_lag(run: &Execution, calls: &[Call], figures: &Figur
 /// Returns the period in which a lag can have kept an operation from succeeding.
 fn vulnerable_period(call: &Call) -> Option<Range<Time>> {
     let end = call.end.as_ref()?.time;
-    Some(call.invoked_at.min(end.saturating_sub(NODE_TIMEOUT))..end)
+    // A timeout inside the node may have started before the request was sent.
+    let node_timeout_start = end.saturating_sub(NODE_TIMEOUT);
+    Some(call.invoked_at.min(node_timeout_start)..end)
 }
 
 fn undecided(failure: Failure, lags: &Lags) -> Failure {

@@ -1,4 +1,5 @@
-//! The failures that the Raft monitor finds, and what the reported state adds to any other failure.
+//! Uses the Raft state that a program reports. If the Raft monitor finds a broken rule in that state, this module turns
+//! the finding into a failure. To any other failure, it adds the nodes' states and their recent changes.
 
 use super::{Failure, Focus, LOGS_MAX};
 use crate::challenge::Challenge;
@@ -19,27 +20,27 @@ const MESSAGE_MAX: usize = 300;
 /// The number of characters of each field that a report quotes, so that a long list of entries does not hide the other
 /// fields.
 const FIELD_MAX: usize = 60;
-/// The number of latest changes that are listed for a failure that breaks no rule of Raft. Up to the same number of
-/// earlier leader changes and restarts is listed before them.
+/// If a failure breaks no rule of Raft, its report lists this many of the latest state changes. The report also lists
+/// at most this many earlier changes of leader and restarts.
 const RECENT_MAX: usize = 6;
 
-/// Returns the Raft monitor's violation, unless the `other` failure precedes it. In that case, or if there is no
-/// violation, returns `other` with the reported Raft state added.
+/// Chooses between the Raft monitor's violation and `other`, a failure that the other checks have found. Returns the
+/// violation if it comes first. Otherwise returns `other`, with the reported Raft state added.
 pub(in crate::testing) fn with_raft(world: &World<Host>, other: Option<Failure>) -> Option<Failure> {
-    // A protocol other than Raft may also show a role and a term. So a violation counts only if the program has
-    // declared itself a Raft, fails anyway, or is being tested as a stage of the Raft challenge.
-    let counts = || {
+    // A protocol other than Raft may also show a role and a term. So a violation counts in only three cases: the
+    // program has declared that it implements Raft, the run fails anyway, or the run is a stage of the Raft challenge.
+    let violation_counts = || {
         world.monitor().raft.monitor.coverage.is_declared()
             || other.as_ref().is_some_and(|other| !other.is_undecided)
             || Challenge::has_stage(&world.config().options)
     };
-    // A missed goal, which has no `cause`, is noticed only at the end of the run. So it never precedes a violation,
-    // even if it quotes an earlier request.
+    // A failure without a `cause` is a missed goal. Goals are checked at the end of the run, so a missed goal counts as
+    // later than any violation, whatever its `at` says.
     let other_at =
         other.as_ref().filter(|other| other.cause.is_some() && !other.is_undecided).and_then(|other| other.at);
     let comes_first = |violation: &Failure| other_at.is_none() || violation.at <= other_at;
     if let Some(violation) = violation(world)
-        && counts()
+        && violation_counts()
         && comes_first(&violation)
     {
         return Some(violation);
@@ -49,16 +50,19 @@ pub(in crate::testing) fn with_raft(world: &World<Host>, other: Option<Failure>)
 
 fn violation(world: &World<Host>) -> Option<Failure> {
     let config = world.config();
-    let watch = &world.monitor().raft;
-    let finding = watch.monitor.finding.as_ref()?;
+    let observed = &world.monitor().raft;
+    let finding = observed.monitor.finding.as_ref()?;
+    // Raft's rules are consecutive in the list of properties, and begin at the index `FIRST_RULE`.
     let property = FIRST_RULE + finding.rule() as u8;
     let violation = world.violations().iter().find(|violation| violation.property == property)?;
-    let last = watch.history.last()?;
+    let last = observed.history.last()?;
+    // `LeadUp` is offered every state change of the run, and keeps those that have led to the finding.
     let mut lead_up = LeadUp::new(finding);
-    for (index, step) in watch.history.iter().enumerate() {
-        let is_last = index + 1 == watch.history.len();
+    for (index, step) in observed.history.iter().enumerate() {
+        let is_last = index + 1 == observed.history.len();
         for change in &step.changes {
-            lead_up.offer(step.node, *change, is_last, (step, *change));
+            let item_to_keep = (step, *change);
+            lead_up.offer(step.node, *change, is_last, item_to_keep);
         }
     }
 
@@ -69,9 +73,10 @@ fn violation(world: &World<Host>) -> Option<Failure> {
     };
     let text = text.with("time", rounded(violation.time)).with("finding", nested(finding.text()));
     let rule = finding.rule().property();
+    let rule_description = Text::key(rule.says);
     Some(Failure {
         anomaly: Some(rule.id),
-        details: std::iter::once(Text::key(rule.says)).chain(last_message(&last.trigger)).collect(),
+        details: std::iter::once(rule_description).chain(last_message(&last.trigger)).collect(),
         at: Some((violation.step, violation.time)),
         line,
         logs: last_logs(world, Some(last.node), violation.time, LOGS_MAX),
@@ -82,7 +87,7 @@ fn violation(world: &World<Host>) -> Option<Failure> {
     })
 }
 
-/// Quotes the message that has triggered a step, if a message has.
+/// Quotes the message that has triggered a step. Returns `None` if the trigger was not a message.
 fn last_message(trigger: &Trigger) -> Option<Text> {
     let Trigger::Message(_, message) = trigger else { return None };
     let fields =
@@ -102,7 +107,7 @@ fn with_state(world: &World<Host>, failure: Failure) -> Failure {
         |change: Change| matches!(change, Change::Leads { .. } | Change::StepsDown { .. } | Change::Restarts { .. });
     let major: Vec<_> = earlier.iter().rev().filter(|(_, change)| is_major(*change)).take(RECENT_MAX).collect();
     let clues = major.into_iter().rev().chain(latest).map(|(step, change)| clue(config, step, *change));
-    // If an error has stopped a node of a Raft, quote the message that the node was handling.
+    // If the program reports Raft state and an error has stopped a node, quote the message that the node was handling.
     let fatal_message = match fault(world) {
         Some((id, _)) if world.monitor().raft.is_active() => {
             let server = world.node(id).and_then(Node::server);
@@ -126,32 +131,36 @@ fn state_text(world: &World<Host>, id: ProcessId) -> Option<Text> {
     } else {
         state.role.map_or("reported.role.unknown", Role::key)
     };
+    // `commit_end` is the index after the last committed entry.
+    let commit_index = state.commit_end.checked_sub(1);
     let text = node_text("reported.state", id)
         .with("role", Arg::Word(role))
         .with("term", plain(or_dash(state.term)))
         .with("vote", if state.vote.is_none() { plain("?") } else { node_list(state.candidate().as_slice()) })
         .with("index", plain(or_dash(replica.log.last().map(|last| last.index))))
         .with("last_term", plain(or_dash(replica.log.last().map(|last| last.term))))
-        .with("commit", plain(or_dash(state.commit_end.checked_sub(1))));
+        .with("commit", plain(or_dash(commit_index)));
     Some(with_names(text, world.config().names()))
 }
 
+/// Returns the line of the script at which the handler of this step is defined.
 fn handler_line(config: &Config, step: &RaftStep) -> Option<u32> {
     let Program::Script(script, _) = &config.program else { return None };
     let message_type = if let Trigger::Message(_, message) = &step.trigger { Some(&*message.name) } else { None };
     step.report.as_ref()?.handler_line(script, message_type)
 }
 
+/// Describes a state change, and what has triggered it.
 fn clue(config: &Config, step: &RaftStep, change: Change) -> Clue {
     let line = handler_line(config, step);
-    let during = |key| Text::key(key).with("change", nested(change.text(step.node))).with("line", in_line(line));
+    let sentence = |key| Text::key(key).with("change", nested(change.text(step.node))).with("line", in_line(line));
     let text = match &step.trigger {
         Trigger::Unknown => change.text(step.node),
-        Trigger::Message(from, message) => {
-            during("reported.on_message").with("from", Arg::Process(*from)).with("message", plain(message.short_name()))
-        }
-        Trigger::Request(client) => during("reported.on_request").with("from", Arg::Process(*client)),
-        Trigger::Timer => during("reported.on_timer"),
+        Trigger::Message(from, message) => sentence("reported.on_message")
+            .with("from", Arg::Process(*from))
+            .with("message", plain(message.short_name())),
+        Trigger::Request(client) => sentence("reported.on_request").with("from", Arg::Process(*client)),
+        Trigger::Timer => sentence("reported.on_timer"),
     };
     Clue { time: step.time, step: None, line, text: with_names(text, config.names()) }
 }

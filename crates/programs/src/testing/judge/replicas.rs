@@ -27,15 +27,16 @@ struct FinalRead<'a> {
     values: BTreeMap<u32, &'a Value>,
 }
 
-/// Returns the first final read that lacks an acknowledged write, or differs from another. `calls` are in the order of
-/// their ends.
+/// Returns a failure for the first final read that lacks an acknowledged write, or that differs from another node's
+/// final read. `calls` must be sorted by the step at which they ended.
 pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let reads: Vec<FinalRead<'_>> = calls.iter().filter_map(|call| FinalRead::of(call)).collect();
     let first_read = reads.first()?;
     let updates = updates(calls);
     let check_key = |read: &FinalRead<'_>, key: u32| {
         let updates = updates.get(&key)?;
-        // In the page, a user can add a write during the final reads. Its key is then not checked.
+        // On the web page, a user can send a write while the final reads are under way. The reads may then differ
+        // legitimately, so the key is not checked.
         let overlaps = |Update { call, .. }: &Update<'_>| {
             let has_begun_before_read_ends = call.invoked_at <= read.end.time;
             let ends_after_first_read_begins =
@@ -51,16 +52,18 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     Some(Failure { time_allowed: Some(config.options.recovery), ..failure })
 }
 
+/// Returns the updates of all transactions, grouped by key.
 fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {
     let mut updates: BTreeMap<u32, Vec<Update<'a>>> = BTreeMap::new();
     for call in calls {
         let Op::Txn(transaction) = &call.op else { continue };
-        let mut results = call.result().into_iter().flat_map(|(_, results)| results.members());
+        // A transaction's result has one value for each of its reads.
+        let mut read_values = call.result().into_iter().flat_map(|(_, values)| values.members());
         let mut last_read = BTreeMap::new();
         for access in transaction.accesses() {
             match *access {
                 Access::Read { key } => {
-                    if let Some(value) = results.next() {
+                    if let Some(value) = read_values.next() {
                         last_read.insert(key, value);
                     }
                 }
@@ -79,8 +82,9 @@ fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {
 }
 
 impl Update<'_> {
-    /// Returns whether this update must win against another write. That is so if its transaction has read the other's
-    /// value, or if its node had acknowledged the other write before this one was invoked.
+    /// Returns whether this update is known to be later than `other`, and so must overwrite it. There are two ways to
+    /// know: this update's transaction has read the value of `other`, or the same node had acknowledged `other` before
+    /// this update was invoked.
     fn follows(&self, other: &Self) -> bool {
         if self.read == Some(&other.value) {
             return true;
@@ -98,8 +102,8 @@ impl<'a> FinalRead<'a> {
         call.op.is_final().then(|| Self { call, end, values: keys.zip(results.members()).collect() })
     }
 
-    /// Reports an acknowledged update of a key that this read lacks. For a register, that means that the read has
-    /// returned no written value at all, or the value of a write that the update should have overwritten.
+    /// Reports an acknowledged update of a key that this read lacks. A register lacks an update in two cases: the read
+    /// has returned a value that nobody wrote, or a value that the update should have overwritten.
     fn lost_write(&self, config: &Config, key: u32, updates: &[Update<'_>]) -> Option<Failure> {
         let seen = self.values[&key];
         // The write whose value this read has returned.
@@ -132,11 +136,12 @@ impl<'a> FinalRead<'a> {
             .sentence(config, "program.txn.diverged", key)
             .with("other", plain(config.names().name(other.end.from)))
             .with("expected", shown(other_value));
-        // For two lists, blame the writers of the first elements that differ.
+        // The report lists the transactions that wrote the two values. If the values are lists, it lists those that
+        // appended the first elements that differ.
         let first_difference = own_value.members().zip(other_value.members()).find(|(one, other)| one != other);
-        let (own_written, other_written) = first_difference.unwrap_or((own_value, other_value));
-        let written = [own_written, other_written];
-        let writers = updates.iter().filter(|update| written.contains(&&update.value)).map(|update| update.call);
+        let (own_part, other_part) = first_difference.unwrap_or((own_value, other_value));
+        let is_disputed = |value: &Value| value == own_part || value == other_part;
+        let writers = updates.iter().filter(|update| is_disputed(&update.value)).map(|update| update.call);
         Some(Failure::of_anomaly(config, "divergence", reason, &writers.collect::<Vec<_>>(), self.call))
     }
 

@@ -8,10 +8,11 @@ use consistory_checks::{
     Anomaly, Budget, Case, Evidence, ExtraCheck, Isolation, Object, Phenomenon, Reason, Value, Violation,
 };
 use consistory_scene::{Arg, Text};
-use consistory_session::analysis::anomalies::{describe_step, name};
+use consistory_session::analysis::anomalies::{self, describe_step};
 use consistory_session::words::args::{nested, plain};
 
-/// The budget for a search of version orders, in steps. A correct store's 20,000 transactions need a fraction of it.
+/// The budget for searching the order of each key's versions, in steps. A history of 20,000 transactions from a correct
+/// store needs only a fraction of this budget.
 const SEARCH_STEPS: u64 = 50_000;
 /// If a violation involves more transactions than this, only those of its anomaly's cycle are listed.
 const LISTED_MAX: usize = 12;
@@ -22,8 +23,9 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let case = Case { history: &sessions.history, object, initial: &object.initial() };
     let failures =
         config.options.models.iter().filter_map(|model| match model.check(case, &Budget::new(SEARCH_STEPS)) {
-            Ok(violation) => Some(explain(config, &sessions, *model, &violation?)),
-            Err(Reason::Empty) => None,
+            Ok(Some(violation)) => Some(explain(config, &sessions, *model, &violation)),
+            Ok(None) | Err(Reason::Empty) => None,
+            // The reads do not reveal the order of the writes.
             Err(Reason::Ambiguous) => {
                 let text = Text::key("program.txn.open").with("model", plain(model.id()));
                 Some(Failure::unchecked(text))
@@ -68,22 +70,24 @@ fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation
 
     let reason = Text::key("program.txn.violated").with("model", plain(model.id()));
     let failure = Failure::of_anomaly(config, violation.name, reason, &calls, sessions.call(violation.last));
+    // So far, `failure.details` has one line for each listed transaction. Put the label before each line.
     let labelled = |(id, call)| Text::key("program.txn.call").with("label", label(id)).with("call", nested(call));
     let mut details: Vec<Text> = listed.iter().copied().zip(failure.details).map(labelled).collect();
 
     let is_cycle = anomaly.steps.len() > 1;
     details.extend(anomaly.steps.iter().map(|step| {
         let mut evidence = describe_step(anomaly, step, &label);
-        // The usual sentence says that `reader` saw the overwriting element. Use another one if the order was inferred
-        // from the element's absence.
-        if let Evidence::Overwrote { key, second, told_by: Some(reader), .. } = &step.tie
-            && !has_read_element(sessions.call(*reader), key, second)
+        // The order of two appends is known from a list that `reader` has read. The default sentence says that this
+        // list had both elements. If the list had only the first element, a different sentence is needed.
+        let dependency = &step.tie;
+        if let Evidence::Overwrote { key, second: later_element, told_by: Some(reader), .. } = dependency
+            && !has_read_element(sessions.call(*reader), key, later_element)
         {
             evidence = Text { key: "program.txn.unseen", ..evidence }.with("reader", label(*reader));
         }
-        // Keys and values are both small numbers, so write the word "key" before a key.
-        let evidence =
-            nested(map_argument(evidence, "key", |key| nested(Text::key("program.txn.key").with("key", key))));
+        // Keys and values are both small numbers, so write "key 3" instead of "3".
+        let with_word_key = |key| nested(Text::key("program.txn.key").with("key", key));
+        let evidence = nested(map_argument(evidence, "key", with_word_key));
         let text = if is_cycle {
             Text::key("program.txn.edge").with("from", label(step.from)).with("to", label(step.to))
         } else {
@@ -96,12 +100,17 @@ fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation
     }
     details.extend(violation.extra_check.map(difference_from_maelstrom));
 
-    Failure { text: map_argument(failure.text, "name", |id| nested(full_name(anomaly, id))), details, ..failure }
+    // So far, the sentence calls the anomaly only by its formal name.
+    let text = map_argument(failure.text, "name", |formal_name| nested(full_name(anomaly, formal_name)));
+    Failure { text, details, ..failure }
 }
 
-/// Returns the full name of an anomaly: its common name together with `id`, which is its name in Jepsen's checker Elle.
-fn full_name(anomaly: &Anomaly, id: Arg) -> Text {
-    let text = map_argument(name(anomaly), "id", |_| id);
+/// Returns both names of an anomaly, as in "G-single-realtime, stale read". `formal_name` is the name that Jepsen's
+/// checker Elle uses.
+fn full_name(anomaly: &Anomaly, formal_name: Arg) -> Text {
+    // This text has the formal name in its argument "id", and the common name in its argument "name".
+    let default_text = anomalies::name(anomaly);
+    let text = map_argument(default_text, "id", |_| formal_name);
     let is_stale_read = anomaly.phenomenon == Phenomenon::ReadSkew && anomaly.in_real_time;
     if is_stale_read { map_argument(text, "name", |_| Arg::Word("program.txn.stale")) } else { text }
 }

@@ -16,6 +16,7 @@ struct Request<'a> {
     run: &'a Execution,
     call: &'a Call,
     end: &'a End,
+    /// The step in which the request reached its node, or was lost because the node was down.
     arrival: &'a StepRecord,
 }
 
@@ -27,6 +28,7 @@ pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option
     let (reason, message) = Request { run, call, end, arrival }.reason(calls);
     let cause = reason.key;
     let names = run.config.names();
+    // Blame the node that sent the quoted message. Without such a message, blame the node that got the request.
     let node = message.map_or(arrival.actor, |message| message.node);
     let line = message.and_then(|message| message.line);
     let reason = reason
@@ -40,6 +42,8 @@ pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option
         .with("node", plain(names.name(arrival.actor)))
         .with("reason", nested(reason));
     let sent_at = message.map(|message| message.time);
+    // Show the logs around the quoted message, if it was sent before the request ended. Otherwise show the logs around
+    // the request's arrival.
     let focus_time = sent_at.filter(|time| *time <= end.time).unwrap_or(arrival.time);
     Some(Failure {
         at: Some((end.step, end.time)),
@@ -61,8 +65,9 @@ impl<'a> Request<'a> {
         let response = self.messages().find(|message| message.in_reply_to == Some(self.call.id().serial.into()));
         // A timeout is recorded as an end that comes from the client itself.
         let has_timed_out = self.end.from == self.call.client;
-        // Look for a response with a wrong `in_reply_to` first. If a program's `in_reply_to` is always one too low, its
-        // response to the next request would otherwise be taken for a late response to this one.
+        // Look for a response with a wrong `in_reply_to` first. Suppose that a program's `in_reply_to` is always one
+        // too low. Its response to request 6 then has `in_reply_to` 5, and would be mistaken for a late response to
+        // request 5.
         let message = if has_timed_out { self.misnumbered(calls).or(response) } else { response };
         if let Some(message) = message {
             return (self.describe(message), Some(message));
@@ -91,7 +96,8 @@ impl<'a> Request<'a> {
         self.messages().take_while(|message| message.time <= self.end.time).find(|message| {
             let Content::Ignored { name, .. } = &message.content else { return false };
             let is_response = &**name == "error" || name.strip_suffix("_ok") == Some(self.call.op.name());
-            is_response && message.in_reply_to.is_none_or(|id| !unanswered_ids.contains(&id))
+            let answers_earlier_request = message.in_reply_to.is_some_and(|id| unanswered_ids.contains(&id));
+            is_response && !answers_earlier_request
         })
     }
 

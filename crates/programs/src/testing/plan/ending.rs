@@ -24,10 +24,11 @@ impl Plan {
         }
         let start = self.edits.last().map_or(0, |(moment, _)| moment.time) + PAUSE;
         self.ending = Some(start);
-        // Earlier versions of the test do not repeat the final polls.
+        // Since version 4 of the test rules, the final polls are repeated if they lack acknowledged messages.
         if options.workload == Workload::Kafka && options.version >= Version::Fourth {
             self.spare_polls = final_polls::ROUNDS_MAX;
         }
+        // Every edit of a plan is either an operation or a fault.
         let has_faults = self.edits.iter().any(|(_, edit)| operation(edit).is_none());
         if has_faults {
             self.push(start, Edit::Calm);
@@ -37,13 +38,15 @@ impl Plan {
             self.push(start, Edit::Crash(node, DiskOutcome::Kept));
         }
         let survivors = || config.servers().filter(|node| Some(*node) != down);
+        // Each node is read by the client with the same index.
         let request = |node: ProcessId, op| Edit::invoke(config.client(node.0), op, Some(node));
         for (round, read) in (0..).zip(&rounds) {
             for node in survivors() {
                 self.push(start + options.recovery + round * ROUND_INTERVAL, request(node, read.clone()));
             }
         }
-        // Only the failover test ends with the read of a single key. There, the survivors must also accept a write.
+        // In the failover test, the surviving nodes must also accept a write. That test is recognised by its final
+        // read, because no other test ends by reading a single key.
         if let [Op::Read { key: Some(key), .. }] = rounds[..]
             && let Some(node) = survivors().next()
         {
@@ -53,7 +56,7 @@ impl Plan {
         self
     }
 
-    /// Returns the reads that every node gets after the recovery, one per round.
+    /// Returns the final read of each round. In a round, the same read is sent to every node.
     fn final_reads(&self, options: &Options) -> Vec<Op> {
         let mut written_keys = self.edits.iter().filter_map(|(_, edit)| match operation(edit)? {
             Op::Write { key, .. } | Op::Log(LogOp::Send { key, .. }) => Some(*key),
@@ -74,13 +77,14 @@ impl Plan {
         }
     }
 
-    /// Returns the node that stays down during the final reads, if the faults include a failover. For `kafka` it is a
-    /// node that the last partition has cut off, because that node may hold the only copy of a message.
+    /// Returns the node that stays down during the final reads, or `None` if the faults include no failover.
     fn failing_node(&self, config: &Config) -> Option<ProcessId> {
         let options = &config.options;
         if !options.nemeses.contains(&Nemesis::Failover) {
             return None;
         }
+        // For `kafka`, choose a node that the last partition has cut off, because that node may hold the only copy of a
+        // message. The first side of a partition has the nodes that are cut off.
         let partitioned = self.edits.iter().rev().find_map(|(_, edit)| match edit {
             Edit::Partition(sides) if options.workload == Workload::Kafka => sides.first()?.first().copied(),
             _ => None,
@@ -97,5 +101,6 @@ fn scans(keys: BTreeSet<u32>) -> Vec<Op> {
         return Vec::new();
     }
     let keys = Vec::from_iter(keys);
-    [false, true].map(|is_last| Op::Log(LogOp::Scan(Scan::new(&keys, is_last)))).into()
+    let scan = |is_last| Op::Log(LogOp::Scan(Scan::new(&keys, is_last)));
+    vec![scan(false), scan(true)]
 }

@@ -22,11 +22,14 @@ impl Plan {
         let partition_interval = options.nemesis_interval.min(interval_max);
         let crash_interval = (2 * options.nemesis_interval).min(interval_max);
         if options.nemeses.contains(&Nemesis::Partition) && options.nodes > 1 {
-            // Partitions alternate with heals. The first time is the start itself, which has no fault.
-            for (index, time) in random.times(start, self.until, partition_interval).into_iter().enumerate().skip(1) {
+            // `times` begins with `start`, which is skipped. After that, the odd indices start a partition and the even
+            // indices heal it.
+            let times = random.times(start, self.until, partition_interval);
+            let cut_off_max = options.nodes / 2;
+            for (index, time) in times.into_iter().enumerate().skip(1) {
                 let is_partition = index % 2 == 1;
                 let edit =
-                    if is_partition { partition(config, &random.nodes(config, options.nodes / 2)) } else { Edit::Heal };
+                    if is_partition { partition(config, &random.nodes(config, cut_off_max)) } else { Edit::Heal };
                 self.push(time, edit);
             }
         }
@@ -41,15 +44,16 @@ impl Plan {
         if options.nemeses.contains(&Nemesis::Kill) {
             let mut times = random.times(start, self.until, crash_interval);
             times.push(self.until);
-            // Skip the start itself. Each crash lasts for a quarter of the time until the next crash, or until the end.
+            // `times[0]` is `start`, at which nothing crashes. The last time is the end of the plan.
             for [time, next] in times[1..].array_windows() {
-                // One crash in four hits all nodes at once. Only then does it show if state is kept solely in the
-                // memory of the replicas.
+                // One crash in four hits all nodes at once. Only such a crash exposes a program that keeps its state in
+                // the replicas' memory and never on disk.
                 let is_total = random.below(4) == 0;
                 let victims = if is_total { config.servers().collect() } else { random.nodes(config, options.nodes) };
+                let downtime = (next - time) / 4;
                 for node in victims {
                     self.push(*time, Edit::Crash(node, DiskOutcome::Kept));
-                    self.push(time + (next - time) / 4, Edit::Restart(node));
+                    self.push(time + downtime, Edit::Restart(node));
                 }
             }
         }

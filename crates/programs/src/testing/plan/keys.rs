@@ -11,10 +11,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Jepsen assigns new keys to a client once in this many operations.
 const OPERATIONS_PER_ASSIGNMENT_MAX: u16 = 64;
-/// The intended time between assignments at a low rate of requests, where Jepsen's frequency would leave a short run
-/// with hardly any.
+/// The intended time between two assignments. If requests are rare, Jepsen's frequency would give a short run hardly
+/// any assignments, so the number of operations per assignment is lowered to match this time.
 const ASSIGNMENT_INTERVAL: Time = SECOND / 2;
-/// The least mean number of operations between assignments, however low the rate is.
+/// The number of operations per assignment is never lowered below this.
 const OPERATIONS_PER_ASSIGNMENT_MIN: u16 = 8;
 
 /// The keys in use.
@@ -68,6 +68,7 @@ impl Pool {
             if random.below(2) == 0 {
                 return Access::Read { key: self.draw_key_to_read(random) };
             }
+            // The n-th write to a key writes the value n.
             let Key { name: key, writes: value } = self.draw_key_to_write(random);
             if workload == Workload::TxnListAppend {
                 Access::Append { key, value }
@@ -82,7 +83,7 @@ impl Pool {
 /// Which logs each client polls.
 pub(super) struct Assignments {
     by_client: BTreeMap<u16, Vec<u32>>,
-    /// The keys that have been written since this set was last added to an assignment.
+    /// The keys with recent writes. From time to time they are all assigned to a client, and the set is emptied.
     unread: BTreeSet<u32>,
     operations_per_assignment: u16,
 }
@@ -99,20 +100,24 @@ impl Assignments {
     }
 
     pub(super) fn send(&mut self, pool: &mut Pool, random: &mut Random) -> LogOp {
+        // The n-th message of a key is the number n.
         let Key { name: key, writes: message } = pool.draw_key_to_write(random);
         self.unread.insert(key);
         LogOp::Send { key, message }
     }
 
-    /// Usually returns a poll of the client's assigned keys. Otherwise assigns the client a new key, and returns the
-    /// request for its committed offsets. One assignment in three also includes all of `unread`.
+    /// Returns a client's next operation as a consumer. That is usually a poll of the client's assigned keys.
+    /// Occasionally the client gets a new assignment instead, and asks for the committed offsets of its new keys.
     pub(super) fn consume(&mut self, client: u16, pool: &Pool, random: &mut Random) -> LogOp {
         let keys = self.by_client.entry(client).or_default();
-        // The count is halved because half of all operations are sends, which never get here.
-        if !keys.is_empty() && random.below(self.operations_per_assignment / 2) > 0 {
+        // Half of all operations are sends, which never get here.
+        let calls_per_assignment = self.operations_per_assignment / 2;
+        let keeps_assignment = !keys.is_empty() && random.below(calls_per_assignment) > 0;
+        if keeps_assignment {
             return LogOp::Consume(keys.clone());
         }
         let mut assigned = BTreeSet::from([pool.draw_key_to_read(random)]);
+        // One assignment in three also includes all keys with recent writes.
         if random.below(3) == 0 {
             assigned.append(&mut self.unread);
         }

@@ -18,11 +18,11 @@ use random::Random;
 #[derive(Clone, Default)]
 pub(crate) struct Plan {
     pub(crate) edits: Vec<(Moment, Edit)>,
-    /// The time until which the run lasts at least.
+    /// The earliest time at which the run may end.
     pub(crate) until: Time,
     /// When the recovery and the final reads begin, if there are any.
     pub(crate) ending: Option<Time>,
-    /// The scripted faults, which add further edits during the run, starting at `until`.
+    /// A script that reacts to the run by adding requests and faults. The script starts at the time `until`.
     pub(crate) schedule: Option<Schedule>,
     /// Whether the schedule was cut short by the time limit.
     pub(crate) is_given_up: bool,
@@ -45,7 +45,7 @@ impl Plan {
         plan.with_ending(config)
     }
 
-    /// Returns whether its edits depend on what the program does.
+    /// Returns whether the plan's edits depend on what the program does.
     pub(crate) fn is_adaptive(&self) -> bool {
         self.schedule.is_some() || self.spare_polls > 0
     }

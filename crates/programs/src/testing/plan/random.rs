@@ -20,7 +20,8 @@ impl Random {
         self.up_to(u32::from(bound) - 1).try_into().unwrap_or(0)
     }
 
-    /// Returns increasing times from `start` until before `end`. The gaps between them are uniform around `mean`.
+    /// Returns increasing times in `start..end`, beginning with `start`. The gaps between them are uniformly
+    /// distributed, with the average `mean`.
     pub(super) fn times(&mut self, start: Time, end: Time, mean: Time) -> Vec<Time> {
         let next = |time: &Time| Some(time + self.0.range(Purpose::Faults, 1, 2 * mean));
         std::iter::successors(Some(start), next).take_while(|time| *time < end).collect()
@@ -37,12 +38,13 @@ impl Random {
         nodes
     }
 
-    /// Returns `count` distinct values in random order. The smallest is 0, and each is 1 to 3 greater than the next
-    /// smaller one.
+    /// Returns `count` distinct values in random order, such as `[3, 0, 6, 1]`. If sorted, they start at 0 and rise in
+    /// steps of 1 to 3.
     pub(super) fn values(&mut self, count: usize) -> Vec<u32> {
         let mut values = Vec::with_capacity(count);
         let mut value = 0;
-        // The inside-out form of the Fisher–Yates shuffle.
+        // The inside-out Fisher–Yates shuffle: append each value, and swap it with a random element. `last` is the
+        // index of the appended value.
         for last in (0..).take(count) {
             values.push(value);
             values.swap(last as usize, self.up_to(last) as usize);

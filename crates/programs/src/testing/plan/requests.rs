@@ -9,8 +9,8 @@ use crate::options::Version;
 use consistory_kernel::{Edit, MS, ProcessId, Time};
 use std::collections::BTreeMap;
 
-/// The number of operations on a key of `lin-kv` before the next key is used. It bounds the checker's search, and the
-/// last update of each key stays visible for the rest of the run.
+/// The number of operations on a key of `lin-kv` before the next key is used. Changing keys keeps the checker's search
+/// small. It also means that a key's last update is never overwritten, so later reads can check that update.
 const OPERATIONS_PER_KEY: u32 = 10;
 /// The time from the start of a plan until its first request.
 const FIRST_REQUEST_DELAY: Time = 10 * MS;
@@ -38,10 +38,10 @@ impl Plan {
         // The requests are numbered from 1, and a request's number is also the value that it writes.
         for (value, time) in (1..).zip(times) {
             let key = value / OPERATIONS_PER_KEY;
-            // The client of a `kafka` poll, which is drawn early because the operation depends on it.
+            // Only set for a `kafka` consumer. Its operation depends on the client, so the client is drawn first.
             let mut consumer = None;
-            // A die roll picks the kind of operation, and the low numbers are updates. A run begins with an update,
-            // which gives the nodes something to do.
+            // A die roll from 0 to 5 picks the kind of operation. In most workloads, 0 to 2 are updates and 3 to 5 are
+            // reads. The first request is always an update, which gives the nodes something to do.
             let roll = if value == 1 { 0 } else { random.below(6) };
             let op = match (options.workload, roll) {
                 (Workload::Echo, _) => Op::Echo(value),
@@ -64,9 +64,10 @@ impl Plan {
                     Op::Write { key, value }
                 }
                 (Workload::LinKv, 2) => Op::Cas { key, from: last_written, to: value },
-                // Read the previous key, where no later write can hide a lost one.
+                // Read the previous key. That key gets no more writes, so a lost write cannot be hidden by a later
+                // write.
                 (Workload::LinKv, 3) => Op::Read { key: Some(key.saturating_sub(1)), is_final: false },
-                // Read any key so far, because a replica that has diverged may serve reads only much later.
+                // Read any key that has been used, because a replica that has diverged may serve reads only much later.
                 (Workload::LinKv, 4) => Op::Read { key: Some(random.up_to(key)), is_final: false },
                 (workload, _) => Op::Read { key: (workload == Workload::LinKv).then_some(key), is_final: false },
             };
@@ -90,12 +91,15 @@ impl Plan {
 }
 
 impl Random {
-    /// Replaces the values of each key, or the broadcast messages, by random ones. Equal values stay equal and distinct
-    /// ones distinct, so a read still identifies its write.
+    /// Replaces the written values by random numbers, separately for each key. Equal values stay equal, and distinct
+    /// values stay distinct, so a read still shows which write it has seen.
     fn replace_values<'a>(&mut self, ops: impl Iterator<Item = &'a mut Op>) {
-        // All occurrences of each value, by key and then by value. Sets have no key.
-        let mut places: BTreeMap<Option<u32>, BTreeMap<u32, Vec<&mut u32>>> = BTreeMap::new();
-        let mut add = |key, place: &'a mut u32| places.entry(key).or_default().entry(*place).or_default().push(place);
+        // `fields[key][value]` refers to every field that holds this value. The elements of sets have the key `None`.
+        let mut fields: BTreeMap<Option<u32>, BTreeMap<u32, Vec<&mut u32>>> = BTreeMap::new();
+        let mut add = |key, field: &'a mut u32| {
+            let by_value = fields.entry(key).or_default();
+            by_value.entry(*field).or_default().push(field);
+        };
         for op in ops {
             match op {
                 Op::Broadcast(message) | Op::AddElement(message) => add(None, message),
@@ -104,7 +108,8 @@ impl Random {
                     add(Some(*key), from);
                     add(Some(*key), to);
                 }
-                // An echo is a text, and additions are random already. Logs and transactions count from 1, as in Maelstrom.
+                // These keep their values. An echo is a text, and a counter's additions are random already. The values
+                // of logs and transactions count from 1, as they do in Maelstrom.
                 Op::Echo(_)
                 | Op::Generate
                 | Op::Add(_)
@@ -114,10 +119,11 @@ impl Random {
                 | Op::Txn(_) => {}
             }
         }
-        for by_value in places.into_values() {
-            for (value, occurrences) in self.values(by_value.len()).into_iter().zip(by_value.into_values()) {
-                for place in occurrences {
-                    *place = value;
+        for by_value in fields.into_values() {
+            let new_values = self.values(by_value.len());
+            for (new_value, occurrences) in new_values.into_iter().zip(by_value.into_values()) {
+                for field in occurrences {
+                    *field = new_value;
                 }
             }
         }

@@ -63,18 +63,20 @@ impl Cluster {
         Self { config, shared: Rc::default() }
     }
 
-    /// Takes in what has happened since the last call.
+    /// Records the messages and responses that the run has produced since the last call.
     pub(super) fn observe(&self, world: &AnyWorld, journal: &Journal) {
         let shared = &mut *self.shared.borrow_mut();
+        // The nodes have the lowest ids. Clients and services follow them.
         let is_server = |id: ProcessId| id.0 < self.config.options.nodes;
         let is_between_peers = |link: &Link| link.from != link.to && is_server(link.from) && is_server(link.to);
         shared.now = world.time();
-        shared.delivered = (shared.steps..world.steps().0)
+        let new_steps = shared.steps..world.steps().0;
+        shared.delivered = new_steps
             .filter_map(|step| journal.step(StepId(step)))
             .filter(|record| record.kind == StepKind::Deliver)
             .map(|record| Link { from: record.peer, to: record.actor })
             .find(is_between_peers);
-        // A message is new if the step that sent it has not been observed yet.
+        // `cause` is the step that sent a message. The message is new if that step has not been observed yet.
         let departed = world.flights().filter(|flight| flight.cause.0 >= shared.steps);
         shared.sent =
             departed.map(|flight| Link { from: flight.from, to: flight.to }).filter(is_between_peers).collect();
@@ -163,12 +165,12 @@ impl Cluster {
     }
 
     /// Waits until a matching message is sent.
-    pub(super) async fn departure(&self, matches: impl Fn(Link) -> bool) -> Link {
+    pub(super) async fn await_departure(&self, matches: impl Fn(Link) -> bool) -> Link {
         self.wait_forever(|shared| shared.sent.drain(..).find(|link| matches(*link))).await
     }
 
     /// Waits until a matching message arrives.
-    pub(super) async fn delivery(&self, mut matches: impl FnMut(Link) -> bool) -> Link {
+    pub(super) async fn await_delivery(&self, mut matches: impl FnMut(Link) -> bool) -> Link {
         self.wait_forever(|shared| shared.delivered.take().filter(|link| matches(*link))).await
     }
 
@@ -183,8 +185,8 @@ impl Cluster {
         client
     }
 
-    /// Waits until a client's request has succeeded, but at most for a duration.
-    pub(super) async fn success(&self, client: ProcessId, duration: Time) {
+    /// Waits until a client's request has succeeded, or until `duration` has passed.
+    pub(super) async fn await_success(&self, client: ProcessId, duration: Time) {
         self.wait(self.now() + duration, |shared| shared.served.contains(&client).then_some(())).await;
     }
 
@@ -195,7 +197,7 @@ impl Cluster {
         self.shared.borrow().served.contains(&client)
     }
 
-    /// Sends a request to some nodes in turn, until it succeeds.
+    /// Sends a request to each of `nodes` in turn, and repeats that until the request succeeds.
     pub(super) async fn retry(&self, nodes: &[ProcessId], op: Op) {
         for node in nodes.iter().cycle() {
             if self.attempt(*node, op.clone()).await {

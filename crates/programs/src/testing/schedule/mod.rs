@@ -1,4 +1,4 @@
-//! Scripted faults, which react to a run in order to reach a state that random faults rarely do.
+//! Schedules: scripts of faults that react to a run, in order to reach a state that random faults rarely reach.
 //!
 //! A schedule sees only who sends a message to whom, and which requests succeed. It produces ordinary requests and
 //! faults, and never judges the program itself. So its run is judged, recorded, shrunk and shared like any other, and a
@@ -28,7 +28,7 @@ pub(crate) enum Schedule {
 }
 
 impl Schedule {
-    /// Returns the size of its cluster.
+    /// Returns the number of nodes that the schedule is written for.
     pub(crate) fn nodes(self) -> u16 {
         if self == Self::SecondTerm { 5 } else { 3 }
     }
@@ -75,8 +75,8 @@ impl Driver {
         Self { task: Box::pin(schedule.run(cluster.clone())), cluster, deadline: now + config.options.time_limit }
     }
 
-    /// Shows the schedule the latest step, adds the schedule's edits to the plan, and extends the plan for as long as
-    /// the schedule waits. Returns whether the schedule is over.
+    /// Lets the schedule react to the latest step. The schedule's new edits are added to the plan, and the plan is
+    /// extended for as long as the schedule waits. Returns whether the schedule is over.
     pub(super) fn react(&mut self, world: &AnyWorld, journal: &Journal, plan: &mut Plan) -> bool {
         let now = world.time();
         self.cluster.observe(world, journal);

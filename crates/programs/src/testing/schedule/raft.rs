@@ -7,14 +7,15 @@ use crate::options::SECOND;
 use consistory_kernel::{DiskOutcome, Edit, MessageAction, ProcessId, Time};
 use std::collections::BTreeSet;
 
-/// The key whose write shows that there is a leader.
+/// The key that a script writes first. Once that write succeeds, the cluster has a leader.
 const FIRST_KEY: u32 = 0;
-/// The key whose write a faulty program loses.
+/// The key of the write that a faulty program will lose.
 const LOST_KEY: u32 = 1;
 /// The key for writes that only serve to add entries to a log.
 const OTHER_KEY: u32 = 2;
-/// The number of entries that the old leader appends in Figure 8. Many programs limit the entries per message. With a
-/// limit of at most this many, the re-elected leader replicates old entries before the no-op of its new term.
+/// The number of entries that the old leader appends in Figure 8. Many programs limit the number of entries per
+/// message. If these entries fill a whole message, the re-elected leader replicates them without the no-op of its new
+/// term, which is the situation that the figure needs.
 const OLD_ENTRIES: u32 = 4;
 /// The number of entries that a leader appends while it has no majority. Its log then stays the longest for the rest of
 /// the schedule.
@@ -33,7 +34,7 @@ pub(super) enum Voter {
 
 /// Both followers ask the old leader for its vote in the same term (§5.2). If both get the vote, they commit different
 /// entries with the same index and term.
-pub(super) async fn two_candidates(cluster: &Cluster, between: Voter) {
+pub(super) async fn two_candidates(cluster: &Cluster, voter_fate: Voter) {
     let voter = find_leader(cluster).await;
     let [one, other] = peers(voter);
     for (from, to) in [(one, other), (other, one), (voter, one), (voter, other)] {
@@ -42,20 +43,23 @@ pub(super) async fn two_candidates(cluster: &Cluster, between: Voter) {
     cluster.settle().await;
 
     // The first follower to send anything is a candidate.
-    let first = cluster.departure(|link| link.to == voter).await.from;
+    let first = cluster.await_departure(|link| link.to == voter).await.from;
     let second = third(voter, first);
     cluster.apply(Edit::Mend(voter, first));
-    cluster.delivery(|link| link == Link { from: first, to: voter }).await;
+    cluster.await_delivery(|link| link == Link { from: first, to: voter }).await;
     cluster.apply(Edit::Mend(voter, second));
     // Keep the first candidate's entries from the voter. With them, the voter's log would be ahead of the second
     // candidate's, and the voter would refuse for that reason.
     cluster.apply(Edit::Cut(first, voter));
-    cluster.delivery(|link| link.to == first).await;
-    if between == Voter::Restarts {
+    // Wait until the first candidate has its vote.
+    cluster.await_delivery(|link| link.to == first).await;
+    if voter_fate == Voter::Restarts {
         cluster.restart(voter);
     }
 
-    cluster.delivery(|link| link.to == second).await;
+    // Wait for the voter's response to the second candidate. Then write through the second candidate, and read through
+    // the first.
+    cluster.await_delivery(|link| link.to == second).await;
     cluster.settle().await;
     cluster.retry(&[second, voter], write(LOST_KEY)).await;
     cluster.isolate(second);
@@ -63,22 +67,23 @@ pub(super) async fn two_candidates(cluster: &Cluster, between: Voter) {
     cluster.retry(&[first, voter], read(LOST_KEY)).await;
 }
 
-/// A follower gets an `AppendEntries` after a later one (§5.3), and then the leader is isolated. If the follower has
-/// truncated its log without a conflict, no remaining node has the last committed entry.
+/// Two `AppendEntries` reach a follower in the wrong order (§5.3), and then the leader is isolated. A faulty follower
+/// truncates its log when the older message arrives. Then no remaining node has the last committed entry.
 pub(super) async fn late_append(cluster: &Cluster) {
     let leader = find_leader(cluster).await;
     let [follower, outsider] = peers(leader);
     let appends = Link { from: leader, to: follower };
     cluster.isolate(outsider);
-    // Just after a heartbeat, the next message has the new entry.
-    cluster.delivery(|link| link == appends).await;
+    // Wait for a heartbeat. The next message on the link will then carry the new entry, and is held back.
+    cluster.await_delivery(|link| link == appends).await;
     cluster.intercept(appends, MessageAction::Hold);
     cluster.attempt(leader, write(OTHER_KEY)).await;
     cluster.retry(&[leader, follower], write(LOST_KEY)).await;
 
+    // Deliver the held message now, after the later messages.
     cluster.intercept(appends, MessageAction::Release);
     cluster.intercept(appends, MessageAction::Deliver);
-    cluster.delivery(|link| link == appends).await;
+    cluster.await_delivery(|link| link == appends).await;
     cluster.isolate(leader);
     cluster.retry(&[follower, outsider], read(LOST_KEY)).await;
 }
@@ -90,20 +95,23 @@ pub(super) async fn figure_8(cluster: &Cluster) {
     let isolated_at = cluster.now();
     cluster.isolate(old);
     let writer = cluster.request(old, write(LOST_KEY)).await;
+    // Reads go through the log too, so each of them adds an entry.
     for _ in 1..OLD_ENTRIES {
         cluster.request(old, read(FIRST_KEY)).await;
     }
 
     // (b) Its successor, the rival, also appends an entry that no other node gets.
-    let Link { from: rival, to: voter } = cluster.delivery(|link| link.from != old && link.to != old).await;
+    // The first message between the other two nodes asks for a vote. The time until then is an election timeout.
+    let Link { from: rival, to: voter } = cluster.await_delivery(|link| link.from != old && link.to != old).await;
     let election_timeout = cluster.now() - isolated_at;
-    cluster.delivery(|link| link.to == rival).await;
+    // Wait until the rival has the vote.
+    cluster.await_delivery(|link| link.to == rival).await;
     cluster.isolate(rival);
     cluster.settle().await;
     cluster.request(rival, write(OTHER_KEY)).await;
 
     // (c) The old leader has a longer log than the voter, is elected again, and replicates its entries.
-    cluster.success(writer, ELECTION_ROUNDS * election_timeout).await;
+    cluster.await_success(writer, ELECTION_ROUNDS * election_timeout).await;
 
     // (d) The rival's last entry has a later term than the old entries, so it is elected again and replaces them.
     cluster.isolate(old);
@@ -113,6 +121,7 @@ pub(super) async fn figure_8(cluster: &Cluster) {
     // A faulty node that has already applied the old entries does not apply the rival's entries at the same indices.
     // That is a bug even if no client has seen the old entries, so also read the rival's write from the other nodes.
     cluster.retry(&[rival, voter], read(OTHER_KEY)).await;
+    // Make the rival's log extend beyond the old entries.
     for _ in 0..OLD_ENTRIES {
         cluster.attempt(rival, read(FIRST_KEY)).await;
     }
@@ -121,9 +130,9 @@ pub(super) async fn figure_8(cluster: &Cluster) {
     cluster.retry(&[voter, old], read(OTHER_KEY)).await;
 }
 
-/// In a cluster of five, a follower acknowledges entries of the leader, which a successor then overwrites. The leader
-/// is elected again. If it still counts the old acknowledgement, or a delayed one that arrives only now (§5.1), it
-/// commits a write that only two nodes store.
+/// In a cluster of five, a follower acknowledges entries of the leader. A successor overwrites those entries, and then
+/// the first leader is elected again. A faulty leader still counts the follower's old acknowledgement, or a delayed one
+/// that arrives only now (§5.1). It therefore commits a write that only two nodes store.
 pub(super) async fn second_term(cluster: &Cluster) {
     let leader = find_leader(cluster).await;
     let mut others = cluster.nodes();
@@ -144,7 +153,7 @@ pub(super) async fn second_term(cluster: &Cluster) {
     cluster.isolate(follower);
     cluster.sleep(2 * SECOND).await;
 
-    // Only the old leader reaches a majority.
+    // Cut links so that only the old leader can reach a majority. It is therefore elected again.
     others.retain(|id| *id != successor);
     let [helper, bystander] = others[..] else { return };
     cluster.separate(&[follower, successor]);
@@ -156,7 +165,7 @@ pub(super) async fn second_term(cluster: &Cluster) {
     cluster.separate(&[successor, bystander]);
     cluster.intercept(acknowledgements, MessageAction::Release);
     cluster.intercept(acknowledgements, MessageAction::Deliver);
-    cluster.delivery(|link| link == acknowledgements).await;
+    cluster.await_delivery(|link| link == acknowledgements).await;
     cluster.separate(&[leader, helper]);
     cluster.attempt(leader, write(LOST_KEY)).await;
     cluster.retry(&[successor, bystander, follower], read(LOST_KEY)).await;
@@ -193,8 +202,8 @@ pub(super) async fn split_vote(cluster: &Cluster) {
     cluster.isolate(one);
     cluster.settle().await;
     // Wait until each survivor has asked the other for its vote.
-    let first = cluster.departure(|link| link.to != leader).await;
-    cluster.departure(|link| link.from == first.to).await;
+    let first = cluster.await_departure(|link| link.to != leader).await;
+    cluster.await_departure(|link| link.from == first.to).await;
     cluster.settle().await;
     cluster.apply(Edit::Heal);
     cluster.await_recovery().await;
@@ -204,20 +213,21 @@ pub(super) async fn split_vote(cluster: &Cluster) {
 /// A follower misses many entries, catches up, perhaps from a snapshot (§7), and becomes the leader. The last read is
 /// wrong if the follower has skipped the missed entries, or has applied entries that its snapshot already includes.
 pub(super) async fn catch_up(cluster: &Cluster) {
-    // The two rounds differ in length, so that in at least one of them the snapshot is unlikely to end exactly at the
-    // last entry.
+    // The bug stays hidden if the snapshot ends exactly at the last entry. The two rounds differ in length, so that
+    // this is unlikely to happen in both.
     for increments in [MISSED_INCREMENTS, MISSED_INCREMENTS + 1] {
         let leader = find_leader(cluster).await;
         let [lagging, helper] = peers(leader);
         cluster.isolate(lagging);
         cluster.retry(&[leader, helper], Op::Write { key: LOST_KEY, value: 0 }).await;
         for value in 0..increments {
-            // This `cas` fails, unless a faulty node applies it again after the following one.
+            // The first `cas` fails, because it expects the value that only the second `cas` writes. If a faulty node
+            // applies the pair twice, the first `cas` succeeds and resets the value to 0.
             cluster.attempt(leader, Op::Cas { key: LOST_KEY, from: value + 1, to: 0 }).await;
             cluster.attempt(leader, Op::Cas { key: LOST_KEY, from: value, to: value + 1 }).await;
         }
 
-        // This write needs the follower, and puts its log ahead of the helper's.
+        // This write can only be committed with the lagging node, whose log thereby gets ahead of the helper's log.
         cluster.isolate(helper);
         cluster.retry(&[leader, lagging], write(OTHER_KEY)).await;
         cluster.isolate(leader);
@@ -230,7 +240,8 @@ pub(super) async fn catch_up(cluster: &Cluster) {
 async fn find_leader(cluster: &Cluster) -> ProcessId {
     let nodes = cluster.nodes();
     cluster.retry(&nodes, write(FIRST_KEY)).await;
-    // One request of each type must succeed, even if the time limit ends the run during the faults.
+    // A test requires a success for each type of request. Get a successful read now, because the time limit may end the
+    // run during the faults.
     cluster.retry(&nodes, read(FIRST_KEY)).await;
     await_broadcaster(cluster, &nodes).await
 }
@@ -245,7 +256,7 @@ async fn await_broadcaster(cluster: &Cluster, nodes: &[ProcessId]) -> ProcessId 
         let sender = link.from;
         nodes.iter().all(|to| *to == sender || used_links.contains(&Link { from: sender, to: *to }))
     };
-    cluster.delivery(completes_broadcast).await.from
+    cluster.await_delivery(completes_broadcast).await.from
 }
 
 /// Returns the other two of three nodes.

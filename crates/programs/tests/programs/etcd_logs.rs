@@ -8,8 +8,8 @@ use crate::raft_logs::{notes, read};
 use consistory_programs::RaftLogs;
 use serde_json::json;
 
-/// The log of the member b2, which takes over when the leader a1 fails. Each line is given as the seconds of its time,
-/// and its message.
+/// The log of the member b2, which takes over when the leader a1 fails. Each line has its time, in seconds after 10:00
+/// UTC, and its message.
 const SUCCESSOR: &[(&str, &str)] = &[
     ("01.000", "b2 became follower at term 12"),
     ("01.000", "b2 [logterm: 1, index: 3, vote: 0] cast MsgVote for a1 [logterm: 1, index: 3] at term 12"),
@@ -34,7 +34,7 @@ const LEADERS: [&str; 2] = [
     "n2 leads term 13, with the votes of n2, n3. Before that, n2 had no leader for at least 1.25s.",
 ];
 
-/// Formats a line, given the seconds of its time and its message.
+/// Formats a log line, given its time in seconds after 10:00 UTC and its message.
 type Format = fn(&str, &str) -> String;
 
 /// The JSON format of the logging library zap, in a time zone eight hours ahead of UTC.
@@ -51,6 +51,7 @@ fn log(lines: &[(&str, &str)], format: Format) -> String {
     lines.iter().map(|(second, message)| format(second, message)).collect()
 }
 
+/// Returns the description of each leader's election. Also asserts that the logs form one run without a violation.
 fn leaders(logs: &RaftLogs) -> Vec<String> {
     let [run] = &logs.runs[..] else { panic!("there are several runs") };
     assert!(run.violation().is_none() && notes(run).contains("no log entries"));
@@ -71,7 +72,8 @@ fn every_format_gives_the_same_leaders() {
         // Docker's JSON log.
         |second, message| json!({ "log": zap(second, message), "stream": "stderr" }).to_string() + "\n",
         |second, message| {
-            // journalctl's JSON, whose times are microseconds since 1970. 1772618400 s is 2026-03-04 10:00:00 UTC.
+            // journalctl's JSON, whose times are microseconds since 1970. 10:00:00 UTC is second 1772618400, so the
+            // time "06.250" becomes 17726184 06250 000.
             let time = format!("17726184{}000", second.replace('.', ""));
             json!({ "__REALTIME_TIMESTAMP": time, "MESSAGE": message }).to_string() + "\n"
         },
@@ -84,14 +86,14 @@ fn every_format_gives_the_same_leaders() {
 }
 
 #[test]
-fn one_log_tells_of_the_other_members() {
+fn one_members_log_also_reveals_what_the_other_members_did() {
     let logs = read(&[&log(SUCCESSOR, zap)]);
     assert_eq!(leaders(&logs), LEADERS);
     assert!(notes(&logs.runs[0]).contains("no lines from n1, n3"));
     consistory_programs::register();
     let mut session = logs.runs[0].open().unwrap().session;
     crate::seek(session.as_mut(), 9_000);
-    let walkthrough = crate::raft_state::steps(session.as_ref());
+    let walkthrough = crate::raft_state::walkthrough(session.as_ref());
     assert!(walkthrough.contains("n2 loses its connection to the leader n1"), "{walkthrough}");
 }
 
@@ -106,16 +108,18 @@ fn rotated_overlapping_and_reversed_files_are_put_in_order() {
 
 #[test]
 fn a_vote_precedes_its_receipt_within_a_millisecond() {
-    // c3 votes at the same logged time at which b2 receives the vote and wins. The filler gives c3's lines higher line
-    // numbers, so that only causality can put the vote first.
-    let logs = read(&[&log(&SUCCESSOR[6..], zap), &("other\n".repeat(9) + &log(VOTER, zap))]);
+    // c3 votes at the same logged time at which b2 receives the vote and wins. Nine unrelated lines are put before c3's
+    // log, so that sorting by line number would put the vote last.
+    let padded_voter_log = "other\n".repeat(9) + &log(VOTER, zap);
+    let logs = read(&[&log(&SUCCESSOR[6..], zap), &padded_voter_log]);
     let run = &logs.runs[0];
-    let line_before_election = run.lines_at(run.tenures()[0].time - 1).next().unwrap();
+    let elected_at = run.tenures()[0].time;
+    let line_before_election = run.lines_at(elected_at - 1).next().unwrap();
     assert!(line_before_election.text.contains("voted for b2"));
 }
 
 #[test]
-fn two_leaders_are_found_but_not_in_a_cut_line_or_a_new_cluster() {
+fn two_leaders_are_reported_unless_a_line_is_truncated_or_a_new_cluster_starts() {
     let read_with_appended = |messages: &[&str]| {
         let appended: String = messages.iter().map(|message| text("09.000", message)).collect();
         read(&[&(log(SUCCESSOR, text) + &appended)])
@@ -127,7 +131,7 @@ fn two_leaders_are_found_but_not_in_a_cut_line_or_a_new_cluster() {
     // The last line has lost its final digit: its term is really 120.
     let cut = read_with_appended(&["b2 became candidate at term 120", "b2 became leader at term 12"]);
     assert!(cut.runs[0].violation().is_none() && cut.lines.damaged == 1);
-    // Here the first line has lost a digit, which only the next line reveals.
+    // The first line has lost its final digit. The second line reveals that the term is really 131.
     let first_cut = read_with_appended(&["c3 became leader at term 13", "c3 became follower at term 131"]);
     assert!(first_cut.runs[0].violation().is_none());
     // Term 0 marks the start of a new cluster, which is a run of its own.

@@ -5,8 +5,8 @@ use consistory_programs::{Inspection, Test, Workload};
 use consistory_session::Selection;
 use consistory_session::words::Language;
 
-/// Returns the sentence about the message that was lost in a failed test, and the script's line that is highlighted
-/// when the step of that loss is selected.
+/// Finds the message whose loss has made a test fail. Returns the sentence that describes the loss, and the number of
+/// the script's line that sent the message.
 fn loss(test: &Test) -> Option<(String, u32)> {
     let trial = test.failed().unwrap();
     let session = trial.open().unwrap().session;
@@ -23,9 +23,10 @@ fn the_starter_for_broadcast_fails_because_of_its_lost_gossip() {
     assert!(source.lines().nth(line as usize - 1).unwrap().contains("node.send(peer"));
     assert!(sentence.contains("“gossip ") && sentence.contains(&format!("line {line} at")), "{sentence}");
     let trial = test.failed().unwrap();
-    // The origin says which run has failed, and to how many requests and faults it has been reduced.
+    // `origin` says which run has failed, and how many requests and faults were left after shrinking it.
     let origin = english(&test.origin().unwrap());
-    assert!(origin.contains("run 1 of 20") && origin.contains(&format!("to {},", trial.story().len())), "{origin}");
+    let remaining_edits = trial.story().len();
+    assert!(origin.contains("run 1 of 20") && origin.contains(&format!("to {remaining_edits},")), "{origin}");
     let settings = "Workload: broadcast · Nodes: 3 · Clients: 3 · Mean latency: 10ms · Faults: partitions · Seed: 1";
     assert_eq!(english(&trial.settings()), settings);
 }

@@ -27,7 +27,7 @@ fn changed(replacements: &[(&str, &str)]) -> String {
 fn offsets_may_be_sparse_and_polls_short_late_or_refused() {
     // Uses the offsets 5, 15, 25 and so on.
     let sparse = "pairs.map(([at, msg]) => [10 * at + 5, msg]).filter(([at]) => at >= offsets[key])";
-    // Refuses every other poll.
+    // Refuses every other poll: `^= 1` toggles a global flag.
     let refusal = r#"(globalThis.refuses ^= 1) ? { type: "error", code: 11 } : { type: "poll_ok", msgs }"#;
     for replacements in [
         &[(SLICE, sparse), ("offset }", "offset: 10 * offset + 5 }")][..],
@@ -35,7 +35,8 @@ fn offsets_may_be_sparse_and_polls_short_late_or_refused() {
         &[(SLICE, "pairs.slice(offsets[key], offsets[key] + 1)")],
         // Returns `null` for the first five seconds.
         &[(SLICE, "performance.now() < 5000 ? null : pairs.slice(offsets[key])")],
-        // Returns nothing for a key until 500 ms after its first poll.
+        // Returns nothing for a key until 500 ms after its first poll. The global `asked[key]` is the time of that
+        // poll. Until it is set, the comparison is false, and the last branch sets it and yields `[]`.
         &[(
             SLICE,
             "(globalThis.asked ??= {})[key] + 500 < Date.now() ? pairs.slice(offsets[key]) : (asked[key] ??= Date.now(), [])",
@@ -58,7 +59,8 @@ fn a_node_may_refuse_to_poll_a_key_without_messages() {
 
 #[test]
 fn each_anomaly_is_named_with_its_operations() {
-    // `operations` is the number of operations that the report lists. The prefix `int-` means within a single poll.
+    // Each case has an anomaly's name, the number of operations that its report lists, and the change to the starter
+    // that causes it. Anomalies whose names begin with `int-` (internal) occur within a single poll.
     for (anomaly, operations, code, replacement) in [
         // Gives every message the offset 0.
         ("inconsistent-offsets", 2, APPEND, "0"),
@@ -66,7 +68,7 @@ fn each_anomaly_is_named_with_its_operations() {
         ("duplicate", 2, "push(msg) - 1", "push(msg, msg) - 2"),
         // Gives later messages lower offsets.
         ("nonmonotonic-send", 2, APPEND, "100 - msg"),
-        // Starts one message too late, unless the poll is from offset 0.
+        // Starts one message too late. An offset of 0 is falsy, so a poll from offset 0 is correct.
         ("poll-skip", 2, SLICE, "pairs.slice(offsets[key] && offsets[key] + 1)"),
         // Leaves out the second message of each poll.
         ("int-poll-skip", 2, SLICE, "pairs.slice(offsets[key]).toSpliced(1, 1)"),
@@ -94,8 +96,10 @@ fn each_anomaly_is_named_with_its_operations() {
 #[test]
 fn a_skip_is_found_when_the_skipped_offset_is_assigned_later() {
     let source = changed(&[
-        // The messages 0, 1 and 2 get the offsets 0, 2 and 1, and polls pass over the hole at offset 1.
+        // The messages 0, 1 and 2 get the offsets 0, 2 and 1. `APPEND` follows `const offset =`, so the replacement
+        // first gives the offset, and then stores the message there.
         (APPEND, "[0, 2, 1][msg]; (logs[key] ??= [])[offset] = msg"),
+        // Polls skip the hole at offset 1.
         (SLICE, "pairs.filter(([, msg]) => msg !== undefined)"),
     ]);
     let session = request(&source, &["send 7 0", "send 7 1", "poll 7", "send 7 2"]);
@@ -113,14 +117,14 @@ fn a_slow_node_gets_enough_sends_per_key_to_reveal_a_reused_offset() {
 }
 
 #[test]
-fn a_long_poll_is_shown_only_for_the_key_of_the_anomaly() {
+fn a_poll_of_many_keys_is_quoted_only_for_the_key_with_the_anomaly() {
     // The poll of key 4 returns the message 9, which nobody has sent.
     let session = request(&changed(&[(SLICE, "key === '4' ? [[0, 9]] : pairs")]), &["send 1 5", "poll 1 2 3 4"]);
     let poll = english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().details[0]);
     assert!(poll.ends_with(r#"poll({"4":0}) → {"4":[[0,9]]}"#), "{poll}");
 }
 
-/// Sends one client's operations, one after another.
+/// Sends one client's operations, one after another. `send 7 0` sends the message 0 to key 7, and `poll 7` polls key 7.
 fn request(source: &str, operations: &[&str]) -> Box<dyn Session> {
     let mut session = run(source, "workload=kafka node-count=1 rate=0", 1);
     for operation in operations {
@@ -139,9 +143,11 @@ fn a_client_commits_what_it_has_polled_and_continues_there() {
     let source =
         changed(&[("(request) => {", "(request) => { console.log(request.body.type, request.body.offsets ?? '');")]);
     let session = request(&source, &["send 7 5", "send 7 5", "poll 7", "poll 7", "list_committed_offsets 8", "poll 7"]);
+    // The first poll gets the messages at the offsets 0 and 1, and the client commits offset 1.
     let poll_from_start = [r#"poll {"7":0}"#, r#"commit_offsets {"7":1}"#];
     let continued_poll_and_listing = [r#"poll {"7":2}"#, "list_committed_offsets "];
-    // The listing assigns the client another key, so its last poll of key 7 starts from offset 0 again.
+    // Listing the offsets of key 8 assigns the client that key instead of key 7. So the client forgets its position,
+    // and its last poll of key 7 starts from offset 0 again.
     let expected = [poll_from_start, continued_poll_and_listing, poll_from_start].concat();
     let send_count = 2;
     assert_eq!(logs(session.as_ref())[send_count..], expected);
@@ -160,7 +166,7 @@ fn the_final_polls_continue_until_the_acknowledged_messages_appear() {
 }
 
 #[test]
-fn a_run_in_the_page_has_the_repeated_polls_too() {
+fn an_interactive_run_also_repeats_the_final_polls() {
     let source = changed(&[(SLICE, &format!("performance.now() < 5000 ? [] : {SLICE}"))]);
     // The messages appear after five seconds. There is no failure while the polls are still repeated, nor afterwards.
     for milliseconds in [4_000, 20_000] {

@@ -1,5 +1,5 @@
-//! Tests the verdicts on programs that run as external processes, if the machine lags, the program is slow, or a limit
-//! is exceeded.
+//! Tests how programs that run as external processes are judged in three situations: the machine lags, the program is
+//! slow, or a size limit is exceeded.
 //!
 //! A lag is a period in which the machine was too busy to keep up. A failure that lag can explain is "undecided".
 
@@ -26,11 +26,13 @@ fn run(mut bridge: Bridge, mut serve: impl FnMut(Time, &Value) -> Option<Value>)
     bridge.judge()
 }
 
-/// Prepares a run in which `period` is filled with consecutive lags of `length`. Both are in milliseconds.
+/// Prepares a run in which the machine lags throughout `period`, as a series of lags that each last `length`. Both
+/// arguments are in milliseconds.
 fn lagging(settings: &str, period: Range<Time>, length: Time) -> Bridge {
     let mut bridge = Bridge::new(&options(settings));
     for start in period.step_by(length.try_into().unwrap()) {
-        bridge.note_lag((start + length) * MS, length * MS);
+        let end = start + length;
+        bridge.note_lag(end * MS, length * MS);
     }
     bridge
 }
@@ -46,6 +48,11 @@ fn verdict(trial: &Trial) -> &'static str {
 /// Returns a server that echoes each request, except during `silence`, which is in milliseconds.
 fn echo_except(silence: Range<Time>) -> impl FnMut(Time, &Value) -> Option<Value> {
     move |now, body| (!silence.contains(&now)).then(|| body.clone())
+}
+
+/// Returns a server that echoes every request.
+fn echo() -> impl FnMut(Time, &Value) -> Option<Value> {
+    |_, body| Some(body.clone())
 }
 
 /// Returns a server for `broadcast` whose reads lack each message for `delay` milliseconds.
@@ -64,6 +71,7 @@ fn late_set(delay: Time) -> impl FnMut(Time, &Value) -> Option<Value> {
 fn lag_must_explain_every_timeout() {
     for availability in ["total", "0.99"] {
         let settings = format!("time-limit=8 client-timeout=1 availability={availability}");
+        // The nodes are silent from 2 s to 5 s, so the requests of that time run into timeouts.
         let check = |period, length| verdict(&run(lagging(&settings, period, length), echo_except(2_000..5_000)));
         assert_eq!(check(2_000..6_000, 500), "undecided");
         let lag_ends_too_early = check(2_000..3_500, 500);
@@ -85,8 +93,10 @@ fn lag_explains_a_missed_deadline_if_it_takes_most_of_the_time() {
         (0..12_000, 50, "failed"),
     ] {
         let bridge = |settings| lagging(settings, period.clone(), length);
+        // The nodes never respond, not even to `init`.
         assert_eq!(verdict(&run(bridge(""), |_, _| None)), expected, "init");
         assert_eq!(verdict(&run(bridge("workload=broadcast"), late_set(60_000))), expected, "broadcast");
+        // This `kafka` server acknowledges every send, but its polls never return a message.
         let empty_log = |_, body: &Value| Some(json!({ "offset": body["msg"], "msgs": {}, "offsets": {} }));
         // The repeated final polls double the time that a node has, so the lags are doubled too.
         let doubled = lagging("workload=kafka", 2 * period.start..2 * period.end, 2 * length);
@@ -132,7 +142,7 @@ fn transactions_are_replayed() {
     for workload in ["txn-rw-register", "txn-list-append"] {
         let bridge = Bridge::new(&options(&format!("workload={workload} rate=30 key-count=2")));
         // Echoing a transaction leaves its reads empty, which is an anomaly. `verdict` checks the replay.
-        assert_eq!(verdict(&run(bridge, echo_except(0..0))), "failed", "{workload}");
+        assert_eq!(verdict(&run(bridge, echo())), "failed", "{workload}");
     }
 }
 
@@ -146,7 +156,7 @@ fn requests_wait_for_a_client_and_a_low_rate_is_reported() {
     assert!(english(&figures(1_000..2_000).low_rate().unwrap()).contains("instead of 500.0"));
 }
 
-/// Returns a run in which n0 has written so many copies of an output.
+/// Returns a run in which n0 has written the same output `copies` times.
 fn flooded(output: &Output, copies: usize) -> Bridge {
     let mut bridge = Bridge::new(&options("availability=total"));
     for _ in 0..copies {
@@ -159,17 +169,18 @@ fn flooded(output: &Output, copies: usize) -> Bridge {
 fn a_run_continues_after_its_recording_has_grown_too_large() {
     // 161 ignored responses of 1 MiB each exceed the size limit of a recording.
     let late_response = json!({ "src": "n0", "dest": "c1", "body": { "in_reply_to": 0, "text": "x".repeat(1 << 20) } });
-    let trial = run(flooded(&Output::Stdout(late_response.to_string()), 161), echo_except(0..0));
+    let trial = run(flooded(&Output::Stdout(late_response.to_string()), 161), echo());
     assert!(trial.failure.is_none() && trial.figures.ok > 10 && trial.recording().is_none());
 }
 
 #[test]
 fn the_last_logs_before_an_exit_survive_the_limit() {
-    // These 9,000 lines of 8 kB each exceed the limit on logs, so some of them are dropped.
+    // Each character takes four bytes. These 9,000 lines of 8 kB exceed the limit on logs, so some lines are dropped.
     let mut bridge = flooded(&Output::Stderr("𝄞".repeat(2_000)), 9_000);
     bridge.receive(0, ProcessId(0), Output::Stderr("Traceback".to_owned()));
     bridge.receive(0, ProcessId(0), Output::Exit("exit status: 1".to_owned()));
     let trial = bridge.judge();
+    // The dropped lines cause no simulated events.
     assert!(trial.figures.events < 2 * 9_000);
     assert_eq!(&*trial.failure.unwrap().logs.last().unwrap().text, "Traceback");
 }

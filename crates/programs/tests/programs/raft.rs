@@ -33,10 +33,14 @@ fn filled_in(goal: usize) -> String {
 
 /// Advances a test until it ends or a run fails. It stops before the search for a smaller failing run, to save time.
 fn until_failure(mut test: Test) -> Test {
-    // `advance` works until its callback returns `true`, and returns whether the test has ended. This callback alternates
-    // between `false` and `true`, so each call of `advance` makes one step.
+    // `advance` works until its callback returns `true`. This callback returns `false` and `true` in turn, so each call
+    // of `advance` makes exactly one step.
     let is_due = Cell::new(false);
-    let alternate = || is_due.replace(!is_due.get());
+    let alternate = || {
+        let was_due = is_due.get();
+        is_due.set(!was_due);
+        was_due
+    };
     while test.failed().is_none() {
         let has_ended = test.advance(&alternate);
         if has_ended {
@@ -46,11 +50,13 @@ fn until_failure(mut test: Test) -> Test {
     test
 }
 
+/// Returns the numbers of the goals that a program meets, counted from 1.
 fn goals_met(source: &str, stages: &[Options]) -> Vec<usize> {
     let test = until_failure(raft().test_by_goals(&script(source), stages));
     (1..).zip(raft().goals()).filter(|(_, goal)| goal.is_met(&test)).map(|(number, _)| number).collect()
 }
 
+/// Returns the challenge's stages, each reduced to its first run.
 fn first_runs() -> Vec<Options> {
     raft().stages().iter().map(|stage| stage.runs().next().unwrap()).collect()
 }
@@ -59,7 +65,8 @@ fn first_runs() -> Vec<Options> {
 fn each_goal_is_met_once_it_is_filled_in() {
     // A quick test run checks only a sample of the goals.
     for goal in sampling::in_turn(1, 0..=raft().goals().len()) {
-        // The stages of the later goals have many runs. The first run of each stage is enough to tell the goals apart.
+        // A program that meets three goals passes many stages, which takes long. From then on, only the first run of
+        // each stage is made, which is enough to tell the goals apart.
         let stages = if goal < 3 { raft().stages() } else { first_runs() };
         assert_eq!(goals_met(&filled_in(goal), &stages), (1..=goal).collect::<Vec<_>>());
     }
@@ -76,24 +83,28 @@ fn the_third_goal_needs_the_repair_of_logs() {
 /// Rewrites a program to call `node.show` instead of `node.reportRaft`, as the skeleton of an earlier release did.
 fn with_show(source: &str) -> String {
     let (start, rest) = source.split_once("node.reportRaft(").unwrap();
+    // Call `show()` at the two places where the state changes: after a message and after a timer.
     let start =
         start.replace("applyCommitted();", "applyCommitted(); show();").replace("}, delay);", "show(); }, delay);");
+    // The definition of `show` replaces the whole call of `node.reportRaft`.
     let show =
         "function show() { const { role, term, log, committed } = state; node.show({ role, term, log, committed }); }";
     let (_, after_report) = rest.split_once("\n});").unwrap();
     format!("{start}{show}{after_report} show();")
 }
 
-/// Disables a program's call of `node.reportRaft`.
+/// Disables a program's call of `node.reportRaft`. JavaScript's `void (…)` discards the call's argument.
 fn without_state(source: &str) -> String {
     source.replace("node.reportRaft(", "void (")
 }
 
 #[test]
 fn scripted_faults_reveal_each_missing_rule_in_the_skeleton() {
-    // Each case has the index of a stage, the code of a rule, and the faulty code that replaces it. Then follow parts
-    // of the expected verdicts if the program reports its state with `node.reportRaft`, and with `node.show`.
-    for (stage, rule, replacement, [reported, shown]) in [
+    // Each case breaks one of Raft's rules, and runs the stage whose scripted faults should reveal that. A case has:
+    // - the index of the stage,
+    // - the code that implements the rule, and the faulty code that replaces it,
+    // - a part of the expected verdict if the program calls `node.reportRaft`, and a part if it calls `node.show`.
+    for (stage, rule, replacement, [verdict_with_report, verdict_with_show]) in [
         (5, r#" && [src, ""].includes(state.votedFor)"#, "", ["One vote", "Election Safety"]),
         (6, "{ term, votedFor, log });", "{ term, log });", ["Persistent state", "Election Safety"]),
         (
@@ -106,9 +117,11 @@ fn scripted_faults_reveal_each_missing_rule_in_the_skeleton() {
         (12, r#""leader" || body.term < state.term"#, r#""leader""#, ["Commit by a majority"; 2]),
     ] {
         let source = filled_in(LAST_GOAL).replace(rule, replacement);
-        for (source, expected) in
-            [(with_show(&source), shown), (without_state(&source), "not linearizable"), (source, reported)]
-        {
+        for (source, expected) in [
+            (with_show(&source), verdict_with_show),
+            (without_state(&source), "not linearizable"),
+            (source, verdict_with_report),
+        ] {
             let test = until_failure(Test::new(&script(&source), &raft().stages()[stage..=stage]));
             assert!(verdict(&test).contains(expected), "{rule}: {}", verdict(&test));
         }
@@ -147,6 +160,7 @@ fn a_write_that_took_effect_after_its_refusal_is_named() {
     let test = complete(&refusing, &[options("workload=lin-kv node-count=3 time-limit=5 rate=40 availability=0")]);
     let failure = test.failed().and_then(|trial| trial.failure.as_ref()).unwrap();
     let details: String = failure.details.iter().map(english).collect();
+    // The details name the operation `write(KEY, 7)`, whichever key it has.
     assert!(details.contains(", 7) can have stored that value"), "{}: {details}", verdict(&test));
 }
 

@@ -1,15 +1,16 @@
-//! Log files with Raft records: each rule, correct variations that must raise no alarm, and lines that are wrapped,
-//! damaged or out of order.
+//! Tests the import of log files with Raft records. Each broken rule must be found, correct variants of Raft must raise
+//! no alarm, and lines may be wrapped, damaged or out of order.
 
 use crate::english;
-use crate::raft_state::steps;
+use crate::raft_state::walkthrough;
 use consistory_programs::{LogFile, LoggedRun, RaftLogs};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The output of a faulty Raft, in which n2 becomes leader without a committed entry. Line 25 shows the violation.
+/// The output of a faulty Raft program, in which n2 becomes leader although it lacks a committed entry. Line 25 shows
+/// the violation.
 const EXAMPLE: &str = include_str!("../../../../starters/raft-report/example.txt");
-/// Node 0 leads term 1, and has committed an entry that node 2 lacks.
+/// Node 0 leads term 1, and has committed an entry that node 2 lacks. [`expand`] explains the notation.
 const COMMITTED: &str = r#"0 start; 1 start; 2 start; 0 candidate term=1 vote=0; 1 term=1 vote=0; 0 leader
     0 from=1 entries=[[1,"a"]]; 1 from=1 entries=[[1,"a"]]; 0 commit=1"#;
 
@@ -28,8 +29,13 @@ pub(crate) fn notes(run: &LoggedRun) -> String {
 /// Expands a short notation into printed records, which are separated by `;` or line breaks.
 ///
 /// Each record begins with its node. `name=value` sets a field, and any other word is the role, as in `1 leader
-/// term=2`. Two words are special: `start` makes the first record after a start, with the initial state, and `lost`
-/// stands for a line that is missing.
+/// term=2`.
+///
+/// - `from=2 entries=[…]` replaces the log from index 2 on. Without `entries`, the log is only truncated.
+/// - An entry is `[term,command]`, or only its term.
+/// - `snapshot=[index,term]` gives the last entry that a snapshot includes.
+/// - The word `start` means that the node has started or restarted, and has its initial state.
+/// - The word `lost` stands for a record that is missing from the file.
 fn expand(script: &str) -> String {
     let mut sequence_numbers: BTreeMap<&str, u32> = BTreeMap::new();
     let mut text = String::new();
@@ -64,36 +70,46 @@ fn rule_after_commit(script: &str) -> Option<&'static str> {
     let violation = logs.runs[0].violation()?;
     consistory_programs::register();
     let session = logs.runs[0].open().unwrap().session;
-    assert!(session.diagram(None).unwrap().recent_alert().is_some() && !english(&violation.text).contains("reported."));
+    assert!(session.diagram(None).unwrap().recent_alert().is_some());
+    // An untranslated text would show its translation key.
+    assert!(!english(&violation.text).contains("reported."));
     Some(violation.rule)
 }
 
 #[test]
 fn each_rule_is_checked() {
     for (script, rule) in [
+        // Node 2 also leads term 1.
         ("2 leader term=1 vote=2", "election-safety"),
-        // `from` is the index from which `entries` replace the log, and an entry that is a bare number is its term.
+        // The leader appends an entry and then deletes it.
         ("0 from=2 entries=[1]; 0 from=2", "leader-append-only"),
+        // Entry 1 of term 1 has two different commands.
         (r#"2 term=1 from=1 entries=[[1,"b"]]"#, "log-matching"),
+        // Two logs agree on entry 2, but not on entry 1.
         ("1 term=3 from=2 entries=[3]; 2 term=3 from=1 entries=[2,3]", "log-matching"),
+        // Node 2 is elected without the committed entry.
         ("2 candidate term=2 vote=2; 1 term=2 vote=2; 2 leader", "leader-completeness"),
+        // Node 2 commits a different entry 1, or has it in a snapshot.
         ("2 term=2 from=1 entries=[2] commit=1", "state-machine-safety"),
         ("2 term=2 snapshot=[1,2]", "state-machine-safety"),
+        // Node 1 votes for two candidates in one term.
         ("1 vote=null; 1 vote=2", "one-vote"),
         (
             "0 candidate term=2 vote=0; 2 candidate term=2 vote=2; 1 term=2 vote=0; 1 vote=2; 2 follower; 2 term=3",
             "one-vote",
         ),
+        // Node 1 leads term 2, although no other node has voted for it.
         (
             "1 leader term=2 vote=1; 0 follower term=2 vote=null; 0 term=3 vote=null; 2 term=3 vote=null",
             "majority-vote",
         ),
         ("1 term=0", "monotonic-terms"),
         ("1 leader term=2 vote=1; 0 follower term=3 vote=null; 2 term=3 vote=null", "majority-vote"),
+        // The leader commits an entry that no other node stores.
         ("0 from=2 entries=[1]; 0 commit=2; 1 term=2; 2 term=2", "majority-commit"),
         // Node 1 deletes its whole log.
         ("1 from=1", "durable-commit"),
-        // A restart loses the term, then the vote, and then a committed entry.
+        // In these three cases, a restart loses the term, the vote and a committed entry respectively.
         ("1 start", "persistence"),
         ("1 start term=1 entries=[1]", "persistence"),
         ("1 commit=1; 1 start term=1 vote=0", "persistence"),
@@ -111,8 +127,11 @@ fn correct_variations_and_gaps_raise_no_alarm() {
             "a snapshot",
             "0 snapshot=[1,1] from=1 entries=[[1,null]]; 2 term=1 snapshot=[1,1] from=2; 2 leader term=2 vote=2",
         ),
+        // Some programs store the current leader in the field for their vote.
         ("the leader as the vote", "2 candidate term=1 vote=2; 2 follower vote=0"),
+        // Node 0 prints a record after it has updated its term, but before it has updated its role.
         ("a line between two assignments", "0 leader term=2 vote=null; 0 follower vote=1; 1 leader term=2 vote=1"),
+        // Node 1 prints its new term while its vote is still that of the previous term.
         ("a vote of the last term", "1 term=2 vote=0; 1 candidate vote=1; 2 leader term=2 vote=2 from=1 entries=[1]"),
         ("a crash during the last write", "1 term=2 vote=1; 1 start term=1 vote=0 entries=[1]"),
         ("a vote in a lost line", "1 leader term=2 vote=1; 0 follower term=3 vote=null; 2 lost; 2 term=3 vote=null"),
@@ -135,7 +154,7 @@ fn a_violation_has_its_steps_and_their_lines() {
     let line_before_vote = run.lines_at(vote.time).nth(1).unwrap();
     assert!(line_before_vote.text.starts_with("server 1: RequestVote"));
     consistory_programs::register();
-    let walkthrough = steps(run.open().unwrap().session.as_ref());
+    let walkthrough = walkthrough(run.open().unwrap().session.as_ref());
     assert!(
         walkthrough.contains("n1 votes for n2 in term 2.\nn2 becomes the leader of term 2.\n“Leader Completeness”"),
         "{walkthrough}"
@@ -167,7 +186,7 @@ fn tests_are_kept_apart() {
     let test = expand(COMMITTED);
     let (start, rest) = test.split_once('\n').unwrap();
     let named = |name: &str| test.replace("\"raft\"", &format!("\"run\":\"{name}\",\"raft\""));
-    // `start` is the first line of a test, and `rest` has its other eight.
+    // Each test has nine records. `start` is its first record, and `rest` has the other eight.
     for (text, names) in [
         // `go test`, with the same test twice.
         (format!("=== RUN   TestA\n{test}--- PASS: TestA\n=== RUN   TestA\n{test}"), ["TestA"; 2]),
@@ -187,6 +206,7 @@ fn tests_are_kept_apart() {
         assert_eq!(logs.runs.iter().map(LoggedRun::name).collect::<Vec<_>>(), names);
         assert!(logs.runs.iter().all(|run| run.violation().is_none() && run.records() == 9));
     }
+    // If nothing marks where the second test begins, a note points that out.
     assert!(notes(&read(&[&test.repeat(2)]).runs[0]).contains("If another test begins"));
 }
 
@@ -219,12 +239,14 @@ fn causes_come_first_whatever_the_clocks_say() {
     assert!(
         skewed.runs[0].violation().unwrap().time < 1_000_000 && notes(&skewed.runs[0]).contains("clocks were adjusted")
     );
+    // If a node's file is missing, a note points that out.
     assert!(notes(&read(&[&file(0, 0), &file(2, 0)]).runs[0]).contains("no lines from n1"));
 }
 
 #[test]
 fn damaged_lines_are_counted_and_unusable_files_refused() {
-    // The example gets a first line with an invalid role, and a last line that is cut off.
+    // The example has 25 records and 5 other lines. Add two damaged lines: one with an invalid role, and one that is
+    // cut off.
     let logs = read(&[&format!("{{\"raft\":0,\"role\":2}}\n{EXAMPLE}{{\"raft\":1,\"te")]);
     assert_eq!([logs.lines.understood, logs.lines.damaged, logs.lines.other], [25, 2, 5]);
     assert!(english(&logs.notes()[1]).contains("0.log:1: its “role” must be like \"follower\""));
@@ -270,7 +292,9 @@ fn extreme_values_open_without_a_panic() {
 #[test]
 fn repeated_and_joined_lines_change_no_verdict() {
     let test = expand(COMMITTED).replace("\"raft\"", "\"boot\":1,\"raft\"");
+    // Every line occurs twice, with the same `boot` and sequence number.
     assert!(read(&[&test.repeat(2)]).runs[0].violation().is_none());
+    // The line breaks between records are missing.
     assert!(read(&[&EXAMPLE.replace("}\n{", "}{")]).runs[0].violation().is_some());
 }
 

@@ -11,13 +11,14 @@ use consistory_session::{LiveRun, Session};
 const CLUSTER: &str = "workload=lin-kv node-count=3 time-limit=2 availability=0";
 
 /// Returns the sentences of the walkthrough up to the session's current time, one per line.
-pub(crate) fn steps(session: &dyn Session) -> String {
+pub(crate) fn walkthrough(session: &dyn Session) -> String {
     let run = session.as_any().downcast_ref::<LiveRun>().unwrap();
     let sentence = |text| sentence_with(Language::English, &[WORDS], &text, &|id| run.names().name(id));
     steps_until(run, run.now()).iter().map(|step| sentence(step.text()) + "\n").collect()
 }
 
-/// Returns the solution for Raft, with its own `node.reportRaft` disabled and `call` appended.
+/// Returns the Raft solution with the JavaScript `call` appended. The solution's own call of `node.reportRaft` is
+/// disabled, by turning it into `void (…)`.
 fn reporting(call: &str) -> String {
     solution("raft").replace("node.reportRaft(", "void (") + call
 }
@@ -41,19 +42,19 @@ fn a_violation_names_its_handler_and_its_steps() {
 
     consistory_programs::register();
     let session = trial.open().unwrap().session;
-    assert!(steps(session.as_ref()).contains("“Commit by a majority” violated"));
+    assert!(walkthrough(session.as_ref()).contains("“Commit by a majority” violated"));
     assert!(session.diagram(None).unwrap().recent_alert().is_some());
 }
 
 #[test]
 fn a_correct_run_has_a_walkthrough() {
-    let walkthrough = steps(run(&solution("raft"), CLUSTER, 1_000).as_ref());
+    let sentences = walkthrough(run(&solution("raft"), CLUSTER, 1_000).as_ref());
     for part in ["becomes a candidate in term 1", "votes for", "becomes the leader of term 1", "commits up to entry 2"]
     {
-        assert!(walkthrough.contains(part), "{part}: {walkthrough}");
+        assert!(sentences.contains(part), "{part}: {sentences}");
     }
     // Many requests must not make the walkthrough long.
-    let under_load = steps(run(&solution("raft"), &format!("{CLUSTER} rate=40"), 2_000).as_ref());
+    let under_load = walkthrough(run(&solution("raft"), &format!("{CLUSTER} rate=40"), 2_000).as_ref());
     assert!(under_load.lines().count() < 35, "{under_load}");
 }
 
@@ -70,9 +71,10 @@ fn missing_fields_are_said_to_be_unchecked() {
         partial.contains("entries: Leader Append-Only, Log Matching") && partial.contains("vote: One vote"),
         "{partial}"
     );
-    // `node.peers` lacks the node itself, so the nodes report different members.
-    let fewer = solution("raft").replace("commit: commitIndex }));", "commit: commitIndex, members: node.peers }));");
-    assert!(unchecked(&fewer).contains("voting members change"));
+    // `node.peers` does not include the node itself, so each node reports a different list of members.
+    let differing_members =
+        solution("raft").replace("commit: commitIndex }));", "commit: commitIndex, members: node.peers }));");
+    assert!(unchecked(&differing_members).contains("voting members change"));
 }
 
 #[test]
@@ -107,6 +109,7 @@ fn a_wrong_or_partial_state_in_node_show_does_not_fail_a_correct_program() {
         let session = run(&showing(&format!("role, term: currentTerm, log: {log}")), CLUSTER, 2_000);
         Inspection::of(session.as_ref()).unwrap().is_raft()
     };
+    // A program that shows only the end of its log is not drawn as Raft.
     assert!(
         is_shown_as_raft("log") && !is_shown_as_raft("log.slice(-3)") && !is_shown_as_raft("log.slice(commitIndex)")
     );
@@ -116,7 +119,8 @@ fn a_wrong_or_partial_state_in_node_show_does_not_fail_a_correct_program() {
 fn the_records_of_processes_are_checked_and_recorded() {
     let mut bridge = Bridge::new(&options(CLUSTER));
     bridge.advance(0);
-    // The lines are long, to test that their records are not cut off like ordinary logs.
+    // Both nodes claim to lead term 1. Their lines are long, to test that records are not cut off like ordinary logs.
+    // `entries` ends with a comma, so one more entry, `1`, follows it below.
     let entries = "[1,\"a long command\"],".repeat(200);
     for node in 0..2 {
         let line =
@@ -129,5 +133,5 @@ fn the_records_of_processes_are_checked_and_recorded() {
         assert!(english(&trial.failure.as_ref().unwrap().text).ends_with("n0 and n1 both lead term 1."));
     }
     consistory_programs::register();
-    assert!(steps(replayed.open().unwrap().session.as_ref()).contains("n1 becomes the leader of term 1"));
+    assert!(walkthrough(replayed.open().unwrap().session.as_ref()).contains("n1 becomes the leader of term 1"));
 }

@@ -47,7 +47,7 @@ fn a_link_keeps_its_stored_run() {
 
 /// If a run is too long for a link, the link omits it. The requests are then generated from the seed.
 #[test]
-fn a_link_keeps_the_run_of_its_seed() {
+fn a_link_without_a_stored_run_regenerates_the_same_run() {
     let outcomes = [(BROADCAST, 20_000), (RAFT, 2_000)].map(|(link, milliseconds)| {
         let link = link.replace(&format!("&run={}", parse(link).run), "");
         let Ok(Address::Shared { options, source, run: None }) = Address::parse(&link) else { panic!("{link}") };
@@ -76,6 +76,7 @@ fn links_of_later_versions_keep_the_runs_of_their_seeds() {
 #[test]
 fn a_link_keeps_its_rules_when_it_is_changed_and_shared_again() {
     let Shared { options, source, .. } = parse(BROADCAST);
+    // Change the seed, and change it back.
     let restored = options.with("seed", "2").unwrap().with("seed", "1").unwrap();
     let session = script(&source).open(&restored).unwrap().session;
     assert_eq!(parse(&Address::of_run(session.as_ref()).unwrap().to_string()).options, options);
@@ -83,9 +84,10 @@ fn a_link_keeps_its_rules_when_it_is_changed_and_shared_again() {
 
 #[test]
 fn a_link_belongs_to_its_challenge_and_is_tested_by_the_latest_rules() {
-    assert_eq!(Challenge::find("raft").unwrap().stage_of(&parse(RAFT).options), Some(3));
-    // This program drops the message 0. Only later versions send that message, so the failure shows that the test has
-    // used them.
+    let stage_index = Challenge::find("raft").unwrap().stage_of(&parse(RAFT).options);
+    assert_eq!(stage_index, Some(3));
+    // This program drops the message 0. The link's own version never sends that message, but the latest version does.
+    // So the program fails only if the test uses the latest version.
     let source = solution("broadcast").replace("[...seen]", "[...seen].filter(Boolean)");
     let verdict = verdict(&complete(&source, &[parse(BROADCAST).options]));
     assert!(verdict.contains("lacks 0"), "{verdict}");
@@ -132,10 +134,10 @@ fn a_recording_of_the_second_version_keeps_its_run() {
 fn clients_of_an_old_link_still_roam_by_default() {
     let Shared { options, source, .. } = parse(THIRD_VERSION);
     let options = options.with("concurrency", "1").unwrap();
-    let digest = |options: &Options| outcome(script(&source).open(options).unwrap().session.as_mut(), 20_000);
-    assert_eq!(digest(&options), digest(&options.with("roaming", "on").unwrap()));
-    // The runs of a test always use the latest version.
+    let outcome_with = |options: &Options| outcome(script(&source).open(options).unwrap().session.as_mut(), 20_000);
+    assert_eq!(outcome_with(&options), outcome_with(&options.with("roaming", "on").unwrap()));
+    // `runs` converts the options to the latest version, in which clients roam only if asked to.
     let latest = options.runs().next().unwrap();
-    assert_ne!(digest(&latest), digest(&options));
-    assert_eq!(digest(&latest.with("roaming", "on").unwrap()), digest(&options));
+    assert_ne!(outcome_with(&latest), outcome_with(&options));
+    assert_eq!(outcome_with(&latest.with("roaming", "on").unwrap()), outcome_with(&options));
 }

@@ -1,4 +1,5 @@
-//! A report says why a request has failed, how far a missing update got, and where Maelstrom is less strict.
+//! Tests the reports of failed runs. A report says why a request has failed, and where Maelstrom is less strict. It
+//! also traces a missing update: it says which messages carried the update, and where they were lost.
 
 use crate::{assert_verdict, complete, english, options, run, solution};
 use consistory_programs::{Bridge, Inspection, Instruction, Output, Trial, Workload, replay};
@@ -33,8 +34,10 @@ fn check(source: &str, settings: &str, parts: &[&str]) {
     assert_parts(&report(test.failed().expect(source)), parts);
 }
 
-/// Returns a program for `broadcast` with two pieces of JavaScript inserted. `send` passes on a new `message`, usually
-/// with `tell(fields)`, which sends the fields to all peers. `receive` handles the `body` of such a message.
+/// Returns a program for `broadcast`, with two pieces of JavaScript inserted.
+///
+/// - `send` runs when a client broadcasts `message`. It can call `tell(fields)`, which sends gossip to all peers.
+/// - `receive` runs when gossip arrives. The gossip's fields are in `body`.
 fn gossiping(send: &str, receive: &str) -> String {
     format!(
         "const seen = new Set();
@@ -74,12 +77,15 @@ fn response(request: &Value, mut body: Value) -> String {
     json!({ "src": request["dest"], "dest": request["src"], "body": body }).to_string()
 }
 
-/// Handles a message at one of two nodes, which send each other one copy of each broadcast. `seen` has each node's
-/// messages, and `tag` is an extra field of each copy.
+/// Implements `broadcast` for two nodes, and returns the lines that the receiver of `request` prints. A node passes
+/// each broadcast on to its peer once, in a message of the type `copy` with the extra field `tag`. `seen` has the
+/// elements that each node knows.
 fn copy_once(seen: &mut [Vec<Value>; 2], request: &Value, tag: &Value) -> Vec<String> {
     let (index, peer) = if request["dest"] == "n1" { (1, "n0") } else { (0, "n1") };
     let message = request["body"].get("message");
-    seen[index].extend(message.cloned());
+    if let Some(message) = message {
+        seen[index].push(message.clone());
+    }
     if request["body"]["type"] == "copy" {
         return Vec::new();
     }
@@ -136,6 +142,7 @@ fn a_stray_message_to_a_client_is_ignored() {
     assert_verdict(&source, "workload=broadcast", "passed");
     let warns =
         |source: &str, settings| Inspection::of(run(source, settings, 100).as_ref()).unwrap().warning().is_some();
+    // There is a warning only if the stray message looks like a response, because its type ends in `_ok`.
     assert!(!warns(&source, "workload=broadcast"));
     assert!(warns("node.on('echo', ({ src }) => node.send(src, { type: 'echo_ok' }))", ""));
 }
@@ -161,6 +168,7 @@ fn a_lost_element_is_recognised_in_usual_formats() {
 #[test]
 fn a_trace_says_where_an_element_stopped() {
     let store = "seen.add(body.message)";
+    // The first two columns are the arguments of `gossiping`. Where one is empty, the nodes do nothing at that point.
     for (send, receive, settings, expected) in [
         ("", "", "", "sent no message to any node"),
         ("tell({ message })", "", "", "which did not crash afterwards"),
@@ -176,8 +184,8 @@ fn a_trace_says_where_an_element_stopped() {
 }
 
 #[test]
-fn a_constant_field_is_no_element() {
-    // The first element is not passed on, but every later copy has a tag that equals it.
+fn a_constant_field_is_not_mistaken_for_a_copy_of_the_element() {
+    // The first element is never passed on. But the `tag` of every later copy happens to equal that element.
     let mut first = None;
     let mut seen = [Vec::new(), Vec::new()];
     let (trial, _) = processes("workload=broadcast", |request| {
@@ -215,10 +223,12 @@ fn an_unseen_record_names_its_node_and_the_error_of_the_polls() {
 fn a_long_run_of_processes_is_traced_like_its_recording() {
     let mut seen = [Vec::new(), Vec::new()];
     let (live, recording) = processes(&format!("workload=broadcast rate=100 {PARTITIONS}"), |request| {
-        let count = json!(seen[0].len());
-        copy_once(&mut seen, request, &count)
+        // The tag is a counter, so it sometimes equals an element by coincidence.
+        let tag = json!(seen[0].len());
+        copy_once(&mut seen, request, &tag)
     });
     let text = report(&live);
+    // Extract the lost element from the sentence "This final read lacks 12, for which …".
     let (_, after_lacks) = text.split_once("lacks ").unwrap();
     let value = after_lacks.split(',').next().unwrap();
     assert_parts(&text, &["in one message to", "was partitioned", &format!("log: got {value}.")]);
@@ -259,6 +269,7 @@ fn a_failure_that_maelstrom_would_accept_says_so() {
     for (workload, read, expected) in [
         ("g-set", "value: [...all, ...all]", "overlooks duplicates"),
         ("g-set", "value: ['1']", "ignores elements"),
+        // Responds with an error after 2.5 s, which affects only the final read.
         ("g-set", "value: all, ...(performance.now() > 2500 && { type: 'error', code: 11 })", "skips a final read"),
         ("g-set", "", "logs a malformed response"),
         ("g-counter", "value: performance.now() < 1000 ? -1 : 0", "checks only the final reads"),

@@ -1,4 +1,5 @@
-//! Transactions: the names of models, the explanation of each kind of failure, and final reads.
+//! Tests the transactional workloads: the names of consistency models, the report of each kind of failure, and the
+//! final reads.
 
 use crate::{assert_verdict, complete, english, options, solution, verdict};
 use consistory_programs::{Inspection, Options, Workload};
@@ -38,24 +39,22 @@ fn consistency_models_are_named_as_in_the_elle_checker() {
 
 #[test]
 fn a_single_node_is_strictly_serializable() {
-    let more = "node-count=1 concurrency=4 final-reads=on";
-    assert_verdict(&unreplicated(Workload::TxnRwRegister), &format!("{REGISTERS} {more}"), "passed");
-    assert_verdict(&unreplicated(Workload::TxnListAppend), &format!("{LISTS} {more}"), "passed");
+    let single_node = "node-count=1 concurrency=4 final-reads=on";
+    assert_verdict(&unreplicated(Workload::TxnRwRegister), &format!("{REGISTERS} {single_node}"), "passed");
+    assert_verdict(&unreplicated(Workload::TxnListAppend), &format!("{LISTS} {single_node}"), "passed");
 }
 
 #[test]
 fn a_cycle_is_listed_edge_by_edge() {
     let edges = ["T1 must precede T2: T1 had ended before T2 began.", "T2 must precede T1: T2 did not see", "to key"];
-    assert_report(
-        &unreplicated(Workload::TxnRwRegister),
-        REGISTERS,
-        &[&["G-single-realtime, stale read"], &edges[..]].concat(),
-    );
+    let parts = [&["G-single-realtime, stale read"], edges.as_slice()].concat();
+    assert_report(&unreplicated(Workload::TxnRwRegister), REGISTERS, &parts);
     // One client alternates between the nodes.
-    let session = format!("{REGISTERS} concurrency=1 roaming=on consistency-models=strong-session-serializable");
-    assert_report(&unreplicated(Workload::TxnRwRegister), &session, &["G-single-process", edges[0]]);
-    let writes = format!("{LISTS} consistency-models=strong-read-uncommitted");
-    assert_report(&unreplicated(Workload::TxnListAppend), &writes, &["G0", "without the"]);
+    let settings = format!("{REGISTERS} concurrency=1 roaming=on consistency-models=strong-session-serializable");
+    assert_report(&unreplicated(Workload::TxnRwRegister), &settings, &["G-single-process", edges[0]]);
+    // The report says that a transaction read one appended element "without the" other.
+    let settings = format!("{LISTS} consistency-models=strong-read-uncommitted");
+    assert_report(&unreplicated(Workload::TxnListAppend), &settings, &["G0", "without the"]);
 }
 
 #[test]
@@ -64,10 +63,12 @@ fn an_aborted_writer_is_listed() {
     let source = unreplicated(Workload::TxnListAppend)
         .replace("reply(request, {", "reply(request, txn.length === 2 ? { type: 'error', code: 30 } : {");
     let settings = |model| format!("{LISTS} node-count=1 consistency-models={model}");
+    // The line of T1 ends with "failed", and the line of T2 follows.
     assert_report(&source, &settings("read-committed"), &["G1a", ") failed\nT2", "although T1 was aborted"]);
     assert_verdict(&source, &settings("read-uncommitted"), "passed");
-    // Error 13, `crash`, leaves the outcome unknown, so the write may be seen.
-    assert_verdict(&source.replace("30", "13"), &settings("strict-serializable"), "passed");
+    // Error 13, `crash`, leaves the outcome unknown, so other transactions may see the write.
+    let with_error_13 = source.replace("30", "13");
+    assert_verdict(&with_error_13, &settings("strict-serializable"), "passed");
 }
 
 #[test]

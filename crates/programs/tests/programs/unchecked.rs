@@ -1,4 +1,5 @@
-//! A run in which something could not be checked does not simply pass.
+//! Tests runs in which something could not be checked, such as a type of request that never succeeded. Such a run fails
+//! or is undecided, unless faults excuse it.
 
 use crate::{assert_verdict, complete, english, options, verdict};
 
@@ -35,6 +36,7 @@ fn faults_excuse_a_few_temporary_errors_but_not_an_unsupported_operation() {
 
 #[test]
 fn a_store_that_aborts_every_write_is_undecided() {
+    // This program serves read-only transactions, and aborts all others (error 30).
     let source = "node.on('txn', (r) => node.reply(r, r.body.txn.every(([kind]) => kind === 'r')
         ? { type: 'txn_ok', txn: r.body.txn } : { type: 'error', code: 30 }));";
     for workload in ["txn-rw-register", "txn-list-append"] {
@@ -46,7 +48,8 @@ fn a_store_that_aborts_every_write_is_undecided() {
 
 #[test]
 fn an_element_that_was_read_must_stay_although_its_addition_timed_out() {
-    // This program stores the second added element, but never acknowledges it. A second later, it executes `end`.
+    // This program stores the second element that is added, but never acknowledges it. After 1 s, it executes the
+    // JavaScript `end`. The flag `all.isDone` ensures that this happens only once.
     let source = |end: &str| {
         format!(
             "const all = new Set();
@@ -76,14 +79,14 @@ fn a_stage_without_any_success_is_undecided() {
 }
 
 #[test]
-fn what_no_run_has_checked_is_undecided() {
+fn a_test_is_undecided_if_none_of_its_runs_could_check_something() {
     // This program aborts every transaction that has a read.
-    let blind = "node.on('txn', (r) => node.reply(r, r.body.txn.some(([kind]) => kind === 'r')
+    let aborts_reads = "node.on('txn', (r) => node.reply(r, r.body.txn.some(([kind]) => kind === 'r')
         ? { type: 'error', code: 30 } : { type: 'txn_ok', txn: r.body.txn }));";
     let never_answers_reads =
         "node.on('write', (r) => node.reply(r, { type: 'write_ok' })); node.on('read', () => {});";
     for (source, settings, expected) in [
-        (blind, "workload=txn-rw-register rate=40", "No transaction with a read"),
+        (aborts_reads, "workload=txn-rw-register rate=40", "No transaction with a read"),
         (&without_cas(UNAVAILABLE), "workload=lin-kv rate=40 availability=0 test-count=2", "was not checked: cas"),
         (never_answers_reads, "workload=lin-kv node-count=3 nemesis=figure-8 availability=0", "were not completed"),
     ] {

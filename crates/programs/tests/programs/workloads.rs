@@ -1,4 +1,4 @@
-//! What programs for Maelstrom rely on in its workloads and services.
+//! Tests the details of Maelstrom's workloads and services that existing programs rely on.
 
 use crate::{assert_verdict, logs, run, script, seek, solution};
 use consistory_programs::{Address, Workload};
@@ -19,7 +19,8 @@ fn a_link_has_the_operations_of_every_workload() {
 
 #[test]
 fn a_set_must_converge() {
-    // Rename the messages and fields of the `broadcast` program, to make it one for `g-set`.
+    // Turn the `broadcast` program into a `g-set` program, by renaming its messages and fields. The first pattern has
+    // no closing quote, so that it also matches "broadcast_ok".
     let source = solution("broadcast")
         .replace(r#""broadcast"#, r#""add"#)
         .replace("messages", "value")
@@ -32,6 +33,7 @@ fn a_set_must_converge() {
 
 #[test]
 fn a_counter_that_only_grows_is_no_pn_counter() {
+    // The program merges the nodes' totals by taking the maximum, which loses subtractions. A single node never merges.
     assert_verdict(&solution("counter"), "workload=pn-counter node-count=1", "passed");
     assert_verdict(&solution("counter"), "workload=pn-counter", "additions sum to");
 }
@@ -43,7 +45,7 @@ fn envelopes_have_distinct_ids() {
 }
 
 #[test]
-fn services_follow_the_version_of_a_link() {
+fn services_behave_as_they_did_in_the_version_of_a_link() {
     // Sends four requests to the service `lin-kv`, of which the first two lack fields. Logs each response, and then
     // whether all of that took less than 10 ms.
     let source = "node.on('init', async () => {
@@ -57,8 +59,8 @@ fn services_follow_the_version_of_a_link() {
     let session = run(source, "node-count=1 rate=0", 100);
     assert_eq!(logs(session.as_ref()), ["write_ok", "cas_ok", "write_ok", r#"current value "b" is not 1"#, "fast"]);
     let logs_with_latency = logs(run(source, "node-count=1 rate=0 latency=10", 100).as_ref());
-    let speed = &logs_with_latency[4];
-    assert_eq!(speed, "slow");
+    let line_after_responses = &logs_with_latency[4];
+    assert_eq!(line_after_responses, "slow");
 
     let link = Address::of_run(session.as_ref()).unwrap().to_string().replace("version=4", "version=2");
     let Ok(Address::Shared { options, .. }) = Address::parse(&link) else { panic!("{link}") };
@@ -85,6 +87,7 @@ fn operations_overlap_without_latency() {
 fn faults_excuse_only_a_few_requests_of_a_type() {
     let refuses_cas = "for (const type of ['read', 'write', 'cas']) node.on(type, async (request) =>
         node.reply(request, type === 'cas' ? { type: 'error', code: 11 } : await node.rpc('lin-kv', request.body)));";
+    // `concurrency=2n` means two clients per node.
     let check = |more, verdict| {
         assert_verdict(
             refuses_cas,

@@ -1,4 +1,5 @@
-//! Names of earlier releases. They stay so that programs written against a release keep compiling; use the new ones.
+//! The names that earlier releases used. Each one forwards to its replacement, so that programs written against a
+//! release keep compiling. New code should use the replacements.
 
 use crate::Property;
 use crate::blocks::{applied_log, causality, chart, control_nodes, hashing, kv, register, statistics, versions, why};
@@ -11,9 +12,9 @@ pub const NO_WORDS: consistory_words::Words =
 /// Defines the old names of trait constants. Use it in a trait implementation that sets those constants under their new
 /// names.
 ///
-/// In the trait, each new constant defaults to the old one, so that implementations written against a release keep
-/// working. The old constant cannot also default to the new one, because that would be a cycle. So this macro copies
-/// the value, for code that still reads the old name.
+/// In the trait, each new constant defaults to the old constant, so that implementations written against a release keep
+/// working. The old constant cannot also default to the new constant, because that would be a cycle. This macro
+/// therefore sets the old constant explicitly, for code that still reads it.
 ///
 /// Only protocols that were released with the old names use this macro.
 #[doc(hidden)]

@@ -1,6 +1,6 @@
 //! The derive macros, with their documentation.
 
-/// Declares a protocol's parameters at the fields of its configuration.
+/// Declares a protocol's parameters, through attributes on the fields of its configuration struct.
 ///
 /// It implements [`Default`], and defines the crate-visible constant `PARAMETERS` for
 /// [`Protocol::PARAMETERS`](consistory_kernel::Protocol::PARAMETERS). Share links store a parameter's index, so add new
@@ -48,7 +48,7 @@
 ///
 pub use consistory_protocol_derive::Parameters;
 
-/// Declares the name, style, size, label and inspector fields of each message at its variant.
+/// Declares each message's name, style, size, label and inspector fields, through attributes on an enum's variants.
 ///
 /// It implements [`Payload`](consistory_kernel::Payload) and [`StyledMessage`](crate::message_style::StyledMessage).
 /// Share links store a variant's index, so add new ones at the end.
@@ -112,8 +112,11 @@ pub use consistory_protocol_derive::Parameters;
 /// | `prefix = "…"` | starts the translation keys, and is usually the protocol's id; required |
 /// | `bytes = SIZE` | the size of the variants that give none; it can use `self` |
 /// | `measure = FUNCTION` | implements [`Payload::measure`](consistory_kernel::Payload::measure) |
-/// | `fingerprint = FUNCTION` | adds what `Hash` skips to [`Payload::fingerprint`](consistory_kernel::Payload::fingerprint) |
+/// | `fingerprint = FUNCTION` | extends [`Payload::fingerprint`](consistory_kernel::Payload::fingerprint) with data that the enum's `Hash` leaves out |
 /// | `extra_style = STYLE` | a further entry of the legend, for [`Render::glyph`](crate::Render::glyph) to use |
-/// | `kinds = NAME` | also defines a crate-private enum of the variants without their fields. A past step records only the index of its message's kind, which `NAME::from_index` converts; `name` returns a kind's name |
+/// | `kinds = NAME` | also defines `NAME`, a crate-private enum with the same variants but no fields |
+///
+/// `kinds` is useful for looking at past steps, which record only the index of a message's variant. `NAME::from_index`
+/// turns that index into a variant of `NAME`, and the method `name` returns the variant's name.
 ///
 pub use consistory_protocol_derive::Message;

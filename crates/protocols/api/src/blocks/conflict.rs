@@ -1,7 +1,7 @@
 //! Builds the [`Conflict`] of a violation: two facts that cannot both be right, shown side by side.
 //!
-//! A violation is announced by an [`Alert`], which has one sentence. The texts of its conflict are given as translation
-//! keys, and each of them can use the arguments of that sentence.
+//! A violation is announced by an [`Alert`], which has one sentence, such as "n1 and n2 both lead term 3". The conflict
+//! adds further texts, which are given as translation keys. Those texts can use all arguments of the alert's sentence.
 
 use consistory_kernel::ProcessId;
 use consistory_scene::diagram::{Alert, Anchor, Conflict, ConflictFact};
@@ -18,12 +18,13 @@ pub struct Fact {
     evidence: Vec<Anchor>,
 }
 
+/// Where a fact's value comes from.
 enum Value {
     Given(Arg),
-    /// The name of an argument of the sentence.
-    Stated(&'static str),
-    /// The key of a text.
-    Worded(&'static str),
+    /// The argument with this name in the alert's sentence.
+    Argument(&'static str),
+    /// The text with this translation key.
+    Translated(&'static str),
 }
 
 /// Returns a fact with this value. `heading` is a translation key.
@@ -33,12 +34,12 @@ pub fn fact(heading: &'static str, value: Arg) -> Fact {
 
 /// Returns a fact whose value is the argument with this name in the alert's sentence.
 pub fn stated(heading: &'static str, argument: &'static str) -> Fact {
-    Fact::new(heading, Value::Stated(argument))
+    Fact::new(heading, Value::Argument(argument))
 }
 
 /// Returns a fact whose value is the text with the translation key `key`.
 pub fn worded(heading: &'static str, key: &'static str) -> Fact {
-    Fact::new(heading, Value::Worded(key))
+    Fact::new(heading, Value::Translated(key))
 }
 
 impl Fact {
@@ -67,13 +68,13 @@ impl Fact {
         self
     }
 
-    /// Sets the key of the line below the value.
+    /// Adds a line of detail below the value. `key` is the line's translation key.
     #[must_use]
     pub fn detail(self, key: &'static str) -> Self {
         Self { detail: Some(key), ..self }
     }
 
-    /// Sets the fact's colour, which should be the one that its value has in the diagram.
+    /// Sets the fact's colour. Use the colour that the fact's value has in the diagram.
     #[must_use]
     pub fn tone(self, tone: Tone) -> Self {
         Self { tone: Some(tone), ..self }
@@ -82,16 +83,19 @@ impl Fact {
     pub(super) fn build(mut self, sentence: &Text, default_tone: Tone) -> ConflictFact {
         self.args.extend(sentence.args.iter().cloned());
         let text = |key| Text { key, args: self.args.clone() };
-        // The text with the key `plain` consists only of its argument `text`.
+        // The translation `plain` shows its argument `text` and nothing else.
         let value = match self.value {
             Value::Given(value) => Text::key("plain").with("text", value),
-            Value::Stated(name) => match sentence.arg(name) {
+            Value::Argument(name) => match sentence.arg(name) {
                 Some(value) => Text::key("plain").with("text", value.clone()),
                 None => Text::key("plain"),
             },
-            Value::Worded(key) => text(key),
+            Value::Translated(key) => text(key),
         };
-        if let ("plain", Some(Arg::Process(id))) = (value.key, value.arg("text")) {
+        // If the value is a process, point to that process as evidence.
+        if value.key == "plain"
+            && let Some(Arg::Process(id)) = value.arg("text")
+        {
             self.evidence.push((*id).into());
         }
         let mut fact = ConflictFact::new(text(self.heading), value).tone(self.tone.unwrap_or(default_tone));
@@ -107,17 +111,18 @@ impl Fact {
 
 /// Adds a conflict to an alert. Set all arguments of the alert's sentence first, because the conflict copies them.
 pub trait Contradiction {
-    /// Contrasts two values that should be equal. `subject` is the key of the title. Unless the facts have their own
-    /// colours, the `expected` or earlier one is green, and the `actual` one is red.
+    /// Contrasts two values that should be equal. `subject` is the translation key of the conflict's title. By default,
+    /// `expected` is green and `actual` is red.
     #[must_use]
     fn between(self, subject: &'static str, expected: Fact, actual: Fact) -> Self;
 
-    /// Like [`Self::between`], for a `later` value that should have been greater than an `earlier` one. The two may be
-    /// equal.
+    /// Like [`Self::between`], for a `later` value that should have been greater than an `earlier` value. If the two
+    /// values are equal, they are joined by "=" instead of "≠".
     #[must_use]
     fn not_increasing(self, subject: &'static str, earlier: Fact, later: Fact) -> Self;
 
-    /// Like [`Self::between`], for facts that are not two values of one thing, but must not both hold.
+    /// Like [`Self::between`], for two different kinds of fact that must not both hold, such as a promise and the act
+    /// that breaks it. The facts are joined by "but" instead of "≠".
     #[must_use]
     fn despite(self, subject: &'static str, first: Fact, second: Fact) -> Self;
 }
@@ -144,9 +149,9 @@ fn conflict(sentence: &Text, subject: &'static str, expected: Fact, actual: Fact
     Conflict::new(subject, expected.build(sentence, Tone::Good), actual.build(sentence, Tone::Bad))
 }
 
-/// Adds the conflict of a node that took part in a ballot lower than the one it had promised. `promised` and `ballot`
-/// are the names of the sentence's arguments that hold the two ballots. The sentence must also have the argument
-/// `node`.
+/// Adds the conflict for a broken promise: a node has promised one ballot, and then taken part in a lower ballot.
+/// `promised` and `ballot` name the arguments of the alert's sentence that hold these two ballots. The sentence must
+/// also have the argument `node`.
 pub fn broken_promise(alert: Alert, promised: &'static str, ballot: &'static str) -> Alert {
     alert.despite(
         "conflict.broken_promise",

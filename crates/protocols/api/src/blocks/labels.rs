@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 /// The number of characters after which a label is cut off.
 const LENGTH_MAX: usize = 25;
-/// The greatest number of characters of a label with a list, not counting the `, …` that ends an incomplete list.
+/// The greatest number of characters of a label that lists items. The `, …` after an incomplete list is extra.
 const LIST_LENGTH_MAX: usize = 22;
 
 /// Returns a label that is not translated. A long one is cut off.
@@ -13,7 +13,7 @@ pub fn plain_label(content: impl Display) -> Text {
     Text::plain(shortened(&content.to_string(), LENGTH_MAX))
 }
 
-/// Returns the label `name content`.
+/// Returns a label of a name followed by its content, such as `Prepare 2.n1`.
 pub fn named(name: &str, content: impl Display) -> Text {
     plain_label(format_args!("{name} {content}"))
 }

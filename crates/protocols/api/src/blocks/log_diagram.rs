@@ -1,7 +1,8 @@
-//! What the figures of the replicated logs share: their entries, quorums and leases, and the sentences about them.
+//! Building blocks for the diagrams of protocols with a replicated log: entries, quorums, leases and their texts.
 //!
-//! [`Seats`] draw a quorum as a row of places that fill as nodes respond. A fact is a short remark on a node's card. An
-//! epoch is a leader's period, such as a term of Raft, and has a colour of its own.
+//! - [`Seats`] draw a quorum as a row with one seat per node. A seat fills when its node responds.
+//! - A fact is a short remark on a node's card.
+//! - An epoch is the period of one leader, such as a term of Raft. Each epoch has its own colour.
 
 use crate::blocks::kv::{Store, Value};
 use crate::blocks::why::{comma_list, local_time, node_text, number};
@@ -17,9 +18,9 @@ use core::ops::Range;
 
 /// A read counts as recent if it is among this many latest operations.
 const RECENT_OPERATIONS: usize = 16;
-/// The number of entries that fit on a card if the nodes are arranged in a ring. Each election adds one entry.
-const ELECTIONS_MAX: u32 = 4;
-/// How often a diagram with the bar of a lease is redrawn.
+/// The number of entries that fit on a node's card if the cards are arranged in a ring.
+const RING_ENTRIES_MAX: u32 = 4;
+/// How often a diagram is redrawn if it shows a [`lease_bar`].
 pub const LEASE_INTERVAL: Option<Time> = Some(10 * MS);
 /// The greatest length of a summary of a store, in characters.
 const SUMMARY_MAX: usize = 12;
@@ -44,12 +45,13 @@ pub struct LogSource<P: Spec> {
 }
 
 impl<P: Spec> LogSource<P> {
-    /// Returns the logs of some nodes. The size and the kind of labels are chosen for the end of the run, so that the
-    /// figure stays stable while the run plays.
+    /// Returns the figure of these nodes' logs. Its size and its kind of labels depend on the logs at the end of the
+    /// run, so that they do not change while the run plays.
     pub fn logs(&self, cx: &DiagramContext<'_, P>, ids: impl Iterator<Item = ProcessId>) -> Logs {
         let final_world = cx.end();
         let logs = ids.map(|id| Log::new(id, self.last_entries(cx.world, id))).collect();
         let mut logs = Logs::new(logs, self.index_word, self.epoch_word);
+        // Make room for the log that is longest at the end of the run.
         let longest = logs.logs.iter().map(|log| log.id).max_by_key(|id| (self.indices)(final_world, *id).end);
         let indices = longest.map_or(EMPTY_LOG, |id| (self.indices)(final_world, id));
         logs.first_index = indices.start;
@@ -57,9 +59,10 @@ impl<P: Spec> LogSource<P> {
         let final_entries = longest.map(|id| self.last_entries(final_world, id)).unwrap_or_default();
         logs.last_request = final_entries.iter().rfind(|entry| entry.is_requested).map(|entry| entry.index);
         let all_entries = || logs.logs.iter().flat_map(|log| &log.entries).chain(&final_entries);
-        // An entry's tone stands for its epoch.
+        // An entry's tone stands for its epoch. Compacted entries are muted, so they reveal no epoch.
         let mut tones = all_entries().map(|entry| entry.tone).filter(|tone| *tone != Tone::Muted);
-        let has_several_epochs = tones.next().is_some_and(|first| tones.any(|tone| tone != first));
+        let first_tone = tones.next();
+        let has_several_epochs = tones.any(|tone| Some(tone) != first_tone);
         let has_only_no_ops = indices.len() > 1 && all_entries().all(|entry| !entry.is_requested);
         logs.label = if has_only_no_ops {
             EntryLabel::Epoch
@@ -68,7 +71,7 @@ impl<P: Spec> LogSource<P> {
         } else {
             EntryLabel::Command
         };
-        // A client is idle if it sends no request in the whole run, so that its serial number stays 0.
+        // A client is idle if it sends no request in the whole run. Its `serial`, which counts its requests, stays 0.
         let is_idle = |id: &ProcessId| {
             [cx.world, final_world].iter().all(|world| world.client(*id).is_some_and(|client| client.serial == 0))
         };
@@ -82,6 +85,8 @@ impl<P: Spec> LogSource<P> {
         logs
     }
 
+    /// Returns the end of a node's log: the [`Logs::WINDOW`] entries that the figure can show, and the entry before
+    /// them.
     fn last_entries(&self, world: &World<P>, id: ProcessId) -> Vec<Entry> {
         let Range { start, end } = (self.indices)(world, id);
         let first_shown = start.max(end.saturating_sub(Logs::WINDOW + 1));
@@ -103,23 +108,24 @@ pub fn annotate<S: IntoIterator<Item = Seats>>(
     }
 }
 
-/// Moves the clients from above the rows to their right, unless the run's last leader has the first row. From above,
-/// their messages to the leader would cross other rows.
+/// Decides where the clients are drawn. They stay above the rows if the run's last leader has the top row. Otherwise
+/// they move to the right, because their messages to the leader would have to cross other rows.
 pub fn place_clients(logs: &mut Logs, last_leader: Option<ProcessId>) {
     let is_first = last_leader.is_none_or(|id| logs.logs.first().is_some_and(|log| log.id == id));
     if !is_first {
-        // Without a last request to stand above, the clients are drawn at the right.
+        // The clients are drawn above the column `last_request`, or at the right if it is `None`.
         logs.last_request = None;
     }
 }
 
-/// Returns the diagram of logs that an elected leader fills. If the logs stay almost empty, the run is about the
-/// election, and the nodes are arranged in a ring instead of rows.
+/// Returns the diagram for a protocol with an elected leader. The nodes are usually arranged in rows. If the logs stay
+/// almost empty, the run is about the election, and the nodes are arranged in a ring.
 pub fn elected<P: Spec>(cx: &DiagramContext<'_, P>, logs: Logs) -> Diagram {
-    // Without clients, the only entries are those of elections. With clients, a second entry is probably a request.
+    // Without clients, entries come only from elections, and a few of them fit on the cards of a ring. With clients, a
+    // second entry is probably a request, which is better shown in rows.
     let has_clients = cx.clients().next().is_some();
-    let further_elections = if has_clients { 0 } else { ELECTIONS_MAX - 1 };
-    let stays_almost_empty = logs.last_index <= logs.first_index + further_elections;
+    let entries_max = if has_clients { 1 } else { RING_ENTRIES_MAX };
+    let stays_almost_empty = logs.last_index < logs.first_index + entries_max;
     let is_election = stays_almost_empty && logs.logs.len() > 2;
     Diagram::new(logs).arranged(if is_election { Arrangement::Ring } else { Arrangement::Rows })
 }
@@ -131,8 +137,10 @@ pub fn entry(index: u32, operation: Option<Text>, epoch: u32, name: EpochName) -
         Some(operation) => requested(index, operation, tone),
         None => unrequested(index, Text::key("diagram.log.no_op"), "nop", tone),
     };
-    // Name the epoch in two ways: in full, and by its number alone for where space is short.
-    entry.epoch(name.of(epoch.into())).epoch(Text::plain(epoch.to_string()))
+    // The figure uses the short name of the epoch if the full name does not fit.
+    let full_name = name.of(epoch.into());
+    let short_name = Text::plain(epoch.to_string());
+    entry.epoch(full_name).epoch(short_name)
 }
 
 /// Returns an uncommitted entry with the label of a client's operation.
@@ -162,7 +170,7 @@ pub fn commit_boundary(leader: ProcessId, commit: u32) -> Boundary {
     boundary.mentioned_as(Text::key("diagram.log.commit_words"))
 }
 
-/// Returns the seats of a quorum that a node collects.
+/// Returns the seats of a quorum. The node `owner` collects responses from `members`, and needs `needed` of them.
 pub fn seats(
     owner: ProcessId,
     members: impl Iterator<Item = ProcessId>,
@@ -174,11 +182,12 @@ pub fn seats(
 }
 
 /// Returns the entry whose confirmations are shown on a leader's card. That is the first uncommitted entry whose index
-/// passes the filter `counts`, or else the last entry. Returns `None` if that entry is committed and the commit is
-/// already known to another node.
+/// satisfies `counts`. If there is no such entry, it is the leader's last entry.
+///
+/// Returns `None` once another node knows that the entry is committed, because nothing is awaited any more.
 pub fn awaited<'a>(logs: &Logs, leader: &'a Log, counts: impl Fn(u32) -> bool) -> Option<&'a Entry> {
-    let open = leader.entries.iter().find(|entry| !entry.is_committed && counts(entry.index));
-    let entry = open.or(leader.entries.last())?;
+    let uncommitted = leader.entries.iter().find(|entry| !entry.is_committed && counts(entry.index));
+    let entry = uncommitted.or(leader.entries.last())?;
     let mut others = logs.logs.iter().filter(|log| log.id != leader.id).flat_map(|log| &log.entries);
     let is_known_to_others =
         logs.logs.len() == 1 || others.any(|other| other.index == entry.index && other.is_committed);
@@ -213,7 +222,8 @@ pub fn entry_seats(
     label: Text,
 ) -> Seats {
     let tone = if entry.is_committed { Tone::Good } else { entry.tone };
-    // The key stays the same when the label changes, so that the last seat is seen to fill.
+    // The element's key does not include the label, which changes when the entry is committed. So the page keeps the
+    // same element, and can animate the filling of the last seat.
     Seats::new(format!("seats/{}/entry", owner.0), owner_first(owner, members), needed, tone).label(label)
 }
 
@@ -234,7 +244,8 @@ pub fn detail(text: Text) -> Remark {
     Remark::new(text, Tone::Muted)
 }
 
-/// Returns the names of all phases, with the current one in bold.
+/// Returns the facts that show a protocol's phases, as in "prepare → accept". `keys` are the phases' translation keys.
+/// The phase at the index `current` is bold.
 pub fn phases(keys: &[&'static str], current: Option<usize>) -> Vec<Remark> {
     let mut remarks = Vec::new();
     for (index, key) in keys.iter().enumerate() {
@@ -280,7 +291,7 @@ pub fn store_summary(store: &Store) -> Option<Text> {
     (!pairs.is_empty()).then(|| Text::key("diagram.log.state").with("values", comma_list(pairs.into_iter())))
 }
 
-/// Returns the key of a log's entry, for alerts.
+/// Returns the key by which an alert refers to a node's entry in the diagram.
 pub fn entry_key(id: ProcessId, index: u32) -> String {
     Entry::key(id, index)
 }

@@ -1,5 +1,5 @@
-//! The alerts about violations that the replicated logs share. Each alert marks the entries concerned, and shows two
-//! conflicting facts side by side. A `key`, `heading` or `status` is a translation key.
+//! Alerts for the violations that can occur in any replicated log. Each alert marks the entries concerned, and shows
+//! two conflicting facts side by side. The parameters `key`, `heading` and `status` are translation keys.
 
 use super::conflict::{Contradiction, Fact, fact, worded};
 use super::log_diagram::{LogSource, entry_key, pair_text};
@@ -27,8 +27,8 @@ impl<P: Spec> LogSource<P> {
             .shown_by(entry_key(id, index))
     }
 
-    /// Like [`Self::fact`], for an entry that conflicts with `other`. If the two have the same command and epoch, they
-    /// would look equal, so the fact only says that this is another entry.
+    /// Like [`Self::fact`], for an entry that conflicts with the entry `other`. Two different entries look equal if
+    /// they have the same command and epoch. In that case the fact says "another entry" instead of showing the entry.
     fn fact_against(&self, world: &World<P>, id: ProcessId, index: u32, other: Option<&Entry>) -> Fact {
         let stored = self.stored(world, id, index);
         if stored.is_some() && stored.as_ref().map(appearance) == other.map(appearance) {
@@ -37,7 +37,8 @@ impl<P: Spec> LogSource<P> {
         self.fact(world, id, index)
     }
 
-    /// Returns an alert that marks a node's entry. Its sentence gets the arguments `node`, `index` and `word`.
+    /// Returns an alert that marks a node's entry. Its sentence gets the arguments `node`, `index` and `word`. The last
+    /// is the protocol's word for an index, such as "slot".
     pub fn alert(&self, sentence: Text, id: ProcessId, index: u32) -> Alert {
         let sentence = sentence.with("node", Arg::Process(id)).with("index", number(index));
         Alert::new(sentence.with("word", Arg::Word(self.index_word))).marking([entry_key(id, index)])
@@ -48,7 +49,8 @@ impl<P: Spec> LogSource<P> {
         self.contrast(world, [key, "conflict.log.differing"], nodes, index)
     }
 
-    /// Returns the alert of two nodes' entries at an index, given the keys of its sentence and of its conflict's title.
+    /// Returns an alert that contrasts two nodes' entries at an index. `key` is the translation key of the alert's
+    /// sentence, and `title` is the translation key of the conflict's title.
     fn contrast(
         &self,
         world: &World<P>,
@@ -90,7 +92,8 @@ impl<P: Spec> LogSource<P> {
         )
     }
 
-    /// Returns the entry that a node had at an index just before a violation. `heading` is a key with the argument `node`.
+    /// Returns the fact that shows which entry a node had at an index just before a violation. The text of `heading`
+    /// gets the argument `node`.
     pub fn entry_before(
         &self,
         cx: &DiagramContext<'_, P>,
@@ -102,8 +105,9 @@ impl<P: Spec> LogSource<P> {
         Some(entry_fact(heading, &entry).at(id).build(&sentence_without_arguments(), entry.tone))
     }
 
-    /// For a violation in which a node has [applied two entries at one index](Self::reapplied), returns the fact that
-    /// shows the earlier entry. Returns `None` if the two entries would look the same.
+    /// If a node has [applied two entries at one index](Self::reapplied), returns the fact that shows the earlier
+    /// entry. Returns `None` if the two entries would look the same. `log` gets the record of applied entries from a
+    /// world.
     pub fn first_applied(
         &self,
         cx: &DiagramContext<'_, P>,
@@ -126,8 +130,8 @@ impl<P: Spec> LogSource<P> {
     pub fn applied(&self, world: &World<P>, log: &AppliedLog, [by_two, by_one]: [&'static str; 2]) -> Option<Alert> {
         Some(match log.first_conflict()? {
             (id, index, Some(other)) => {
-                // Mark the other node itself too. Its log may look the same, if the nodes only applied it in different
-                // orders.
+                // Also mark the other node as a whole. Two nodes may have equal logs but have applied the entries in
+                // different orders, and then the marked entries alone show no difference.
                 self.contrast(world, [by_two, "conflict.log.applied_apart"], [id, other], index).marking([other])
             }
             (id, index, None) => self.reapplied(world, by_one, id, index),
@@ -143,16 +147,13 @@ impl<P: Spec> LogSource<P> {
         (id, index): (ProcessId, u32),
     ) -> Alert {
         let last_sent = world.client(client).map_or(0, |client| client.serial);
-        let is_serial_unused = last_sent < serial;
-        let expected = if is_serial_unused {
-            worded("conflict.log.last_request", "conflict.log.numbered").with("serial", number(last_sent))
+        let (expected, actual) = if last_sent < serial {
+            // The client has not sent that many requests. Contrast its last serial number with the entry's.
+            let sent = worded("conflict.log.last_request", "conflict.log.numbered").with("serial", number(last_sent));
+            (sent, worded("conflict.log.stored_as", "conflict.log.numbered"))
         } else {
-            worded("conflict.log.request", "conflict.log.not_this")
-        };
-        let actual = if is_serial_unused {
-            worded("conflict.log.stored_as", "conflict.log.numbered")
-        } else {
-            self.fact(world, id, index)
+            // The client's request with this serial number had a different command.
+            (worded("conflict.log.request", "conflict.log.not_this"), self.fact(world, id, index))
         };
         let sentence = Text::key(key).with("client", Arg::Process(client)).with("serial", number(serial));
         self.alert(sentence, id, index).despite("conflict.log.unrequested", expected.shown_by(client), actual)
@@ -169,11 +170,11 @@ fn appearance(entry: &Entry) -> [Option<&Text>; 2] {
     [entry.command(), entry.epoch_name()]
 }
 
-/// The key of the title of a conflict in which `node` lacks the entry at `index`.
+/// The translation key of the title for a conflict in which `node` lacks the entry at `index`.
 pub const LACKING: &str = "conflict.log.lacking";
-/// The key that says that the lacking entry was committed.
+/// A `status` for [`LogSource::lacking`]: the missing entry was committed.
 pub const COMMITTED: &str = "figure.committed";
-/// The key that says that the lacking entry was acknowledged.
+/// A `status` for [`LogSource::lacking`]: the missing entry was acknowledged.
 pub const ACKNOWLEDGED: &str = "conflict.acknowledged";
 
 /// Returns a fact that shows an entry in its colour. It includes the epoch, because two entries may have the same
@@ -206,5 +207,5 @@ pub fn stale_read(world: &AnyWorld, node: ProcessId, applied: u32, missing: u32)
     )
 }
 
-/// The subject of a conflict between a write and a later read.
+/// The translation key of the title for a conflict between a write and a later read.
 pub const STALE_READ: &str = "conflict.stale_read";

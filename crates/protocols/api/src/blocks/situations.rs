@@ -1,4 +1,5 @@
-//! Detects [`Situation`]s, the named states such as a split vote, that several protocols with a leader share.
+//! Detects the [`Situation`]s that are common to protocols with a leader. A situation is a named state of a run, such
+//! as a split vote.
 
 use crate::blocks::replicated_log::ReplicatedLog;
 use crate::blocks::why::{alive, node_text, number, obstacle};
@@ -6,8 +7,8 @@ use crate::steps::Situation;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text};
 
-/// Finds a node that acts as leader although another leader has a higher epoch. The text `key` gets the stale leader as
-/// the argument `node`, and the current one as `leader`.
+/// Finds a node that acts as leader although another leader has a higher epoch. `key` is the translation key of the
+/// description, which gets the stale leader as its argument `node` and the current leader as `leader`.
 pub fn stale_leader<P: ReplicatedLog>(world: &World<P>, key: &'static str) -> Option<Situation> {
     let leaders = alive(world).filter(|(_, node)| P::is_leader(node));
     stale_among(leaders.map(|(id, node)| (id, epoch_number::<P>(node))), key)
@@ -18,7 +19,7 @@ fn epoch_number<P: ReplicatedLog>(node: &P::Node) -> u32 {
     number
 }
 
-/// Finds a [`stale_leader`], given the nodes that act as leader, each with its epoch.
+/// Like [`stale_leader`], but the caller lists the nodes that act as leader, each with its epoch.
 pub fn stale_among<E: Ord>(leaders: impl Iterator<Item = (ProcessId, E)>, key: &'static str) -> Option<Situation> {
     let leaders: Vec<(ProcessId, E)> = leaders.collect();
     let (current, newest) = leaders.iter().max_by_key(|(_, epoch)| epoch)?;
@@ -27,7 +28,7 @@ pub fn stale_among<E: Ord>(leaders: impl Iterator<Item = (ProcessId, E)>, key: &
 }
 
 /// Finds a split vote: the highest term has several candidates and no leader, although the candidates can reach each
-/// other and no message is in flight. The text `key` gets the argument `term`.
+/// other and no message is in flight. `key` is the translation key of the description, which gets the argument `term`.
 pub fn split_vote<P: ReplicatedLog>(
     world: &World<P>,
     is_candidate: fn(&P::Node) -> bool,

@@ -2,8 +2,10 @@
 //! recent past.
 //!
 //! The cursor is the point in the run that the user is looking at. A step is one event of the simulation, and a note is
-//! a remark that a step has recorded. An edit is an intervention in the run, such as a fault or a request. A past world
-//! is rebuilt by replaying from a keyframe, which is a saved state, so that is slow.
+//! a remark that a step has recorded. An edit is an intervention in the run, such as a fault or a request. The sides of
+//! a partition are the groups into which it divides the nodes.
+//!
+//! Looking at a past world is slow, because the world must be replayed from a saved state, called a keyframe.
 
 use crate::Render;
 use crate::internal::timeline_diagram::duration;
@@ -73,8 +75,9 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         self.timeline.tip().typed()
     }
 
-    /// Returns the worlds just before the first and the last crash since the latest commit. In those worlds, a node may
-    /// have known of commits that no running node knows of now. Each world takes a replay from a keyframe.
+    /// Looks at the crashes since the latest commit, and returns the worlds just before the first crash and just before
+    /// the last crash. These worlds matter because a crashed node may have been the only one to know of a commit.
+    /// Each world takes a replay from a keyframe.
     pub(crate) fn before_crashes(&self) -> Vec<AnyWorld> {
         let since_commit = self.notes().take_while(|note| note.note.mark != Some(MarkKind::Commit));
         let crashes: Vec<StepId> =
@@ -110,9 +113,11 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         self.world.violations().iter().find(|violation| !is_acted_on_after(self.timeline, violation.step))
     }
 
-    /// Adds a caption that names the `followed` operation, the one that the diagram is about, if the user could confuse
-    /// it with another. That is so if its client has a newer operation pending, or if a client that is not among
-    /// `shown` has one pending.
+    /// Adds a caption that names `followed`, the operation that the diagram is about. `shown` lists the clients whose
+    /// operations the diagram draws.
+    ///
+    /// The caption is added only while an operation that the diagram does not draw is pending, because the user could
+    /// then confuse the two operations.
     pub fn following(&self, diagram: Diagram, followed: Option<PastOperation<'a, P>>, shown: &[ProcessId]) -> Diagram
     where
         P::Op: ClientOp,
@@ -120,8 +125,9 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         let Some(followed) = followed else { return diagram };
         let has_hidden_operation = |id: ProcessId| {
             let Some(client) = self.world.client(id) else { return false };
-            let is_hidden = if id == followed.client { client.serial != followed.serial } else { !shown.contains(&id) };
-            client.pending.is_some() && is_hidden
+            // The followed operation's client may have moved on to a newer operation.
+            let is_drawn = if id == followed.client { client.serial == followed.serial } else { shown.contains(&id) };
+            client.pending.is_some() && !is_drawn
         };
         let mut name = followed.op.caption();
         if followed.ended_at.is_some() {
@@ -167,8 +173,8 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         let changes: Vec<PastStep<'_>> =
             self.notes().filter(is_change).map(|note| note.step).take(NETWORK_CHANGES_MAX).collect();
         let mut partitions = Vec::new();
-        // Each change starts a period with one state of the network. The changes are listed latest first, so each
-        // period ends where the one handled before it starts. The latest period has no end.
+        // Each change starts a period that lasts until the next change. The loop goes back in time, so `end` is the
+        // change that it has just handled. `end` is `None` for the current period, whose sides need no replay.
         let mut end = None;
         for change in &changes {
             let start = (change.id, change.record.time);
@@ -207,8 +213,9 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
                 None
             }
             OperationStage::Invoked(op) => {
-                let end = ends.iter().position(|(end, _)| (end.client, end.serial) == (event.client, event.serial));
-                let (end, outcome) = end.map(|index| ends.swap_remove(index)).unzip();
+                let operation_id = (event.client, event.serial);
+                let end_index = ends.iter().position(|(end, _)| (end.client, end.serial) == operation_id);
+                let (end, outcome) = end_index.map(|index| ends.swap_remove(index)).unzip();
                 let reply = match outcome {
                     Some(Outcome::Ok(reply)) => Some(reply.get::<ReplyOf<P>>()),
                     Some(Outcome::Failed | Outcome::Unknown) | None => None,
@@ -245,6 +252,7 @@ pub fn sides(world: &AnyWorld) -> Vec<Vec<ProcessId>> {
     with_isolated(world.network().groups(), world.node_count())
 }
 
+/// Adds a side for each node that is in no group. Empty `groups` mean that there is no partition, and so no sides.
 fn with_isolated(groups: &[Vec<ProcessId>], nodes: u16) -> Vec<Vec<ProcessId>> {
     let is_isolated = |id: &ProcessId| !groups.is_empty() && groups.iter().all(|group| !group.contains(id));
     let isolated = (0..nodes).map(ProcessId).filter(is_isolated).map(|id| vec![id]);
@@ -278,7 +286,10 @@ impl PastPartition {
         let (step, start) = self.start;
         let partition = LanePartition::new(self.sides.clone(), position(step, start));
         match self.end {
-            Some((step, end)) => partition.until(position(step, end), duration((end - start).next_multiple_of(MS))),
+            Some((step, end)) => {
+                let rounded_length = (end - start).next_multiple_of(MS);
+                partition.until(position(step, end), duration(rounded_length))
+            }
             None => partition,
         }
     }
@@ -297,8 +308,9 @@ pub struct PastStep<'a> {
 impl<'a> PastStep<'a> {
     /// Returns the [kind](consistory_kernel::Payload::kind) of the message between nodes that the step delivered.
     pub fn delivered(&self) -> Option<u8> {
-        let is_between_nodes = self.record.detail != consistory_kernel::Body::CLIENT_KIND;
-        (self.record.kind == StepKind::Deliver && is_between_nodes).then_some(self.record.detail)
+        let message_kind = self.record.detail;
+        let is_between_nodes = message_kind != consistory_kernel::Body::CLIENT_KIND;
+        (self.record.kind == StepKind::Deliver && is_between_nodes).then_some(message_kind)
     }
 
     /// Returns why the step lost a message, if it did. `partitions` are those of [`DiagramContext::partitions`].
@@ -307,14 +319,16 @@ impl<'a> PastStep<'a> {
         if record.kind != StepKind::Lose {
             return None;
         }
+        let StepRecord { cause: sending_step, peer: sender, actor: receiver, .. } = *record;
+        // The step's first note gives the reason for the loss.
         let reason = self.notes().next()?.key;
-        // The kernel records the same reason for a partition as for a cut link, so look for a partition that explains
-        // it.
+        // The kernel records the same reason for a partition as for a cut link. To distinguish the two, look for a
+        // partition that separated the sender from the receiver while the message was in flight.
         let is_cause = |partition: &PastPartition| {
             let (start, _) = partition.start;
             let began_before_loss = start < self.id;
-            let lasted_past_sending = partition.end.is_none_or(|(end, _)| record.cause < end);
-            began_before_loss && lasted_past_sending && separates(&partition.sides, record.peer, record.actor)
+            let lasted_past_sending = partition.end.is_none_or(|(end, _)| sending_step < end);
+            began_before_loss && lasted_past_sending && separates(&partition.sides, sender, receiver)
         };
         Some(match reason {
             notes::LOST_UNREACHABLE if partitions.iter().any(is_cause) => Loss::Partition,

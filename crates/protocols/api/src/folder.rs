@@ -1,4 +1,5 @@
-//! The macros that connect a protocol to the files of its folder, which `consistory-protocol-build` has bundled.
+//! The macros that give a protocol its translations and scenarios. These are files in the protocol's folder, which
+//! `consistory-protocol-build` bundles at build time.
 
 /// A scenario file.
 #[derive(Clone, Copy, Debug)]
@@ -50,8 +51,10 @@ macro_rules! bundled {
 
 /// Defines `SPEC`, the [`AnySpec`](crate::AnySpec) through which tests, the command line and the page use a protocol.
 ///
-/// The simulator's generic code is instantiated for the protocol where this macro is called. So editing one protocol
-/// does not recompile the protocols of other crates. Without an argument, the protocol is the type named `Registered`.
+/// `register!(Raft)` registers the type `Raft`. `register!()` expects a type named `Registered` to be in scope.
+///
+/// The simulator's generic code is instantiated in the crate that calls this macro. Editing a protocol therefore does
+/// not recompile the protocols of other crates.
 #[macro_export]
 macro_rules! register {
     ($($protocol:ident)?) => {

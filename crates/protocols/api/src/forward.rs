@@ -1,4 +1,4 @@
-//! [`forward!`](crate::forward): implements methods of a protocol's traits with functions of its other modules.
+//! [`forward!`](crate::forward): lets a protocol delegate trait methods to functions in other modules.
 
 /// Implements methods of [`Render`](crate::Render) or [`Spec`](crate::Spec) by calling functions.
 ///

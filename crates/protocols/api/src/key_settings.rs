@@ -3,15 +3,15 @@
 //! A setting is either a parameter, or a switch for one of the protocol's rules. A rule is switched off by a mutant,
 //! which is a deliberately faulty variant of the protocol.
 
-/// See [`Spec::KEY_SETTINGS`](crate::Spec::KEY_SETTINGS).
+/// One of the settings that a protocol lists in [`Spec::KEY_SETTINGS`](crate::Spec::KEY_SETTINGS).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct KeySetting {
     /// The name of a parameter, or the id of the mutant that disables a rule.
     pub name: &'static str,
-    /// The translation key of a label that is shorter than the parameter's own. A setting for a mutant needs one.
+    /// The translation key of a label that is shorter than the parameter's own. For a mutant, the label is required.
     pub label: Option<&'static str>,
-    /// The values to offer, in the scenario language. If there are none, they follow from the parameter's type.
+    /// The values to offer, in the scenario language. If the list is empty, the parameter's type decides the values.
     pub values: &'static [&'static str],
     /// Whether it is shown only where a lesson names it.
     pub is_lesson_only: bool,

@@ -20,16 +20,17 @@ pub struct StepRule {
     pub meaning: Meaning,
     /// The key of the step's first sentence, without a full stop. It can use the note's facts.
     pub wording: &'static str,
-    /// For a fact whose value is an opaque code that would mean nothing to the reader: the fact's name, and the key of
-    /// the words that are shown instead of the code.
+    /// Hides a fact whose value would mean nothing to the reader, such as a transaction's id. The pair holds the name
+    /// of the fact, and the key of the words to show instead, such as "the transaction".
     pub replacement: Option<(&'static str, &'static str)>,
-    /// The key of the words that replace such a code if it is outdated, because a later note has a newer one.
+    /// The key of other words for the hidden fact, such as "an earlier transaction". These words are shown if the run
+    /// already has a newer value of the fact.
     pub earlier_words: Option<&'static str>,
-    /// Whether the note becomes a step for each node that records it. Otherwise, among notes with the same facts, only
-    /// the first node's does.
+    /// Decides what happens if several nodes record this note with the same facts. If `true`, each node's note becomes
+    /// a step. If `false`, only the first node's note becomes a step.
     pub is_per_node: bool,
-    /// Whether the note starts a new period of the walkthrough, as a fault does. Repetitions of a step are counted
-    /// afresh in each period.
+    /// Whether the note starts a new period of the walkthrough. A fault also starts a period. Repetitions of a step
+    /// are counted afresh in each period.
     pub starts_period: bool,
 }
 
@@ -65,22 +66,22 @@ impl StepRule {
         }
     }
 
-    /// Reports an [attempt](Meaning::Attempt). The step adds which nodes cannot be reached.
+    /// Reports an [attempt](Meaning::Attempt). The step also names the nodes that cannot be reached.
     pub const fn attempt(note: &'static str, repeated: &'static str) -> Self {
         Self { meaning: Meaning::Attempt { repeated }, ..Self::event(note) }
     }
 
-    /// Reports that a node has waited for others in vain. The step adds which of them cannot be reached.
+    /// Reports that a node has waited for others in vain. The step also names the nodes that cannot be reached.
     pub const fn timeout(note: &'static str) -> Self {
         Self::attempt(note, "step.timeouts")
     }
 
-    /// Reports a [suspicion](Meaning::Suspicion). The step adds whether it is true.
+    /// Reports a [suspicion](Meaning::Suspicion). The step also says whether the suspicion is correct.
     pub const fn suspicion(note: &'static str, suspect: &'static str) -> Self {
         Self { meaning: Meaning::Suspicion { suspect }, ..Self::event(note) }
     }
 
-    /// Uses another sentence than the note's own.
+    /// Uses the sentence with the key `wording` instead of the note's own sentence.
     #[must_use]
     pub const fn worded(self, wording: &'static str) -> Self {
         Self { wording, ..self }
@@ -104,7 +105,7 @@ impl StepRule {
         Self { replacement: Some((fact, words)), ..self }
     }
 
-    /// Shows other words for the [replaced](Self::replacing) value if it is not the newest.
+    /// Sets the words that [replace](Self::replacing) an outdated value. See [`Self::earlier_words`].
     #[must_use]
     pub const fn or_earlier(self, words: &'static str) -> Self {
         Self { earlier_words: Some(words), ..self }
@@ -115,17 +116,19 @@ impl StepRule {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Situation {
-    /// The situation's id, such as `split-vote`. If the protocol has a property with the same id that describes a
-    /// harmful outcome, that outcome is marked as reached when the situation occurs.
+    /// The situation's id, such as `split-vote`.
+    ///
+    /// A protocol may declare a harmful outcome as a property with the same id. That property is marked as reached when
+    /// the situation occurs.
     pub id: &'static str,
-    /// The nodes that are in it.
+    /// The nodes that are in the situation.
     pub nodes: Vec<ProcessId>,
-    /// One sentence that names it, without a full stop. The argument `nodes` is added.
+    /// One sentence that names the situation, without a full stop. The sentence can use the argument `nodes`.
     pub text: Text,
 }
 
 impl Situation {
-    /// Returns a situation, unless no node is in it.
+    /// Returns a situation, or `None` if `nodes` is empty.
     pub fn of(id: &'static str, nodes: Vec<ProcessId>, text: Text) -> Option<Self> {
         (!nodes.is_empty()).then_some(Self { id, nodes, text })
     }
@@ -144,7 +147,7 @@ pub struct Goal {
 }
 
 impl Goal {
-    /// Describes a property with two sentences.
+    /// Creates a goal from the id of its property and the keys of its two sentences.
     pub const fn new(property: &'static str, reached: &'static str, pending: &'static str) -> Self {
         Self { property, reached, pending }
     }
@@ -166,12 +169,12 @@ pub struct Quorum {
 }
 
 impl Quorum {
-    /// Needs `size` of the members.
+    /// Creates a quorum of any `size` members.
     pub fn new(members: impl IntoIterator<Item = ProcessId>, size: u16) -> Self {
         Self { members: members.into_iter().collect(), size }
     }
 
-    /// Needs more than half of the members.
+    /// Creates a quorum of more than half of the members.
     pub fn majority(members: impl IntoIterator<Item = ProcessId>) -> Self {
         let members: NodeSet = members.into_iter().collect();
         Self { members, size: members.count() / 2 + 1 }

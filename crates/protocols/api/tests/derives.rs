@@ -48,6 +48,7 @@ fn parameters_follow_the_fields() {
         ("lease", "shared.lease", false, Setting::Duration(15)),
         ("timeout", "test.parameter.timeout", true, Setting::Range(2, 4)),
         ("noise", "test.parameter.noise", true, Setting::Ratio(5)),
+        // A switch is stored as 0 or 1.
         ("fencing", "test.parameter.fencing", false, Setting::Number(1)),
         // A choice is stored as the index of its variant, here `Pull`.
         ("type", "test.parameter.type", false, Setting::Number(1)),
@@ -81,6 +82,7 @@ enum Message {
         #[field(key = "shared.outcome", text = ok())]
         entries: Vec<u8>,
     },
+    // `_0` refers to the variant's first field.
     #[message(hollow('A', Diamond), name = "Ack", alias = "Got", says = "shared.ack", bytes = *_0, label = ok())]
     Appended(u64, #[field(key = "shared.index")] u32),
     #[message(filled('P', Circle), periodic)]
@@ -100,6 +102,7 @@ fn styles_follow_the_variants() {
         ("AppendEntries", 'A', Shape::Square, true, "test.says.append_entries"),
         ("Ack", 'A', Shape::Diamond, false, "shared.ack"),
         ("Ping", 'P', Shape::Circle, true, "test.says.ping"),
+        // The extra style `IDLE` comes after the variants' styles.
         ("AppendEntries", 'I', Shape::Circle, true, "test.idle"),
     ];
     assert_eq!(rows, expected);

@@ -45,6 +45,7 @@ fn family() -> Result<()> {
 }
 
 fn shared_tables() -> Result<()> {
+    // Cargo passes the `cargo::metadata` of a dependency's build script in variables named `DEP_…`.
     let api = PathBuf::from(env::var("DEP_CONSISTORY_PROTOCOL_API_SOURCES")?);
     let families = family_sources();
     // Announce the source folders to the build script of `consistory-catalog`, which reads the protocols' documents.
@@ -58,14 +59,14 @@ fn shared_tables() -> Result<()> {
     }
     bundle_words("rules", &folders, &is_rule_key)?;
     folders.retain(|folder| is_protocol(folder));
-    // The startup protocol's titles are already in `first-load`. Its explanations, which are not needed at startup, go
-    // into `gallery` instead.
+    // `gallery` has the titles and summaries. The startup protocol is an exception, because its titles and summaries
+    // are in `first-load`. It uses `gallery` for the explanations that are not needed at startup.
     let is_in_gallery =
         |key: &str| if is_startup_protocol_key(key) { is_deferred_key(key) } else { is_gallery_key(key) };
     bundle_words("gallery", &folders, &is_in_gallery)?;
-    let first =
+    let startup_folder =
         folders.iter().find(|folder| id_of(folder) == STARTUP_PROTOCOL).ok_or("the first protocol has no folder")?;
-    bundle_words("first-load", &[&api, first], &|key| !is_rule_key(key) && !is_deferred_key(key))
+    bundle_words("first-load", &[&api, startup_folder], &|key| !is_rule_key(key) && !is_deferred_key(key))
 }
 
 /// Returns the source folders that the build scripts of the families have announced, sorted.
@@ -81,7 +82,7 @@ fn translated_folders(sources: &Path) -> Result<Vec<PathBuf>> {
     Ok(entries(sources)?.into_iter().filter(|folder| folder.join("words.yml").is_file()).collect())
 }
 
-/// A folder without scenarios holds code that several protocols share.
+/// Whether a folder holds a protocol. A folder without scenarios holds code that several protocols share.
 fn is_protocol(folder: &Path) -> bool {
     folder.join("scenarios").is_dir()
 }

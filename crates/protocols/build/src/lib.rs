@@ -25,7 +25,8 @@ pub fn bundle(id: &str, folder: impl AsRef<Path>) {
     report(scenarios::bundle(id, folder));
 }
 
-/// Compiles the keys that `filter` accepts, from the `words.yml` of each folder, into the table `words!(name)`.
+/// Compiles the `words.yml` files of the folders into one table of translations, which `words!(name)` then includes.
+/// The table has only the keys that `filter` accepts.
 fn bundle_words(name: &str, folders: &[impl AsRef<Path>], filter: &dyn Fn(&str) -> bool) -> Result<()> {
     let files: Vec<_> = folders.iter().map(|folder| folder.as_ref().join("words.yml").display().to_string()).collect();
     let files: Vec<&str> = files.iter().map(String::as_str).collect();

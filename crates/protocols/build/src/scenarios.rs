@@ -9,8 +9,8 @@ use std::path::Path;
 const TRANSCRIPT_SEPARATOR: &str = "----";
 
 /// Writes the Rust expressions of `Spec::SCENARIO_FILES` and `Spec::SCENARIOS`, in file name order.
-pub(crate) fn bundle(id: &str, protocol: &Path) -> Result<()> {
-    let folder = protocol.join("scenarios");
+pub(crate) fn bundle(id: &str, protocol_folder: &Path) -> Result<()> {
+    let folder = protocol_folder.join("scenarios");
     println!("cargo::rerun-if-changed={}", folder.display());
     let files = if folder.exists() { entries(&folder)? } else { Vec::new() };
     let mut names = String::new();

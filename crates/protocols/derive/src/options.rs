@@ -4,17 +4,17 @@ use proc_macro2::Span;
 use syn::punctuated::Punctuated;
 use syn::{Attribute, Error, Expr, ExprLit, Lit, Meta, Result, Token};
 
-/// The options that an attribute accepts in one position.
+/// The options that an attribute accepts on one kind of item, such as an enum or a variant.
 pub(crate) struct Syntax {
     /// The attribute's name.
     pub(crate) attribute: &'static str,
-    /// An example of each option, which starts with the option's name. Errors quote them.
+    /// An example of each option, for error messages. Each example starts with the option's name.
     pub(crate) examples: &'static [&'static str],
 }
 
 impl Syntax {
-    /// Reads the options from those of the `attributes` that have this attribute's name. `owner` is the span of the
-    /// annotated item, where an error about a missing option points.
+    /// Reads the options from an item's `attributes`, and ignores attributes with other names. `owner` is the item's
+    /// span. An error about a missing option points there.
     pub(crate) fn parse(&'static self, attributes: &[Attribute], owner: Span) -> Result<Options> {
         let mut options = Options { syntax: self, owner, entries: Vec::new() };
         for attribute in attributes.iter().filter(|attribute| self.matches(attribute)) {
@@ -38,8 +38,8 @@ impl Syntax {
         attribute.path().is_ident(self.attribute)
     }
 
-    /// Fails if `attributes` contain this attribute, with an error that says to move it to `place`. The compiler itself
-    /// accepts a derive's attributes anywhere in the item.
+    /// Fails if this attribute is among `attributes`. The error tells the user to move the attribute to `place`. The
+    /// check is needed because the compiler accepts a derive's attributes anywhere in the item.
     pub(crate) fn reject(&self, attributes: &[Attribute], place: &str) -> Result<()> {
         match attributes.iter().find(|attribute| self.matches(attribute)) {
             Some(attribute) => Err(Error::new_spanned(attribute, format!("move `#[{}]` to {place}", self.attribute))),

@@ -79,9 +79,9 @@ impl Parameter {
             return Err(mode.malformed());
         }
         if mode.name() == "skip" {
-            // A skipped field must not have a kind, a name or a label. `skip` is given, so any of those would be a
-            // second option from this list.
-            options.at_most_one(&[KINDS, &["skip", "name", "label"]].concat())?;
+            // Report a conflict if `skip` is combined with a kind, a name or a label.
+            let mutually_exclusive = [KINDS, &["skip", "name", "label"]].concat();
+            options.at_most_one(&mutually_exclusive)?;
             return Ok(None);
         }
         let (kind, slot_type) = kind(options.exactly_one(KINDS)?, field_type)?;
@@ -93,7 +93,8 @@ impl Parameter {
         let kernel = quote!(::consistory_protocol_api::kernel);
         // The kernel's constructors are named like the modes: `live` and `fixed`.
         let constructor = mode.meta.path();
-        // If the field's type does not fit the kind, the annotation on `slot` makes the compiler point at that type.
+        // `slot` is declared with the type that the parameter's kind needs. If the field has another type, the
+        // compiler's error then points at the field's type.
         let accessor = quote_spanned! {field_type.span()=>
             |config| {
                 let slot: &mut #slot_type = &mut config.#field;

@@ -1,8 +1,8 @@
-//! The translation keys of the labels of key-value operations. Diagrams match on them to reword a label.
+//! The translation keys that label the operations of a key-value store. Diagrams match on them to reword a label.
 
-/// A read of `key`.
+/// Labels a read. The text has the argument `key`.
 pub const READ: &str = "kv.read";
-/// A write of `value` to `key`.
+/// Labels a write. The text has the arguments `key` and `value`.
 pub const WRITE: &str = "kv.write";
-/// An append of `value` to `key`.
+/// Labels an append. The text has the arguments `key` and `value`.
 pub const APPEND: &str = "kv.append";

@@ -23,19 +23,20 @@ pub fn lease(is_valid: bool) -> Remark {
     }
 }
 
-/// Returns an alert about the entries of two nodes at an index. Its arguments are `node`, `other` and `index`.
+/// Returns an alert about the entries of two nodes at an index. `key` is the translation key of the sentence, which
+/// gets the arguments `node`, `other` and `index`.
 pub fn entries_alert(key: &'static str, node: ProcessId, other: ProcessId, index: u32) -> Alert {
     let sentence = pair_text(key, node, other).with("index", number(index));
     Alert::new(sentence).marking([entry_key(node, index), entry_key(other, index)])
 }
 
-/// Returns an alert about one node's entry. Its arguments are `node` and `index`.
+/// Returns an alert about one node's entry. The sentence gets the arguments `node` and `index`.
 pub fn entry_alert(key: &'static str, node: ProcessId, index: u32) -> Alert {
     Alert::new(node_text(key, node).with("index", number(index))).marking([entry_key(node, index)])
 }
 
-/// Returns the alert of two different entries that were applied at one index. Its sentence has the key `by_two` if two
-/// nodes applied them, and `by_one` if the same node did.
+/// Returns an alert if two different entries were applied at one index. The sentence has the translation key `by_two`
+/// if two nodes applied the entries, and `by_one` if a single node applied both.
 pub fn applied_alert(applied: &AppliedLog, by_two: &'static str, by_one: &'static str) -> Option<Alert> {
     Some(match applied.first_conflict()? {
         (node, index, Some(other)) => entries_alert(by_two, node, other, index).marking([other]),

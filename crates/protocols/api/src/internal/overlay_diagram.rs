@@ -1,4 +1,4 @@
-//! Separates the messages that an overlay network's diagram is about from its other traffic.
+//! Divides the messages of an overlay network into the messages that its diagram features, and background traffic.
 
 use crate::diagram::DiagramContext;
 use consistory_kernel::{Body, Flight, MessageId, Protocol, World};
@@ -9,8 +9,8 @@ use consistory_scene::diagram::Tie;
 pub struct Traffic {
     /// The sender and receiver of each message that the diagram is about.
     pub live: Vec<Tie>,
-    /// The messages that are drawn only as small dots: all other messages in flight, and those that have just arrived,
-    /// whose trails the diagram draws itself.
+    /// The messages that are drawn only as small dots. These are all other messages in flight. Messages that have just
+    /// arrived are included too, because the diagram draws its own arrows for them.
     pub receding: Vec<MessageId>,
 }
 

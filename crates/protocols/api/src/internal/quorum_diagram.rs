@@ -43,7 +43,8 @@ pub struct Sent {
     pub name: &'static str,
 }
 
-/// Returns the messages that a figure may draw.
+/// Returns the messages that a figure may draw: the messages in flight, and then the recently delivered or lost ones.
+/// Both lists are limited by [`Message::DESCRIBED_MAX`].
 pub fn messages<P: Protocol<Message: StyledMessage>>(cx: &DiagramContext<'_, P>) -> impl Iterator<Item = Sent> {
     let name = |kind: u8| P::Message::LOOKS.get(usize::from(kind)).map(|style| style.name);
     let pending = cx.world.flights().filter_map(move |flight| {
@@ -51,9 +52,10 @@ pub fn messages<P: Protocol<Message: StyledMessage>>(cx: &DiagramContext<'_, P>)
         Some(Sent { id: flight.id, from: flight.from, to: flight.to, name: name(kind)? })
     });
     let records = cx.steps().map(|step| step.record).take(Message::DESCRIBED_MAX);
-    let ending_records = records.filter(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose));
-    let ended = ending_records.filter_map(move |record| {
-        Some(Sent { id: MessageId(record.item), from: record.peer, to: record.actor, name: name(record.detail)? })
+    let deliveries_and_losses = records.filter(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose));
+    let ended = deliveries_and_losses.filter_map(move |record| {
+        let message_kind = record.detail;
+        Some(Sent { id: MessageId(record.item), from: record.peer, to: record.actor, name: name(message_kind)? })
     });
     pending.take(Message::DESCRIBED_MAX).chain(ended)
 }
@@ -66,8 +68,10 @@ pub struct Operation {
     pub phase: Exchange,
 }
 
-/// Returns the diagram of a row of replicas and their operations. `all` has the message names of all phases together. A
-/// message that does not belong to an operation's current phase is drawn only as a small dot.
+/// Returns the diagram of a row of replicas and their operations.
+///
+/// `all` names the requests and responses of every phase. Such a message is drawn only as a small dot, unless it
+/// belongs to the current phase of one of the `operations`.
 pub fn diagram(
     row: Replicas,
     operations: &[Operation],
@@ -85,8 +89,11 @@ pub fn diagram(
         .receding(receding.map(|sent| sent.id))
 }
 
-/// Selects the operations to show. `starts` are the notes that begin operations, in order of preference. The first is
-/// always selected; a later one only if its coordinator is `busy` and has no selected operation yet.
+/// Selects the operations to show. `starts` are the notes that begin operations, in order of preference. `busy` holds
+/// the nodes that are still coordinating an operation.
+///
+/// The first operation is always selected. A further operation is selected only if its coordinator is busy. At most one
+/// operation is selected for each coordinator.
 pub fn current<'a>(starts: impl Iterator<Item = PastNote<'a>>, mut busy: NodeSet) -> Vec<PastNote<'a>> {
     let mut current = Vec::new();
     for start in starts {
@@ -101,8 +108,10 @@ pub fn current<'a>(starts: impl Iterator<Item = PastNote<'a>>, mut busy: NodeSet
     current
 }
 
-/// Like [`current`], but keeps only the operations on the same key as the first. The first is the selected client's
-/// operation, or else one on the `preferred` key, or else the latest.
+/// Like [`current`], but all selected operations access the same key.
+///
+/// The first operation decides the key. It is the selected client's latest operation, or else the latest operation on
+/// the `preferred` key, or else the latest operation of all.
 pub fn current_of_one_key<'a, P: Protocol>(
     cx: &DiagramContext<'a, P>,
     is_start: &dyn Fn(&PastNote<'_>) -> bool,
@@ -119,17 +128,20 @@ pub fn current_of_one_key<'a, P: Protocol>(
     current
 }
 
-/// Adds a caption that names the operation begun by the first of `starts`, if the user could confuse it with a pending
-/// operation that is not shown.
+/// Adds a caption that names the first operation of `starts`. See [`DiagramContext::following`] for when it is added.
 pub fn following<P: Protocol<Op: ClientOp>>(
     cx: &DiagramContext<'_, P>,
     diagram: Diagram,
     starts: &[PastNote<'_>],
 ) -> Diagram {
     let shown: Vec<ProcessId> = starts.iter().filter_map(|start| start.process("client")).collect();
-    let followed = starts.first().zip(shown.first()).and_then(|(start, client)| {
-        cx.operations().find(|operation| operation.client == *client && operation.invoked_at <= start.time())
-    });
+    let followed = match (starts.first(), shown.first()) {
+        // The coordinator began the last operation that its client had invoked by then.
+        (Some(start), Some(client)) => {
+            cx.operations().find(|operation| operation.client == *client && operation.invoked_at <= start.time())
+        }
+        _ => None,
+    };
     cx.following(diagram, followed, &shown)
 }
 
@@ -153,7 +165,7 @@ pub fn overlap<P: Spec>(world: &World<P>, shared: NodeSet) -> Chip {
     Chip::from(text.with("nodes", names(world, &shared.to_vec()))).tone(tone).strong()
 }
 
-/// Returns the value that a node stores, with its key if there is room.
+/// Returns the chip of a stored value: "x = 1", or only "1" if there is little room.
 pub fn value(key: Key, value: &str, tone: Tone) -> Chip {
     let full = Text::plain(format!("{key} = {value}"));
     Chip::new(full.clone()).tone(tone).or_shorter(Text::plain(value)).named(full).solid()
@@ -164,7 +176,7 @@ pub fn no_value(text: Text) -> Chip {
     Chip::new(text).tone(Tone::Muted).or_shorter(Text::plain("–")).bare()
 }
 
-/// Names the read of a key through a node.
+/// Returns a text such as "read x via N1".
 pub fn reads(node: ProcessId, key: Key) -> Text {
     node_text("diagram.quorum.reads", node).with("key", Arg::Plain(key.to_string()))
 }
@@ -222,8 +234,9 @@ impl<'a> Phase<'a> {
                 }
                 continue;
             }
-            // Only the delivery of a response matters. `step` delivers one if the message was sent in a step of another
-            // node that itself delivered one of the requests.
+            // Skip every step that does not deliver an answer to this phase's requests. An answer has this chain of
+            // causes: a request step sends a request, `responding_step` receives it and answers, and `step` receives
+            // the answer.
             let Some(kind) = step.delivered() else { continue };
             let Some(responding_step) = cx.step(step.record.cause) else { continue };
             if responding_step.delivered().is_none() || !is_request_step(responding_step.record.cause) {
@@ -240,13 +253,13 @@ impl<'a> Phase<'a> {
 
     /// Says how many of the `needed` responses have arrived.
     pub fn progress(&self, needed: usize) -> Text {
-        let is_short = self.end.is_some() && usize::from(self.members.count()) < needed;
-        Text::key(if is_short { "diagram.quorum.ended_short" } else { "diagram.quorum.replies" })
+        let ended_without_quorum = self.end.is_some() && usize::from(self.members.count()) < needed;
+        Text::key(if ended_without_quorum { "diagram.quorum.ended_short" } else { "diagram.quorum.replies" })
             .with("count", number(self.members.count()))
             .with("needed", number(needed))
     }
 
-    /// Returns the client of the operation, until the phase ends.
+    /// Returns the operation's client, or `None` if the phase has ended.
     pub fn waiting_client(&self) -> Option<ProcessId> {
         if self.end.is_none() { self.start.process("client") } else { None }
     }
@@ -275,10 +288,11 @@ pub enum Freshness {
 }
 
 impl Freshness {
-    /// Compares the quorums of a write and of a read that has ended.
+    /// Classifies a read that has ended. `is_returned` says whether the read returned the write's value.
     pub fn of(write: &Phase<'_>, read: &Phase<'_>, is_returned: bool) -> Self {
         let are_disjoint = (write.members & read.members).is_empty();
-        match (write.precedes(read), are_disjoint, is_returned) {
+        let was_write_complete = write.precedes(read);
+        match (was_write_complete, are_disjoint, is_returned) {
             (true, false, true) => Self::Fresh,
             (true, true, true) => Self::Lucky,
             (true, true, false) => Self::Stale,

@@ -17,6 +17,7 @@ pub fn rows<P: Protocol>(cx: &DiagramContext<'_, P>, slots: usize, entries: impl
     let logs = nodes(cx.world).map(|id| Log::new(id, entries(id))).collect();
     let mut rows = Logs::new(logs, "diagram.store.key", "diagram.store.version");
     rows.is_store = true;
+    // Even an empty store is drawn with one slot.
     rows.last_index = u32::try_from(slots.max(1)).unwrap_or(1);
     rows
 }
@@ -33,19 +34,19 @@ pub fn of_keys<'a, P: Protocol, K: Iterator<Item = &'a Key>>(
 ) -> Logs {
     // Include the keys from the end of the run, so that each key keeps its slot.
     let disks = nodes(cx.world).flat_map(|id| [cx.world.disk(id), cx.end().disk(id)]).flatten();
-    let keys: BTreeSet<&Key> = disks.flat_map(|disk| keys(disk).take(KEYS_MAX)).collect();
+    let stored_keys: BTreeSet<&Key> = disks.flat_map(|disk| keys(disk).take(KEYS_MAX)).collect();
     let entries = |id| {
-        let keys_with_slots = keys.iter().take(KEYS_MAX).zip(1..);
+        let keys_with_slots = stored_keys.iter().take(KEYS_MAX).zip(1..);
         keys_with_slots.filter_map(|(key, slot)| entry(id, **key, slot)).collect()
     };
-    let mut rows = rows(cx, keys.len().min(KEYS_MAX), entries);
+    let mut rows = rows(cx, stored_keys.len().min(KEYS_MAX), entries);
     // A missing quorum gets an empty bracket, so that its room stays reserved.
     rows.brackets =
         quorums.map(|quorum| quorum.unwrap_or_else(|| Bracket::new([], Text::plain(""), Tone::Neutral))).into();
     rows
 }
 
-/// Returns a stored value, with its key if there is room.
+/// Returns the entry of a stored value: "x=1", or only "1" if there is little room.
 pub fn entry(slot: u32, key: Key, value: String, tone: Tone) -> Entry {
     Entry::new(slot, Text::plain(format!("{key}={value}")), tone).or_shorter(Text::plain(value)).committed(true)
 }

@@ -1,6 +1,7 @@
 //! Shared code for diagrams along a time axis: the recent steps, the visible time, and when nodes were down or paused.
 //!
 //! Each process has a horizontal lane. A trail is the arrow that a delivered or lost message leaves between two lanes.
+//! A span is a bar on a lane that marks an interval of time. A card is the box that shows a process.
 
 use crate::Render;
 use crate::diagram::{DiagramContext, PastNote, PastOperation, PastPartition, PastStep};
@@ -14,19 +15,19 @@ use std::collections::BTreeSet;
 
 /// The greatest number of intervals between the labels of a time axis.
 const TICKS_MAX: u64 = 8;
-/// A span, the bar of an interval on a lane, is drawn only if it covers at least `1 / SPANS_MAX` of the visible period.
+/// A span is too short to draw if it would fit into the visible period more often than this.
 const SPANS_MAX: u64 = 80;
-/// The greatest number of trails.
+/// The greatest number of trails that are drawn. The same limit applies to client operations.
 const TRAILS_MAX: usize = 120;
-/// The width below which a timeline shows less time. Widths are measured in the width of one digit.
+/// The width below which a timeline shows less time. The unit is the width of one digit.
 const WIDE: u16 = 68;
 /// The least width, in digits, at which a timeline is legible.
 const NARROWEST: u16 = 28;
-/// How often a diagram with a moving present is redrawn.
+/// How often a timeline is redrawn between steps, so that the line that marks the present keeps moving.
 pub const REDRAW_INTERVAL: Option<Time> = Some(MS);
 
-/// Creates a [`lanes_diagram`] along time. `draw` is called with the longest period to show: `length`, or less for a
-/// phone.
+/// Creates a [`lanes_diagram`] with a time axis. `draw` gets the longest period to show. It is called twice: with
+/// `length` for wide screens, and with a shorter period for phones.
 pub fn timeline_diagram(length: Time, draw: &dyn Fn(Time) -> Block) -> Diagram {
     let length_on_phone = length * 3 / 5;
     lanes_diagram(draw(length).or_slim(draw(length_on_phone)))
@@ -79,7 +80,7 @@ impl<'a> History<'a> {
         Self { steps, notes, partitions: cx.partitions(), since, now: cx.now(), end, ends_in_violation }
     }
 
-    /// Returns the step that sent the message, or armed the timer, of `step`.
+    /// Returns the earlier step that caused `step`, by sending its message or by arming its timer.
     pub fn cause_of(&self, step: &PastStep<'_>) -> Option<&PastStep<'a>> {
         self.step(step.record.cause)
     }
@@ -95,11 +96,11 @@ impl<'a> History<'a> {
 
     /// Returns the visible period, which ends at least `ahead` after the present.
     ///
-    /// It is `length` long, or shorter if the whole scenario needs less. Its length depends only on the scenario's end,
-    /// so the scale is the same at every step.
+    /// The period is `length` long, or shorter if the whole scenario needs less. Its length depends only on the
+    /// scenario's end, so the scale is the same at every step.
     pub fn window(&self, length: Time, ahead: Time) -> Range<Time> {
-        // A run that ends in a violation is often much shorter than the protocol's timeouts, so it may be magnified
-        // more.
+        // A run that ends in a violation is often much shorter than the protocol's timeouts. To let such a run fill the
+        // axis, limit the empty time after it, and allow a much shorter period.
         let ahead = if self.ends_in_violation { ahead.min(self.end / 2) } else { ahead };
         let shortest = if self.ends_in_violation { length / 32 } else { length / 2 };
         let length = (self.end + ahead).clamp(shortest, length);
@@ -107,7 +108,7 @@ impl<'a> History<'a> {
         start..start + length
     }
 
-    /// Returns the outages of a node, the oldest first. One that continues ends at the present.
+    /// Returns the outages of a node, the oldest first. An ongoing outage is cut off at the present.
     pub fn outages(&self, world: &AnyWorld, id: ProcessId) -> Vec<Outage> {
         let mut outages = Vec::new();
         // The notes are read backwards, so an outage's end is seen before its start.
@@ -116,8 +117,8 @@ impl<'a> History<'a> {
             Some(status) => Some(OutageEnd { time: self.now, is_pause: status == ProcessStatus::Paused }),
         };
         for note in self.notes.iter().rev().filter(|note| note.actor() == id) {
-            // Each of these notes starts the outage whose end is pending, if any. A restart or a resumption also ends an
-            // earlier outage.
+            // Only notes that change the node's status matter. A restart or a resumption is the end of an outage, and
+            // a pause or a crash is not.
             let ended_here = match note.key {
                 notes::RESTARTED => Some(OutageEnd { time: note.time(), is_pause: false }),
                 notes::RESUMED => Some(OutageEnd { time: note.time(), is_pause: true }),
@@ -129,11 +130,13 @@ impl<'a> History<'a> {
                 unmatched_end =
                     outages.last().map(|next: &Outage| OutageEnd { time: next.during.start, is_pause: true });
             }
+            // The outage began with the last change of status before its end, which is this note.
             if let Some(end) = unmatched_end {
                 outages.push(Outage { during: note.time()..end.time, is_pause: end.is_pause });
             }
             unmatched_end = ended_here;
         }
+        // The oldest outage may have begun before the oldest known step.
         if let Some(end) = unmatched_end {
             outages.push(Outage { during: self.since..end.time, is_pause: end.is_pause });
         }
@@ -162,11 +165,14 @@ pub struct TimeAxis {
 }
 
 impl TimeAxis {
-    /// Creates an axis without lanes. `characters` is the width of the lane headings that are labels rather than cards.
+    /// Creates an axis without lanes. Each lane will be headed by a card or by a label. `characters` is the width that
+    /// is reserved for the labels.
     pub fn new(key: &str, window: Range<Time>, characters: u16) -> Self {
         let mut lanes = Lanes::timeline(key, window.clone(), characters);
-        let step = round_up((window.end - window.start).div_ceil(TICKS_MAX));
-        for time in (window.start.div_ceil(step)..=window.end / step).map(|index| index * step) {
+        let spacing = round_up((window.end - window.start).div_ceil(TICKS_MAX));
+        // Put a tick at each multiple of the spacing that lies within the window.
+        for multiple in window.start.div_ceil(spacing)..=window.end / spacing {
+            let time = multiple * spacing;
             lanes.tick(time, duration(time));
         }
         Self { lanes, window }
@@ -205,6 +211,7 @@ impl TimeAxis {
                 (Some(_), Some(loss)) => self.lanes.lost_by(loss, id, sent, ended),
                 (Some(stroke), None) => {
                     self.lanes.message(sent, ended, stroke, None);
+                    // The message travels along this trail, and gets no second arrow.
                     self.lanes.carry(id);
                 }
                 (None, _) => {}
@@ -307,6 +314,7 @@ impl TimeAxis {
 /// Returns the messages that need no label: those for which `is_minor` holds, those of clients (the client's lane
 /// already shows the operation), and those that have ended and left a trail.
 pub fn minor_messages<P: Render>(cx: &DiagramContext<'_, P>, is_minor: &dyn Fn(&P::Message) -> bool) -> Vec<MessageId> {
+    // `message()` is `None` for a client's request or reply.
     let minor = cx.world.flights().filter(|flight| flight.body.message().is_none_or(|message| is_minor(message.get())));
     let ended = cx.steps().filter(|step| matches!(step.record.kind, StepKind::Deliver | StepKind::Lose));
     minor.map(|flight| flight.id).chain(ended.take(TRAILS_MAX).map(|step| MessageId(step.record.item))).collect()
@@ -329,7 +337,7 @@ pub fn round_up(value: u64) -> u64 {
     [power, 2 * power, 5 * power].into_iter().find(|round| *round >= value).unwrap_or(10 * power)
 }
 
-/// Returns a time in milliseconds, with a decimal only if it has one.
+/// Returns a time in milliseconds, with one decimal unless that would be zero.
 pub fn duration(time: Time) -> Text {
     let whole = time / MS;
     let tenths = time % MS / 100;

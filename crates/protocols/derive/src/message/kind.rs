@@ -31,8 +31,8 @@ pub(super) const FIELD: Syntax =
 /// returns for this variant, or `None` if the variant's attributes do not declare one.
 pub(super) struct Kind {
     pub(super) span: Span,
-    /// The variant's name, for the generated enum of kinds. It has the macro's span, so the compiler does not warn if
-    /// that enum's variant is never used.
+    /// The variant's name, as it appears in the enum that the option `kinds` generates. The name has the macro's span,
+    /// which suppresses warnings about unused variants.
     pub(super) variant: Ident,
     pub(super) name: String,
     pub(super) alias: Option<String>,
@@ -141,7 +141,7 @@ fn label(options: &Options, name: &str) -> Result<Option<TokenStream>> {
     Ok(Some(quote!(::core::option::Option::Some(#text))))
 }
 
-/// Returns an option's value, or `true` if it has none.
+/// Returns the condition of `periodic = CONDITION`, or `true` for a bare `periodic`.
 fn condition(entry: &Entry) -> Result<TokenStream> {
     if entry.is_flag() { Ok(quote!(true)) } else { Ok(entry.expression()?.to_token_stream()) }
 }

@@ -62,7 +62,7 @@ pub(crate) fn expand(input: &DeriveInput) -> Result<TokenStream> {
 fn kind_enum(enum_name: &Expr, kinds: &[Kind]) -> TokenStream {
     let variants: Vec<_> = kinds.iter().map(|kind| &kind.variant).collect();
     let names = kinds.iter().map(|kind| &kind.name);
-    // `quote!` repeats only as often as its shortest iterator allows, so this numbers the variants.
+    // The range is longer than needed. `quote!` pairs each variant with an index, and stops after the last variant.
     let indices = 0..u8::MAX;
     quote! {
         #[derive(::core::clone::Clone, ::core::marker::Copy, ::core::fmt::Debug, ::core::cmp::PartialEq, ::core::cmp::Eq)]
@@ -99,7 +99,7 @@ fn require_distinct_names(kinds: &[Kind]) -> Result<()> {
 fn payload_items(options: &Options, kinds: &[Kind]) -> Result<TokenStream> {
     let api = quote!(::consistory_protocol_api);
     let patterns = kinds.iter().map(|kind| &kind.pattern);
-    // `quote!` repeats only as often as its shortest iterator allows, so this numbers the variants.
+    // The range is longer than needed. `quote!` pairs each variant with an index, and stops after the last variant.
     let indices = 0..u8::MAX;
     let bytes = bytes(options, kinds)?;
     let measure = options.expression("measure")?.map(|function| {
@@ -163,8 +163,8 @@ fn styled_items(options: &Options, kinds: &[Kind]) -> Result<TokenStream> {
     })
 }
 
-/// Returns a `match self` with an arm for each kind for which `value` returns an expression, and a wildcard arm with
-/// `default`.
+/// Returns a `match self`. `value` gives the expression of each kind's arm. A kind without an expression falls through
+/// to a wildcard arm, whose expression is `default`.
 fn match_self(kinds: &[Kind], value: fn(&Kind) -> Option<&TokenStream>, default: Option<TokenStream>) -> TokenStream {
     let arms = kinds.iter().filter_map(|kind| {
         let pattern = &kind.pattern;

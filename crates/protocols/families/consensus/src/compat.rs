@@ -1,4 +1,4 @@
-//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. Use the new ones.
+//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. New code should not use them.
 
 /// The items that the module `consensus` had in earlier releases. They have moved to `single_value`.
 pub(crate) mod consensus_root {

@@ -30,7 +30,7 @@ const VISIBLE_STEPS: u64 = 20;
 const WIDENING_MAX: u64 = 2;
 /// The number of points on the curve of expected useful time.
 const CURVE_POINTS: u64 = 40;
-/// The colour of computing.
+/// The colour of the tasks that compute a step.
 const COMPUTED: Tone = Tone::Epoch(1);
 /// The id by which the chart of useful time can be hidden.
 pub(super) const CHART: &str = "chart";
@@ -42,9 +42,10 @@ struct WorkerTask<'a> {
     is_finished: bool,
 }
 
-/// The steps of the computation before and after a rollback.
 struct Rollback {
+    /// The step that the computation had reached before the rollback.
     from: u32,
+    /// The step of the restored checkpoint.
     to: u32,
 }
 
@@ -68,12 +69,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Checkpoints>) -> Diagram {
         }
     };
     let is_routine = |message: &Message| matches!(message, Message::Done(..) | Message::Assign(_, Task::Compute(_)));
-    // The scale must also suit checkpoints that take much longer than a step.
-    let step_duration = config.work.max(config.cost / 3).max(10 * MS);
+    // The scale follows the duration of a step. It is stretched so that a checkpoint is at most three steps wide.
+    let checkpoint_duration = config.cost;
+    let step_duration = config.work.max(checkpoint_duration / 3).max(10 * MS);
     timeline_diagram(VISIBLE_STEPS * step_duration, &draw).receding(minor_messages(cx, &is_routine)).note(job.note())
 }
 
-/// Returns a worker that has written a checkpoint which not all workers have completed, and that checkpoint's step.
+/// Finds a worker whose newest checkpoint is ahead of the last complete checkpoint. Returns the worker and the step of
+/// its newest checkpoint.
 fn worker_ahead(world: &World<Checkpoints>) -> Option<(ProcessId, u32)> {
     let newest = |worker| {
         let (step, _) = world.disk(worker)?.newest();
@@ -96,6 +99,7 @@ impl WorkerTask<'_> {
             Kind::Save => numbered("checkpoints.diagram.checkpoint", step)
                 .or_shorter(Text::key("checkpoints.diagram.save"))
                 .tone(Tone::Good),
+            // `step` is the step before the task, so the task computes the next step.
             Kind::Compute => numbered("checkpoints.step", step.map(|step| step + 1)).tone(COMPUTED),
         };
         let chip = if is_lost { chip.tone(Tone::Bad) } else { chip };
@@ -121,9 +125,10 @@ impl<'a> Job<'a> {
     /// Returns the phase of the task that this step delivered to a worker.
     fn phase_of(&self, delivery: StepId) -> Option<&Phase> {
         let step = self.history.step(delivery).filter(|step| step.delivered().is_some())?;
+        // The task belongs to the last phase that had begun when the master sent the task.
         let sending_step = step.record.cause;
-        let begun_count = self.phases.partition_point(|phase| phase.start <= sending_step);
-        self.phases[..begun_count].last()
+        let phases_begun = self.phases.partition_point(|phase| phase.start <= sending_step);
+        self.phases[..phases_begun].last()
     }
 
     /// Returns the tasks that a worker has finished or is working on.
@@ -167,7 +172,7 @@ impl<'a> Job<'a> {
 
     /// Returns whether a rollback discarded the result of one of a worker's tasks.
     fn is_lost(&self, tasks: &[WorkerTask<'_>], index: usize) -> bool {
-        // The worker keeps the result if it wrote a checkpoint that it can restore between this task and the rollback.
+        // The result survives if the worker wrote a restorable checkpoint after the task and before the rollback.
         let mut until_rollback = tasks[index..].iter().take_while(|task| task.phase.kind != Kind::Restore);
         tasks[index].phase.is_lost && !until_rollback.any(|task| self.is_restorable(task))
     }
@@ -207,31 +212,12 @@ impl<'a> Job<'a> {
         let mut worker_lanes: Vec<usize> = order.iter().map(|id| axis.lanes.card_lane(*id)).collect();
         worker_lanes.retain(|lane| *lane != master_lane);
         let master_recovery_point = (master_lane, earliest_recovery.unwrap_or(0).max(window.start));
+        // The points of the recovery line, one for each lane from top to bottom.
         let mut recovery = Vec::new();
         for ((worker, tasks), lane) in workers.iter().zip(worker_lanes) {
             let saved_at = self.recovery_time(tasks).unwrap_or(0);
-            let has_no_state = self.world.node(*worker).is_none_or(|node| node.state.is_none());
-            for (index, task) in tasks.iter().enumerate().filter(|(_, task)| task.during.end > window.start) {
-                // The worker has lost its memory, and with it everything that it computed since its checkpoint.
-                let is_erased = has_no_state && task.phase.kind == Kind::Compute && task.during.end > saved_at;
-                let is_latest = index + 1 == tasks.len();
-                let is_abandoned = task.phase.kind == Kind::Save && !self.is_restorable(task) && !is_latest;
-                let is_lost =
-                    is_erased || is_abandoned || self.is_overwritten(*worker, task) || self.is_lost(tasks, index);
-                let is_superseded = task.during.end < saved_at;
-                if let Some(chip) = task.chip(is_lost, is_superseded) {
-                    let is_on_recovery_line = task.phase.kind == Kind::Save && task.during.end >= saved_at;
-                    if is_on_recovery_line {
-                        axis.lanes.labelled_span(lane, task.during.clone(), chip);
-                    } else {
-                        axis.lanes.span(lane, task.during.clone(), chip);
-                    }
-                }
-            }
-            for note in self.history.noted(notes::FAILS).filter(|note| note.actor() == *worker) {
-                let label = Chip::from(Text::key("checkpoints.diagram.crash")).tone(Tone::Bad);
-                axis.lanes.event((lane, note.time()), Tone::Bad, Some(label));
-            }
+            self.draw_tasks(&mut axis, lane, *worker, tasks, saved_at);
+            self.draw_failures(&mut axis, lane, *worker);
             recovery.push((lane, saved_at.max(window.start)));
         }
         recovery.insert(master_lane, master_recovery_point);
@@ -240,6 +226,7 @@ impl<'a> Job<'a> {
             if is_before_window { "checkpoints.diagram.earlier_line" } else { "checkpoints.diagram.recovery_line" };
         let label = Chip::from(Text::key(key)).named(Text::key("checkpoints.diagram.recovery_line"));
         axis.lanes.cut(recovery, Stroke::thick(Tone::Good), Some(label.tone(Tone::Good).strong()));
+        // The losses are drawn only once, below the bottom lane, from the tasks of that lane's worker.
         if let Some((_, tasks)) = workers.last() {
             // Together with the master's, there is one more lane than there are workers.
             let bottom_lane = workers.len();
@@ -250,16 +237,53 @@ impl<'a> Job<'a> {
         axis.finish(&self.history, self.world)
     }
 
-    /// Draws a bar under the completed steps that each rollback has lost, and under those that a rollback would lose
-    /// now.
+    /// Draws a worker's visible tasks on its lane. `saved_at` is the time at which the recovery line crosses the lane.
+    fn draw_tasks(
+        &self,
+        axis: &mut TimeAxis,
+        lane: usize,
+        worker: ProcessId,
+        tasks: &[WorkerTask<'_>],
+        saved_at: Time,
+    ) {
+        let window_start = axis.window.start;
+        let has_no_state = self.world.node(worker).is_none_or(|node| node.state.is_none());
+        for (index, task) in tasks.iter().enumerate().filter(|(_, task)| task.during.end > window_start) {
+            // A worker that has lost its memory has also lost everything that it computed since its checkpoint.
+            let is_erased = has_no_state && task.phase.kind == Kind::Compute && task.during.end > saved_at;
+            // A checkpoint is abandoned if the worker went on to another task before the checkpoint became restorable.
+            let is_latest = index + 1 == tasks.len();
+            let is_abandoned = task.phase.kind == Kind::Save && !self.is_restorable(task) && !is_latest;
+            let is_lost = is_erased || is_abandoned || self.is_overwritten(worker, task) || self.is_lost(tasks, index);
+            let is_superseded = task.during.end < saved_at;
+            let Some(chip) = task.chip(is_lost, is_superseded) else { continue };
+            let is_on_recovery_line = task.phase.kind == Kind::Save && task.during.end >= saved_at;
+            if is_on_recovery_line {
+                axis.lanes.labelled_span(lane, task.during.clone(), chip);
+            } else {
+                axis.lanes.span(lane, task.during.clone(), chip);
+            }
+        }
+    }
+
+    /// Marks a worker's random failures on its lane.
+    fn draw_failures(&self, axis: &mut TimeAxis, lane: usize, worker: ProcessId) {
+        for note in self.history.noted(notes::FAILS).filter(|note| note.actor() == worker) {
+            let label = Chip::from(Text::key("checkpoints.diagram.crash")).tone(Tone::Bad);
+            axis.lanes.event((lane, note.time()), Tone::Bad, Some(label));
+        }
+    }
+
+    /// Draws a bar under the completed steps that each rollback has lost. Another bar marks the steps that are at risk,
+    /// because no checkpoint has saved them yet.
     fn draw_losses(&self, axis: &mut TimeAxis, lane: usize, tasks: &[WorkerTask<'_>]) {
         let saved_at = self.recovery_time(tasks).unwrap_or(0);
         let is_step = |task: &WorkerTask<'_>| task.phase.kind == Kind::Compute && task.phase.is_complete;
-        let mut index = 0;
+        let mut streak_start = 0;
         // Each streak is either a sequence of completed steps, or a single other task.
         for streak in tasks.chunk_by(|one, next| is_step(one) && is_step(next)) {
-            let is_lost = self.is_lost(tasks, index);
-            index += streak.len();
+            let is_lost = self.is_lost(tasks, streak_start);
+            streak_start += streak.len();
             let Some((first, last)) = streak.first().zip(streak.last()) else { continue };
             let is_saved = !is_lost && first.during.start < saved_at;
             if !is_step(first) || is_saved {
@@ -280,8 +304,10 @@ impl<'a> Job<'a> {
     /// Draws an arrow from the latest rollback back to the recovery line, unless a checkpoint has been completed since.
     fn draw_rollback(&self, axis: &mut TimeAxis, recovery_point: (usize, Time)) {
         let (lane, _) = recovery_point;
-        let is_decision = |note: &&PastNote<'_>| matches!(note.key, notes::COMPLETE | notes::BACK);
-        if let Some(note) = self.history.notes.iter().rfind(is_decision).filter(|note| note.key == notes::BACK) {
+        let is_checkpoint_or_rollback = |note: &&PastNote<'_>| matches!(note.key, notes::COMPLETE | notes::BACK);
+        if let Some(note) =
+            self.history.notes.iter().rfind(is_checkpoint_or_rollback).filter(|note| note.key == notes::BACK)
+        {
             let label = Chip::from(count_badge("checkpoints.diagram.rollback", note.number("step").unwrap_or(0)));
             let label = label.tone(Tone::Bad).strong();
             axis.lanes.message((lane, note.time()), recovery_point, Stroke::thick(Tone::Bad), Some(label));
@@ -299,7 +325,7 @@ impl<'a> Job<'a> {
         }
     }
 
-    /// Returns the latest rollback, if both of its steps are known.
+    /// Returns the latest rollback, or `None` if the history does not reveal from which step to which step it went.
     fn last_rollback(&self) -> Option<Rollback> {
         let begins_rollback =
             |[before, after]: &&[Phase; 2]| before.kind != Kind::Restore && after.kind == Kind::Restore;
@@ -317,9 +343,10 @@ impl<'a> Job<'a> {
             let text = node_text("checkpoints.diagram.note.ahead", worker).with("step", number(step));
             return text.with("count", number(self.saved));
         }
-        let with_loss = |text: Text, steps: u32| {
-            let time = Arg::Text(Box::new(duration(u64::from(steps) * world.config().work)));
-            text.with("step", number(self.saved)).with("next", number(self.saved + steps + 1)).with("time", time)
+        let with_loss = |text: Text, lost_steps: u32| {
+            let time = Arg::Text(Box::new(duration(u64::from(lost_steps) * world.config().work)));
+            let unfinished_step = self.saved + lost_steps + 1;
+            text.with("step", number(self.saved)).with("next", number(unfinished_step)).with("time", time)
         };
         let at_risk = monitor.step.saturating_sub(self.saved);
         let is_restoring = self.phases.last().is_some_and(|phase| phase.kind == Kind::Restore);
@@ -358,11 +385,11 @@ fn efficiency_chart(world: &World<Checkpoints>) -> Option<Chart> {
     let optimum = expected(optimal_interval)?;
     chart.dot(Tone::Good, optimum);
     chart.label(optimum, Chip::from(count_badge("checkpoints.diagram.young", optimal_interval)).tone(Tone::Good));
-    if let Some(useful) = view::useful_fraction(world) {
-        chart.dot(COMPUTED, (configured_interval, useful));
-        let rounded_percent = (useful + 5) / 10;
+    if let Some(useful_thousandths) = view::useful_fraction(world) {
+        chart.dot(COMPUTED, (configured_interval, useful_thousandths));
+        let rounded_percent = (useful_thousandths + 5) / 10;
         let label = percent_text("checkpoints.diagram.this_run", rounded_percent);
-        chart.label((configured_interval, useful), Chip::from(label).tone(COMPUTED));
+        chart.label((configured_interval, useful_thousandths), Chip::from(label).tone(COMPUTED));
     }
     Some(chart)
 }
@@ -416,6 +443,7 @@ mod tests {
     const WORKERS: [ProcessId; 3] = [ProcessId(1), ProcessId(2), ProcessId(3)];
 
     /// Returns a run just after a rollback. The second worker crashed while the others wrote the checkpoint of step 6.
+    /// `mutants` is a bit mask with one bit for each mutant.
     fn rolled_back(mutants: u32) -> Timeline {
         let mut setup = Checkpoints::defaults();
         setup.config.every = 3;

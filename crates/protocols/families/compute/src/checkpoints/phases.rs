@@ -47,9 +47,10 @@ pub(super) fn saved(world: &World<Checkpoints>) -> u32 {
     step
 }
 
-/// Returns the step of the computation that is named by the note with this key, if `step` recorded such a note.
-fn noted_step(step: &PastStep<'_>, key: &str) -> Option<u32> {
-    u32::try_from(step.notes().find(|note| note.key == key)?.number("step")?).ok()
+/// Finds the note with this key in `event`, and returns the step of the computation that the note names.
+fn noted_step(event: &PastStep<'_>, key: &str) -> Option<u32> {
+    let note = event.notes().find(|note| note.key == key)?;
+    u32::try_from(note.number("step")?).ok()
 }
 
 /// Reconstructs the master's tasks, the oldest first. Only the notes about checkpoints and rollbacks name a step of the
@@ -67,11 +68,14 @@ pub(super) fn phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<P
     phases
 }
 
-/// Returns a phase for each time that the master started, rolled back, or answered a message by sending others.
+/// Returns a phase for each task that the master assigned. The master assigns a task when it boots, when it rolls back,
+/// and when the last worker reports that the previous task is done.
 fn assigned_phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<Phase> {
+    // Collect the steps that sent messages. A record's `peer` is the sender, and its `cause` is the sending step.
     let from_master = history.steps.iter().filter(|step| step.record.peer == MASTER).map(|step| step.record.cause);
     let sending_steps: Set<StepId> = from_master.chain(world.flights().map(|flight| flight.cause)).collect();
     let mut phases: Vec<Phase> = Vec::new();
+    // The steps of random faults are examined too, because such a step may restart the master, which then rolls back.
     for step in history.steps.iter().filter(|step| step.record.actor == MASTER || step.record.kind == StepKind::Fault) {
         let rolled_back_to = noted_step(step, notes::BACK);
         let completed_checkpoint = noted_step(step, notes::COMPLETE);
@@ -83,6 +87,7 @@ fn assigned_phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<Pha
         }
         let initial_step = is_boot.then_some(0);
         let mut reached = rolled_back_to.or(completed_checkpoint).or(initial_step);
+        // Except in a rollback, a new task means that the workers have finished the previous task.
         if !is_rollback && let Some(last) = phases.last_mut() {
             last.is_complete = true;
             if completed_checkpoint.is_some() {
@@ -97,25 +102,28 @@ fn assigned_phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<Pha
     phases
 }
 
-/// Infers each phase's step from the next phase, and whether a later rollback discarded the phase.
+/// Goes through the phases from the latest to the oldest. Fills in unknown steps from the following phase, and marks
+/// the phases that a rollback has discarded.
 fn infer_backwards(world: &World<Checkpoints>, phases: &mut [Phase]) {
     let mut next_step: Option<u32> = None;
     // The lowest step that a later rollback went back to.
     let mut lowest_rollback: Option<u32> = None;
-    // The step of the last complete checkpoint, or of the one that the next rollback restored.
+    // The step of the checkpoint that the next rollback restored. After the last rollback, it is the step of the last
+    // complete checkpoint.
     let mut checkpoint = saved(world);
     for phase in phases.iter_mut().rev() {
         if phase.is_complete && phase.step.is_none() {
             phase.step = next_step.map(|step| step.saturating_sub(phase.kind.steps()));
         }
-        // An interrupted checkpoint leaves no note. So an interrupted phase is taken for a checkpoint if one was due.
+        // An incomplete phase was interrupted if another phase followed it, or if the master is down.
         let is_interrupted = !phase.is_complete && (next_step.is_some() || world.node(MASTER).is_none());
+        // An interrupted checkpoint leaves no note. If a checkpoint was due, assume that the phase was that checkpoint.
         let is_checkpoint_due = phase.step.is_some_and(|step| step >= checkpoint + world.config().every);
         if is_interrupted && phase.kind == Kind::Compute && is_checkpoint_due {
             phase.kind = Kind::Save;
         }
-        // If the phase's step is unknown, no checkpoint lies between the phase and the next rollback, so any later
-        // rollback has discarded it.
+        // A rollback discards all phases from the restored step on. A phase with an unknown step is discarded too: had
+        // a checkpoint saved the phase, the checkpoint's note would have revealed the step.
         let is_rolled_back = lowest_rollback.is_some_and(|restored| phase.step.is_none_or(|step| step >= restored));
         phase.is_lost = phase.kind == Kind::Compute && is_rolled_back;
         if let (Kind::Restore, Some(step)) = (phase.kind, phase.step) {

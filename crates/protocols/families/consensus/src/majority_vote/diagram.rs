@@ -30,11 +30,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MajorityVote>) -> Diagram {
     // plays. `None` reserves the room of a tally that has no value.
     let final_ranking = ranking(cx.end());
     let mut values: Vec<Option<i64>> = final_ranking.iter().map(|(value, _)| Some(*value)).collect();
-    values.resize(final_ranking.len().clamp(SEATS_MAX, TALLIES_MAX), None);
+    // A card always has room for the tallies that fit as seats, even if there are fewer values.
+    let tally_count = final_ranking.len().clamp(SEATS_MAX, TALLIES_MAX);
+    values.resize(tally_count, None);
     let ranking = ranking(world);
     let mut majorities = ranking.iter().filter(|(_, members)| members.count() >= needed).map(|&(value, members)| {
         Bracket::new(members.nodes(), value_text("majority-vote.diagram.majority", value), tone(value))
     });
+    // The processes that have voted for both of the two leading values.
     let voted_twice = if let [(_, one), (_, other), ..] = ranking[..] { one & other } else { NodeSet::EMPTY };
     let card = |id| {
         let card = process_card(world, id, &values);
@@ -53,7 +56,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, MajorityVote>) -> Diagram {
     Diagram::new(row).cards(CardDetail::Name).receding(others.map(|sent| sent.id)).toned_note(sentence, tone)
 }
 
-/// Returns a process's vote, which is on its disk while it is down.
+/// Returns a process's vote. The vote of a crashed process is read from its disk.
 fn vote(world: &World<MajorityVote>, id: ProcessId) -> Option<i64> {
     let vote = match world.node(id) {
         Some(node) => node.vote,
@@ -112,11 +115,13 @@ fn tally(world: &World<MajorityVote>, id: ProcessId, value: Option<i64>, is_brie
     let [full, brief] =
         ["majority-vote.diagram.tally", "majority-vote.diagram.brief"].map(|key| value_text(key, value));
     if is_brief {
+        // The count stops at the majority.
         let count = number(voters.take(needed.into()).count());
         let chip = Chip::from(brief.with("count", count).with("needed", number(needed))).tone(tone(value));
         return Some(Block::of(chip).height(1));
     }
     let seats = Seats::new(format!("seats/{}/{value}", id.0), voters, needed.into(), tone(value));
+    // The first label that fits is shown.
     Some(Block::of(seats.label(full).label(brief)).height(2))
 }
 
@@ -137,7 +142,8 @@ fn can_be_won(world: &World<MajorityVote>, ranking: &[(i64, NodeSet)]) -> bool {
     ranking.iter().any(|(_, voters)| (*voters | yet_to_vote).count() >= majority(world.node_count()))
 }
 
-/// Counts the processes that `collector` can reach, and that are among a value's `voters` or have not voted yet.
+/// Counts the votes that `collector` could still get for a value. They come from the value's `voters`, and from the
+/// processes that have not voted yet. Only processes that `collector` can reach count.
 fn possible_votes(world: &World<MajorityVote>, collector: ProcessId, voters: NodeSet) -> usize {
     let reachable = nodes(world).filter(|id| obstacle(world, collector, *id).is_none());
     reachable.filter(|id| voters.contains(*id) || vote(world, *id).is_none()).count()
@@ -214,7 +220,7 @@ pub(super) fn violation(world: &World<MajorityVote>, violation: &Violation) -> O
         }
         (properties::INTEGRITY, &[id]) => {
             let sentence = vote_text("majority-vote.diagram.changed", id, first_decision(id)?);
-            // The last argument names the arguments of the sentence that hold the first and the second decision.
+            // The sentence calls the first decision "value", and the later decision "second".
             single_value::changed(Alert::new(sentence.with("second", Arg::Number(decision(id)?))), ["value", "second"])
         }
         (properties::ONE_VOTE, &[id]) => {

@@ -1,7 +1,7 @@
 //! The diagram: the logs aligned by slot, the phase of the proposer with the highest ballot, and its quorum.
 //!
-//! [`Seats`] draw a quorum as a row of places that fill as nodes respond. A node's prefix is the last slot up to which
-//! it knows all slots to be chosen.
+//! [`Seats`] draw a quorum as a row of places that fill as nodes respond. A node's prefix is `n` if the node knows
+//! that slots 1 to `n` are all chosen. A slot is open if the leader has proposed a command that is not yet chosen.
 
 use super::ballot::Ballot;
 use super::log::{Command, Entry, Proposal};
@@ -77,9 +77,9 @@ fn status(proposer: Option<&Node>) -> Vec<Remark> {
     status
 }
 
-/// Returns the quorum on a node's card. A candidate shows its promises. A leader shows the acceptors of its first slot
-/// that is not yet chosen. If all slots are chosen, it shows the acceptors of the last one, until another node learns
-/// of that choice.
+/// Returns the quorum on a node's card. A candidate shows its promises. A leader shows the acceptors of its first open
+/// slot. If no slot is open, the leader shows the acceptors of its last slot, but only while no other node knows that
+/// this slot is chosen.
 fn seats(world: &World<MultiPaxos>, logs: &Logs, log: &Log) -> Option<Seats> {
     let node = world.node(log.id)?;
     match &node.role {
@@ -95,9 +95,11 @@ fn seats(world: &World<MultiPaxos>, logs: &Logs, log: &Log) -> Option<Seats> {
             ))
         }
         Role::Leader(state) => {
-            let Some((slot, accepted)) = state.flight.first_key_value() else {
-                // No slot is open. A filter that rejects every index makes `awaited` consider only the last entry.
-                let entry = log_diagram::awaited(logs, log, |_| false).filter(|entry| entry.is_committed)?;
+            let open_slots = &state.flight;
+            let Some((slot, accepted)) = open_slots.first_key_value() else {
+                // Without an open slot, `awaited` returns the last entry, until another node knows that it is chosen.
+                let is_open = |_slot| false;
+                let entry = log_diagram::awaited(logs, log, is_open).filter(|entry| entry.is_committed)?;
                 let ballot = |id| proposal_at(world, id, entry.index).map(|proposal| proposal.ballot);
                 let members = nodes(world).filter(|id| ballot(*id) == ballot(log.id));
                 let label = Text::key("multi-paxos.diagram.is_chosen").with("slot", number(entry.index));
@@ -138,8 +140,7 @@ fn has_accepted(world: &World<MultiPaxos>, log: &Log, ballot: Ballot) -> bool {
     log.entries.iter().any(|entry| ballot_at(entry.index) == Some(ballot))
 }
 
-/// Returns the remarks on a node's card: a follower's promise, and a leader's lease. If no leader holds a lease, but a
-/// node must still honour one that it has granted, its card says so.
+/// Returns the remarks on a node's card: a follower's promise, and a leader's lease.
 fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
     let Some(node) = world.node(id) else { return Vec::new() };
     let mut facts = Vec::new();
@@ -155,6 +156,7 @@ fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
         let until = holds_lease(id, node).then(|| state.lease_until(quorum(world)));
         facts.push(log_diagram::lease_bar(world, id, until, world.config().lease));
     } else if node.bound && !alive(world).any(|(id, node)| holds_lease(id, node)) {
+        // No leader holds a lease, but this node is still bound by the lease that it has granted.
         facts.push(detail(Text::key("diagram.log.promised")));
     }
     facts
@@ -184,12 +186,13 @@ pub(super) fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node
         with_quorum(text.with("nodes", names(world, nodes)))
     };
     let command = |id| proposal_at(world, id, prefix).map(|proposal| proposal.command);
-    match node.leader_state().and_then(|state| state.flight.first_key_value()) {
+    let first_open_slot = node.leader_state().and_then(|state| state.flight.first_key_value());
+    match first_open_slot {
         Some((slot, accepted)) if prefix == 0 => {
             slot_text("multi-paxos.diagram.first_pending", *slot, &accepted.to_vec())
         }
         Some((slot, accepted)) => slot_text("multi-paxos.diagram.pending", *slot, &accepted.to_vec()),
-        // This sentence mentions neither a slot nor nodes.
+        // This sentence mentions neither a slot nor nodes, so the last two arguments are only placeholders.
         None if prefix == 0 => slot_text("multi-paxos.diagram.ready", 0, &[]),
         None => {
             let holders: Vec<_> = nodes(world).filter(|other| command(*other) == command(id)).collect();
@@ -315,9 +318,8 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
         properties::PROMISE_KEPT => {
             let (ballot, promised) = evidence.broken_promise?;
             let alert = Alert::new(about_ballots("multi-paxos.diagram.broken_promise", ballot, promised));
-            let promised_argument = "other";
-            let ballot_argument = "one";
-            broken_promise(alert, promised_argument, ballot_argument)
+            // The sentence calls the promised ballot "other", and the lower ballot "one".
+            broken_promise(alert, "other", "one")
         }
         properties::VALIDITY => {
             let Entry { slot, command: Command::Client { client, serial, .. }, .. } = evidence.unrequested? else {

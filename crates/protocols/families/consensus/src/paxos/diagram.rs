@@ -1,6 +1,7 @@
 //! Paxos's diagram: the acceptors' state, the quorum of each phase, and how the latest proposer picks its value.
 //!
-//! A [`Vote`] is a proposal: a ballot with a [`Proposal`], whose `value` is the proposed number.
+//! What Paxos calls a proposal, a ballot with a value, has the type [`Vote`]. The value is wrapped in a [`Proposal`],
+//! so `vote.value.value` is the proposed number.
 
 use super::message::{Ballot, Message, MessageKind, Vote};
 use super::node::Durable;
@@ -36,8 +37,8 @@ const PHASE_2: Exchange = Exchange {
     requests: &[MessageKind::Accept.name()],
     responses: &[MessageKind::Accepted.name(), MessageKind::Nack.name()],
 };
-/// The messages of both phases. `Accepted` also counts as a request, because the proposer is an acceptor too, and sends
-/// its own `Accepted` together with its `Accept`.
+/// The messages of both phases. `Accepted` is also listed among the requests, the messages that a proposer sends. The
+/// reason is that a proposer can be an acceptor too, and then sends its own `Accepted` together with its `Accept`.
 const BOTH: Exchange = Exchange {
     requests: &[MessageKind::Prepare.name(), MessageKind::Accept.name(), MessageKind::Accepted.name()],
     responses: &[MessageKind::Promise.name(), MessageKind::Accepted.name(), MessageKind::Nack.name()],
@@ -76,7 +77,7 @@ impl Preparation {
     /// Returns the highest-numbered proposal that the promises report, and an acceptor that reported it.
     fn highest(&self) -> Option<(ProcessId, Vote)> {
         let reported = self.promises.iter().filter_map(|&(id, vote)| Some((id, vote?)));
-        // Of equal proposals, `min_by_key` returns the first, whereas `max_by_key` would return the last.
+        // If several acceptors report the highest proposal, return the first. `max_by_key` would return the last.
         reported.min_by_key(|(_, vote)| Reverse(*vote))
     }
 
@@ -106,6 +107,7 @@ fn promise_in(step: PastStep<'_>) -> Option<(ProcessId, Option<Vote>)> {
 pub(super) fn diagram(cx: &DiagramContext<'_, Paxos>) -> Diagram {
     let world = cx.world;
     let roles = Roles::new(world.node_count(), world.config());
+    // Take the quorum sizes from any running node, or from the configuration if all nodes are down.
     let quorums = alive(world).next().map_or_else(|| Quorums::new(roles, world.config()), |(_, node)| node.quorums);
     let starts = || cx.notes().filter(|note| note.key == notes::PREPARES);
     let start_of = |id| starts().find(|note| note.actor() == id);
@@ -124,10 +126,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Paxos>) -> Diagram {
     let learners = roles.learners().filter(|id| !roles.is_acceptor(*id)).map(|id| learner(world, id));
     let row = Replicas::new(roles.acceptors().map(|id| acceptor(world, id)).chain(learners));
     let row = with_quorums(row, world, preparations.first(), quorums);
-    // A message is drawn as a small dot unless it belongs to a shown proposer's current phase. With a distinguished
-    // learner, `Accepted` never goes to the proposer, so leave it out of that rule.
-    let tells_all = world.config().learning == Learning::All;
-    let messages = quorum_diagram::messages(cx).filter(|sent| tells_all || sent.name != MessageKind::Accepted.name());
+    // `messages` lists the messages that shrink to small dots outside a shown proposer's current phase. With a
+    // distinguished learner, `Accepted` does not go to the proposer, so it would always shrink. It is then not listed.
+    let is_accepted_broadcast = world.config().learning == Learning::All;
+    let messages =
+        quorum_diagram::messages(cx).filter(|sent| is_accepted_broadcast || sent.name != MessageKind::Accepted.name());
     // When Paxos is compared with a replicated log, it is drawn as logs with a single slot.
     let slots = 1;
     let rows = store_rows::rows(cx, slots, |id| entry(world, id).into_iter().collect());
@@ -139,9 +142,11 @@ fn chosen(world: &World<Paxos>) -> Option<Vote> {
     world.monitor().chosen.map(|chosen| Vote { ballot: chosen.ballot, value: chosen.value })
 }
 
-/// Adds two brackets below the acceptors. The upper one spans the acceptors of the chosen value, or else those of the
-/// highest proposal. The lower one spans the quorum of the `latest` ballot, unless that ballot is the one that chose
-/// the value.
+/// Adds two brackets below the acceptors.
+///
+/// The upper bracket spans the acceptors of the chosen value. While no value is chosen, it spans the acceptors of the
+/// highest proposal. The lower bracket spans the quorum of the `latest` ballot. It is left out if the upper bracket
+/// already shows that this ballot chose the value.
 fn with_quorums(row: Replicas, world: &World<Paxos>, latest: Option<&Preparation>, quorums: Quorums) -> Replicas {
     let acceptors = |ballot| world.monitor().acceptors_of(ballot);
     let is_chosen = |ballot| acceptors(ballot).count() >= quorums.phase2;
@@ -154,7 +159,7 @@ fn with_quorums(row: Replicas, world: &World<Paxos>, latest: Option<&Preparation
     let Some(latest) = latest.filter(|latest| chosen(world).is_none_or(|vote| vote.ballot != latest.ballot)) else {
         return row.quorums(upper, None);
     };
-    // If the latest ballot has also been chosen, show its quorum of phase 2 instead of its promises.
+    // If a quorum has accepted the latest ballot too, show that quorum instead of the ballot's promises.
     if let Some(value) = latest.proposed
         && is_chosen(latest.ballot)
     {
@@ -176,7 +181,7 @@ fn with_vote(text: Text, vote: Vote) -> Text {
     text.with("value", Arg::Number(vote.value.value)).with("accepted", nested(badge(vote.ballot)))
 }
 
-/// Returns a node's persistent state, which is on its disk while it is down.
+/// Returns a node's persistent state. The state of a crashed node is read from its disk.
 fn durable(world: &World<Paxos>, id: ProcessId) -> Option<&Durable> {
     world.node(id).map(|node| &node.durable).or_else(|| world.disk(id))
 }
@@ -208,7 +213,8 @@ fn acceptor(world: &World<Paxos>, id: ProcessId) -> Replica {
     let tone = if promised == highest_promise { Tone::Neutral } else { Tone::Muted };
     let promise = Block::of(Label::new(full).tone(tone).or_shorter(short));
     let ballot = accepted.map_or(Text::plain(""), |vote| with_ballot("paxos.diagram.in_ballot", vote.ballot));
-    // The promise takes one line if the card is wide enough. Otherwise it takes two, unless height is short as well.
+    // The promise takes one line on a wide card, and two lines on a narrow card. If the diagram is then too tall for
+    // the view, the promise gives up its second line.
     let one_line = promise.clone().width(PROMISE_DIGITS);
     let two_lines = promise.clone().height(2).or_abridged(promise);
     // The badge with the learned value has a long and a short wording.
@@ -283,7 +289,8 @@ fn note(world: &World<Paxos>, preparation: Option<&Preparation>, quorums: Quorum
         (None, None) => return (settled.unwrap_or_else(|| preparation.text("paxos.diagram.abandoned")), Tone::Neutral),
     };
     let proposal_text = |key| preparation.text(key).with("proposed", Arg::Number(proposed));
-    // The chosen vote, if phase 1 has met none of its acceptors and so has led to another value.
+    // Phase 1 misses the chosen value if no acceptor of that value is among the nodes that promised. The proposer may
+    // then propose a different value.
     let missed = chosen(world).filter(|vote| {
         let shared = world.monitor().acceptors_of(vote.ballot) & preparation.members();
         vote.ballot < preparation.ballot && vote.value.value != proposed && shared.is_empty()
@@ -326,6 +333,7 @@ fn vote_fact(world: &World<Paxos>, heading: &'static str, vote: Vote) -> Fact {
         .with("ballot", nested(badge(vote.ballot)))
         .tone(tone(vote.value.value))
         .with("nodes", names(world, &acceptors.to_vec()));
+    // A chosen proposal points to all its acceptors. Any other proposal points only to acceptors that still hold it.
     for id in acceptors.nodes() {
         let still_has_vote = durable(world, id).is_some_and(|state| state.accepted == Some(vote));
         if heading == CHOSEN || still_has_vote {
@@ -381,6 +389,7 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
         properties::PROMISE_KEPT => {
             let sentence = with_vote(node_text("paxos.diagram.broken_promise", culprit), accepted(culprit)?);
             let sentence = sentence.with("promised", nested(badge(world.monitor().promise_of(culprit)?)));
+            // The sentence calls the promised ballot "promised", and the lower ballot "accepted".
             broken_promise(Alert::new(sentence).marking([Replica::value_key(culprit)]), "promised", "accepted")
         }
         properties::LEARNED_WAS_CHOSEN => {
@@ -394,7 +403,7 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
         properties::INTEGRITY => {
             let (_, first) = world.monitor().consensus.decisions().find(|(id, _)| *id == culprit)?;
             let sentence = learned_sentence("paxos.diagram.changed")?.with("first", Arg::Number(first.value));
-            // The last argument names the arguments of the sentence that hold the first and the second decision.
+            // The sentence calls the first decision "first", and the later decision "value".
             single_value::changed(Alert::new(sentence), ["first", "value"])
         }
         properties::VALIDITY => {

@@ -1,8 +1,9 @@
 //! Draws the tasks on each worker: input splits with their key–value pairs, the shuffle, and the sums.
 //!
-//! Tasks are numbered with the map tasks first, so the reduce task `config.maps + part` sums the partition `part`. A
-//! pair is a word with its count. An [`AttemptSpan`] is one execution of a task by a worker. The functions named
-//! `…_key` return the ids by which arrows refer to the elements of the figure.
+//! The map tasks are numbered first, and then come the reduce tasks. With 3 map tasks, task 3 sums partition 0 of the
+//! map outputs. A pair is a word with its count. An [`AttemptSpan`] is one execution of a task by a worker; its end
+//! time `to` is `None` while the task runs. The functions named `…_key` return the ids by which arrows refer to the
+//! elements of the figure.
 
 use super::{clipped, lost_on, reduce_tone, task_name};
 use crate::map_reduce::MapReduce;
@@ -68,6 +69,7 @@ impl Flow<'_> {
         let started = attempts.filter(is_latest).map(|span| span.attempt.task);
         let mut maps = Vec::new();
         let mut reduces = Vec::new();
+        // All map tasks are drawn. Of the reduce tasks, only the worker's last one and the committed ones are drawn.
         for task in started.filter(|task| Some(*task) != assigned).chain(assigned) {
             let span = if Some(task) == assigned { None } else { Some(latest_attempts[&task]) };
             if task < first_reduce {
@@ -79,11 +81,13 @@ impl Flow<'_> {
         [maps, reduces]
     }
 
-    /// Returns a text with the arguments `task` and `words`, which are the first words of a map task's split.
+    /// Returns a text about a task. The argument `task` is the task's name. For a map task, the argument `words` is the
+    /// beginning of its input split.
     pub(super) fn text(&self, key: &'static str, task: u32) -> Text {
         let config = self.world.config();
         let words = if task < config.maps { self.disk.job.split(task, config.maps) } else { &[] };
-        // Each word has at least one letter, so more words than that could never be shown.
+        // Join only the first words of a long split. Each word has at least one letter, so the limit on letters is also
+        // a limit on words.
         let words = clipped(&words[..words.len().min(SPLIT_LETTERS_MAX)].join(" "), SPLIT_LETTERS_MAX);
         Text::key(key).with("task", task_name(config, task)).with("words", Arg::Plain(words))
     }
@@ -130,7 +134,8 @@ impl Flow<'_> {
     /// Returns whether the worker `id` has produced the committed output of a reduce task.
     fn is_committed(&self, id: ProcessId, reduce: u32) -> bool {
         let part = reduce - self.world.config().maps;
-        self.world.monitor().reducers.0.get(&part) == Some(&id)
+        let reducer_by_part = &self.world.monitor().reducers.0;
+        reducer_by_part.get(&part) == Some(&id)
     }
 
     /// Draws the title of a reduce task above its sums.
@@ -158,7 +163,7 @@ impl Flow<'_> {
         } else {
             Chip::from(self.text(key, task)).tone(reduce_tone(task))
         };
-        // A task whose partition another worker has already committed gets no arrows.
+        // The task is redundant if another worker has already committed its partition. It then gets no arrows.
         let is_needed = is_committed || !self.disk.output.contains_key(&part);
         let inputs = if is_needed { inputs(self.world, id, part) } else { Vec::new() };
         let mut pairs = by_count(sum);
@@ -184,7 +189,8 @@ impl Flow<'_> {
         Block::down([title].into_iter().chain(sums).map(Block::cell))
     }
 
-    /// Adds the arrow from a partition to the element `end` of its reduce task. It is dashed until the pairs have been fetched.
+    /// Adds the arrow from a map task's partition to a reduce task. `end` is the id of the line or title that the arrow
+    /// points to. The arrow is dashed until the pairs have been fetched.
     fn add_arrow(&mut self, input: &Input<'_>, reducer: ProcessId, task: u32, end: String, is_missing: bool) {
         let stroke = Stroke::thin(reduce_tone(task));
         let stroke = if is_missing { stroke.dashed() } else { stroke };
@@ -232,7 +238,7 @@ fn partition_key(worker: ProcessId, map: u32, reduce: u32) -> String {
     format!("{}/{reduce}", task_key(worker, map))
 }
 
-/// Returns the pairs with the most frequent words first, and among those the shortest.
+/// Returns the pairs by descending count. If counts are equal, the shorter word comes first.
 fn by_count(counts: &Counts) -> Vec<(&str, u32)> {
     let mut pairs: Vec<(&str, u32)> = counts.iter().map(|(word, count)| (&**word, *count)).collect();
     pairs.sort_by_key(|(word, count)| (Reverse(*count), word.len()));
@@ -257,8 +263,8 @@ fn inputs(world: &World<MapReduce>, reducer: ProcessId, part: u32) -> Vec<Input<
         let output = |id: &ProcessId| Some((*id, worker(world, *id)?.outputs.get(&map)?.get(part as usize)?));
         // The reducer's own copy is preferred.
         let (holder, counts) = [&reducer].into_iter().chain(holders).find_map(output)?;
-        let first = counts.keys().next()?;
-        Some(Input { holder, map, word: (counts.len() == 1).then_some(&**first) })
+        let first_word: &str = counts.keys().next()?;
+        Some(Input { holder, map, word: (counts.len() == 1).then_some(first_word) })
     });
     inputs.collect()
 }

@@ -1,5 +1,5 @@
-//! The diagram of a job: the master with its tasks, and a row for each worker. Data flows along the rows as in the
-//! paper's Figure 1; the module `flow` draws it.
+//! The diagram of a job: the master with its tasks, and a row for each worker. Data flows along the rows as in
+//! Figure 1 of Dean and Ghemawat's paper. The module `flow` draws the contents of the rows.
 
 mod flow;
 
@@ -20,7 +20,7 @@ use flow::Flow;
 const NAMED_MAX: usize = 8;
 /// The greatest number of workers whose rows are two lines high. With more workers, each row has one line.
 const TALL_ROWS_MAX: u16 = 6;
-/// The greatest number of tasks above each other in a row.
+/// The greatest number of tasks that are stacked in one cell of a worker's row.
 const STACKED_MAX: usize = 3;
 /// The greatest length of a short word. If all words are short, the tasks need less room, and the shuffle column gets
 /// more.
@@ -60,7 +60,7 @@ pub(super) fn diagram(world: &World<MapReduce>) -> Option<Diagram> {
         }
     }
     let splits = splits(&flow).into_iter().map(|chip| Block::cell(chip).height(1));
-    // The master's card has two forms: for a place beside the workers' rows, and above them in a narrow view.
+    // The master's card has two forms. It is beside the workers' rows in a wide view, and above them in a narrow view.
     let beside = Block::list([heading("map-reduce.diagram.splits")].into_iter().chain(splits.clone()));
     let beside = Frame::card(MASTER, beside.width(MASTER_WIDTH_BESIDE).weight(0));
     let above = Frame::card(MASTER, Block::across(splits).width(MASTER_WIDTH_ABOVE));
@@ -118,6 +118,7 @@ fn splits(flow: &Flow<'_>) -> Vec<Chip> {
             None => chip.dashed(),
         }
     };
+    // Start at the first unmapped split. Near the end, start earlier, so that the list stays full.
     let skipped = first_unmapped.min((config.maps as usize).saturating_sub(NAMED_MAX));
     (0..config.maps).skip(skipped).take(NAMED_MAX).map(chip).collect()
 }
@@ -127,7 +128,11 @@ fn lost_on(world: &World<MapReduce>, task: u32) -> Option<ProcessId> {
     let mut attempts = world.monitor().spans.iter().filter(|span| span.attempt.task == task);
     let has_output = |id| flow::worker(world, id).is_some_and(|worker| worker.outputs.contains_key(&task));
     let last = attempts.clone().next_back()?;
-    attempts.all(|span| span.to.is_some() && !has_output(span.worker)).then_some(last.worker)
+    let is_lost = attempts.all(|span| {
+        let has_ended = span.to.is_some();
+        has_ended && !has_output(span.worker)
+    });
+    is_lost.then_some(last.worker)
 }
 
 /// Returns the colour of a reduce task and of its pairs.
@@ -210,6 +215,7 @@ pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Opti
     let disk = world.disk(MASTER)?;
     let config = world.config();
     let expected = job::map(&disk.job.words, config.reduces);
+    // Report the first word whose committed count differs from its count in the input.
     disk.output.iter().find_map(|(part, counts)| {
         let mut expected_counts = expected[*part as usize].iter();
         let (token, &expected_count) =
@@ -219,7 +225,8 @@ pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Opti
             .with("task", task_name(config, config.maps + part))
             .with("word", Arg::Plain(clipped(token, ALERT_LETTERS_MAX)))
             .with("expected", number(expected_count));
-        let reducer = world.monitor().reducers.0.get(part);
+        let reducer_by_part = &world.monitor().reducers.0;
+        let reducer = reducer_by_part.get(part);
         let output = reducer.map(|id| flow::word_key(*id, config.maps + part, counts, token));
         Some(Alert::new(sentence).marking(output).between(
             "map-reduce.conflict.miscounted",

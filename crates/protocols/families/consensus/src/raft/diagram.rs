@@ -19,7 +19,7 @@ use consistory_protocol_api::{ClientOp, Render};
 use consistory_scene::diagram::{Alert, Arrangement, ConflictFact, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// The id of the optional detail that shows the logs. If it is hidden, the diagram shows only elections.
+/// The logs are an optional detail of the diagram, and this is its id. Without them, the diagram shows only elections.
 pub(super) const LOG: &str = "log";
 
 /// Tells the shared log diagram how to read Raft's logs.
@@ -52,6 +52,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
     logs.boundaries = leaders.into_iter().map(|(id, node)| log_diagram::commit_boundary(id, node.commit)).collect();
+    // `elected` arranges the logs of a protocol that has an elected leader.
     log_diagram::elected(cx, logs).note(note(world))
 }
 
@@ -84,8 +85,8 @@ pub(crate) fn entry(index: u32, term: u32, command: Command) -> Entry {
     log_diagram::entry(index, operation, term, TERM)
 }
 
-/// Returns the quorum on a node's card: its [`votes`], or the nodes that have confirmed the entry that an established
-/// leader [is waiting for](log_diagram::awaited).
+/// Returns the quorum on a node's card. A candidate or new leader shows its [`votes`]. An established leader
+/// [waits for an entry](log_diagram::awaited) to commit, and shows the nodes that have confirmed that entry.
 fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
     let node = world.node(id)?;
@@ -100,7 +101,7 @@ fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
     Some(log_diagram::confirmations(id, members, quorum(world), entry, log_diagram::entry_name(entry.index)))
 }
 
-/// Returns the votes of a candidate, or those of a [new leader](is_new_leader).
+/// Returns the votes for a candidate or a [new leader](is_new_leader).
 fn votes(world: &World<Raft>, id: ProcessId) -> Option<Seats> {
     let node = world.node(id)?;
     match &node.role {
@@ -139,8 +140,8 @@ fn is_vote_in_flight(world: &World<Raft>, from: ProcessId, to: ProcessId) -> boo
         .any(|(flight, message)| flight.from == from && flight.to == to && matches!(message, Message::Vote { .. }))
 }
 
-/// Returns the remark on a follower's card: how far the leader believes that its log matches, or else whom it has voted
-/// for.
+/// Returns the remark on a follower's card: the leader's record of the follower's progress. Without a leader, the
+/// remark says whom the node has voted for.
 fn facts(world: &World<Raft>, id: ProcessId) -> Vec<Remark> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     match leader(world).map(|(leader, node)| (leader, &node.role, node.term())) {
@@ -152,10 +153,12 @@ fn facts(world: &World<Raft>, id: ProcessId) -> Vec<Remark> {
     }
 }
 
-/// Returns a follower's match index, or its next index while the leader still searches for the end of the match.
+/// Returns a remark with a follower's match index. While the leader is still probing for the last index at which the
+/// logs agree, the remark has the next index instead.
 pub(crate) fn progress_fact(matched: u32, next: u32) -> Remark {
     let fact = |key, index: u32| detail(Text::key(key).with("index", number(index))).about("progress");
-    if matched == 0 && next > 1 { fact("raft.diagram.next", next) } else { fact("raft.diagram.match", matched) }
+    let is_probing = matched == 0 && next > 1;
+    if is_probing { fact("raft.diagram.next", next) } else { fact("raft.diagram.match", matched) }
 }
 
 pub(crate) fn vote_fact(candidate: ProcessId) -> Remark {
@@ -228,12 +231,13 @@ pub(crate) fn outcome_content(outcome: &Outcome) -> Option<LogContent> {
     }
 }
 
-/// Returns the half of a violation's contradiction that is no longer in the current state, such as an entry that has
-/// been deleted.
+/// Returns a fact from before a violation, such as an entry that has since been deleted. The alert needs this fact, but
+/// cannot find it in the current state.
 pub(super) fn earlier_fact(cx: &DiagramContext<'_, Raft>, violation: &Violation) -> Option<ConflictFact> {
     match (violation.property, &violation.nodes[..]) {
         (properties::LEADER_APPEND_ONLY, &[leader]) => {
-            SOURCE.entry_before(cx, violation, "raft.conflict.had", (leader, cx.world.monitor().deleted.0?))
+            let deleted_index = cx.world.monitor().deleted.0?;
+            SOURCE.entry_before(cx, violation, "raft.conflict.had", (leader, deleted_index))
         }
         (properties::INTEGRITY, _) => SOURCE.first_applied(cx, violation, |world| &world.monitor().applied),
         _ => None,
@@ -262,8 +266,8 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
                 monitor.committed_entries().find(|(index, chain)| leader_log.chain(*index) != *chain)?;
             let holders: Vec<_> =
                 nodes(world).filter(|id| log(*id).is_some_and(|log| log.chain(index) == chain)).collect();
-            // The diagram draws an entry as committed only once a leader knows that it is. The monitor records one
-            // latency for each such entry.
+            // The diagram draws an entry as committed only once a leader knows of the commit. The monitor records a
+            // latency at that moment, so the number of latencies is the highest index that is known to be committed.
             let is_known_committed = index as usize <= monitor.commit_latencies.len();
             let (key, status) = if is_known_committed {
                 ("raft.diagram.lost", log_evidence::COMMITTED)
@@ -306,7 +310,8 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
     })
 }
 
-/// The translation keys for two violations: two nodes have applied different entries at one index, and one node has.
+/// The translation keys for different entries applied at one index. The first key is for two nodes that disagree. The
+/// second key is for a single node that has applied both entries.
 pub(crate) const APPLIED_KEYS: [&str; 2] = ["raft.diagram.applied_differently", "raft.diagram.applied_twice"];
 
 pub(crate) fn two_leaders(leaders: [ProcessId; 2], term: u32) -> Alert {

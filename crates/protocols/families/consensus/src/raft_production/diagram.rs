@@ -14,7 +14,7 @@ use crate::raft::log;
 use crate::raft::view::TERM;
 use consistory_kernel::{NodeSet, ProcessId, Time, Violation, World};
 use consistory_protocol_api::Render;
-use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, fact, stated, worded};
+use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, entry_key, pair_text};
 use consistory_protocol_api::blocks::log_evidence;
 use consistory_protocol_api::blocks::replicated_log::leader;
@@ -23,7 +23,7 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Alert, Bracket, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// The id of the optional detail of the diagram that says whether Pre-Vote is on.
+/// The remark that says whether Pre-Vote is on is an optional detail of the diagram. This is its id.
 pub(super) const PRE_VOTE: &str = "pre-vote";
 
 /// Tells the shared log diagram how to read the servers' logs.
@@ -40,9 +40,10 @@ const SOURCE: LogSource<RaftProduction> = LogSource {
 pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     let world = cx.world;
     let with_highest_term = || alive(world).max_by_key(|(_, node)| node.term()).map(|(id, _)| id);
-    // The brackets show the configuration that this server uses.
-    let reference = cx.selected.or(leader(world).map(|(id, _)| id)).or_else(with_highest_term).unwrap_or(ProcessId(0));
-    let shown = members(world, reference);
+    // Servers can be in different configurations. The brackets show the configuration of one server.
+    let shown_server =
+        cx.selected.or(leader(world).map(|(id, _)| id)).or_else(with_highest_term).unwrap_or(ProcessId(0));
+    let shown = members(world, shown_server);
     let mut logs = SOURCE.logs(cx, nodes(world));
     log_diagram::annotate(&mut logs, |logs, log| seats(world, logs, log), |id| facts(world, id, shown));
     logs.brackets = brackets(cx, shown);
@@ -52,6 +53,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     }
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| node.leader_state().is_some()).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
+    let has_leader = !leaders.is_empty();
     logs.boundaries = leaders.into_iter().map(|(id, node)| log_diagram::commit_boundary(id, node.commit)).collect();
     let mut status = Vec::new();
     if !cx.hides(PRE_VOTE) {
@@ -62,11 +64,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
         };
         status.push(Remark::new(Text::key(key), tone).strong());
     }
-    let has_lost_leader = logs.boundaries.is_empty() && world.monitor().last_leader().is_some();
+    let has_lost_leader = !has_leader && world.monitor().last_leader().is_some();
     if has_lost_leader {
         status.push(Remark::new(Text::key("raft-production.diagram.leaderless"), Tone::Bad).strong());
     }
     logs.status = Some(status);
+    // `elected` arranges the logs of a protocol that has an elected leader.
     log_diagram::elected(cx, logs).note(note(world))
 }
 
@@ -84,8 +87,8 @@ fn entry(index: u32, log::Entry { term, command }: log::Entry<Content>) -> Entry
     entry.or_shorter(Text::key(name)).or_shorter(Text::plain(symbol)).epoch(TERM.of(term.into()))
 }
 
-/// Returns the brackets around the voters of `shown`: none if all servers vote throughout the run, two if the run ever
-/// has a joint configuration, and otherwise one.
+/// Returns the brackets around the voters of the `shown` configuration. A run that ever has a joint configuration gets
+/// two brackets. A run in which all servers always vote gets no bracket. Any other run gets one.
 fn brackets(cx: &DiagramContext<'_, RaftProduction>, shown: Members) -> Vec<Bracket> {
     let stored = [cx.world, cx.end()].into_iter().flat_map(|world| nodes(world).filter_map(|id| world.disk(id)));
     let first = Members::first(cx.world.node_count(), cx.world.config());
@@ -112,13 +115,15 @@ fn majority(voters: NodeSet) -> usize {
     usize::from(voters.count() / 2 + 1)
 }
 
-/// Returns the servers that store the entry that `owner` has at `index`.
+/// Returns the servers that store the entry that `owner` has at `index`. Index 0 has no entry, and so no holders.
 fn holders(world: &World<RaftProduction>, owner: ProcessId, index: u32) -> NodeSet {
+    // A chain is a hash of the log up to an index, so equal chains mean equal prefixes.
     let chain = |id| world.disk(id).filter(|disk| disk.log.last_index() >= index).map(|disk| disk.log.chain(index));
     nodes(world).filter(|id| index > 0 && chain(*id) == chain(owner)).collect()
 }
 
-/// Returns the majorities that a server needs in its own configuration: of votes, or of confirmations of an entry.
+/// Returns the quorums on a server's card: a candidate's votes, or the confirmations of a leader's entry. A server in a
+/// joint configuration needs two quorums.
 fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
     let id = log.id;
     let Some(node) = world.node(id) else { return Vec::new() };
@@ -168,11 +173,12 @@ fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
 
 /// Returns the remarks on a server's card. Where they apply, they show:
 ///
-/// - its voters, if they differ from those of the `shown` configuration;
+/// - the server's own voters, if its configuration is not the `shown` one;
 /// - a pre-candidate's term;
-/// - that it has stepped down as leader;
+/// - that the server has stepped down as leader;
 /// - a leader's lease;
-/// - how far a follower's log matches the leader's or, if there is no leader, whom it has voted for.
+/// - how far a follower's log matches the leader's log;
+/// - whom the server has voted for, if there is no leader.
 fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Remark> {
     let own_members = members(world, id);
     let mut facts = Vec::new();
@@ -206,10 +212,10 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
     facts
 }
 
-/// Returns the time on its own clock until which a leader has a valid lease.
+/// Returns the time at which a leader's lease ends, by the leader's clock. Returns `None` if it has no valid lease.
 fn lease_end(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Option<Time> {
-    // Each follower's grant ends at some time. The lease lasts until the latest of these ends just before which the
-    // leader still holds it.
+    // The leader holds the lease while a quorum's grants are valid, so the lease ends when one of the grants ends. For
+    // each grant, check whether the leader still holds the lease one microsecond before the grant ends.
     let grant_ends = node.leader_state()?.progress.iter().map(|replica| replica.context.until);
     let is_lease_held_until = |end: &Time| *end > local_time(world, id) && node.holds_lease(world.config(), end - 1);
     grant_ends.filter(is_lease_held_until).max()
@@ -265,6 +271,7 @@ pub(super) fn message_label(world: &World<RaftProduction>, message: &Message) ->
             Text::key("raft-production.diagram.pre_vote_in_term").with("term", number(*term))
         }
         Message::PreVoted(..) => Text::key("raft-production.diagram.pre_vote"),
+        // The flag says whether the vote is granted.
         Message::Vote(term, false) => Text::key("raft-production.diagram.refused").with("term", number(*term)),
         Message::RequestVote(term, ..) => Text::plain(format!("RequestVote {term}")),
         Message::Vote(..) => Text::key("raft.diagram.vote"),
@@ -281,7 +288,7 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
     let log = |id: ProcessId| world.disk(id).map(|disk| &disk.log);
     // A chain is a hash of the log up to an index, so equal chains mean equal prefixes.
     let holders = |index, chain| nodes(world).filter(move |id| log(*id).is_some_and(|log| log.chain(index) == chain));
-    // States that only a minority of servers supported the node.
+    // Returns a fact that lists the servers that the violating server has mistaken for a quorum.
     let minority = |heading| {
         let supporters = world.monitor().minorities.0.get(&violation.property)?.to_vec();
         Some(worded(heading, "raft-production.conflict.only").with("nodes", names(world, &supporters)))
@@ -307,13 +314,17 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
             let sentence = pair_text("raft-production.diagram.disjoint", rival, leader).with("index", number(index));
             let sentence =
                 sentence.with("stored", names(world, &stored)).with("voters", names(world, &voters.to_vec()));
+            let mut can_elect = stated("raft-production.conflict.can_elect", "voters");
+            for voter in voters.nodes() {
+                can_elect = can_elect.shown_by(voter);
+            }
             Alert::new(sentence)
                 .contrasting(stored.into_iter().map(|id| entry_key(id, index)))
                 .marking(voters.nodes().map(|id| entry_key(id, index)))
                 .despite(
                     "raft-production.conflict.disjoint",
                     stated("raft-production.conflict.committed_on", "stored"),
-                    voters.nodes().fold(stated("raft-production.conflict.can_elect", "voters"), Fact::shown_by),
+                    can_elect,
                 )
         }
         (properties::SUCCESSOR_READY, &[one, other]) => {
@@ -322,7 +333,8 @@ pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) ->
             SOURCE.differing(world, "raft-production.diagram.unready", [leader, successor], log(leader)?.last_index())
         }
         (properties::FRESH_READS, &[id]) => {
-            log_evidence::stale_read(world, id, world.node(id)?.commit, world.monitor().missed.0?)
+            let missed_index = world.monitor().missed.0?;
+            log_evidence::stale_read(world, id, world.node(id)?.commit, missed_index)
         }
         (properties::EXCLUSIVE_LEASE, &[id]) => {
             let (other, _) = leader(world).filter(|(other, _)| *other != id)?;

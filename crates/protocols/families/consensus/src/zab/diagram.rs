@@ -39,7 +39,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
     let world = cx.world;
     let count = world.node_count();
     let config = world.config();
-    // Workers are the nodes that compete for the lock, instead of serving.
+    // Every node that is not a server is a worker. Workers compete for the lock.
     let has_workers = config.server_count(count) < count;
     let situation = situation(world);
     let mut logs = SOURCE.logs(cx, config.servers(count));
@@ -47,16 +47,17 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
     logs.voters = config.servers(count).collect();
     logs.has_facts = true;
     log_diagram::place_clients(&mut logs, established(cx.end()).map(|(id, ..)| id));
+    // After a read, each server shows the value that it would return.
     let has_read = log_diagram::has_recent_read(cx, |op| op.access.is_some_and(|access| !access.is_write()));
     // The collector is the server that is gathering a quorum.
     let collector_log = logs.logs.iter().find(|log| situation.collector == Some(log.id));
-    let mut seats = collector_log.and_then(|log| seats(world, &logs, log, &situation));
+    let mut collector_seats = collector_log.and_then(|log| seats(world, &logs, log, &situation));
     for log in &mut logs.logs {
         if has_read {
             log.facts.extend(first_value(world, log.id));
         }
         if situation.collector == Some(log.id) {
-            log.seats.extend(seats.take());
+            log.seats.extend(collector_seats.take());
         }
     }
     let leader = established(world).map(|(id, ..)| id);
@@ -75,7 +76,7 @@ fn delivered(world: &World<Zab>, id: ProcessId) -> u32 {
     world.node(id).and_then(Node::server).map_or(0, |server| server.replica.tree.count)
 }
 
-/// Returns the zxid after which a follower will truncate its history when it adopts the leader's.
+/// Returns the zxid after which a follower will truncate its history when it adopts the leader's history.
 fn staged_truncation(world: &World<Zab>, id: ProcessId) -> Option<Zxid> {
     let Role::Following(follower) = &world.node(id)?.server()?.role else { return None };
     follower.staged.iter().find_map(|write| if let Write::Truncate(zxid) = write { Some(*zxid) } else { None })
@@ -103,7 +104,9 @@ fn seats(world: &World<Zab>, logs: &Logs, log: &Log, situation: &Situation) -> O
         Some(Phase::Connecting | Phase::Discovery) => "zab.diagram.joined",
         Some(Phase::Synchronisation) => "zab.diagram.synchronised",
         Some(Phase::Broadcast) => {
-            let entry = log_diagram::awaited(logs, log, |_index| true)?;
+            // Unlike in Raft, the leader waits for a quorum for every entry, whatever its epoch.
+            let needs_quorum = |_index| true;
+            let entry = log_diagram::awaited(logs, log, needs_quorum)?;
             let zxid = Text::plain(world.disk(log.id)?.zxid_at(entry.index).to_string());
             // An entry's tone stands for its epoch, so index and tone together identify the transaction.
             let is_same = |other: &Entry| other.index == entry.index && other.tone == entry.tone;
@@ -116,7 +119,7 @@ fn seats(world: &World<Zab>, logs: &Logs, log: &Log, situation: &Situation) -> O
     Some(log_diagram::seats(log.id, members, quorum, tone, Text::key(key)))
 }
 
-/// Returns a remark with the value that a server has for the lowest key that has been written.
+/// Returns a remark with a server's value for one key, such as `x = 1`. The key is the lowest that has been written.
 fn first_value(world: &World<Zab>, id: ProcessId) -> Option<Remark> {
     let key = world.monitor().tree.values.keys().next()?;
     let values = &world.node(id)?.server()?.replica.tree.values;
@@ -154,7 +157,7 @@ fn phases(world: &World<Zab>, phase: Option<Phase>) -> Vec<Remark> {
     log_diagram::phases(&keys, Some(current))
 }
 
-/// Lists the first children of `/lock`. The owner of the first holds the lock.
+/// Lists the first children of `/lock`. The worker that owns the first child holds the lock.
 fn children(world: &World<Zab>) -> Vec<Remark> {
     let children = &world.monitor().tree.children;
     let listed = children.iter().take(CHILDREN_MAX).enumerate().map(|(rank, (number, owner))| {
@@ -169,13 +172,13 @@ fn children(world: &World<Zab>) -> Vec<Remark> {
 /// Returns the place in the leader's history that a message is about, with the transactions that it carries.
 pub(super) fn log_content(world: &World<Zab>, [from, to]: [ProcessId; 2], message: &Message) -> Option<LogContent> {
     let position = |leader, zxid| Some(world.disk(leader)?.count_up_to(zxid));
-    let sent = |transactions: &[Transaction]| {
+    let content_of = |transactions: &[Transaction]| {
         let first = position(from, transactions.first()?.zxid)?;
         LogContent::of((first..).zip(transactions), |(position, transaction)| entry(position, *transaction))
     };
     match &message.packet {
-        Packet::Proposal(transaction) => sent(&[*transaction]),
-        Packet::Diff(transactions) => sent(transactions),
+        Packet::Proposal(transaction) => content_of(&[*transaction]),
+        Packet::Diff(transactions) => content_of(transactions),
         Packet::Commit(zxid) => position(from, *zxid).map(LogContent::at),
         Packet::Trunc(zxid) => position(from, *zxid).map(LogContent::truncating_after),
         Packet::Snap(tree) => Some(LogContent::at(tree.count)),
@@ -187,7 +190,8 @@ pub(super) fn log_content(world: &World<Zab>, [from, to]: [ProcessId; 2], messag
     }
 }
 
-/// Says which worker holds the lock, or which one believes so although its session has expired.
+/// Says which worker holds the lock. If a worker still acts as the holder after its session has expired, the note is
+/// about that worker instead.
 fn lock_note(world: &World<Zab>) -> Option<(Text, Tone)> {
     let tree = &world.monitor().tree;
     if let Some(stale) = workers(world).find(|worker| worker.step == Step::Holding && tree.has_expired(worker.session))
@@ -207,7 +211,8 @@ pub(super) fn violation(world: &World<Zab>, violation: &Violation) -> Option<Ale
             stated("zab.conflict.holder", "node"),
         ));
     }
-    let [sentence_key, subject, expected_heading, actual_heading] = match violation.property {
+    // The translation keys of the alert's sentence, of its title, and of the headings of its two facts.
+    let [sentence_key, title, expected_heading, actual_heading] = match violation.property {
         properties::TOTAL_ORDER => ["zab.violation.total_order", "zab.conflict.total_order", DELIVERED, DELIVERS],
         properties::PRIMARY_ORDER => {
             ["zab.violation.primary_order", "zab.conflict.primary_order", "zab.conflict.next", DELIVERS]
@@ -218,6 +223,7 @@ pub(super) fn violation(world: &World<Zab>, violation: &Violation) -> Option<Ale
         properties::NO_DUPLICATES => {
             ["zab.violation.duplicate", "zab.conflict.duplicate", "zab.conflict.requested", "zab.conflict.applied"]
         }
+        // The remaining property is `MONOTONIC_READS`.
         _ => ["zab.violation.read", "zab.conflict.read", "zab.conflict.seen", "zab.conflict.served"],
     };
     let id = *violation.nodes.first()?;
@@ -227,14 +233,14 @@ pub(super) fn violation(world: &World<Zab>, violation: &Violation) -> Option<Ale
         stored.is_some_and(|transaction| transaction.zxid == expected)
     };
     let holders = nodes(world).filter(|other| *other != id && has_expected(*other, position));
-    // For a duplicate, this is the transaction that first applied the request.
+    // If a request was applied twice, `original` is the entry that applied it the first time.
     let original = (1..position).rfind(|index| has_expected(id, *index)).map(|index| log_diagram::entry_key(id, index));
     let [actual, expected] = [actual, expected].map(|zxid| Arg::Plain(zxid.to_string()));
     let alert = SOURCE.alert(Text::key(sentence_key).with("actual", actual).with("expected", expected), id, position);
     let alert = alert.contrasting(holders.map(|holder| log_diagram::entry_key(holder, position)));
     if violation.property == properties::NO_DUPLICATES {
         let once = worded(expected_heading, "conflict.once");
-        return Some(alert.marking(original).between(subject, once, worded(actual_heading, "conflict.twice")));
+        return Some(alert.marking(original).between(title, once, worded(actual_heading, "conflict.twice")));
     }
-    Some(alert.between(subject, stated(expected_heading, "expected"), stated(actual_heading, "actual")))
+    Some(alert.between(title, stated(expected_heading, "expected"), stated(actual_heading, "actual")))
 }

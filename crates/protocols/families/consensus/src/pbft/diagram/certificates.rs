@@ -1,6 +1,7 @@
-//! What each process has at the end of each phase: a request, or a certificate.
+//! Draws what each process has at the end of each phase: a request, or a certificate.
 //!
 //! A certificate is drawn as [`Seats`]: a row of places that fill as matching messages arrive.
+//! [`Log::low`] is the paper's low water mark, which is the sequence number of the latest stable checkpoint.
 
 use super::{Column, Focus, reply_text};
 use crate::pbft::log::Log;
@@ -41,11 +42,13 @@ impl Focus<'_> {
         if !is_byzantine {
             return None;
         }
-        let event = LaneEvent::new("primary", self.end_of(self.primary(), Column::Request)?, Chip::plain("").solid());
+        // A chip without a text is drawn as a dot.
+        let dot = Chip::plain("").solid();
+        let event = LaneEvent::new("primary", self.end_of(self.primary(), Column::Request)?, dot);
         Some(event.remark(Chip::from(Text::key("pbft.role.primary")).strong()))
     }
 
-    /// Returns the point on a process's lane at which a phase ends, if both are shown.
+    /// Returns the point on a process's lane at which a phase ends. Returns `None` if the lane or phase is not shown.
     fn end_of(&self, id: ProcessId, column: Column) -> Option<LanePoint> {
         Some((self.lane(id)?, self.position(column)? + 1))
     }
@@ -64,6 +67,7 @@ impl Focus<'_> {
             Column::Commit => (commits, "pbft.diagram.committed"),
             Column::Reply => (self.world.matching_replies(), "pbft.diagram.accepted"),
             Column::Checkpoint => (quorum, "pbft.diagram.stable"),
+            // The only other phase with a certificate is the view change.
             _ => (quorum, "pbft.diagram.count"),
         };
         // A replica that has not prepared a request does not commit it, however many commits it has.
@@ -71,7 +75,7 @@ impl Focus<'_> {
         let count = signers.count().min(needed);
         let is_complete = count == needed && !is_blocked;
         let state = Text::key(if is_complete { complete_key } else { "pbft.diagram.count" });
-        // A complete certificate for a wrong value stays red.
+        // A certificate turns green when it is complete, unless it is red because its value is wrong.
         let complete_tone = if tone == Tone::Bad { Tone::Bad } else { Tone::Good };
         let chip = Chip::plain("").tone(if is_complete { complete_tone } else { Tone::Muted });
         let chip = chip.tag(state.with("count", number(count)).with("needed", number(needed)));
@@ -103,7 +107,8 @@ impl Focus<'_> {
         Some(proposal_event(id, log, proposal, at, detail))
     }
 
-    /// Shows a request that the client has not signed, if a pre-prepare has brought or is bringing one to the replica.
+    /// Shows a forged request, which the client has not signed. The request comes from a pre-prepare that the replica
+    /// has received or is about to receive.
     fn forgery(&self, id: ProcessId) -> Option<LaneEvent> {
         let flights = self.world.flights().filter(|flight| flight.to == id && self.is_shown(flight));
         let in_flight = flights.filter_map(|flight| flight.body.message()?.get::<Message>().vote());
@@ -119,13 +124,15 @@ impl Focus<'_> {
     /// Shows the request that a replica had prepared before the view change.
     fn prepared_in_earlier_view(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
         let at = (self.lane(id)?, self.position(Column::ViewChange)?);
-        let changes_sent = self.view_changes().filter(|(from, _)| **from == id);
-        let sent = changes_sent.flat_map(|(_, change)| &change.prepared);
-        let logged = log.slots.values().filter_map(|slot| slot.prepared.as_ref());
-        let earlier = sent.chain(logged).map(|certificate| certificate.subject).filter(|proposal| {
+        // Prepared certificates are in the replica's view-change message and in its log.
+        let own_view_changes = self.view_changes().filter(|(from, _)| **from == id);
+        let in_view_change = own_view_changes.flat_map(|(_, change)| &change.prepared);
+        let in_log = log.slots.values().filter_map(|slot| slot.prepared.as_ref());
+        let prepared = in_view_change.chain(in_log).map(|certificate| certificate.subject);
+        let candidates = prepared.filter(|proposal| {
             proposal.view < self.view && self.sequence().is_none_or(|sequence| sequence == proposal.sequence)
         });
-        let proposal = earlier.max_by_key(|proposal| proposal.sequence)?;
+        let proposal = candidates.max_by_key(|proposal| proposal.sequence)?;
         Some(proposal_event(id, log, proposal, at, proposal_text("pbft.view", proposal)))
     }
 
@@ -138,29 +145,32 @@ impl Focus<'_> {
             return None;
         }
         let is_commit_phase = column == Column::Commit;
-        // The commit seats of a Byzantine replica stay empty until the figure has passed the prepare phase.
+        // A Byzantine replica commits while the other replicas still prepare. Its commit seats stay empty meanwhile.
         let accepted = if is_commit_phase && self.commits_early(id) { None } else { self.accepted(log) };
         let committed = if is_commit_phase { self.committed(log) } else { None };
+        // Prefer a proposal of the shown view. A proposal that was committed in another view is the last resort.
         let committed_in_view = committed.filter(|proposal| proposal.view == self.view);
         let Some(proposal) = committed_in_view.or(accepted).or(committed) else {
             return self.seats(id, column, NodeSet::EMPTY, Tone::Neutral);
         };
         let [prepares, commits] = tallies(self.world, replica, proposal).map(|tally| tally.signers);
         let tone = request_tone(proposal.request);
-        let learned =
-            (accepted != Some(proposal)).then(|| Chip::new(request_text(proposal.request)).tone(tone).solid());
+        let is_only_learned = accepted != Some(proposal);
+        let learned_request = is_only_learned.then(|| Chip::new(request_text(proposal.request)).tone(tone).solid());
         if is_commit_phase {
-            return Some(self.seats(id, column, commits, tone)?.remark(learned));
+            return Some(self.seats(id, column, commits, tone)?.remark(learned_request));
         }
         Some(self.seats(id, column, prepares, tone)?.remark(self.mismatch(id, proposal)))
     }
 
-    /// Marks a replica that has received enough prepares, but for another proposal than the one it has `accepted`.
+    /// Marks a replica that has received enough prepares, but not for its `accepted` proposal.
     fn mismatch(&self, id: ProcessId, accepted: Proposal) -> Option<Chip> {
         let prepares = self.round?.delivered.iter().filter(|vote| vote.to == id && vote.phase == Phase::Prepare);
-        let others: NodeSet = prepares.filter(|vote| vote.proposal != accepted).map(|vote| vote.from).collect();
+        let dissenters: NodeSet = prepares.filter(|vote| vote.proposal != accepted).map(|vote| vote.from).collect();
         let [needed, _] = votes_needed(self.world);
-        (others.count() >= needed.max(1)).then(|| Chip::from(Text::key("pbft.diagram.mismatch")).tone(Tone::Bad))
+        // Even if no prepares are needed, as in a tiny cluster, a mismatch takes at least one dissenter.
+        let is_mismatch = dissenters.count() >= needed.max(1);
+        is_mismatch.then(|| Chip::from(Text::key("pbft.diagram.mismatch")).tone(Tone::Bad))
     }
 
     /// Shows the certificate of a replica's stable checkpoint. It is empty unless the checkpoint covers the shown
@@ -170,7 +180,7 @@ impl Focus<'_> {
         self.seats(id, Column::Checkpoint, signers, Tone::Neutral)
     }
 
-    /// Shows up to which request a replica has executed, after a checkpoint.
+    /// Shows the sequence number of the last request that a replica has executed.
     fn execution_progress(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
         let proposal = self.round?.proposal;
         let executed = self.world.node(id).map_or(log.snapshot.executed, |replica| replica.state.executed);

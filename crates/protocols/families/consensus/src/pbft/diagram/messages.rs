@@ -1,4 +1,4 @@
-//! Puts messages into the phases of the figure: those in flight, and the trails of earlier ones.
+//! Puts the messages in flight, and the trails of earlier messages, into the phases of the figure.
 //!
 //! A trail is the arrow that remains after a message has arrived or been lost. A vote is a pre-prepare, a prepare or a
 //! commit. A seat is one place in a drawn certificate, which a matching message fills.
@@ -35,8 +35,7 @@ impl Column {
         }
     }
 
-    /// Returns the column for a message kind. The kind is given by its index, which is all that a past step records of
-    /// it.
+    /// Returns the column for a message kind. `kind` is an index, because a past step records only the index.
     fn of_kind(kind: u8) -> Option<Self> {
         Some(match MessageKind::from_index(kind)? {
             MessageKind::Relay => Self::Relay,
@@ -67,15 +66,18 @@ impl Focus<'_> {
             // The message is a client's request or a reply to it.
             return has_column && self.client.is_some_and(|id| [flight.from, flight.to].contains(&id));
         };
-        if let Message::ViewChange(change) = message {
-            return has_column && change.view == self.view;
+        if !has_column {
+            return false;
         }
-        let Some((_, proposal)) = message.vote() else { return has_column };
-        has_column && proposal.view == self.view && Some(proposal.sequence) == self.sequence()
+        if let Message::ViewChange(change) = message {
+            return change.view == self.view;
+        }
+        let Some((_, proposal)) = message.vote() else { return true };
+        proposal.view == self.view && Some(proposal.sequence) == self.sequence()
     }
 
-    /// Adds the messages in flight. Returns those that are drawn only as small dots, because they do not contribute to
-    /// what the figure shows.
+    /// Adds an arrow for each message in flight. Returns the ids of the receding messages. A receding message does not
+    /// contribute to what the figure shows, and is drawn only as a small dot.
     pub(super) fn add_flights(&self, lanes: &mut SpaceTime) -> Vec<MessageId> {
         for flight in self.world.flights() {
             let arrow = |column| self.arrow(column, flight.from, flight.to, Stroke::FAINT);
@@ -83,19 +85,22 @@ impl Focus<'_> {
                 lanes.message(faint_arrow.in_flight(flight.id));
             }
         }
-        let is_early = |flight| Column::of_flight(flight) == Some(Column::Commit) && self.commits_early(flight.from);
-        let has_no_seat = |flight: &Flight| {
+        let is_early_commit =
+            |flight| Column::of_flight(flight) == Some(Column::Commit) && self.commits_early(flight.from);
+        let is_view_change_without_seat = |flight: &Flight| {
             Column::of_flight(flight) == Some(Column::ViewChange)
                 && flight.to != self.primary()
                 && self.view_change_senders(flight.to).is_none()
         };
-        let receding =
-            self.world.flights().filter(|flight| !self.is_shown(flight) || is_early(flight) || has_no_seat(flight));
+        let receding = self
+            .world
+            .flights()
+            .filter(|flight| !self.is_shown(flight) || is_early_commit(flight) || is_view_change_without_seat(flight));
         receding.map(|flight| flight.id).collect()
     }
 
-    /// Returns whether a replica is Byzantine and the figure is in the prepare phase. Such a replica sends its commits
-    /// while the others still prepare.
+    /// Returns whether a replica is Byzantine and the figure is in the prepare phase. A Byzantine replica sends its
+    /// commits while the other replicas still prepare.
     pub(super) fn commits_early(&self, id: ProcessId) -> bool {
         self.world.behaviour(id).is_some() && self.position(Column::Prepare) == Some(self.present())
     }
@@ -115,7 +120,8 @@ impl Focus<'_> {
         for step in cx.steps().take(STEPS_MAX).take_while(|step| step.record.time >= self.since) {
             let record = step.record;
             let is_message = matches!(record.kind, StepKind::Deliver | StepKind::Lose);
-            if is_message && seen.insert((record.detail, record.peer, record.actor)) {
+            let kind_sender_receiver = (record.detail, record.peer, record.actor);
+            if is_message && seen.insert(kind_sender_receiver) {
                 trails.extend(self.trail_of_step(cx, step, step.loss(&partitions)));
             }
         }
@@ -124,8 +130,8 @@ impl Focus<'_> {
         trails
     }
 
-    /// Returns the trail for a step that delivered or lost a message. Votes that were received have no trail here:
-    /// theirs come from the monitor's record of the round.
+    /// Returns the trail for a step that delivered or lost a message. Returns `None` for a delivered vote, because
+    /// the trails of delivered votes come from the monitor's record of the round.
     fn trail_of_step(
         &self,
         cx: &DiagramContext<'_, Pbft>,
@@ -136,15 +142,16 @@ impl Focus<'_> {
         let column = Column::of_kind(record.detail)?;
         let arrow = |stroke| self.arrow(column, record.peer, record.actor, stroke);
         if let Some(loss) = loss {
-            // The step does not say which round the message belonged to. It counts as part of the shown round if
-            // another replica has received the same sender's vote, or if the step that sent it names the sequence
-            // number.
+            // The step does not say which round the lost message belonged to, so we rely on two clues. The first is
+            // that the sender's vote for this phase has reached another replica. The second is that the sending step
+            // has a note with the round's sequence number.
             let mut votes = self.round?.delivered.iter();
             let has_sender_voted = votes.any(|vote| vote.from == record.peer && Column::of_phase(vote.phase) == column);
             let sequence = self.sequence().map(i64::from);
             let names_sequence = cx.step(record.cause)?.notes().any(|note| note.number("sequence") == sequence);
             let is_in_round = has_sender_voted || names_sequence;
-            if !is_in_round || loss == Loss::Receiver {
+            let is_receiver_down = loss == Loss::Receiver;
+            if !is_in_round || is_receiver_down {
                 return None;
             }
             return Some(arrow(Stroke::FAINT)?.lost_by(loss, MessageId(record.item)));
@@ -172,8 +179,8 @@ impl Focus<'_> {
         for id in nodes(self.world).filter(|id| *id != primary) {
             let senders = self.view_change_senders(id).unwrap_or_default().without(id);
             trails.extend(senders.nodes().filter_map(|from| self.arrow(Column::ViewChange, from, id, Stroke::FAINT)));
-            let Some(start) = self.new_view(id) else { continue };
-            let stroke = Stroke::thin(message_tone(&Message::NewView(start.clone())));
+            let Some(new_view) = self.new_view(id) else { continue };
+            let stroke = Stroke::thin(message_tone(&Message::NewView(new_view.clone())));
             trails.extend(self.arrow(Column::NewView, primary, id, stroke));
         }
     }

@@ -2,7 +2,8 @@
 //! replica's certificates on its lane. A view change takes the place of the first two phases, and a checkpoint has
 //! phases of its own.
 //!
-//! A [`Round`] is the agreement on one sequence number in one view.
+//! A [`Round`] is the agreement on one sequence number in one view. [`Log::low`] is the paper's low water mark, which
+//! is the sequence number of the latest stable checkpoint.
 
 mod certificates;
 mod messages;
@@ -33,7 +34,7 @@ const CLIENT_LANES: usize = 2;
 const LOGS: LogSource<Pbft> = LogSource {
     index_word: "pbft.diagram.sequence_word",
     epoch_word: "pbft.field.view",
-    indices: |world, id| 1..world.disk(id).map_or(0, Log::last) + 1,
+    indices: |world, id| 1..1 + world.disk(id).map_or(0, Log::last),
     entry: log_entry,
 };
 
@@ -55,7 +56,7 @@ enum Column {
 }
 
 impl Column {
-    /// Returns the column's relative width. The phases in which all replicas send to all need the most.
+    /// Returns the column's relative width. The phases with all-to-all messages are the widest.
     fn weight(self) -> u8 {
         match self {
             Self::Request => 5,
@@ -73,26 +74,26 @@ struct Focus<'a> {
     /// The latest view, or the one that the replicas are changing to.
     view: u32,
     round: Option<&'a Round>,
-    /// The client whose request is shown, or `None` if that client has since sent another request.
+    /// The client that sent the shown request. This becomes `None` when the client sends its next request.
     client: Option<ProcessId>,
-    /// When the round began. If there is no round yet, when the client invoked its operation.
+    /// The time at which the round began. Until there is a round, this is the time of the client's invocation.
     since: Time,
     columns: &'static [Column],
-    /// The process of each lane. `None` is the clients' shared lane while no client's request is shown.
+    /// The process of each lane. If the clients share a lane, that lane's process is `client`, which can be `None`.
     lanes: Vec<Option<ProcessId>>,
 }
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
     let focus = Focus::new(cx);
-    let is_shared = cx.clients().count() > CLIENT_LANES;
-    // The first lane is then the clients' shared one. It has no card, and is prepended below.
-    let lanes_with_cards = if is_shared { &focus.lanes[1..] } else { &focus.lanes[..] };
+    let clients_share_lane = cx.clients().count() > CLIENT_LANES;
+    // If the clients share a lane, it is the first lane. That lane has no card, so it is added separately below.
+    let lanes_with_cards = if clients_share_lane { &focus.lanes[1..] } else { &focus.lanes[..] };
     let cards = lanes_with_cards.iter().flatten().copied();
     let mut lanes = SpaceTime::new(cards, focus.present(), focus.columns.len() as u64);
     for column in focus.columns {
-        // A view that has not begun needs room only for its heading.
-        let is_awaited = *column == Column::NewView && focus.columns.last() == Some(column);
-        let weight = if is_awaited { column.weight() / 3 } else { column.weight() };
+        // Until the new view begins, its column is empty and needs room only for a heading.
+        let is_empty = *column == Column::NewView && focus.columns.last() == Some(column);
+        let weight = if is_empty { column.weight() / 3 } else { column.weight() };
         lanes.phase(focus.heading(*column), weight);
     }
     for event in focus.events() {
@@ -102,7 +103,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
         lanes.message(trail);
     }
     let receding = focus.add_flights(&mut lanes);
-    let root = if is_shared {
+    let root = if clients_share_lane {
         lanes.prepend_lane(focus.client.map_or(Chip::plain("–").bare(), Chip::from));
         Block::column([Block::clients().weight(0), lanes.into()])
     } else {
@@ -125,13 +126,15 @@ fn log_entry(world: &World<Pbft>, id: ProcessId, sequence: u32) -> Option<Entry>
 }
 
 impl<'a> Focus<'a> {
-    /// Selects what to show. If a view change is under way, that is the view being changed to. Within the view, it is
-    /// the first of these that exists:
+    /// Selects the view and the round to show. During a view change, the view is the one that the replicas are
+    /// changing to. Within the view, the diagram shows the first of these that exists:
     ///
     /// 1. the round of a violation, unless the user has selected a client that is waiting for a reply;
-    /// 2. the oldest round that a client waits for (only the selected client, if it is waiting);
+    /// 2. the oldest round that a client waits for;
     /// 3. a waiting client's request that has no round yet;
     /// 4. the last round.
+    ///
+    /// If the user has selected a waiting client, 2 and 3 consider only that client.
     fn new(cx: &DiagramContext<'a, Pbft>) -> Self {
         let world = cx.world;
         let latest = latest_view(world);
@@ -139,27 +142,27 @@ impl<'a> Focus<'a> {
         // Up to f replicas can wait for a later view indefinitely, while the others go on.
         let is_changing = later_views().count() > tolerated(world.node_count()).into();
         let view = if is_changing { later_views().min().unwrap_or(latest) } else { latest };
-        let is_pending = |id: &ProcessId| world.client(*id).is_some_and(|client| client.pending.is_some());
-        let selected = cx.selected_client().filter(is_pending);
-        let is_waiting = |id: &ProcessId| is_pending(id) && selected.is_none_or(|selected| selected == *id);
+        let is_waiting = |id: &ProcessId| world.client(*id).is_some_and(|client| client.pending.is_some());
+        let selected = cx.selected_client().filter(is_waiting);
+        let is_candidate = |id: &ProcessId| is_waiting(id) && selected.is_none_or(|selected| selected == *id);
         // Returns the client of a round's request, unless that client has moved on to another request.
         let client_of = |round: &Round| {
             let request = round.proposal.request?.body;
             (world.client(request.client)?.serial == request.serial).then_some(request.client)
         };
         let rounds = || world.monitor().traffic.0.rounds.values().filter(|round| round.proposal.view == view);
-        let waiting_client = cx.clients().find(is_waiting);
-        let awaited_round = rounds().find(|round| client_of(round).as_ref().is_some_and(is_waiting));
+        let waiting_client = cx.clients().find(is_candidate);
+        let awaited_round = rounds().find(|round| client_of(round).as_ref().is_some_and(is_candidate));
         let evidence = cx.violation().and_then(|violation| world.monitor().evidence.0.get(&violation.property));
-        let is_evidence = |round: &&Round| match evidence {
+        let is_violating = |round: &&Round| match evidence {
             Some(Evidence::WrongResult { client, .. }) => client_of(round) == Some(*client),
-            Some(Evidence::Conflict([_, (_, proposal)]) | Evidence::Unrequested(_, proposal)) => {
-                proposal.sequence == round.proposal.sequence
+            Some(Evidence::Conflict([_, (_, offending)]) | Evidence::Unrequested(_, offending)) => {
+                offending.sequence == round.proposal.sequence
             }
             _ => false,
         };
         let default_round = if waiting_client.is_some() { awaited_round } else { rounds().next_back() };
-        let violating_round = if selected.is_none() { rounds().rfind(is_evidence) } else { None };
+        let violating_round = if selected.is_none() { rounds().rfind(is_violating) } else { None };
         let round = violating_round.or(default_round);
         let client = round.map_or(waiting_client, client_of);
         let invoked =
@@ -177,8 +180,9 @@ impl<'a> Focus<'a> {
         use Column::{
             Checkpoint, Commit, Fetch, NewView, PrePrepare, Prepare, Relay, Reply, Request, State, ViewChange,
         };
-        let stable = alive(self.world).map(|(_, replica)| replica.log.low()).max();
-        let is_checkpointed = self.sequence().zip(stable).is_some_and(|(sequence, stable)| sequence <= stable);
+        let latest_checkpoint = alive(self.world).map(|(_, replica)| replica.log.low()).max();
+        let is_checkpointed =
+            self.sequence().zip(latest_checkpoint).is_some_and(|(sequence, checkpoint)| sequence <= checkpoint);
         let traffic = &self.world.monitor().traffic.0;
         let has_rounds = traffic.rounds.keys().any(|(view, _)| *view == self.view);
         let starts_view = self.round.map_or(self.view > 0 && !has_rounds, |round| round.starts_view);
@@ -202,14 +206,16 @@ impl<'a> Focus<'a> {
     /// Returns the position at which a phase starts, if it is shown.
     fn position(&self, column: Column) -> Option<u64> {
         match column {
-            // The phase before the prepares is a pre-prepare, a relay or a new view.
+            // Pre-prepares are drawn in the column before the prepares, even if its heading says relay or new view.
             Column::PrePrepare => self.position(Column::Prepare)?.checked_sub(1),
+            // Certificates that replicas pass on are drawn in the commit column.
             Column::Certificates => self.position(Column::Commit),
             _ => self.columns.iter().position(|shown| *shown == column).map(|index| index as u64),
         }
     }
 
-    /// Returns the position of the first phase that has a message in flight, or the end of the figure if there is none.
+    /// Returns the position that stands for the present time. That is the first phase with a message in flight, or the
+    /// end of the figure if no message is in flight.
     fn present(&self) -> u64 {
         let flights = self.world.flights().filter(|flight| self.is_shown(flight));
         let positions = flights.filter_map(|flight| self.position(Column::of_flight(flight)?));
@@ -264,7 +270,7 @@ impl<'a> Focus<'a> {
 
     /// Returns the message with which a replica has entered the view.
     fn new_view(&self, id: ProcessId) -> Option<&'a Rc<NewView>> {
-        self.world.disk(id)?.new_view.as_ref().filter(|start| start.view == self.view)
+        self.world.disk(id)?.new_view.as_ref().filter(|new_view| new_view.view == self.view)
     }
 
     /// Returns the view-change messages that the view's primary has collected, with their senders.
@@ -275,10 +281,11 @@ impl<'a> Focus<'a> {
         collected.into_iter().flatten().filter(|(_, change)| change.view == self.view)
     }
 
-    /// Returns the replicas whose view-change messages have reached backup `id`, or `None` if these are not shown.
+    /// Returns the replicas whose view-change messages have reached backup `id`. Returns `None` if the figure does
+    /// not show the backup's messages.
     ///
-    /// Normally the figure shows only the messages that the new primary has collected. If that primary is down or the
-    /// network is partitioned, it may have none, so each backup's messages are shown too.
+    /// Normally the figure shows only the messages that the new primary has collected. If the primary is down or the
+    /// network is partitioned, the primary may have no messages. Each backup's messages are then shown too.
     fn view_change_senders(&self, id: ProcessId) -> Option<NodeSet> {
         let is_stuck = self.world.node(self.primary()).is_none() || !self.world.network().groups().is_empty();
         let is_changing = self.view > latest_view(self.world);
@@ -311,6 +318,9 @@ fn reply_text(reply: &Reply) -> Text {
 }
 
 /// Describes a violation as a sentence and two facts that contradict each other.
+///
+/// A fact has a heading and a value. `fact` takes the value itself, `worded` takes the value's translation key, and
+/// `stated` takes the name of an argument of the sentence.
 pub(super) fn alert(evidence: &Evidence) -> Alert {
     let accepted = |id, proposal: Proposal| {
         let side = fact("pbft.conflict.accepted", nested(request_text(proposal.request)));
@@ -320,7 +330,8 @@ pub(super) fn alert(evidence: &Evidence) -> Alert {
         Alert::new(node_text(key, id).with("sequence", number(sequence))).marking([format!("state/{}", id.0)])
     };
     let digest = |heading, digest: u64| {
-        worded(heading, "pbft.conflict.digest").with("digest", Arg::Plain(format!("{:04x}", digest & 0xffff)))
+        let last_four_digits = format!("{:04x}", digest & 0xffff);
+        worded(heading, "pbft.conflict.digest").with("digest", Arg::Plain(last_four_digits))
     };
     match evidence {
         &Evidence::Conflict([(one, first), (other, second)]) => {

@@ -1,4 +1,4 @@
-//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. Use the new ones.
+//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. New code should not use them.
 
 pub mod crdt {
     pub use crate::crdt::*;

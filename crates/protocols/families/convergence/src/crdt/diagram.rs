@@ -1,5 +1,7 @@
 //! The diagram of a CRDT: a card for each replica, and the messages between them. State is drawn as tiles, each in the
 //! colour of the replica that made the update. A tile that a message in flight will change is dashed.
+//!
+//! Widths are measured in digits: one unit is the width of a digit.
 
 use super::node::{Message, State};
 use super::preview::{self, Notation, ReplicaView};
@@ -21,13 +23,13 @@ use consistory_scene::{Arg, Text, Tone};
 pub(crate) const WIDE_CARD: u16 = 38;
 /// The width of a card's content in digits, if there are more replicas.
 pub(crate) const NARROW_CARD: u16 = 23;
-/// The width of two cards side by side, in digits.
+/// The least width of the whole diagram, in digits.
 const WIDTH_MIN: u16 = 40;
 /// The least height of a card's content, in lines.
 const LINES: u16 = 3;
 /// The least width of an editor beside a replica's name, in digits.
 const EDITOR_WIDTH: u16 = 24;
-/// The greatest number of rows and of columns in a [`tile_list`]. On a phone, the grid has one row and one column less.
+/// A [`tile_list`] has at most this many rows, and this many columns. On a phone, it has one row and one column less.
 const LIST_SIDE: usize = 3;
 /// If a message has more new operations than this, it shows their number instead of their tiles.
 const OPERATIONS_MAX: usize = 4;
@@ -42,19 +44,20 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
     let world = cx.world;
     let has_metadata = !has_mutant(world, Mutant::Naive);
     let notation = Notation { kind: world.config().kind, nodes: world.node_count(), has_metadata };
-    // All cards share one scale, which must fit every replica's state now and at the end of the run.
+    // All cards are drawn to the same scale, so that a counter's stacks, for example, can be compared. The scale must
+    // fit every replica's state, both now and at the end of the run.
     let states_of = |id| [Crdt::data(world, id), Crdt::data(cx.end(), id)];
-    let scale: Vec<&D> = nodes(world).flat_map(states_of).flatten().collect();
-    // A message is prominent if it brings its receiver a new update. There are two exceptions. With only two replicas,
-    // every state is prominent, to show that merging it again changes nothing. And with the mutant that applies
-    // repeated operations again, every operation is.
+    let states_to_fit: Vec<&D> = nodes(world).flat_map(states_of).flatten().collect();
+    // A message is prominent if it brings its receiver a new update. Two kinds of message are always prominent:
+    // - a state sent between only two replicas, to show that merging a state again changes nothing;
+    // - an operation under the mutant `AnyDelivery`, because the receiver applies even duplicates.
     let (prominent, routine): (Vec<_>, Vec<_>) = preview::messages(world).partition(|(flight, message)| {
         preview::has_news(world, flight.to, message)
             || (notation.nodes == 2 && matches!(message, Message::State(_)))
             || (has_mutant(world, Mutant::AnyDelivery) && matches!(message, Message::Operations(_)))
     });
     let labelled = prominent.into_iter().take(LABELLED_MESSAGES_MAX);
-    let diagram = Diagram::new(Block::peers(nodes(world).map(|id| replica(world, id, &scale, &notation))))
+    let diagram = Diagram::new(Block::peers(nodes(world).map(|id| replica(world, id, &states_to_fit, &notation))))
         .cards(CardDetail::Name)
         .without_badges()
         .narrowest(WIDTH_MIN)
@@ -78,7 +81,7 @@ pub(crate) fn author_tone(actor: ProcessId) -> Tone {
 pub(crate) fn tile_list(tiles: impl ExactSizeIterator<Item = Chip>, when_empty: &'static str) -> Block {
     let total = tiles.len();
     if total == 0 {
-        // In a column, the label reserves lines as high as those of tiles.
+        // The column makes the card as high as a card with tiles. A bare label would reserve less height.
         return Block::column([Label::new(Text::key(when_empty))]);
     }
     let first_tiles: Vec<_> = tiles.take(LIST_SIDE.pow(2)).collect();
@@ -88,7 +91,7 @@ pub(crate) fn tile_list(tiles: impl ExactSizeIterator<Item = Chip>, when_empty: 
         if shown < total {
             chips.push(Chip::more(total - shown));
         }
-        // The square root, rounded up.
+        // This is the square root of `shown`, rounded up.
         let columns = (shown - 1).isqrt() + 1;
         Block::of(Tiles::new(chips, columns))
     };
@@ -107,8 +110,8 @@ pub(super) fn typist<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Op
     (world.client(client).is_some() && is_text()).then_some(client)
 }
 
-/// Draws a replica's card. `scale` holds the states that the scale shared by all cards must fit.
-fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, scale: &[&D], notation: &Notation<D>) -> Frame {
+/// Draws a replica's card. The card is scaled so that it could show any state in `states_to_fit`.
+fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, states_to_fit: &[&D], notation: &Notation<D>) -> Frame {
     let empty = State::default();
     let state = world.disk(id).map_or(&empty, |disk| &*disk.state);
     let next = preview::next_state(world, id);
@@ -123,7 +126,7 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, scale: &[&D], not
         now: &state.data,
         next: &next.data,
         whole: whole.as_ref().unwrap_or(&next.data),
-        scale,
+        scale: states_to_fit,
         latest: latest_effects(state),
         next_latest: latest_effects(next),
     };
@@ -141,13 +144,15 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, scale: &[&D], not
         // An empty caption keeps the card's height constant.
         Label::heading(Text::plain(""))
     };
-    let has_caption = notation.nodes == 2 && world.config().ship != ReplicationMode::Operations;
+    let sends_states = world.config().ship != ReplicationMode::Operations;
+    let has_caption = notation.nodes == 2 && sends_states;
     let content = if has_caption {
         Block::column([content.clone(), caption.key("rule").into()]).or_abridged(content)
     } else {
         content
     };
     let content = if notation.nodes <= 2 {
+        // A wide card reserves one more line, which it gives up when room is short.
         content.heights(LINES + 1, LINES).width(WIDE_CARD)
     } else {
         content.width(NARROW_CARD)
@@ -156,8 +161,8 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, scale: &[&D], not
     let frame = if world.node(id).is_some() { frame.tone(tone_of(id)) } else { frame };
     let [value, next_value] = [view.now, view.next].map(|data| shortened(&data.headline(), HEADLINE_LENGTH_MAX));
     if typist(world, id).is_some() {
-        let start = Text::plain(shortened(&value, EDITOR_LENGTH_MAX));
-        let input = Input::new(id, Label::large(Text::plain(value)).or_shorter(start).key(value_key(id)));
+        let short_value = Text::plain(shortened(&value, EDITOR_LENGTH_MAX));
+        let input = Input::new(id, Label::large(Text::plain(value)).or_shorter(short_value).key(value_key(id)));
         return frame.headline(Block::of(input).width(EDITOR_WIDTH));
     }
     let is_settled = value == next_value && !is_merging;
@@ -177,8 +182,10 @@ fn payload<D: Datatype>(
             // A retransmission repeats operations that its receiver will ignore.
             let applied = |source| world.disk(flight.to).map_or(0, |disk| disk.state.clock.get(source));
             let new: Vec<_> = updates.iter().filter(|update| update.number() > applied(update.source)).collect();
-            let shown = if new.len() <= OPERATIONS_MAX { &new[..] } else { &[] };
-            shown.iter().flat_map(|update| D::effect_tiles(update.applied_effect(), notation)).collect()
+            if new.len() > OPERATIONS_MAX {
+                return Vec::new();
+            }
+            new.iter().flat_map(|update| D::effect_tiles(update.applied_effect(), notation)).collect()
         }
         Message::Ack(..) | Message::SyncRequest(_) => Vec::new(),
     }
@@ -194,7 +201,8 @@ fn buffered<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Callou
     Some(Callout::new(id, full_text, short_text, author_tone(first.source)))
 }
 
-/// Names the updates that a partition keeps from a replica: those that no replica on its side has.
+/// Names the updates that a partition keeps from a replica. An update is withheld if no replica on the same side of
+/// the partition has it.
 fn withheld<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Text> {
     let network = world.network();
     if world.node(id).is_none() || network.groups().is_empty() {
@@ -215,7 +223,7 @@ fn withheld<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Text> 
         .with("update", operation(&updates.get(source, first)?.op, QUOTE_LENGTH_MAX));
     Some(match lacking.count() {
         0 => text,
-        more => Text { key: "crdt.diagram.lacks", ..text }.with("count", number(more + 1)),
+        after_first => Text { key: "crdt.diagram.lacks", ..text }.with("count", number(1 + after_first)),
     })
 }
 
@@ -241,7 +249,7 @@ fn note<D: Datatype>(world: &World<Crdt<D>>) -> Text {
         .with("rule", Arg::Word(rule))
 }
 
-/// Returns an operation's caption, or the start of its statement if that has more than `length` characters.
+/// Returns an operation's caption, or the first `length` characters of its statement if the statement is longer.
 fn operation(op: &impl ClientOp, length: usize) -> Arg {
     let statement = op.text();
     if statement.chars().count() > length {
@@ -265,6 +273,7 @@ pub(super) fn message_label<D: Datatype>(message: &Message<D>, nodes: u16) -> Te
 
 pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violation) -> Option<Alert> {
     let value = |id: ProcessId| world.disk(id).map(|disk| disk.state.data.value());
+    // The alert's sentence has the arguments "value" and "second". `stated` makes a fact from such an argument.
     let reads = |argument, id| stated("crdt.conflict.reads", argument).at(id).shown_by(value_key(id));
     let alert = |sentence: Text, first: &str, second: &str| {
         let [first, second] = [first, second].map(|value| Arg::Plain(shortened(value, QUOTE_LENGTH_MAX)));

@@ -7,7 +7,7 @@ use consistory_kernel::{AnyWorld, Fate, Flight, ProcessId, World};
 use consistory_protocol_api::blocks::why::{has_mutant, nodes};
 use std::rc::Rc;
 
-/// The number of messages to one replica whose effect is previewed, which bounds the cost of a redraw.
+/// The preview applies at most this many messages to each replica. This bounds the cost of a redraw.
 const MESSAGES_MAX: usize = 3;
 
 /// The settings of a run that decide how a state is drawn.
@@ -32,10 +32,11 @@ pub struct ReplicaView<'a, D: Datatype> {
     pub now: &'a D,
     /// The replica's state after the messages in flight have arrived.
     pub next: &'a D,
-    /// The state `next`, plus the updates that are missing from it: those on the other side of a partition, and those
-    /// that a mutant (a deliberately injected bug) has made the replica lose.
+    /// The state `next`, plus the updates that the replica is missing. An update is missing if it is on the other side
+    /// of a partition, or if a mutant (a deliberately injected bug) has made the replica lose it.
     pub whole: &'a D,
-    /// The states of all replicas, now and at the end of the run. A scale that all cards share must fit each of them.
+    /// The states of all replicas, now and at the end of the run. All cards are drawn to the same scale, which
+    /// must fit each of these states. For example, a counter's stacks have room for the largest count.
     pub scale: &'a [&'a D],
     /// The effect of the last update that the replica has from each source.
     pub latest: Vec<&'a D::Effect>,
@@ -67,8 +68,8 @@ pub(super) fn will_join<D: Datatype>(world: &World<Crdt<D>>, flight: &Flight, me
         Message::Operations(_) | Message::Ack(..) | Message::SyncRequest(_) => false,
     });
     let mut mutant_indices = (0..).take(D::MUTANTS.len());
-    let has_mutant = mutant_indices.any(|mutant| AnyWorld::has_mutant(world, mutant));
-    is_accepted && !has_mutant && will_arrive(world, flight)
+    let has_any_mutant = mutant_indices.any(|index| AnyWorld::has_mutant(world, index));
+    is_accepted && !has_any_mutant && will_arrive(world, flight)
 }
 
 fn will_arrive(world: &AnyWorld, flight: &Flight) -> bool {
@@ -106,9 +107,11 @@ pub(super) fn whole_state<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, ne
     let cut_off = nodes(world).filter(|other| !world.network().can_reach(*other, id));
     let cut_off_states = cut_off.filter_map(|other| Some(&*world.disk(other)?.state));
     let withheld = cut_off_states.filter(|state| !next.clock.covers(&state.clock));
+    // If the replica has violated a property, the monitor's expected state supplies the updates that it has lost.
     let is_in_violation = world.violations().iter().any(|violation| violation.nodes.contains(&id));
     let expected =
         if is_in_violation { world.monitor().expected.get(id.index()).map(|(_, state)| state) } else { None };
+    // `next` is cloned only if there is a state to join into it.
     let mut whole = None;
     for other in withheld.chain(expected) {
         whole.get_or_insert_with(|| next.data.clone()).join(&other.data);

@@ -1,5 +1,5 @@
-//! Draws a counter. It consists of shares: one count of each replica's increments, and one of its decrements if it has
-//! any. Each share is drawn as a stack of units.
+//! Draws a counter. A counter consists of shares. Each replica has a share that counts its increments. A replica that
+//! has decremented also has a share that counts its decrements. Each share is drawn as a stack of units.
 
 use super::{Counter, Effect};
 use crate::crdt::{ReplicaView, author_tone, tile_list};
@@ -20,8 +20,8 @@ type Share = (ProcessId, bool);
 /// they do not occur.
 fn shares<'a>(counters: impl IntoIterator<Item = &'a Counter>, nodes: u16) -> Set<Share> {
     let used = counters.into_iter().flat_map(|counter| counter.0.keys().copied());
-    let subtracts = false;
-    (0..nodes).map(|node| (ProcessId(node), subtracts)).chain(used).collect()
+    let increment_shares = (0..nodes).map(|node| (ProcessId(node), false));
+    increment_shares.chain(used).collect()
 }
 
 fn count(counter: &Counter, share: Share) -> i64 {
@@ -47,19 +47,22 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
     let key = |(actor, subtracts): Share| format!("{}/{}/{subtracts}", replica.key, actor.0);
     let mut shown = shares([*now, *next, *whole], nodes);
     if shown.len() > STACKS_MAX {
-        // Leave out the shares that stay 0 throughout the run, to make room for the others.
-        let always_shown_nodes = 0;
-        shown = shares(scale.iter().copied().chain([*next, *whole]), always_shown_nodes);
+        // Leave out the shares that stay 0 throughout the run, to make room. With 0 nodes, `shares` adds no
+        // unused shares.
+        let states_of_run = scale.iter().copied().chain([*next, *whole]);
+        shown = shares(states_of_run, 0);
     }
     if shown.is_empty() || shown.len() > STACKS_MAX {
-        let tagged_tile = |share @ (actor, _): Share| {
+        let tagged_tile = |share: Share| {
+            let (actor, _) = share;
             let tile = tile(next, share).tag(Text::plain(actors::name(actor))).key(key(share));
             if count(now, share) == count(next, share) { tile } else { tile.dashed() }
         };
         return tile_list(shown.into_iter().map(tagged_tile), "crdt.diagram.empty");
     }
     let capacity = scale.iter().flat_map(|counter| counter.0.values()).max().map_or(0, |most| units(*most));
-    Block::row(shown.into_iter().map(|share @ (actor, _)| {
+    Block::row(shown.into_iter().map(|share| {
+        let (actor, _) = share;
         let tone = author_tone(actor);
         let held = units(count(now, share));
         let after_messages = units(count(next, share));
@@ -83,12 +86,14 @@ pub(super) fn draw_total(replica: &ReplicaView<'_, Counter>) -> Block {
     let height = |counter: &Counter| units(total(counter).saturating_abs());
     let capacity = replica.scale.iter().map(|counter| height(counter)).max().unwrap_or(0);
     let text = Text::key("crdt-counter.diagram.total").with("count", Arg::Number(total(replica.now)));
+    // The stack takes the colour of the last share's owner.
     let tone = replica.now.0.keys().next_back().map_or(Tone::Neutral, |(actor, _)| author_tone(*actor));
     let stack = Amount::new(format!("{}/total", replica.key), text.clone(), capacity).upright();
     Block::column([Block::of(stack.solid(height(replica.now), tone)), Label::heading(text).into()])
 }
 
-fn tile(counter: &Counter, share @ (actor, _): Share) -> Chip {
+fn tile(counter: &Counter, share: Share) -> Chip {
+    let (actor, _) = share;
     Chip::plain(signed(counter, share)).tone(author_tone(actor)).solid()
 }
 

@@ -34,18 +34,17 @@ pub(super) fn draw(replica: &ReplicaView<'_, Versions>, notation: &Notation<Vers
         let tile = tile(version, notation).key(format!("{}/{}/{}", replica.key, version.writer.0, version.number));
         let is_stored = now.0.binary_search(version).is_ok();
         let will_be_stored = next.0.binary_search(version).is_ok();
-        if will_be_stored {
-            return if is_stored { tile } else { tile.dashed() };
-        }
-        if !is_stored {
-            if discarded != Some(version) {
-                // The version has not reached this replica, or the replica has lost it.
-                return tile.missing();
-            }
-            let has_arrived = replica.latest.iter().any(|effect| effect.version == *version);
-            if has_arrived {
+        match (is_stored, will_be_stored) {
+            (true, true) => return tile,
+            // A message in flight brings the version.
+            (false, true) => return tile.dashed(),
+            // The version has not reached this replica, or the replica has lost it.
+            (false, false) if discarded != Some(version) => return tile.missing(),
+            // The version has arrived, and a merge has already discarded it.
+            (false, false) if replica.latest.iter().any(|effect| effect.version == *version) => {
                 return tile.struck().title(Text::key("crdt-register.diagram.discarded"));
             }
+            (_, false) => {}
         }
         // The version will be discarded when a message in flight is merged.
         match next.0.iter().find(|other| other.key == version.key && other.time > version.time) {
@@ -65,6 +64,7 @@ pub(super) fn rows(cx: &DiagramContext<'_, Registered>) -> Logs {
     let stored = |world, id| Registered::data(world, id).into_iter().flat_map(|versions| &versions.0);
     let all = nodes(cx.world).flat_map(|id| stored(cx.world, id).chain(stored(cx.end(), id)));
     let keys: Set<_> = all.map(|version| version.key).collect();
+    // The slots are numbered from 1. The table has room for `Logs::WINDOW` slots, so further keys are left out.
     let slots = || (1..=Logs::WINDOW).zip(&keys);
     let entry = |id, slot, key| {
         let siblings = || stored(cx.world, id).filter(move |version| version.key == key);

@@ -21,7 +21,8 @@ struct Add {
 fn adds(set: &TaggedSet) -> Map<Add, bool> {
     let mut adds = Map::new();
     for (&member, tags) in &set.0 {
-        // Of each actor, the set stores only the number of the latest addition and that of the latest removed one.
+        // The set stores only two numbers for each actor: its latest addition, and its latest addition that has been
+        // removed. The number 0 means that there is no such addition.
         let stored_tags = tags.added.counts().chain(tags.removed.counts()).filter(|(_, number)| *number > 0);
         for (actor, number) in stored_tags {
             let is_removed = number <= tags.removed.get(actor);
@@ -66,6 +67,7 @@ pub(super) fn draw(replica: &ReplicaView<'_, TaggedSet>, notation: &Notation<Tag
             tile.dashed()
         }
     };
+    // Collecting into a map sorts the adds and removes duplicates.
     let all: Map<Add, bool> = adds(replica.whole).into_iter().chain(next.clone()).collect();
     tile_list(all.keys().map(styled_tile), "crdt.diagram.empty")
 }

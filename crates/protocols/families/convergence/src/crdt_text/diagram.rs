@@ -24,8 +24,8 @@ pub(super) fn tiles<'a>(elements: impl Iterator<Item = &'a Element>, notation: &
     if tiles.len() > CARRIED_MAX { Vec::new() } else { tiles }
 }
 
-/// Returns tiles for the characters of an edit. For an insert, they are preceded by the id of the character that it
-/// follows.
+/// Returns tiles for the characters of an edit. An insert gets an extra tile in front, with the id of the character
+/// after which the text is inserted.
 pub(super) fn edit_tiles(elements: &[Element], notation: &Notation<Rga>) -> Vec<Chip> {
     let mut tiles = tiles(elements.iter(), notation);
     if let Some(first) = elements.first()
@@ -38,7 +38,8 @@ pub(super) fn edit_tiles(elements: &[Element], notation: &Notation<Rga>) -> Vec<
     tiles
 }
 
-/// Returns whether an element of an edit is an insert, and not one at the start of the text.
+/// Returns whether an element of an edit is inserted after another character. The default id stands for the start
+/// of the text.
 fn is_insert_after_character(element: &Element) -> bool {
     !element.is_removed && element.predecessor != Id::default()
 }
@@ -61,7 +62,8 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
     // Characters that the replica lacks are shown only if the whole text fits, so that they displace no stored
     // character.
     let columns = if notation.nodes <= 2 { WIDE_COLUMNS } else { NARROW_COLUMNS };
-    let whole_text_fits = replica.whole.elements().nth(columns * LINES).is_none();
+    let first_overflowing = replica.whole.elements().nth(columns * LINES);
+    let whole_text_fits = first_overflowing.is_none();
     if whole_text_fits {
         all = replica
             .whole
@@ -76,8 +78,8 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
         if !after_messages.contains_key(&element.id) {
             return tile.missing();
         }
-        // Of two inserts at the same place, the higher id comes first. The tooltip compares this id with that of the
-        // insert that it displaced, its rival.
+        // If two characters are inserted at the same place, the character with the higher id comes first. `rival` is
+        // the character that has lost against this one. The tooltip compares their ids.
         let rival = all
             .iter()
             .filter(|other| after_messages.contains_key(&other.id))
@@ -95,10 +97,11 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
             _ => tile.dashed(),
         }
     };
-    // Of a long text, a card shows the part around the newest character, and counts the rest on each side.
+    // If the text is long, a card shows only the part around the newest character. A tile at each end says how many
+    // characters are left out.
     let newest = (0..all.len()).max_by_key(|index| all[*index].id).unwrap_or(0);
     let grid = |columns: usize| {
-        // Two places are kept for the counts.
+        // In a long text, the tiles at the two ends take the place of two characters.
         let length = if all.len() > columns * LINES { columns * LINES - 2 } else { all.len() };
         let first = newest.saturating_sub(length / 2).min(all.len() - length);
         let shown = &all[first..first + length];
@@ -109,7 +112,8 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
             .iter()
             .filter(|element| after_messages.contains_key(&element.id))
             .map(|element| [element.predecessor, element.id].map(key));
-        // If characters are missing and the text wraps, links between the lines would have to run around them.
+        // The links are left out if the text wraps and has missing characters. A link from one line to the next would
+        // then have to run around the missing characters.
         let is_complete = all.len() == after_messages.len();
         let fits_one_line = length <= columns;
         let has_links = notation.has_metadata && (is_complete || fits_one_line);

@@ -29,6 +29,8 @@ const FEW_NODES: u16 = 6;
 const MESH_WIDTH: u16 = 54;
 /// The width of the column with the clients and the chart in a wide view, in digits.
 const SIDE_WIDTH: u16 = 30;
+/// The width of the gap between the network and the chart, in digits.
+const GAP_WIDTH: u16 = 2;
 /// The height of the chart in a wide view, in lines.
 const CHART_LINES: u16 = 7;
 /// The height of the chart in a narrow view, in lines.
@@ -59,7 +61,7 @@ impl State {
         Some(match stored(world, id, key) {
             Some(item) if item.stamp >= stamp && is_spreading() => Self::Infective,
             Some(item) if item.stamp >= stamp => Self::Removed,
-            // The node has discarded the death certificate.
+            // The update is a deletion. The node has received the tombstone, and has since discarded it.
             None if update.value.is_none() && update.was_received_by(id) => Self::Removed,
             _ => Self::Susceptible,
         })
@@ -73,6 +75,7 @@ impl State {
         }
     }
 
+    /// Returns the state's colour. Two of the colours are borrowed from the palette for epochs.
     pub(super) const fn tone(self) -> Tone {
         match self {
             Self::Susceptible => Tone::Neutral,
@@ -84,7 +87,7 @@ impl State {
 
 fn stored(world: &World<Epidemics>, id: ProcessId, key: Key) -> Option<Item> {
     match world.node(id) {
-        Some(node) => node.get(key).map(|known| known.item),
+        Some(node) => node.get(key).map(|stored| stored.item),
         None => world.disk(id)?.items.iter().find(|item| item.key == key).copied(),
     }
 }
@@ -95,7 +98,7 @@ fn carriers(world: &World<Epidemics>, stamp: Timestamp) -> impl Iterator<Item = 
     carrying.map(|(flight, _)| (flight.from, flight.to))
 }
 
-/// Returns a label for each push that brings its recipient nothing new.
+/// Returns a label for each push (a `Tell` message) that brings its recipient nothing new.
 fn redundant_pushes(world: &World<Epidemics>) -> impl Iterator<Item = (MessageId, Vec<Chip>)> {
     let redundant = in_flight(world).filter(|(flight, message)| {
         let is_known =
@@ -156,10 +159,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
     let now = cx.steps().next().map_or(0, |step| step.record.time);
     let curve = Block::of(chart(world, now)).weight(0);
     let side = Block::column([Block::clients(), curve.clone().height(CHART_LINES)]).width(SIDE_WIDTH).weight(0);
-    // A narrow view of a few nodes leaves out the chart: the labelled arrows say the same, and need the height.
+    // A narrow view of a few nodes leaves out the chart, because the labelled arrows say the same and need the height.
+    // With more nodes, the chart goes below the mesh. It reserves no lines when room is short.
     let chart_below = (!is_small).then(|| curve.heights(NARROW_CHART_LINES, 0));
+    let gap = Block::space(GAP_WIDTH, 0);
     let root = Block::either(
-        Block::row([mesh.clone().width(MESH_WIDTH), Block::space(2, 0), side]),
+        Block::row([mesh.clone().width(MESH_WIDTH), gap, side]),
         Block::column([Block::clients(), mesh].into_iter().chain(chart_below)),
     );
     let (note, tone) = population.note();
@@ -172,8 +177,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
         .toned_note(note, tone)
 }
 
-/// Draws a node in the colour of its state, with its value. An infective node that counts its vain attempts to spread
-/// the rumour also shows that count, and the limit `k` at which it stops.
+/// Draws a node in the colour of its state, with its value.
+///
+/// With [`StopRule::Counter`], a node counts the rounds in which it has spread the rumour in vain, and stops after `k`
+/// such rounds. An infective node then also shows its count, as in "1/3".
 fn peer(world: &World<Epidemics>, id: ProcessId) -> Peer {
     let state = State::of(world, id).unwrap_or(State::Susceptible);
     let name = Text::key(match state {
@@ -207,9 +214,10 @@ fn infections(world: &World<Epidemics>) -> Vec<Tie> {
     let config = world.config();
     let is_labelled = has_rounds(config) && config.rounds == Rounds::Synchronous && world.node_count() <= FEW_NODES;
     let trail = |id| {
-        let known = world.node(id)?.get(key).filter(|known| known.item.stamp == stamp)?;
-        let trail = Tie::trail(known.from?, id, Tone::Muted);
-        let round = (known.since / config.every).saturating_sub(update.written_at / config.every);
+        let received = world.node(id)?.get(key).filter(|stored| stored.item.stamp == stamp)?;
+        let trail = Tie::trail(received.from?, id, Tone::Muted);
+        let round_length = config.every;
+        let round = (received.since / round_length).saturating_sub(update.written_at / round_length);
         Some(if is_labelled { trail.label(Chip::new(round_text(round)).faint()) } else { trail })
     };
     nodes(world).filter_map(trail).collect()
@@ -257,9 +265,12 @@ impl Population<'_> {
         let (sentence, tone) = match (susceptible, infective) {
             (0, 0) => ("epidemics.diagram.note.done", Tone::Neutral),
             (0, _) => ("epidemics.diagram.note.redundant", Tone::Neutral),
+            // Anti-entropy never stops, so the update will reach every node. With other methods, it only can.
             _ if reachable == susceptible && is_anti_entropy => ("epidemics.diagram.note.will", Tone::Neutral),
             _ if reachable == susceptible => ("epidemics.diagram.note.can", Tone::Neutral),
+            // No running node has the deletion's tombstone any more.
             (_, 0) if update.value.is_none() && is_anti_entropy => ("epidemics.diagram.note.expired", Tone::Bad),
+            // The residue is the nodes that the update will never reach.
             (_, 0) if reachable == 0 && !is_anti_entropy => ("epidemics.diagram.note.residue", Tone::Bad),
             _ => ("epidemics.diagram.note.cut_off", Tone::Neutral),
         };
@@ -281,12 +292,12 @@ fn chart(world: &World<Epidemics>, now: Time) -> Chart {
     let on_axis = |time: Time| if has_rounds { time * UNITS_PER_ROUND / config.every } else { time };
     let mut expected: Vec<(u64, u64)> =
         theory::expected_in(world).into_iter().map(|(time, count)| (on_axis(time), count.into())).collect();
-    // The model's counts are rounded, which would show as plateaus.
+    // The model's counts are rounded, so they can repeat. Removing the repeats keeps the curve free of flat steps.
     expected.dedup_by_key(|(_, count)| *count);
     let measured =
         newest.map_or(Vec::new(), |(_, update)| staircase(update, |time| on_axis(time.saturating_sub(origin))));
     let last_receipt = measured.last().map_or(0, |(x, _)| *x);
-    let (end, format): (u64, fn(u64) -> Text) = if has_rounds {
+    let (end, format_time): (u64, fn(u64) -> Text) = if has_rounds {
         let last_expected = expected.last().map_or(0, |(x, _)| *x);
         let rounds = last_receipt.max(last_expected).div_ceil(UNITS_PER_ROUND).next_multiple_of(ROUNDS_MIN);
         (UNITS_PER_ROUND * rounds.max(ROUNDS_MIN), |x| round_text(x / UNITS_PER_ROUND))
@@ -297,16 +308,17 @@ fn chart(world: &World<Epidemics>, now: Time) -> Chart {
         Text::key("epidemics.diagram.curve").with("update", update_name(key, update.value))
     });
     let axis_ends = (end, u64::from(world.node_count()));
-    let mut chart = Chart::new("curve", title, axis_ends, [format, |count| Text::plain(count.to_string())]);
-    if let Some(&(_, limit)) = expected.last()
+    let format_count = |count: u64| Text::plain(count.to_string());
+    let mut chart = Chart::new("curve", title, axis_ends, [format_time, format_count]);
+    if let Some(&(_, final_count)) = expected.last()
         && world.node_count() > FEW_NODES
     {
         // With synchronous rounds, each of the model's counts holds for a whole round, so its point is drawn in the
         // middle of that round.
         let shift = if is_synchronous { UNITS_PER_ROUND / 2 } else { 0 };
-        let points = expected.iter().map(|(x, count)| (x + shift, *count)).chain([(end, limit)]);
+        let points = expected.iter().map(|(x, count)| (x + shift, *count)).chain([(end, final_count)]);
         chart.line(Stroke::FAINT.dashed(), points);
-        chart.label((end, limit), Chip::from(Text::key("epidemics.diagram.theory")).tone(Tone::Muted));
+        chart.label((end, final_count), Chip::from(Text::key("epidemics.diagram.theory")).tone(Tone::Muted));
     }
     if let Some(&(_, count)) = measured.last() {
         let present = (on_axis(now.saturating_sub(origin)).max(last_receipt), count);
@@ -349,7 +361,8 @@ pub(super) fn message_label(message: &Message) -> Text {
 
 pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Option<Alert> {
     let id = *violation.nodes.first()?;
-    world.node(id)?.deeds.iter().find_map(|event| {
+    let monitor_events = &world.node(id)?.deeds;
+    monitor_events.iter().find_map(|event| {
         let MonitorEvent::Heard(item, previous_stamp) = event else { return None };
         let written = |stamp| world.monitor().updates.get(&(item.key, stamp));
         let alert = |key| {
@@ -363,9 +376,10 @@ pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Opti
         };
         match violation.property {
             properties::NEVER_OLDER if previous_stamp.is_some_and(|stamp| stamp > item.stamp) => {
+                let overwritten_stamp = (*previous_stamp)?;
                 Some(alert("epidemics.diagram.violation.older").between(
                     "conflict.went_back",
-                    dated("epidemics.conflict.before", written((*previous_stamp)?)?),
+                    dated("epidemics.conflict.before", written(overwritten_stamp)?),
                     dated("epidemics.conflict.after", written(item.stamp)?),
                 ))
             }

@@ -3,8 +3,8 @@
 //! is left out.
 //!
 //! Tree nodes are called branches, to distinguish them from replicas. They are numbered as in [`Table::hash_of`]: the
-//! root is 1, the children of `b` are `2b` and `2b + 1`, and so `b.ilog2()` is a branch's level and `b ^ 1` its
-//! sibling.
+//! root is 1, and the children of branch `b` are `2b` and `2b + 1`. So the level of `b` is `b.ilog2()`, its parent is
+//! `b / 2`, and its sibling is `b ^ 1`.
 
 use super::{DIFFERS, SENT, WIDE_CARD, entry_tile, messages, stored};
 use crate::data_sync::DataSync;
@@ -56,10 +56,10 @@ pub(super) struct Comparison<'a> {
     record: Option<&'a TreeComparison>,
     /// The replica that started the comparison, and its partner.
     pair: [ProcessId; 2],
-    /// The number of leaves, which is also the number of the leftmost leaf.
+    /// How many leaves the tree has. The leaf for entry `i` is branch `leaves + i`.
     leaves: u32,
-    /// The branch to which a path is drawn: the leftmost of the deepest branches that were found to differ. If none
-    /// was, it is the leaf that a comparison would find.
+    /// The branch to which a path is drawn. This is the deepest branch that was found to differ, and the leftmost in a
+    /// tie. If no difference has been found yet, the focus is the leaf that a comparison would find.
     focus: u32,
     /// A cache of hashes by replica and branch. Computing a hash near the root reads most of the table.
     hashes: RefCell<Map<(ProcessId, u32), u64>>,
@@ -68,13 +68,16 @@ pub(super) struct Comparison<'a> {
 impl<'a> Comparison<'a> {
     pub(super) fn latest(cx: &DiagramContext<'a, DataSync>) -> Self {
         let world = cx.world;
-        // A finished comparison says nothing about a table that has been changed since.
+        // A comparison starts with the root's hash alone. A message with several hashes therefore means that the
+        // comparison is still descending the tree.
         let is_descending =
             messages(world).any(|(_, message)| matches!(message, Message::Hashes(hashes, _) if hashes.len() > 1));
+        // A finished comparison is outdated once a write or bit rot has changed a table.
         let mut since_comparison = cx.notes().take_while(|note| note.key != notes::COMPARES);
         let is_outdated =
             !is_descending && since_comparison.any(|note| matches!(note.key, notes::WRITES | notes::ROTS));
         let record = if is_outdated { None } else { world.monitor().comparison.0.as_ref() };
+        // In a cluster of one node, the `%` pairs the node with itself.
         let first_two_nodes = [ProcessId(0), ProcessId(1 % world.node_count())];
         let pair = record.map_or(first_two_nodes, |record| record.pair);
         let leaves = world.config().entries.next_power_of_two();
@@ -84,7 +87,7 @@ impl<'a> Comparison<'a> {
         comparison
     }
 
-    /// Returns the index of the first entry that differs, or else of the first that has been written.
+    /// Returns the index of the first entry that differs, or, if all are equal, of the first written entry.
     fn first_difference(&self) -> u32 {
         let [Some(one), Some(other)] = self.pair.map(|id| self.world.disk(id)) else { return 0 };
         let written = one.entries.keys().chain(other.entries.keys()).copied();
@@ -135,10 +138,12 @@ impl<'a> Comparison<'a> {
 
     /// Returns the indices of the entries below a branch.
     fn span(&self, branch: u32) -> Range<u32> {
-        let width = self.leaves >> branch.ilog2();
+        let leaves_below = self.leaves >> branch.ilog2();
+        let leftmost_leaf = branch * leaves_below;
+        let first = leftmost_leaf - self.leaves;
+        // The tree is padded to a power of two, so its last leaves may have no entries.
         let entries = self.world.config().entries;
-        let first = branch * width - self.leaves;
-        first.min(entries)..(first + width).min(entries)
+        first.min(entries)..(first + leaves_below).min(entries)
     }
 
     /// Counts the differing entries that have been found below a branch.
@@ -161,8 +166,8 @@ impl<'a> Comparison<'a> {
 
     /// Returns the size of the hashes and entries that this comparison has sent.
     pub(super) fn bytes(&self) -> u64 {
-        // The record counts the hashes that have arrived, so add those in flight. A lone root hash starts a new
-        // comparison, and counts only if there is no record and the trees differ.
+        // The record counts only the hashes that have arrived, so we add the hashes in flight. A message with only the
+        // root's hash starts a new comparison. We count that message only if there is no record and the trees differ.
         let travelling = messages(self.world).find_map(|(_, message)| {
             let Message::Hashes(hashes, initiator) = message else { return None };
             let is_below_root = hashes.len() > 1;
@@ -228,13 +233,14 @@ impl Drawing<'_> {
     /// Draws a branch as its hash, above its children or its entry.
     fn subtree(&self, branch: u32) -> Tree {
         let verdict = self.verdict(branch);
-        let mut tree = self.node(branch, self.hash(branch));
+        let mut tree = self.node(branch, self.styled_hash(branch));
         if verdict == Verdict::Equal {
             tree = tree.outline(Stroke::thin(Tone::Good), Text::plain(""));
         }
         if branch < self.comparison.leaves {
             return tree.children(self.children(branch));
         }
+        // A leaf that only pads the tree has no entry.
         let Some(index) = self.comparison.span(branch).next() else { return tree };
         let highlight = match verdict {
             Verdict::Differs | Verdict::Undetected => Some(DIFFERS),
@@ -249,7 +255,8 @@ impl Drawing<'_> {
         })
     }
 
-    /// Returns a placeholder for a key that is in the other replica's entry, but not in this replica's non-empty entry.
+    /// Returns a placeholder for a key that the other replica has in this entry, and this replica lacks. Returns `None`
+    /// if this replica's entry is empty.
     fn missing_key(&self, index: u32) -> Option<Chip> {
         let versions = self.table.entry(index).versions;
         if versions.0.is_empty() {
@@ -282,11 +289,15 @@ impl Drawing<'_> {
         if self.is_whole || branch == last {
             return both.map(|child| self.subtree(child)).into();
         }
-        // The ancestors of `last` below `branch`, from the top, ending with `last` itself.
-        let path: Vec<u32> = (branch.ilog2() + 1..=last.ilog2()).map(|level| last >> (last.ilog2() - level)).collect();
+        // Shifting a branch to the right by one bit gives its parent.
+        let ancestor_on_level = |level: u32| last >> (last.ilog2() - level);
+        // The path leads from a child of `branch` down to `last`.
+        let path: Vec<u32> = (branch.ilog2() + 1..=last.ilog2()).map(ancestor_on_level).collect();
         let Some(&next) = path.first() else { return Vec::new() };
-        // If `next` is on the last level but one that there is room for, a single node stands for the rest of the path.
-        let must_elide = path.len() > 1 && next.ilog2() + 1 == self.levels;
+        // The bottom level is reserved for the children of `last`. If no other level is left below `next`, a single
+        // node such as "3 levels" stands for the rest of the path.
+        let is_just_above_bottom = next.ilog2() + 1 == self.levels;
+        let must_elide = path.len() > 1 && is_just_above_bottom;
         let mut children = if must_elide {
             let levels = Text::key("data-sync.diagram.levels").with("levels", number(path.len()));
             let siblings: Vec<u32> = path.iter().map(|branch| branch ^ 1).collect();
@@ -301,7 +312,8 @@ impl Drawing<'_> {
         children
     }
 
-    fn hash(&self, branch: u32) -> Chip {
+    /// Returns a chip with a branch's hash, styled according to the branch's verdict.
+    fn styled_hash(&self, branch: u32) -> Chip {
         let hash = self.comparison.hash(self.id, branch);
         let carrier = messages(self.comparison.world).find(|(flight, message)| {
             [flight.from, flight.to].contains(&self.id)

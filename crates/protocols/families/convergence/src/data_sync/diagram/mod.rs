@@ -22,10 +22,12 @@ use merkle::Comparison;
 
 /// The colour of what differs between replicas.
 const DIFFERS: Tone = Tone::Warning;
-/// The colour of what is sent.
+/// The colour of what is sent. It is borrowed from the palette for epochs, and stands for no epoch here.
 const SENT: Tone = Tone::Epoch(1);
 /// The number of characters that the narrowest tile has room for.
 const SHORT_LENGTH: usize = 4;
+/// The number of characters that the narrowest tile shows before an ellipsis.
+const LENGTH_BEFORE_ELLIPSIS: usize = SHORT_LENGTH - 2;
 /// The width of a card's content in digits, if there are at most two replicas.
 const WIDE_CARD: u16 = 42;
 /// The number of lines that a card reserves. It is the same for all methods, so that runs shown side by side look
@@ -33,6 +35,8 @@ const WIDE_CARD: u16 = 42;
 const LINES: u16 = 5;
 /// The number of lines that a card reserves when room is short.
 const LINES_MIN: u16 = 4;
+/// Replaces [`LINES_MIN`] if more than two replicas show tables instead of trees.
+const MANY_TABLES_LINES_MIN: u16 = LINES_MIN - 1;
 /// A message larger than this many bytes shows only the number of its hashes or entries.
 const PAYLOAD_BYTES_MAX: u32 = 220;
 /// The length of the longer of the two cost bars, in units. With so many units, a bar is drawn as continuous.
@@ -62,7 +66,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, DataSync>) -> Diagram {
 fn arrange(world: &World<DataSync>, content: &dyn Fn(ProcessId, &Table) -> Block, sent: u64) -> Diagram {
     let width = if world.node_count() <= 2 { WIDE_CARD } else { NARROW_CARD };
     let has_many_tables = world.node_count() > 2 && world.config().method != Method::Tree;
-    let lines_min = if has_many_tables { LINES_MIN - 1 } else { LINES_MIN };
+    let lines_min = if has_many_tables { MANY_TABLES_LINES_MIN } else { LINES_MIN };
     let frame = |id| {
         Frame::card(id, content(id, world.disk(id).unwrap_or(&Table::default())).heights(LINES, lines_min).width(width))
     };
@@ -111,13 +115,15 @@ fn cost(world: &World<DataSync>, sent: u64) -> Block {
         let label = Block::of(Label::heading(text.clone()).tone(tone)).width(BAR_LABEL_WIDTH).weight(0);
         let filled = fill(Amount::new(key, text, BAR_UNITS), units, tone);
         let parts = [label, Block::of(filled).width(BAR_WIDTH_MIN)];
-        let line = Block::row(parts.clone());
-        // In a narrow view, each bar goes below its label and gets the full width.
-        line.clone().or_abridged(Block::list(parts)).or_slim(line)
+        let side_by_side = Block::row(parts.clone());
+        let stacked = Block::list(parts);
+        // In the abridged diagram, the bar goes below its label and gets the full width. The slim diagram, which is the
+        // last resort before scrolling, puts them side by side again.
+        side_by_side.clone().or_abridged(stacked).or_slim(side_by_side)
     };
     let name = if config.method == Method::Tree { "data-sync.diagram.sent" } else { "data-sync.diagram.total_sent" };
-    let copy = bar("cost/copy", "data-sync.diagram.full_transfer", full, Tone::Muted, Amount::pending);
-    Block::list([bar("cost/sent", name, sent, SENT, Amount::solid), copy]).weight(0)
+    let full_transfer_bar = bar("cost/copy", "data-sync.diagram.full_transfer", full, Tone::Muted, Amount::pending);
+    Block::list([bar("cost/sent", name, sent, SENT, Amount::solid), full_transfer_bar]).weight(0)
 }
 
 /// Returns the key of the tile that shows a replica's entry.
@@ -133,13 +139,13 @@ fn stored(table: &Table, index: u32) -> Option<&Entry> {
 /// Returns an entry's values, in red if they fail their checksum.
 fn content_tile(entry: &Entry, tone: Tone) -> Chip {
     let text = entry.versions.text();
-    // Copies of an entry differ in their latest write, so a narrow tile shows that write: with its key if that fits,
-    // else only its value, else the start of the full text. A plus sign says that the entry has more writes.
+    // Copies of an entry differ in their latest write, so a narrow tile shows that write. The tile tries "x=1" first,
+    // then "1", and finally the start of the full text. A plus sign, as in "+x=1", means that there are more writes.
     let more = if entry.versions.assignments().count() > 1 { "+" } else { "" };
     let latest = entry.versions.0.iter().max_by_key(|version| version.time);
     let forms = latest.map(|latest| [format!("{more}{}={}", latest.key, latest.value), latest.value.to_string()]);
-    let short = forms.into_iter().flatten().find(|form| form.len() <= SHORT_LENGTH);
-    let short = short.unwrap_or_else(|| shortened(&text, SHORT_LENGTH - 2));
+    let fitting_form = forms.and_then(|forms| forms.into_iter().find(|form| form.len() <= SHORT_LENGTH));
+    let short = fitting_form.unwrap_or_else(|| shortened(&text, LENGTH_BEFORE_ELLIPSIS));
     let tile = Chip::plain(&text).or_shorter(Text::plain(short));
     if entry.is_intact() {
         tile.tone(tone)
@@ -191,6 +197,7 @@ pub(super) fn message_label(message: &Message) -> Text {
             _ => counted("data-sync.diagram.request_many", indices.len()),
         },
         Message::Entries(batch, _) => match &batch.entries()[..] {
+            // A label has room to spell out one or two versions.
             [entry] if (1..=2).contains(&entry.versions.0.len()) => plain_list(entry.versions.assignments()),
             [entry] => Text::key("data-sync.diagram.entry").with("entry", number(entry.index)),
             entries => counted("data-sync.diagram.entries", entries.len()),

@@ -17,8 +17,8 @@ pub(super) fn differing(world: &World<DataSync>) -> Set<u32> {
     written.into_iter().filter(differs).collect()
 }
 
-/// Draws a replica's entries, starting with those that differ. With delta transfer, each is tagged with the number of
-/// its last change.
+/// Draws a replica's entries, starting with the entries that differ. With delta transfer, an entry's tag is the
+/// sequence number of its last change. Otherwise, the tag is the entry's index.
 pub(super) fn entries(world: &World<DataSync>, id: ProcessId, table: &Table, differing: &Set<u32>) -> Block {
     let equal = table.entries.keys().filter(|index| !differing.contains(index));
     let tagged_tile = |index: &u32| {

@@ -1,4 +1,4 @@
-//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. Use the new ones.
+//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. New code should not use them.
 
 pub mod detection {
     pub use crate::detection::*;
@@ -13,5 +13,6 @@ pub mod detection {
             self.record_declaration(node, now)
         }
     }
+    // This translation table is now empty. It remains so that code which names it still compiles.
     pub const ANSWERS: consistory_protocol_api::Words = consistory_protocol_api::compat::NO_WORDS;
 }

@@ -1,7 +1,7 @@
-//! The diagram of an election: each node's id and outcome, and trails, which are the arrows of past messages.
+//! The diagram of an election. It shows each node's rank and outcome. A trail is the arrow of a past message.
 //!
-//! A [`Campaign`] is one node's attempt to win. In the comments, a node's "id" is the number by which the election
-//! ranks it, which is not its [`ProcessId`].
+//! A [`Campaign`] is one node's attempt to win. A node's rank is the number by which the election compares nodes. The
+//! configuration and the texts call the rank an "id". In this file, `id` is a [`ProcessId`].
 
 use super::campaigns::{Campaign, campaigns};
 use super::node::Message;
@@ -45,20 +45,20 @@ struct View<'a> {
 }
 
 impl View<'_> {
-    fn id_number(&self, id: ProcessId) -> u32 {
+    fn rank(&self, id: ProcessId) -> u32 {
         self.world.config().id(id)
     }
 
-    /// Returns the nodes, from the lowest id to the highest.
-    fn by_id(&self) -> impl DoubleEndedIterator<Item = ProcessId> {
+    /// Returns the nodes, from the lowest rank to the highest.
+    fn by_rank(&self) -> impl DoubleEndedIterator<Item = ProcessId> {
         let mut all: Vec<_> = nodes(self.world).collect();
-        all.sort_by_key(|id| self.id_number(*id));
+        all.sort_by_key(|id| self.rank(*id));
         all.into_iter()
     }
 
-    /// Returns a text with the arguments `node` and `id`.
-    fn id_text(&self, key: &'static str, id: ProcessId) -> Text {
-        node_text(key, id).with("id", number(self.id_number(id)))
+    /// Returns a text about a node. The text's argument "id" is the node's rank.
+    fn rank_text(&self, key: &'static str, id: ProcessId) -> Text {
+        node_text(key, id).with("id", number(self.rank(id)))
     }
 
     fn leads(&self, id: ProcessId) -> bool {
@@ -71,14 +71,16 @@ impl View<'_> {
         self.campaigns.get(&id)
     }
 
-    /// Returns whether a node has started an election that it can still win.
+    /// Returns whether a node has started an election that it can still win. A campaign is lost when a higher node
+    /// drops its token (ring) or answers its call (bully).
     fn is_candidate(&self, id: ProcessId) -> bool {
         self.world.node(id).is_some_and(|node| node.leader.is_none())
             && self.campaign(id).is_some_and(|campaign| !campaign.is_dropped && campaign.answered_by.is_empty())
     }
 
     fn peer(&self, id: ProcessId) -> Peer {
-        let peer = Peer::new(id).number(self.id_number(id)).named(self.id_text("election.diagram.words", id));
+        let name = self.rank_text("election.diagram.words", id);
+        let peer = Peer::new(id).number(self.rank(id)).named(name);
         let beaten_by = self.campaign(id).and_then(|campaign| campaign.answered_by.iter().next().copied());
         let is_dropped = self.campaign(id).is_some_and(|campaign| campaign.is_dropped);
         let tone = if self.is_ring { tone_of(id) } else { CANDIDATE };
@@ -86,36 +88,37 @@ impl View<'_> {
             return peer.filled(LEADER).angular().state(Text::key("election.diagram.leads"));
         }
         if let Some(leader) = self.world.node(id).and_then(|node| node.leader) {
-            return peer.state(Chip::new(self.id_text("election.diagram.follows", leader)).tone(LEADER).tinted());
+            return peer.state(Chip::new(self.rank_text("election.diagram.follows", leader)).tone(LEADER).tinted());
         }
         match beaten_by {
-            Some(higher) => peer.state(self.id_text("election.diagram.beaten", higher)),
+            Some(higher) => peer.state(self.rank_text("election.diagram.beaten", higher)),
             None if self.is_candidate(id) => peer.filled(tone).state(Text::key("election.diagram.running")),
             None if is_dropped => peer.state(Text::key("election.diagram.dropped")),
             None => peer.state(Text::key("election.diagram.withdrawn")),
         }
     }
 
-    /// Returns the links of the ring, each with the trail of the highest id that has crossed it.
+    /// Returns the links of the ring, each with the trail of the highest-ranked token that has crossed it.
     fn ring_ties(&self) -> Vec<Tie> {
         let mut links = Map::new();
         for id in nodes(self.world) {
             links.insert(id, Tie::link(id, self.world.config().successor(id)));
         }
-        // The lowest id goes first, so that a higher one replaces its trail.
-        for id in self.by_id() {
+        // Candidates are visited from the lowest rank up, so a higher candidate's trail replaces a lower candidate's.
+        for id in self.by_rank() {
             let Some(campaign) = self.campaign(id) else { continue };
             // The candidate's token went from the candidate to the first node of its route, and on from each to the
             // next.
             let senders = [&id].into_iter().chain(&campaign.route);
             for (from, to) in senders.zip(&campaign.route) {
                 let tie = if campaign.is_dropped && campaign.route.last() == Some(to) {
-                    let reason = Chip::plain(format!("{} < {}", self.id_number(id), self.id_number(*to)));
+                    let reason = Chip::plain(format!("{} < {}", self.rank(id), self.rank(*to)));
                     Tie::trail(*from, *to, Tone::Bad).label(reason.bare().large().tone(Tone::Bad))
                 } else if *to != id && self.world.node(*to).is_some_and(|node| node.leader == Some(id)) {
+                    // The receiver has since accepted this candidate as its leader.
                     Tie::trail(*from, *to, LEADER)
                 } else {
-                    let label = Chip::plain(self.id_number(id)).bare().large().tone(tone_of(id));
+                    let label = Chip::plain(self.rank(id)).bare().large().tone(tone_of(id));
                     Tie::trail(*from, *to, tone_of(id)).label(label)
                 };
                 links.insert(*from, tie);
@@ -124,8 +127,8 @@ impl View<'_> {
         links.values().cloned().collect()
     }
 
-    /// Returns the trails of the bully algorithm: from each leader to its followers, and to each higher node that has
-    /// crashed and so did not answer the leader's call.
+    /// Returns the trails of the bully algorithm: a leader has a trail to each of its followers. It also has a lost
+    /// call to each higher node that has crashed.
     fn bully_trails(&self) -> Vec<Tie> {
         let mut trails = Vec::new();
         for (id, node) in alive(self.world) {
@@ -137,7 +140,7 @@ impl View<'_> {
             if self.leads(id) && self.campaign(id).is_some() {
                 let crashed = nodes(self.world)
                     .filter(|other| self.world.config().is_higher(*other, id) && self.world.node(*other).is_none());
-                let label = Chip::from(named(Message::Call.look().name, self.id_number(id))).tone(Tone::Bad);
+                let label = Chip::from(named(Message::Call.look().name, self.rank(id))).tone(Tone::Bad);
                 trails.extend(crashed.map(|higher| Tie::lost(id, higher).label(label.clone())));
             }
         }
@@ -145,11 +148,12 @@ impl View<'_> {
     }
 
     fn note(&self) -> (Text, Tone) {
-        let leaders: Vec<_> = self.by_id().filter(|id| self.leads(*id)).collect();
+        let leaders: Vec<_> = self.by_rank().filter(|id| self.leads(*id)).collect();
         if let [.., lower, higher] = leaders[..] {
             return (pair_text("election.diagram.two_leaders", lower, higher), Tone::Bad);
         }
-        let candidate = self.by_id().rfind(|id| self.is_candidate(*id));
+        let candidate = self.by_rank().rfind(|id| self.is_candidate(*id));
+        // A candidate matters only if there is no leader, or if the candidate ranks above the leader.
         let outranks = |id, leader: Option<_>| leader.is_none_or(|leader| self.world.config().is_higher(id, leader));
         let (key, id) = match (leaders.first().copied(), candidate) {
             (leader, Some(id)) if outranks(id, leader) && self.is_ring => ("election.diagram.travels", id),
@@ -159,12 +163,12 @@ impl View<'_> {
             (Some(id), _) => ("election.diagram.unanswered", id),
             (None, _) => return (Text::key("election.diagram.no_leader"), Tone::Neutral),
         };
-        (self.id_text(key, id), Tone::Neutral)
+        (self.rank_text(key, id), Tone::Neutral)
     }
 }
 
 pub(super) fn message_label(world: &World<Election>, message: &Message) -> Option<Text> {
-    // The bully algorithm's messages carry no id, so their labels show the id of their sender.
+    // The bully algorithm's messages carry no rank, so their labels show the rank of their sender.
     let id = match message {
         Message::Call | Message::Reply | Message::Coordinator => flight_of(world, message)?.from,
         Message::Token { candidate: id, .. } | Message::Elected { leader: id, .. } => *id,
@@ -189,10 +193,10 @@ pub(super) fn violation(world: &World<Election>, violation: &Violation) -> Optio
         None => Alert::new(pair_text("election.diagram.lower_won", winner, higher)),
     };
     let highest = alive(world).map(|(id, _)| id).max_by_key(|id| world.config().id(*id));
-    let id_fact = |heading, node| fact(heading, number(world.config().id(node))).at(node);
+    let rank_fact = |heading, node| fact(heading, number(world.config().id(node))).at(node);
     Some(alert.marking([winner]).between(
         "election.conflict.lower_won",
-        id_fact("election.conflict.running", rival.or(highest).unwrap_or(higher)),
-        id_fact("election.conflict.winner", winner),
+        rank_fact("election.conflict.running", rival.or(highest).unwrap_or(higher)),
+        rank_fact("election.conflict.winner", winner),
     ))
 }

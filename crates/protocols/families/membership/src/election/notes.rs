@@ -1,5 +1,6 @@
 //! The ids of the notes that the nodes record and the diagram looks for.
 
 pub(super) const FOLLOWS: &str = "election.follows";
+/// A node starts an election.
 pub(super) const STANDS: &str = "election.stands";
 pub(super) const WINS: &str = "election.wins";

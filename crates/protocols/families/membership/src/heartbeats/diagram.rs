@@ -16,13 +16,13 @@ use consistory_scene::diagram::{Alert, Block, Chart, Chip, Diagram, Lanes, Strok
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
-/// The greatest number of nodes that each get a lane.
+/// In a cluster of at most this many nodes, every node gets a lane.
 const LANES_MAX: u16 = 8;
 /// In a larger cluster, only this many peers get a lane: those that have been silent longest.
 const SILENT_PEERS: usize = 3;
 /// The greatest number of silences in a lane.
 const SILENCES_MAX: usize = 60;
-/// The visible time, in timeouts.
+/// The time axis is as long as this many timeouts.
 const VISIBLE_TIMEOUTS: u64 = 6;
 /// The number of segments in the φ curve.
 const CURVE_SEGMENTS: u64 = 80;
@@ -31,6 +31,10 @@ pub(super) const HEARTBEAT: Tone = Tone::Epoch(1);
 
 /// The index of the lane that shows the observer's belief. It exists only if there are two nodes.
 const BELIEF_LANE: usize = 0;
+/// The width of the lanes' headings, in digits.
+const HEADING_WIDTH: u16 = 5;
+/// The width of the lanes' headings if there is a belief lane, whose heading is longer.
+const BELIEF_HEADING_WIDTH: u16 = 9;
 /// Values of φ are integers that count thousandths. This is the value for φ = 1.
 const PHI_UNIT: u64 = 1_000;
 
@@ -63,13 +67,15 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Heartbeats>) -> Diagram {
         Method::Phi => config.interval * 3 / 2,
     };
     let draw_detector = |visible_time: Time| {
-        let lanes = Block::of(observer.lanes(history.window(visible_time, timeout / 2)));
+        let visible_future = timeout / 2;
+        let lanes = Block::of(observer.lanes(history.window(visible_time, visible_future)));
         match config.detector {
             Method::Timeout => lanes,
             Method::Phi => Block::row([lanes.weight(3), Block::of(observer.phi_chart())]),
         }
     };
     let next = observer.next_heartbeat();
+    // All messages except the next heartbeat recede, which means that they are drawn as small dots.
     let others = minor_messages(cx, &|_message| true).into_iter().filter(|other| Some(*other) != next);
     let (note, tone) = observer.note();
     timeline_diagram(VISIBLE_TIMEOUTS * timeout, &draw_detector).receding(others).toned_note(note, tone)
@@ -80,8 +86,12 @@ fn declared_dead(node: &Node) -> impl Iterator<Item = ProcessId> {
     node.peers.iter().filter(|(_, state)| state.is_dead).map(|(peer, _)| *peer)
 }
 
-/// Chooses the observer among the running nodes. The criteria, the most important first, are: it is not paused; it has
-/// wrongly declared a peer dead; it has declared any peer dead; it is the last node that withdrew a verdict.
+/// Chooses the observer among the running nodes. In order of importance, the preferred node:
+///
+/// 1. is not paused;
+/// 2. has wrongly declared a peer dead;
+/// 3. has declared any peer dead;
+/// 4. was the last to withdraw a verdict.
 fn default_observer(world: &World<Heartbeats>, history: &History<'_>) -> ProcessId {
     let last_to_forgive = history.noted(notes::FORGIVES).next_back().map(PastNote::actor);
     let rank = |(id, node): &(ProcessId, &Node)| {
@@ -94,14 +104,14 @@ fn default_observer(world: &World<Heartbeats>, history: &History<'_>) -> Process
 }
 
 impl Observer<'_> {
-    /// Returns the peers, the one that has been silent longest first.
+    /// Returns the peers, ordered from the longest silence to the shortest.
     fn by_silence(&self) -> Vec<(ProcessId, &PeerState)> {
         let mut peers: Vec<_> = self.node.peers.iter().map(|(peer, state)| (*peer, state)).collect();
         peers.sort_by_key(|(_, state)| state.last_heartbeat_at);
         peers
     }
 
-    /// Returns the heartbeat that will arrive next. Arrows for all those in flight would be a tangle.
+    /// Returns the heartbeat that will arrive next. Arrows for all heartbeats in flight would be a tangle.
     fn next_heartbeat(&self) -> Option<MessageId> {
         if self.world.node_count() > LANES_MAX {
             return None;
@@ -111,33 +121,35 @@ impl Observer<'_> {
     }
 
     fn lanes(&self, window: Range<Time>) -> Lanes {
-        let count = self.world.node_count();
-        // The width of the lanes' headings, in digits. The belief lane has the longest.
-        let heading_width = if count == 2 { 9 } else { 5 };
+        let is_pair = self.world.node_count() == 2;
+        let is_large = self.world.node_count() > LANES_MAX;
+        let heading_width = if is_pair { BELIEF_HEADING_WIDTH } else { HEADING_WIDTH };
         let mut axis = TimeAxis::new("arrivals", window, heading_width);
-        if count == 2 {
+        if is_pair {
             let peer = if self.id == ProcessId(0) { ProcessId(1) } else { ProcessId(0) };
             self.draw_belief(&mut axis, peer);
         }
         let mut shown: Vec<ProcessId> = nodes(self.world).collect();
-        if count > LANES_MAX {
+        if is_large {
             let most_silent_first = self.by_silence().into_iter().map(|(peer, _)| peer);
             // A crashed observer knows no peers, so the first nodes fill the remaining lanes.
             shown = most_silent_first.chain(shown).take(SILENT_PEERS).collect();
             shown.sort_unstable();
         }
         for peer in shown {
-            let lane = if count > LANES_MAX { axis.lanes.lane(peer) } else { axis.lanes.card_lane(peer) };
+            let lane = if is_large { axis.lanes.lane(peer) } else { axis.lanes.card_lane(peer) };
             if peer != self.id {
                 self.draw_silences(&mut axis, lane, peer);
-            } else if count != 2 {
-                axis.lanes.state((lane, 0), Chip::new(Text::key("heartbeats.diagram.observer")));
+            } else if !is_pair {
+                let lane_start = (lane, 0);
+                axis.lanes.state(lane_start, Chip::new(Text::key("heartbeats.diagram.observer")));
             }
         }
-        if count > LANES_MAX {
-            axis.lanes.state((0, axis.window.end), Chip::new(node_text("heartbeats.diagram.observed_by", self.id)));
+        if is_large {
+            let top_lane_end = (0, axis.window.end);
+            axis.lanes.state(top_lane_end, Chip::new(node_text("heartbeats.diagram.observed_by", self.id)));
         }
-        if count == 2 {
+        if is_pair {
             // Move the first node's lane up against the belief lane.
             axis.lanes.close_up(BELIEF_LANE + 1);
         }
@@ -153,7 +165,8 @@ impl Observer<'_> {
         let dead = Chip::new(node_text("heartbeats.diagram.dead", peer))
             .or_shorter(Text::key("heartbeats.diagram.dead_briefly"))
             .solid();
-        // Each group of silences ends with one in which the peer was declared dead, or with the current one.
+        // The silences are split into groups, each ending at a verdict or at the present. In each group, the peer is
+        // considered alive until the verdict, and dead after it.
         for silences in self.silences(peer).split_inclusive(|silence| silence.declared_at.is_some()) {
             let Some((first, last)) = silences.first().zip(silences.last()) else { continue };
             let end = last.declared_at.unwrap_or(last.during.end);
@@ -162,20 +175,18 @@ impl Observer<'_> {
         }
     }
 
-    /// Draws arrows for the next heartbeat, the last one and the lost ones. With only one peer, all heartbeats get an
-    /// arrow.
+    /// Draws arrows for the next heartbeat, for the last delivered heartbeat, and for all lost heartbeats. With only
+    /// one peer, every heartbeat gets an arrow.
     fn draw_heartbeats(&self, axis: &mut TimeAxis) {
+        // A paused observer gets no arrow for the next heartbeat. The heartbeat may have arrived already and still be
+        // waiting, so the arrow would wrongly suggest that it has been processed.
         if let Some(next) = self.next_heartbeat().and_then(|id| self.world.flights().find(|flight| flight.id == id))
-            // At a paused observer, the arrow would end in the past, at a time when the heartbeat was not processed.
             && !is_paused(self.world, self.id)
             && let Some((from, to)) = axis.lanes.lane_of(next.from).zip(axis.lanes.lane_of(self.id))
         {
-            axis.lanes.message(
-                (from, next.sent_at),
-                (to, next.arrives_at.min(axis.window.end)),
-                Stroke::thin(HEARTBEAT),
-                None,
-            );
+            let end = next.arrives_at.min(axis.window.end);
+            let label = None;
+            axis.lanes.message((from, next.sent_at), (to, end), Stroke::thin(HEARTBEAT), label);
             axis.lanes.carry(next.id);
         }
         let last = self.history.steps.iter().rfind(|step| step.record.actor == self.id && step.delivered().is_some());
@@ -207,8 +218,9 @@ impl Observer<'_> {
             let text = node_text("heartbeats.diagram.silent", peer).with("time", Arg::Text(Box::new(length.clone())));
             let was_ended_by_heartbeat = declared_at.is_none() && end < now;
             if was_ended_by_heartbeat {
-                let has_text = during.start >= axis.window.start;
-                let chip = if has_text { Chip::new(length).or_shorter(Text::plain("")) } else { Chip::plain("") };
+                let is_wholly_visible = during.start >= axis.window.start;
+                let chip =
+                    if is_wholly_visible { Chip::new(length).or_shorter(Text::plain("")) } else { Chip::plain("") };
                 draw(&mut axis.lanes, lane, during, chip.tone(HEARTBEAT).tinted());
                 continue;
             }
@@ -223,6 +235,7 @@ impl Observer<'_> {
                 }
             }
             // A verdict can come before the timeout, because a user can fire a timer, and a clock can run fast.
+            // The verdict counts as early if it comes more than a millisecond before the timeout.
             let config = self.world.config();
             let is_early = config.detector == Method::Timeout && end - during.start + MS < config.timeout;
             // A silence may have begun before the part of the run that the history covers.
@@ -272,8 +285,8 @@ impl Observer<'_> {
         silences
     }
 
-    /// Splits a period in which the observer considers a peer dead into parts, each with `true` if the peer really was
-    /// down then, and `false` if the verdict was wrong.
+    /// Splits a period in which the observer considers a peer dead into parts. A part's flag is `true` if the peer
+    /// really was down, and `false` if the verdict was wrong.
     fn verdicts(&self, peer: ProcessId, during: Range<Time>) -> Vec<(Range<Time>, bool)> {
         let mut crashes = self.history.outages(self.world, peer).into_iter().filter(|outage| !outage.is_pause);
         let Some(crash) = crashes.find(|crash| (crash.during.start..=crash.during.end).contains(&during.start)) else {
@@ -294,9 +307,11 @@ impl Observer<'_> {
         let unknown = PeerState::default();
         let (peer, state) = self.by_silence().first().copied().unwrap_or((self.id, &unknown));
         let threshold = PHI_UNIT * u64::from(config.threshold);
-        // The time axis ends at a round time, a quarter beyond the timeout.
-        let end = state.timeout(config) * 5 / 4;
-        let time_max = end.next_multiple_of(round_up(end / 10)).max(2 * MS);
+        // The time axis extends a quarter beyond the timeout. Its end is rounded up to a multiple of a round step: for
+        // example, 375 ms has a step of 50 ms and becomes 400 ms. The axis is at least 2 ms long.
+        let unrounded_end = state.timeout(config) * 5 / 4;
+        let step = round_up(unrounded_end / 10);
+        let time_max = unrounded_end.next_multiple_of(step).max(2 * MS);
         let phi_max = 2 * threshold;
         let title = node_text("heartbeats.diagram.phi", peer);
         let mut chart =

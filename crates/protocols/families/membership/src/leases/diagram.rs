@@ -1,6 +1,6 @@
 //! Draws leases like the figure of fencing tokens in Kleppmann's "Designing Data-Intensive Applications". Each node has
-//! a lane along time, which shows the leases as that node's clock measures them, the node's pauses, and the tokens that
-//! reach the store. A trail is the arrow of a past message.
+//! a lane on a time axis. A lane shows the node's pauses, and the leases as the node's own clock measures them. The
+//! store's lane shows the tokens that reach the store. A trail is the arrow of a past message.
 
 use super::node::{LOCK, Message, MonitorEvent, STORE, Timer};
 use super::notes;
@@ -18,14 +18,17 @@ use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
-/// The id of the optional detail that shows the fencing tokens. If it is hidden, leases differ only in their colour.
+/// The fencing tokens are an optional detail of the diagram, and this is its id. Without tokens, leases differ only in
+/// their colour.
 pub(super) const TOKENS: &str = "tokens";
-/// The key of the label of the latest stale request.
+/// The key by which an alert marks the label of the latest stale request.
 const STALE: &str = "stale";
 /// The longest chain of messages from a grant to the store: `Granted`, `Read`, `Counter` and `Write`.
 const CHAIN_LENGTH_MAX: usize = 4;
 /// The width of the lanes' headings, in digits.
 const HEADING_WIDTH: u16 = 8;
+/// The index of the lock service's lane, which is at the top.
+const LOCK_LANE: usize = 0;
 
 /// A lease as the lock service or a worker sees it. While it is valid, `during` ends in the future.
 struct Lease {
@@ -84,13 +87,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Leases>) -> Diagram {
         Message::Counter(..) | Message::Rejected(_) => true,
         Message::Write(..) => false,
     };
+    // The time axis has room for a little more than three leases.
     let visible_time = 10 * world.config().lease / 3;
-    timeline_diagram(visible_time, &|length| timeline.lanes(length).into())
+    timeline_diagram(visible_time, &|visible_time| timeline.lanes(visible_time).into())
         .receding(minor_messages(cx, &is_minor))
         .toned_note(note, tone)
 }
 
-/// Returns the key of the span that shows the time that a lease has left, by a node's clock.
+/// Returns the key of the span that shows a lease's remaining time on the lane of node `id`.
 fn remaining_key(id: ProcessId, token: u32) -> String {
     format!("lease/{}/{token}", id.0)
 }
@@ -111,13 +115,14 @@ fn granted(world: &World<Leases>, history: &History<'_>) -> Vec<Lease> {
         Lease { holder: note.process("holder"), token, during: note.time()..Time::MAX }
     });
     let mut leases: Vec<Lease> = grants.collect();
-    // A lease that was granted before the history begins has no note. It shows only in a renewal that precedes the
-    // first noted grant.
-    let (token, until) = match leases.first() {
-        Some(next) => (next.token.saturating_sub(1), next.during.start),
+    // The oldest lease may have been granted before the history begins, and then has no note. A renewal reveals such a
+    // lease: it is a `Granted` message that arrives before the first noted grant. Tokens are consecutive, so the
+    // lease's token is one less than the first noted token. If no grant is noted, the lease has the current token.
+    let (token, first_noted_at) = match leases.first() {
+        Some(first_noted) => (first_noted.token.saturating_sub(1), first_noted.during.start),
         None => (world.disk(LOCK).map_or(0, |durable| durable.token), Time::MAX),
     };
-    if let Some(renewal) = history.steps.iter().find(|step| is_grant(step) && step.record.time < until) {
+    if let Some(renewal) = history.steps.iter().find(|step| is_grant(step) && step.record.time < first_noted_at) {
         leases.insert(0, Lease { holder: Some(renewal.record.actor), token, during: history.since..Time::MAX });
     }
     // A lease ends at the first expiry, crash of the lock service or new grant after its start.
@@ -142,7 +147,7 @@ impl<'a> Timeline<'a> {
         Chip::new(text).or_shorter(Text::plain(shorter)).tone(Tone::epoch(token.into()))
     }
 
-    /// Returns the text for `token_key` with the token or, if tokens are hidden, the text for `plain_key`.
+    /// Returns the text for `token_key`, which names the token. If tokens are hidden, returns the text for `plain_key`.
     fn worded(&self, token_key: &'static str, plain_key: &'static str, token: u32) -> Text {
         if self.has_tokens { with_token(token_key, token) } else { Text::key(plain_key) }
     }
@@ -158,8 +163,9 @@ impl<'a> Timeline<'a> {
 
     /// Reconstructs the requests that have reached the store, the oldest first.
     fn read_requests(&self) -> Vec<Request<'a>> {
+        // The message's fields are placeholders; only its kind is needed.
         let write_kind = Message::Write((0, 0), 0).kind();
-        let records_reads = !has_mutant(self.world, Mutant::UnfencedReads);
+        let reads_raise_highest = !has_mutant(self.world, Mutant::UnfencedReads);
         let mut requests = Vec::new();
         let mut highest = 0;
         for step in self.history.steps.iter().filter(|step| step.record.actor == STORE && step.delivered().is_some()) {
@@ -173,15 +179,15 @@ impl<'a> Timeline<'a> {
                 is_rejected: noted(notes::REFUSES).is_some(),
                 change: noted(notes::WRITES).and_then(|note| note.number("old").zip(note.number("new"))),
             });
-            if is_write || records_reads {
+            if is_write || reads_raise_highest {
                 highest = highest.max(token);
             }
         }
         requests
     }
 
-    /// Returns a worker's leases as its own clock measures them: from the time of its request. A renewal extends a
-    /// lease.
+    /// Returns a worker's leases as its own clock measures them. A lease starts when the grant arrives, but the worker
+    /// counts the lease's duration from the time at which it sent the request. A renewal extends a lease.
     fn held(&self, worker: ProcessId) -> Vec<Lease> {
         let now = self.history.now;
         let lease = self.world.config().lease;
@@ -191,7 +197,7 @@ impl<'a> Timeline<'a> {
             None => lease,
         };
         // The real time in which the worker's clock advances by one lease.
-        let length = round_to_u64(to_f64(lease) * to_f64(lease) / to_f64(local_advance));
+        let real_duration = round_to_u64(to_f64(lease) * to_f64(lease) / to_f64(local_advance));
         let rejection_kind = Some(Message::Rejected(0).kind());
         let mut leases: Vec<Lease> = Vec::new();
         for step in self.history.steps.iter().filter(|step| step.record.actor == worker) {
@@ -199,14 +205,15 @@ impl<'a> Timeline<'a> {
             let grant = if is_grant(step) { self.grant_of(step) } else { None };
             let current = leases.last_mut().filter(|lease| lease.during.end >= time);
             if let Some((grant, token)) = grant {
-                let end = self.history.cause_of(grant).map_or(0, |request| request.record.time + length);
+                let end = self.history.cause_of(grant).map_or(0, |request| request.record.time + real_duration);
                 let has_expired_in_transit = end <= time;
                 match current {
                     Some(renewed) if renewed.token == token => renewed.during.end = end.max(time),
                     _ if has_expired_in_transit => {}
-                    replaced => {
-                        if let Some(replaced) = replaced {
-                            replaced.during.end = time;
+                    // A new lease begins. If the worker still has an older lease, the older lease ends now.
+                    older => {
+                        if let Some(older) = older {
+                            older.during.end = time;
                         }
                         leases.push(Lease { holder: Some(worker), token, during: time..end });
                     }
@@ -221,9 +228,9 @@ impl<'a> Timeline<'a> {
     }
 
     /// Draws the lock service at the top, the workers, and the store at the bottom.
-    fn lanes(&self, length: Time) -> Lanes {
-        let future = length / 12;
-        let mut axis = TimeAxis::new("leases", self.history.window(length, future), HEADING_WIDTH);
+    fn lanes(&self, visible_time: Time) -> Lanes {
+        let visible_future = visible_time / 12;
+        let mut axis = TimeAxis::new("leases", self.history.window(visible_time, visible_future), HEADING_WIDTH);
         self.draw_leases(&mut axis, LOCK, &self.granted);
         // The workers have higher ids than the lock service and the store.
         for worker in nodes(self.world).filter(|id| *id > STORE) {
@@ -273,8 +280,8 @@ impl<'a> Timeline<'a> {
         }
     }
 
-    /// Draws a vertical line from the lock service's lane to the holder's. It marks the time at which the last lease
-    /// expired or, if no expiry is visible, at which the current lease will expire.
+    /// Draws a vertical line from the lock service's lane to the holder's. The line marks the latest expiry of a
+    /// lease. If no past expiry is visible, the line marks the time at which the current lease will expire.
     fn draw_expiry(&self, axis: &mut TimeAxis) {
         let outages = self.history.outages(self.world, LOCK);
         // A lease that ended because the lock service stopped has not expired.
@@ -283,12 +290,13 @@ impl<'a> Timeline<'a> {
         let visible = self.granted.iter().rev().filter(|lease| is_shown(lease.during.end));
         // `false` sorts first, so this prefers the latest lease that has already ended.
         let Some(lease) = visible.min_by_key(|lease| lease.during.end > self.history.now) else { return };
-        let holder = lease.holder.and_then(|holder| axis.lanes.lane_of(holder)).unwrap_or(0);
+        let holder_lane = lease.holder.and_then(|holder| axis.lanes.lane_of(holder)).unwrap_or(LOCK_LANE);
         let label = Chip::from(Text::key("leases.diagram.expires")).tone(Tone::Bad).strong();
-        axis.lanes.deadline(0..=holder, lease.during.end, label);
+        axis.lanes.deadline(LOCK_LANE..=holder_lane, lease.during.end, label);
     }
 
-    /// Styles the trails of lost messages, of new leases, of writes, and of the reads that show the store a new token.
+    /// Returns the stroke for a step's trail, or `None` if the step gets no trail. Trails are drawn for lost messages,
+    /// new leases, writes, stale requests, and reads whose token is new to the store.
     fn trail(&self, step: &PastStep<'_>) -> Option<Stroke> {
         if step.record.kind == StepKind::Lose {
             return Some(Stroke::FAINT);
@@ -326,7 +334,7 @@ impl<'a> Timeline<'a> {
         }
     }
 
-    /// Draws the highest token that the store has seen.
+    /// Draws the highest token that the store has seen, as one span for each token, working backwards in time.
     fn draw_highest(&self, axis: &mut TimeAxis, lane: usize) {
         let now = self.history.now;
         let mut highest = self.world.disk(STORE).map_or(0, |durable| durable.token);
@@ -343,7 +351,7 @@ impl<'a> Timeline<'a> {
         }
     }
 
-    /// Draws each value of the counter.
+    /// Draws each value of the counter as a span, working backwards from the present.
     fn draw_counter(&self, axis: &mut TimeAxis, lane: usize) {
         let chip = |value: i64| {
             Chip::new(count_badge("leases.diagram.counter", value)).or_shorter(Text::plain(value.to_string()))
@@ -366,12 +374,13 @@ impl<'a> Timeline<'a> {
         let world = self.world;
         let recently = self.history.now.saturating_sub(world.config().lease);
         let token_text = |key, id, token| with_token(key, token).with("node", Arg::Process(id));
-        let key = |token_key, plain_key| if self.has_tokens { token_key } else { plain_key };
+        // Picks the translation key for a text that names the token or, if tokens are hidden, for a plain text.
+        let pick_key = |token_key, plain_key| if self.has_tokens { token_key } else { plain_key };
         if let Some(request) = self.latest_stale().filter(|request| request.time() >= recently) {
             let text = |key| token_text(key, request.step.record.peer, request.token);
             return match request.change {
                 Some((old, new)) => (
-                    text(key("leases.diagram.note.lost", "leases.plain.lost"))
+                    text(pick_key("leases.diagram.note.lost", "leases.plain.lost"))
                         .with("old", number(old))
                         .with("new", number(new)),
                     Tone::Bad,
@@ -390,15 +399,15 @@ impl<'a> Timeline<'a> {
         let stale_believer = believers().find(|(id, _)| Some(*id) != holder);
         let note = match (stale_believer, holder) {
             (Some((id, token)), _) if !world.config().fencing => {
-                token_text(key("leases.diagram.note.unfenced", "leases.plain.unfenced"), id, token)
+                token_text(pick_key("leases.diagram.note.unfenced", "leases.plain.unfenced"), id, token)
             }
             (Some((id, token)), _) => token_text("leases.diagram.note.fenced", id, token),
             (None, Some(id)) => token_text(
-                key("leases.diagram.note.holder", "leases.plain.holder"),
+                pick_key("leases.diagram.note.holder", "leases.plain.holder"),
                 id,
                 world.disk(LOCK).map_or(0, |disk| disk.token),
             ),
-            (None, None) => Text::key(key("leases.diagram.note.free", "leases.plain.free")),
+            (None, None) => Text::key(pick_key("leases.diagram.note.free", "leases.plain.free")),
         };
         (note, Tone::Neutral)
     }
@@ -443,6 +452,7 @@ pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<
     }
     let lock = world.node(LOCK)?;
     let (holder, _) = lock.lease?;
+    // The monitor remembers the lease that the last grant has replaced.
     let (previous_token, time_left) = world.monitor().replaced.0;
     let alert = |key| {
         Alert::new(node_text(key, holder).with("token", number(lock.durable.token)))

@@ -1,7 +1,7 @@
 //! The guarantees of each level, the anomalies that weaker levels allow, and the monitor that checks both.
 //!
-//! Codes such as G1a are the anomalies' names in the cited papers. The monitor also collects what the diagram shows,
-//! mostly in `Terminals`.
+//! Codes such as G1a are the anomalies' names in the cited papers. A source such as §13.3.4 is a section of
+//! `PostgreSQL`'s manual. The monitor also collects what the diagram shows, mostly in `Terminals`.
 
 use super::console::Trouble;
 use super::database::{Database, Event};
@@ -35,23 +35,23 @@ properties! { "isolation.property." {
     NO_DEADLOCK = always "no-deadlock" from "§13.3.4";
     /// A crash loses no committed write.
     DURABILITY = always "durability" from "ACID";
-    /// G1a.
+    /// A transaction reads a version whose writer aborts (G1a).
     ABORTED_READ = sometimes "aborted-read" from "Adya 1999", harmful(Severity::Damage);
-    /// G1b.
+    /// A transaction reads a version that the version's writer later overwrites (G1b).
     INTERMEDIATE_READ = sometimes "intermediate-read" from "Adya 1999", harmful(Severity::Damage);
-    /// G1c.
+    /// Transactions form a cycle by reading or overwriting each other's writes (G1c).
     CIRCULAR_FLOW = sometimes "circular-flow" from "Adya 1999", harmful(Severity::Damage);
-    /// OTV.
+    /// An observed transaction vanishes: a reader sees one of its writes, and then misses another (OTV).
     VANISHED = sometimes "vanished-transaction" from "Kleppmann 2014", harmful(Severity::Damage);
-    /// PMP.
+    /// A transaction's second range scan sees a change that its first scan did not see (PMP).
     PHANTOM = sometimes "phantom" from "Kleppmann 2014", harmful(Severity::Damage);
-    /// P4.
+    /// A transaction overwrites an update that it has not read (P4).
     LOST_UPDATE = sometimes "lost-update" from "Berenson 1995", harmful(Severity::Damage);
-    /// G-single.
+    /// A dependency cycle has exactly one read-write dependency (G-single).
     READ_SKEW = sometimes "read-skew" from "Adya 1999", harmful(Severity::Damage);
-    /// G2-item.
+    /// A dependency cycle has several read-write dependencies on single rows (G2-item).
     WRITE_SKEW = sometimes "write-skew" from "Adya 1999", harmful(Severity::Damage);
-    /// G2.
+    /// A dependency cycle has several read-write dependencies, and involves a predicate (G2).
     PREDICATE_SKEW = sometimes "predicate-skew" from "Adya 1999", harmful(Severity::Damage);
     /// A transaction is aborted to end a deadlock.
     DEADLOCK = sometimes "deadlock" from "§13.3.4", harmful(Severity::Setback);
@@ -60,14 +60,15 @@ properties! { "isolation.property." {
 } }
 
 /// The greatest number of rows that the diagram reserves room for.
-const ROWS_COUNTED: usize = 8;
+const DIAGRAM_ROWS_MAX: usize = 8;
 
 /// The details of a violation, for the diagram's alert.
 #[derive(Clone, Debug)]
 pub(super) struct Evidence {
     pub(super) txn: TxnId,
     pub(super) key: Key,
-    /// The row that the key had, followed by the conflicting row that was read, written or recovered.
+    /// The two conflicting states of the row: first the expected or earlier state, then the state that was read,
+    /// written or recovered.
     pub(super) values: [Option<Row>; 2],
 }
 
@@ -86,7 +87,7 @@ pub struct Monitor {
     pub(super) evidence: Unhashed<Map<u8, Evidence>>,
     /// The greatest number of rows so far, for which the diagram has room.
     pub(super) most_rows: Unhashed<usize>,
-    /// The indexes that the diagram has to draw at some time.
+    /// The indexes whose locks the diagram has shown so far in the run.
     pub(super) locked_indexes: Unhashed<Set<IndexId>>,
     /// Whether each of [`Trouble::ALL`] has happened.
     pub(super) troubles: Unhashed<[bool; 3]>,
@@ -95,7 +96,7 @@ pub struct Monitor {
 
 impl Observer<Isolation> for Monitor {
     fn observe(&mut self, observation: &Observation<'_, Isolation>, report: &mut MonitorReport) {
-        // The database has no running node after a crash.
+        // If there is no running node, the database has crashed.
         let Some(database) = observation.node() else { return self.observe_crash(observation.disk(), report) };
         for event in &database.events.0 {
             self.terminals.0.record(event, database, observation.config.engine);
@@ -125,7 +126,7 @@ impl Observer<Isolation> for Monitor {
                 | Event::Dangerous(_) => {}
             }
         }
-        self.most_rows.0 = self.most_rows.0.max(database.store.rows().take(ROWS_COUNTED).count());
+        self.most_rows.0 = self.most_rows.0.max(database.store.rows().take(DIAGRAM_ROWS_MAX).count());
         // The diagram draws no index for the locks of the setup transaction T0. Without tables from `CREATE TABLE`, it
         // draws an index only for gap locks.
         let has_sql_tables = !database.catalog.declared().is_empty();
@@ -146,14 +147,19 @@ impl Monitor {
         }
     }
 
-    fn reach(&mut self, report: &mut MonitorReport, anomaly: u8) {
+    /// Reports an anomaly that was found without a dependency cycle.
+    fn report_anomaly(&mut self, report: &mut MonitorReport, anomaly: u8) {
         report.reach(anomaly);
-        self.troubles.0[Trouble::NotSerializable as usize] |= matches!(anomaly, ABORTED_READ | INTERMEDIATE_READ);
+        // No serial execution reads a value that was never committed. Other anomalies set this flag only once
+        // `observe_commit` finds a cycle.
+        if matches!(anomaly, ABORTED_READ | INTERMEDIATE_READ) {
+            self.troubles.0[Trouble::NotSerializable as usize] = true;
+        }
         self.terminals.0.finding = Some(Finding::Anomaly(anomaly));
     }
 
     /// Returns the transactions that are open or have recently committed.
-    fn others(&self) -> impl Iterator<Item = (&TxnId, &Accesses)> {
+    fn recent_transactions(&self) -> impl Iterator<Item = (&TxnId, &Accesses)> {
         self.open.iter().chain(self.graph.committed.iter())
     }
 
@@ -174,6 +180,7 @@ impl Monitor {
             if let Some(old) = &change.old {
                 self.check(report, NO_DIRTY_WRITE, !self.open.contains_key(&old.writer), &evidence);
             }
+            // `None` means that this change is not of a kind that can lose an update.
             let Some(is_lost) = anomalies::loses_update(&accesses, execution, change) else { continue };
             accesses.loses_update |= is_lost;
             let is_snapshot_isolation = config.engine == Engine::Postgres && level == Level::RepeatableRead;
@@ -182,15 +189,16 @@ impl Monitor {
             }
         }
         accesses.add(read, &execution.changes);
-        // Either this transaction vanishes from another's reads, or the other way round.
+        // A writer "vanishes" if a reader sees one of its writes and then misses another. The current transaction can
+        // be the reader or the writer.
         let either_vanishes = |(id, other): (&TxnId, &Accesses)| {
             anomalies::vanishes(&accesses, *id, other) || anomalies::vanishes(other, txn, &accesses)
         };
-        if self.others().any(either_vanishes) {
-            self.reach(report, VANISHED);
+        if self.recent_transactions().any(either_vanishes) {
+            self.report_anomaly(report, VANISHED);
         }
-        if self.others().any(|(_, reader)| anomalies::reads_intermediate(reader, txn, &accesses)) {
-            self.reach(report, INTERMEDIATE_READ);
+        if self.recent_transactions().any(|(_, reader)| anomalies::reads_intermediate(reader, txn, &accesses)) {
+            self.report_anomaly(report, INTERMEDIATE_READ);
         }
         self.open.insert(txn, accesses);
     }
@@ -214,14 +222,18 @@ impl Monitor {
                         values: [earlier, read].map(|read| read.row(key).cloned()),
                     };
                     // At serializable, `MySQL` makes reads repeatable by locks. A read through a secondary index locks
-                    // only what its result depends on, so a change that does not affect that result is allowed.
-                    let is_unlocked = !earlier.scan.plan.index.holds_rows()
-                        && !earlier.is_affected(earlier.selects(key), earlier.row(key), read.row(key));
-                    self.check(report, REPEATABLE_READS, is_same || is_unlocked, &evidence);
+                    // only the data that its result depends on. The rest of the row may change between the reads.
+                    let used_secondary_index = !earlier.scan.plan.index.holds_rows();
+                    let changes_result = || {
+                        let was_selected = earlier.selects(key);
+                        earlier.is_affected(was_selected, earlier.row(key), read.row(key))
+                    };
+                    let may_change = used_secondary_index && !changes_result();
+                    self.check(report, REPEATABLE_READS, is_same || may_change, &evidence);
                 }
             }
             if anomalies::has_phantom(accesses, earlier, read) {
-                self.reach(report, PHANTOM);
+                self.report_anomaly(report, PHANTOM);
             }
         }
     }
@@ -237,7 +249,7 @@ impl Monitor {
         };
         self.terminals.0.has_lost_update |= loses_update && cycle.is_some();
         if let Some(cycle) = &cycle {
-            self.terminals.0.is_about_update =
+            self.terminals.0.has_update_after_stale_read =
                 cycle.iter().any(|edge| edge.dependency == Dependency::ReadWrite && has_updated(edge));
         }
         if !self.has_weaker_level {
@@ -248,7 +260,7 @@ impl Monitor {
             let anomaly = anomalies::name_of(&cycle, loses_update);
             let terminals = &mut self.terminals.0;
             report.reach(anomaly);
-            // A phantom or a vanished transaction also forms a read-skew cycle. Keep their more specific name.
+            // A phantom or a vanished transaction also forms a read-skew cycle. Keep the more specific finding.
             if anomaly != READ_SKEW || !matches!(terminals.finding, Some(Finding::Anomaly(PHANTOM | VANISHED))) {
                 terminals.finding = Some(Finding::Anomaly(anomaly));
             }
@@ -259,8 +271,9 @@ impl Monitor {
 
     fn observe_abort(&mut self, txn: TxnId, report: &mut MonitorReport) {
         self.open.remove(&txn);
-        if self.others().any(|(_, reader)| reader.reads.iter().any(|read| anomalies::observes(read, txn))) {
-            self.reach(report, ABORTED_READ);
+        if self.recent_transactions().any(|(_, reader)| reader.reads.iter().any(|read| anomalies::observes(read, txn)))
+        {
+            self.report_anomaly(report, ABORTED_READ);
         }
         // Forget the reads that saw the aborted versions, which have no place in the dependency graph.
         for reader in self.open.values_mut().chain(self.graph.committed.values_mut()) {

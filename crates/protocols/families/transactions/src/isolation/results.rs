@@ -19,7 +19,11 @@ impl ResultRow {
     /// Formats the row as `10`, as `x=10` for a key and its value, or as `(1, Ann, 10)`.
     pub(super) fn text(&self) -> String {
         let values: Vec<String> = self.values.iter().map(Value::to_string).collect();
-        if self.is_pair || values.len() == 1 { values.join("=") } else { format!("({})", values.join(", ")) }
+        match values.len() {
+            1 => values.concat(),
+            _ if self.is_pair => values.join("="),
+            _ => format!("({})", values.join(", ")),
+        }
     }
 }
 
@@ -36,11 +40,12 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
         let value = match output {
             Output::Value(value) => value.evaluate(row).unwrap_or(Value::Null),
             Output::Aggregate(function, value) => aggregate(*function, value, rows.iter().map(|(_, row)| row)),
+            // This does not occur: `*` was expanded to its columns when the statement was prepared.
             Output::All => Value::Null,
         };
         match value {
             // `MySQL` has no boolean type, and shows 0 or 1.
-            Value::Boolean(holds) if engine == Engine::MySql => Value::Integer(holds.into()),
+            Value::Boolean(is_true) if engine == Engine::MySql => Value::Integer(is_true.into()),
             value => value,
         }
     };
@@ -53,8 +58,8 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
     let is_pair = key_and_value.is_some_and(|key_and_value| outputs == key_and_value);
     let result = |(key, row): &(_, Row)| {
         // A row that the statement has changed has the statement's own transaction as its writer.
-        let read = if prepared.action.is_read() { execution.seen.get(key) } else { None };
-        let writer = read.map_or(execution.txn, |version| version.writer);
+        let version_read = if prepared.action.is_read() { execution.seen.get(key) } else { None };
+        let writer = version_read.map_or(execution.txn, |version| version.writer);
         ResultRow {
             values: outputs.iter().map(|output| evaluate(output, row)).collect(),
             writer: Some(writer),
@@ -66,7 +71,7 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
 
 fn aggregate<'a>(function: Aggregate, value: &Expression, rows: impl Iterator<Item = &'a Row>) -> Value {
     let values = rows.filter_map(|row| value.evaluate(row).ok()).filter(|value| !value.is_null());
-    // An expression that adds the two values that it is evaluated for.
+    // To add two values by SQL's rules, evaluate `field 0 + field 1` on a row that consists of the two values.
     let sum = Expression::binary(Expression::Field(0), Operator::Add, Expression::Field(1));
     // The sum of integers is a decimal number, which has room for more than 64 bits.
     let widened = |value: Value| value.decimal().map_or(value, Value::Decimal);

@@ -23,7 +23,8 @@ pub struct Session {
     serial: u32,
     /// The response to that statement, once it has one.
     response: Option<Response<Reply>>,
-    /// The serial number of the last reply that the client should have.
+    /// The serial number of the last successful reply. If the client's next request acknowledges another number, that
+    /// reply was lost.
     replied: u32,
     /// Whether the client is between `begin` and `commit` or `rollback`. If it then has no open transaction, the server
     /// has aborted the transaction.
@@ -50,7 +51,7 @@ pub struct Durable {
     /// The last committed version of each key.
     pub(super) rows: Map<Key, Version>,
     sessions: Map<ProcessId, Session>,
-    /// The number of the next transaction, which is 0 until one has begun.
+    /// The counter from which transactions get their numbers. It is 0 until the first transaction begins.
     begun: TxnId,
     /// The table of the short statements, such as `read x`, if it was created explicitly.
     pub(super) schema: Option<Rc<Schema>>,
@@ -72,7 +73,9 @@ pub enum Record {
     Commit(Vec<(Key, Version)>),
     /// A session, and the number of the next transaction.
     Session(ProcessId, Session, TxnId),
+    /// Creates the table of the short statements.
     Create(Rc<Schema>),
+    /// Adds a table from SQL's `CREATE TABLE`.
     Define(Rc<Table>),
     /// A table's position, and its next generated id.
     Ids(usize, i64),
@@ -99,9 +102,11 @@ impl Storage for Durable {
 }
 
 impl Database {
-    /// Returns the state with which the database starts from its disk.
+    /// Builds the database's state from the contents of its disk.
     pub(super) fn stored(durable: &Durable, config: &Config) -> Self {
         let mut store = Store::recover(&durable.rows);
+        // Only `InnoDB` removes deleted keys from its indexes in a separate purge. After a restart, all committed
+        // deletions count as purged.
         store.purged = config.has_innodb_details().then_some(store.commits);
         Self {
             store,
@@ -204,16 +209,20 @@ impl Database {
             txn = Some(self.begin(cx, client, statement));
         }
         self.received.0 += 1;
-        self.events.0.push(Event::Received(client, statement.clone(), self.received.0));
+        let statement_number = self.received.0;
+        self.events.0.push(Event::Received(client, statement.clone(), statement_number));
         let session = self.session(client);
-        let is_manual = session.settings.0.is_manual.0;
+        let was_autocommit_off = session.settings.0.is_manual.0;
         if let Statement::SetAutocommit(is_on) = *statement {
             session.settings.0.is_manual.0 = !is_on;
         }
         // Switching autocommit back on commits the open transaction.
-        let statement =
-            if is_manual && *statement == Statement::SetAutocommit(true) { &Statement::Commit } else { statement };
-        let begins_block = statement.is_begin() || (is_manual && statement.needs_transaction());
+        let statement = if was_autocommit_off && *statement == Statement::SetAutocommit(true) {
+            &Statement::Commit
+        } else {
+            statement
+        };
+        let begins_block = statement.is_begin() || (was_autocommit_off && statement.needs_transaction());
         if statement.ends_transaction() {
             session.is_in_block = false;
             session.settings.0.next_level = None;
@@ -265,6 +274,7 @@ impl Database {
             | (Scope::Session | Scope::SessionTransaction, Some(txn), Engine::Postgres) => {
                 return self.change_level(cx, txn, level);
             }
+            // The level becomes the session's default only if the transaction commits.
             (Scope::Characteristics, Some(txn), Engine::Postgres) => self.transaction(txn).later_level = Some(level),
             (Scope::Session | Scope::SessionTransaction | Scope::Characteristics, ..) => {
                 settings.level = Some(level);
@@ -274,8 +284,8 @@ impl Database {
         Ok(())
     }
 
-    /// Handles a statement that reads no table but may take a snapshot. `PostgreSQL` always takes one, and `MySQL` only
-    /// for `WITH CONSISTENT SNAPSHOT` at repeatable read.
+    /// Handles a statement that reads no table but may take a snapshot. `PostgreSQL` always takes a snapshot. `MySQL`
+    /// takes one only for `WITH CONSISTENT SNAPSHOT` at repeatable read.
     fn take_snapshot(&mut self, cx: &mut Cx<'_>, txn: TxnId, statement: &Statement) {
         if cx.config().engine == Engine::Postgres {
             self.transaction(txn).has_queried = true;

@@ -43,6 +43,7 @@ const MATRIX: AnomalyMatrix = AnomalyMatrix::new(
         anomaly_matrix::Row::new("isolation.property.write-skew", "write-skew", &["write-skew"]),
         anomaly_matrix::Row::new("isolation.property.predicate-skew", "predicate-skew", &["double-booking"]),
     ],
+    // The text for a level at which the anomaly occurs only in the row's second scenario.
     "isolation.matrix.partly",
 );
 
@@ -61,7 +62,7 @@ impl Spec for Isolation {
     const KEY_METRICS: &'static [&'static str] = &["aborts"];
     const NODES_MAX: u16 = 1;
     const ANOMALY_MATRIX: Option<&'static AnomalyMatrix> = Some(&MATRIX);
-    // In these operations and scripts, `#` is a placeholder for a number.
+    // In these operations and scripts, `#` is a placeholder for a number. If that is 7, `#000` becomes 7000.
     const EXPLORED_OPERATIONS: &'static [&'static str] = &["begin", "read all", "write x #", "write y #", "commit"];
     const RANDOM_SCRIPTS: &'static [&'static str] = &[
         "write x #; write y #",
@@ -94,18 +95,20 @@ impl Spec for Isolation {
     }
 
     fn setting_notes(_: u16, config: &Config, notes: &mut SettingNotes) {
+        // Clock jumps and clock skew have no effect on this protocol.
         notes.ignore(&["jump", "skew"], "isolation.setting.no_clock");
-        // `page_locks` has no effect in `MySQL`. An imported script sets it in either engine, together with
-        // `server_details`, so there is no warning if `server_details` is on.
-        notes.ignore_if(config.engine == Engine::MySql && !config.server_details, &["page_locks"], "engine");
+        // Warn that `page_locks` has no effect in `MySQL`, unless the SQL importer has set it. The importer always
+        // switches on both `page_locks` and `server_details`.
+        let is_imported_script = config.server_details;
+        notes.ignore_if(config.engine == Engine::MySql && !is_imported_script, &["page_locks"], "engine");
         if (config.engine, config.level) == (Engine::Postgres, Level::ReadUncommitted) {
             notes.adjust("level", "isolation.setting.read_uncommitted");
         }
     }
 
     fn run_notes(world: &World<Self>, notes: &mut SettingNotes) {
-        // Warn if a statement overrides the `level` setting, but only in a run with SQL. Other runs include the puzzles
-        // ("challenges"), whose solution the warning would give away.
+        // Warn if a statement overrides the `level` setting, but only in a run with SQL. A run without SQL may be one
+        // of the course's puzzles, and the warning would give away its solution.
         let terminals = &world.monitor().terminals.0;
         if terminals.has_sql && terminals.has_own_level {
             notes.adjust("level", "isolation.setting.own_level");
@@ -128,14 +131,14 @@ impl Spec for Isolation {
         let client_named =
             |name| names_of(world).parse(client_count_max, name).filter(|id| world.client(*id).is_some());
         let key_named = |word| parse_key(word, KeyType::Text).map(Key::short);
-        let columns = world.disk(DATABASE).and_then(|disk| disk.catalog(world.config()).tables[0].pair());
-        let value_column = columns.map(|[_, value]| value);
-        let number = |row: &Row| row[value_column?].integer();
+        let key_and_value_columns = world.disk(DATABASE).and_then(|disk| disk.catalog(world.config()).tables[0].pair());
+        let value_column = key_and_value_columns.map(|[_, value]| value);
+        let value_of = |row: &Row| row[value_column?].integer();
         match *words {
             ["value", key, value] => {
                 let expected = if value == "nil" { None } else { Some(value.parse().ok()?) };
                 let stored = world.disk(DATABASE)?.rows.get(&key_named(key)?);
-                Some(stored.and_then(|version| number(version.row.as_ref()?)) == expected)
+                Some(stored.and_then(|version| value_of(version.row.as_ref()?)) == expected)
             }
             ["blocked", client] => {
                 let client = client_named(client)?;
@@ -147,19 +150,20 @@ impl Spec for Isolation {
                 let key = key_named(key)?;
                 let seen = world.node(DATABASE).and_then(|node| {
                     let snapshot = node.view(node.transaction_of(client)?);
-                    number(node.store.visible(&key, snapshot)?.row.as_ref()?)
+                    value_of(node.store.visible(&key, snapshot)?.row.as_ref()?)
                 });
                 Some(seen == Some(value.parse().ok()?))
             }
             ["got", client, key, value] => {
                 let value = value.parse().ok()?;
                 let rows = world.monitor().terminals.0.returned(client_named(client)?, &key_named(key)?);
-                Some(rows.into_iter().any(|row| number(row) == Some(value)))
+                Some(rows.into_iter().any(|row| value_of(row) == Some(value)))
             }
             _ => None,
         }
     }
 
+    /// Checks the only liveness property, `LOCKS_RELEASED`.
     fn eventually(world: &World<Self>, _: usize) -> bool {
         world.node(DATABASE).is_some_and(|database| database.locks.is_empty())
     }

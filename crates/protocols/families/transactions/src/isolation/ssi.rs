@@ -20,7 +20,7 @@ use consistory_kernel::{Fact, Map, Set, trace};
 /// Here, each table is one page.
 const ROW_LOCKS_MAX: usize = 2;
 
-/// A conflict with a writer that has committed.
+/// An outgoing conflict to a writer that has committed. These conflicts are ordered by the writer's commit.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Out {
     commit: u32,
@@ -28,7 +28,11 @@ struct Out {
     writer: TxnId,
 }
 
-/// A serializable transaction. It is kept after its commit for as long as a concurrent one is open.
+/// The state of a serializable transaction, which is a member of [`Conflicts`]. The state is kept after the commit for
+/// as long as a concurrent transaction is open.
+///
+/// The fields `versions`, `pages`, `tables` and `ranges` are the transaction's predicate locks. They record what it has
+/// read, and never block.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Member {
     snapshot: u32,
@@ -36,8 +40,7 @@ pub(super) struct Member {
     has_written: bool,
     /// Whether the transaction must abort at its next read, write or commit.
     pub(super) is_doomed: bool,
-    /// The numbers of the versions that the transaction has read, by table. This and the next three fields are its
-    /// predicate locks, which never block.
+    /// The numbers of the versions that the transaction has read, by table.
     versions: Map<usize, Set<u32>>,
     /// The tables whose whole page the transaction has locked, after reading more than [`ROW_LOCKS_MAX`] versions
     /// there. Such a lock covers existing rows, but not insertions.
@@ -50,7 +53,7 @@ pub(super) struct Member {
     searched_at: Map<usize, u32>,
     /// The writers to which this transaction has a conflict, each with the conflicting key.
     pub(super) writers: Map<TxnId, Key>,
-    /// The conflict with the writer that committed first, among those that committed before this transaction.
+    /// The outgoing conflict whose writer committed first. Only writers that committed before this transaction count.
     first_out: Option<Out>,
     /// The readers that have had a conflict to this transaction, in the order in which the conflicts were found.
     readers: Vec<TxnId>,
@@ -58,7 +61,7 @@ pub(super) struct Member {
 
 impl Member {
     /// Returns whether this transaction can have the role `in` of a dangerous structure that ends with `out`.
-    fn endangers(&self, out: &Out) -> bool {
+    fn can_start_structure(&self, out: &Out) -> bool {
         // In the serial order, a read-only transaction comes at its snapshot, not at its commit.
         let serial_position = |commit| if self.has_written { commit } else { self.snapshot };
         let comes_after_out = self.commit.is_none_or(|commit| out.commit <= serial_position(commit));
@@ -66,10 +69,12 @@ impl Member {
     }
 }
 
+/// The serializable transactions, with the conflicts between them.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Conflicts(pub(super) Map<TxnId, Member>);
 
 impl Conflicts {
+    /// Starts to track the snapshot's transaction, if it is not tracked yet.
     pub(super) fn join(&mut self, snapshot: Snapshot) {
         self.0.entry(snapshot.owner).or_insert_with(|| Member { snapshot: snapshot.commits, ..Member::default() });
     }
@@ -85,7 +90,8 @@ impl Conflicts {
         self.0.retain(|_, member| member.commit.is_none_or(|commit| commit > oldest_snapshot));
     }
 
-    /// Locks what a scan covers, so that a later insertion there is a conflict.
+    /// Locks what a scan covers, so that a later insertion there is a conflict. `statement` is the number of the
+    /// scanning statement.
     pub(super) fn lock_plan(&mut self, cx: &mut Cx<'_>, txn: TxnId, prepared: &Prepared, statement: u32) {
         let Some(member) = self.0.get_mut(&txn) else { return };
         if cx.has_mutant(Mutant::NoRangeLocks) {
@@ -104,7 +110,7 @@ impl Conflicts {
     }
 
     /// Returns a transaction's state, or `None` if the transaction is not serializable. Fails if it is doomed.
-    fn running(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Result<Option<&mut Member>, Error> {
+    fn member_unless_doomed(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Result<Option<&mut Member>, Error> {
         let Some(member) = self.0.get_mut(&txn) else { return Ok(None) };
         trace!(cx, "ssi");
         trace!(cx, "ssi-is-doomed");
@@ -121,10 +127,14 @@ impl Conflicts {
 
     /// Records the conflict of an open `pivot` with a committed writer. Returns the dangerous structure, if there is one.
     fn add_out(&mut self, pivot: TxnId, out: Out) -> Option<Event> {
-        let first = self.member(pivot).first_out.get_or_insert(out.clone());
-        *first = out.clone().min(first.clone());
-        let mut readers = self.0.iter().filter(|(_, reader)| reader.endangers(&out));
+        let first_out = &mut self.member(pivot).first_out;
+        if first_out.as_ref().is_none_or(|first| out <= *first) {
+            *first_out = Some(out.clone());
+        }
+        // Look for the structure's `in`: a transaction that has a conflict to the pivot.
+        let mut readers = self.0.iter().filter(|(_, reader)| reader.can_start_structure(&out));
         let (reader, key) = readers.find_map(|(txn, reader)| Some((*txn, reader.writers.get(&pivot)?.clone())))?;
+        // Each of the two conflicts is given as reader, key and writer.
         Some(Event::Dangerous([(reader, key, pivot), (pivot, out.key, out.writer)]))
     }
 }
@@ -140,7 +150,7 @@ impl Database {
         read: Option<&Version>,
         writers: &[TxnId],
     ) -> Result<(), Error> {
-        let Some(member) = self.conflicts.running(cx, txn)? else { return Ok(()) };
+        let Some(member) = self.conflicts.member_unless_doomed(cx, txn)? else { return Ok(()) };
         trace!(cx, "ssi-read", key.fact());
         let table = key.index.table;
         let versions = member.versions.entry(table).or_default();
@@ -192,7 +202,8 @@ impl Database {
         self.check_write(cx, txn, key, &|reader| reader.tables.contains(&key.index.table))
     }
 
-    /// Records a write, and adds a conflict from each concurrent transaction whose predicate locks pass `has_read`.
+    /// Records a write, and adds a conflict from each concurrent transaction that has read the written data. `has_read`
+    /// decides that from a transaction's predicate locks.
     fn check_write(
         &mut self,
         cx: &mut Cx<'_>,
@@ -200,7 +211,7 @@ impl Database {
         key: &Key,
         has_read: &dyn Fn(&Member) -> bool,
     ) -> Result<(), Error> {
-        let Some(member) = self.conflicts.running(cx, txn)? else { return Ok(()) };
+        let Some(member) = self.conflicts.member_unless_doomed(cx, txn)? else { return Ok(()) };
         trace!(cx, "ssi-write", key.fact());
         member.has_written = true;
         let snapshot = member.snapshot;
@@ -217,7 +228,7 @@ impl Database {
     /// Records the commit that is about to happen. If the committing transaction thereby becomes the `out` of a
     /// dangerous structure, this dooms the structure's pivot.
     pub(super) fn check_commit(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Result<(), Error> {
-        let Some(member) = self.conflicts.running(cx, txn)? else { return Ok(()) };
+        let Some(member) = self.conflicts.member_unless_doomed(cx, txn)? else { return Ok(()) };
         let commit = self.store.commits + 1;
         member.commit = Some(commit);
         let readers = member.readers.clone();
@@ -242,8 +253,9 @@ impl Database {
     }
 
     /// Adds a conflict, given as reader, key and writer, and dooms a transaction if that completes a dangerous
-    /// structure. `me` is the reader or the writer, whichever has found the conflict; the call fails if `me` is doomed.
-    fn add_conflict(&mut self, cx: &mut Cx<'_>, me: TxnId, conflict: (TxnId, Key, TxnId)) -> Result<(), Error> {
+    /// structure. `current` is the transaction whose statement has found the conflict. The call fails if it dooms
+    /// `current`.
+    fn add_conflict(&mut self, cx: &mut Cx<'_>, current: TxnId, conflict: (TxnId, Key, TxnId)) -> Result<(), Error> {
         let (reader, key, writer) = conflict.clone();
         let live = |txn| self.conflicts.0.get(&txn).filter(|member| !member.is_doomed);
         let (Some(reading), Some(writing)) = (live(reader), live(writer)) else { return Ok(()) };
@@ -256,12 +268,13 @@ impl Database {
             &[("reader", Fact::count(reader)), ("writer", Fact::count(writer)), ("key", key.fact())],
         );
         let writer_commit = writing.commit;
-        let out = writing.first_out.clone().filter(|out| reading.endangers(out));
+        let writers_out = writing.first_out.clone().filter(|out| reading.can_start_structure(out));
         self.conflicts.member(reader).writers.insert(writer, key.clone());
         self.conflicts.member(writer).readers.push(reader);
-        // The new conflict is the first half of a structure whose pivot is the writer. Or else, if the writer has
-        // committed, it may be the second half of one whose pivot is the reader.
-        let writer_as_pivot = out.map(|out| Event::Dangerous([conflict, (writer, out.key, out.writer)]));
+        // The new conflict can complete a structure in two ways:
+        // - `reader → writer → out`, where the writer is the pivot;
+        // - `in → reader → writer`, where the reader is the pivot and the writer has committed.
+        let writer_as_pivot = writers_out.map(|out| Event::Dangerous([conflict, (writer, out.key, out.writer)]));
         let structure = match (writer_as_pivot, writer_commit) {
             (Some(structure), _) => Some(structure),
             (None, Some(commit)) => self.conflicts.add_out(reader, Out { commit, key, writer }),
@@ -271,7 +284,7 @@ impl Database {
         // A writer that has committed can no longer abort.
         let victim = if writer_commit.is_none() { writer } else { reader };
         self.doom(cx, victim, structure);
-        if victim == me { Err(Error::Dependencies) } else { Ok(()) }
+        if victim == current { Err(Error::Dependencies) } else { Ok(()) }
     }
 
     fn doom(&mut self, cx: &mut Cx<'_>, victim: TxnId, structure: Event) {

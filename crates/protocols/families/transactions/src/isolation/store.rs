@@ -13,7 +13,7 @@ use std::rc::Rc;
 /// The number of a key's versions that are kept even if no snapshot needs them, so that the diagram can show them.
 pub(super) const VERSIONS_KEPT: usize = 3;
 
-/// The values of a row, in the order of its columns. An entry of a secondary index has none.
+/// The values of a row, in the order of its columns. An entry of a secondary index has an empty row.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Row {
     values: Rc<[Value]>,
@@ -129,7 +129,7 @@ impl Store {
         self.chain(key).iter().rfind(|version| snapshot.sees(version))
     }
 
-    /// Returns whether the latest version of a key is no deletion.
+    /// Returns whether a key exists, and is not deleted in its latest version.
     pub(super) fn is_live(&self, key: &Key) -> bool {
         self.latest(key).is_some_and(|version| version.row.is_some())
     }
@@ -139,6 +139,7 @@ impl Store {
         let is_unpurged = |commit| self.purged.is_some_and(|purged| commit > purged);
         let Some(latest) = self.latest(key) else { return false };
         let is_deletion = latest.row.is_none();
+        // A deleted key stays in the index while the deletion is uncommitted or not yet purged.
         !is_deletion || latest.commit.is_none_or(is_unpurged)
     }
 
@@ -194,13 +195,15 @@ impl Store {
         keys
     }
 
-    /// Removes the versions that were overwritten before the oldest snapshot, which sees `oldest` commits. Each key
-    /// keeps at least [`VERSIONS_KEPT`] versions.
-    pub(super) fn vacuum(&mut self, oldest: u32) {
+    /// Removes the versions that were overwritten before the oldest snapshot was taken. `oldest_snapshot` is the number
+    /// of commits that this snapshot sees. Each key keeps at least [`VERSIONS_KEPT`] versions.
+    pub(super) fn vacuum(&mut self, oldest_snapshot: u32) {
         for chain in self.chains.values_mut() {
-            let oldest_needed = chain.iter().rposition(|version| version.commit.is_some_and(|commit| commit <= oldest));
-            let surplus = chain.len().saturating_sub(VERSIONS_KEPT);
-            chain.drain(..oldest_needed.unwrap_or(0).min(surplus));
+            let oldest_needed =
+                chain.iter().rposition(|version| version.commit.is_some_and(|commit| commit <= oldest_snapshot));
+            let unneeded_count = oldest_needed.unwrap_or(0);
+            let removable_count = chain.len().saturating_sub(VERSIONS_KEPT);
+            chain.drain(..unneeded_count.min(removable_count));
         }
     }
 }

@@ -23,6 +23,7 @@ pub(super) struct Summary {
     pub(super) rows: Vec<(Key, Row)>,
     /// The statement's result. For a change without `RETURNING`, it has the new values or the keys of the changed rows.
     pub(super) results: Vec<ResultRow>,
+    /// The number of rows that the client reports as affected.
     pub(super) affected: usize,
     /// Whether the statement, at repeatable read, has rewritten another transaction's row with identical values.
     pub(super) is_rewrite: bool,
@@ -57,8 +58,10 @@ fn shown_outputs(execution: &Execution) -> Vec<Output> {
     }
     let assigned: Vec<usize> = prepared.action.settings().iter().map(|setting| setting.column).collect();
     let is_sql = matches!(execution.statement, Statement::Query(_));
-    // A statement on one row already names its key, so the value suffices, except for SQL that assigns nothing.
-    let shows_only_value = prepared.is_single() && (!is_sql || !assigned.is_empty());
+    // The text of a statement on a single row already shows the key, so the result shows only the value. An SQL
+    // statement without `SET`, such as a `DELETE`, shows both.
+    let is_sql_without_set = is_sql && assigned.is_empty();
+    let shows_only_value = prepared.is_single() && !is_sql_without_set;
     let first_column = 0;
     // `pair` has the key column and the value column of a table that has only these two.
     let columns = match prepared.table.pair() {
@@ -75,7 +78,8 @@ fn shown_outputs(execution: &Execution) -> Vec<Output> {
 fn unseen(execution: &Execution, store: &Store) -> Option<Unseen> {
     let prepared = &execution.prepared;
     let filter = &prepared.filter;
-    if prepared.action != Action::Read || execution.is_partial() {
+    let may_have_omitted_rows = execution.is_partial();
+    if prepared.action != Action::Read || may_have_omitted_rows {
         return None;
     }
     filter.ranges.iter().flat_map(|range| store.keys(range)).find_map(|key| {

@@ -30,9 +30,9 @@ const SETUP_TXN: TxnId = 0;
 pub(super) struct Line {
     pub(super) client: ProcessId,
     pub(super) txn: TxnId,
-    /// The statement's position among those of all clients, or `None` if this line is an end.
+    /// The statement's position in the list, counting the statements of all clients. It is `None` for an end line.
     pub(super) number: Option<u32>,
-    /// The database's number for the statement, which the locks that it acquires also carry.
+    /// The number that the database gave the statement on receiving it. The statement's locks have the same number.
     pub(super) received: u32,
     pub(super) statement: Statement,
     /// The prepared form, if the statement is valid and reads or writes rows.
@@ -76,7 +76,7 @@ pub(super) struct Terminal {
     pub(super) txn: TxnId,
     pub(super) level: Level,
     pub(super) status: Status,
-    /// Whether its transaction has received a statement.
+    /// Whether the transaction has received a statement.
     has_statement: bool,
 }
 
@@ -96,7 +96,7 @@ pub(super) enum Finding {
 pub(super) struct Terminals {
     pub(super) clients: Map<ProcessId, Terminal>,
     pub(super) lines: VecDeque<Line>,
-    /// The greatest number of lines so far.
+    /// The greatest length that `lines` has had.
     pub(super) longest: usize,
     /// The number of lines so far, including those that are no longer kept.
     pub(super) total: usize,
@@ -104,6 +104,7 @@ pub(super) struct Terminals {
     pub(super) has_sql: bool,
     /// Whether a statement has named an isolation level.
     pub(super) has_own_level: bool,
+    /// The number of statements since the history was last cleared.
     pub(super) statements: u32,
     /// The result of the statement that is about to get its response.
     result: Option<Rc<Summary>>,
@@ -111,9 +112,10 @@ pub(super) struct Terminals {
     /// The edges of the last dependency cycle, deadlock or dangerous structure.
     pub(super) edges: Vec<Edge>,
     /// Whether a transaction in the last cycle has updated a row after reading an older version of it.
-    pub(super) is_about_update: bool,
+    pub(super) has_update_after_stale_read: bool,
     pub(super) has_lost_update: bool,
-    /// The last deadlock, or the last wait if there was no deadlock, with the number of statements at that time.
+    /// The last deadlock or, if there was none, the last wait for a lock. The number is the value of `statements` at
+    /// that time.
     pub(super) contention: Option<(u32, Rc<Contention>)>,
     /// The columns of each table that statements after the setup have used, as a set of bits.
     pub(super) used_columns: Map<usize, u128>,
@@ -220,18 +222,23 @@ impl Terminals {
         summaries.flat_map(|summary| &summary.rows).filter(|(row_key, _)| row_key == key).map(|(_, row)| row).collect()
     }
 
-    /// Returns whether the current finding is a read skew that looks like a lost update, although no update was lost.
+    /// Returns whether the current finding is a read skew that only looks like a lost update: a transaction has updated
+    /// a row after a stale read, but all updates have taken effect.
     pub(super) fn has_kept_updates(&self) -> bool {
-        matches!(self.finding, Some(Finding::Anomaly(READ_SKEW))) && self.is_about_update && !self.has_lost_update
+        matches!(self.finding, Some(Finding::Anomaly(READ_SKEW)))
+            && self.has_update_after_stale_read
+            && !self.has_lost_update
     }
 
     fn add_prepared(&mut self, prepared: &Rc<Prepared>) {
         let Some(line) = self.lines.back_mut() else { return };
         line.prepared = Some(prepared.clone());
-        // `SELECT *` does not say which columns matter.
-        let is_selective = prepared.outputs.len() < prepared.table.columns().len();
-        let read = if is_selective { prepared.fields() } else { prepared.fields_of_condition() };
-        let used = prepared.action.settings().iter().fold(read, |used, setting| used | 1 << setting.column);
+        // `used` is a bit mask of columns. `SELECT *` does not say which columns matter, so only its condition counts.
+        let omits_columns = prepared.outputs.len() < prepared.table.columns().len();
+        let mut used = if omits_columns { prepared.fields() } else { prepared.fields_of_condition() };
+        for setting in prepared.action.settings() {
+            used |= 1 << setting.column;
+        }
         if line.txn != SETUP_TXN {
             *self.used_columns.entry(prepared.table.key().id.table).or_default() |= used;
         }
@@ -242,8 +249,9 @@ impl Terminals {
     }
 
     fn clear_if_idle(&mut self) {
-        let has_only_setup_run = self.clients.values().map(|terminal| terminal.txn).eq([SETUP_TXN]);
-        if self.open_count() == 0 && (has_only_setup_run || !self.has_sql) {
+        let is_right_after_setup =
+            self.clients.len() == 1 && self.clients.values().all(|terminal| terminal.txn == SETUP_TXN);
+        if self.open_count() == 0 && (is_right_after_setup || !self.has_sql) {
             let Self { longest, total, has_sql, has_own_level, commits, aborts, cycles, .. } = *self;
             let used_columns = core::mem::take(&mut self.used_columns);
             *self = Self {
@@ -287,7 +295,11 @@ impl Terminals {
             return;
         }
         line.outcome = if has_waited { Outcome::Waited } else { Outcome::Failed };
-        let end = Line { number: None, outcome: error.cloned().map_or(done, Outcome::Error), ..line.clone() };
+        let outcome = match error {
+            Some(error) => Outcome::Error(error.clone()),
+            None => done,
+        };
+        let end = Line { number: None, outcome, ..line.clone() };
         self.push(end);
     }
 

@@ -41,7 +41,8 @@ impl Render for Isolation {
         let rows = || database.store.rows().filter_map(committed).take(FIELD_ROWS_MAX);
         // One extra row reveals whether there are too many for the badge.
         let values: Vec<_> = rows().take(BADGE_ROWS_MAX + 1).map(|(key, value)| format!("{key}={value}")).collect();
-        let has_badge = values.len() <= BADGE_ROWS_MAX && catalog.declared().is_empty();
+        let has_sql_tables = !catalog.declared().is_empty();
+        let has_badge = values.len() <= BADGE_ROWS_MAX && !has_sql_tables;
         Card {
             // The badge repeats the rows, because the small cards that compare several runs show no fields.
             badge: Text::plain(if has_badge { values.join(" ") } else { String::new() }),
@@ -77,15 +78,15 @@ impl Render for Isolation {
 }
 
 /// Formats the committed rows that have changed since the setup transaction T0. If there are very few rows, or none has
-/// changed, it lists all that fit.
+/// changed, the text also lists the unchanged rows.
 fn final_rows(world: &World<Isolation>) -> Option<String> {
-    /// The length of the text, in characters.
+    /// The greatest length of the text, in characters.
     const LENGTH_MAX: usize = 80;
     let disk = world.disk(DATABASE)?;
     let catalog = disk.catalog(world.config());
     let used = &world.monitor().terminals.0.used_columns;
     let rows = || disk.rows.iter().filter(|(key, _)| key.index.holds_rows());
-    let has_few_rows = rows().nth(BADGE_ROWS_MAX).is_none();
+    let has_few_rows = rows().take(BADGE_ROWS_MAX + 1).count() <= BADGE_ROWS_MAX;
     let is_from_setup = |version: &Version| version.writer == 0;
     let lists_all = has_few_rows || rows().all(|(_, version)| is_from_setup(version));
     let texts = rows().filter(|(_, version)| lists_all || !is_from_setup(version)).map(|(key, version)| {

@@ -1,4 +1,7 @@
-//! Changes a row: computes its new values, and writes it and its entries in the secondary indexes, one at a time.
+//! Changes a row: computes its new values, then writes the row and its entries in the secondary indexes.
+//!
+//! A write to an index may have to wait for a lock. `update` and `delete` therefore only start the change, and queue
+//! the remaining writes for `finish_writes`.
 
 use super::appended::Appended;
 use super::catalog::{Index, Table, bits};
@@ -48,8 +51,9 @@ impl Database {
         let prepared = execution.prepared.clone();
         match &prepared.action {
             Action::Update(settings) => {
-                let new = self.updated(cx, execution, settings, row)?;
-                if self.update(cx, execution, key, row, new)? {
+                let new_row = self.updated(cx, execution, settings, row)?;
+                let is_affected = self.update(cx, execution, key, row, new_row)?;
+                if is_affected {
                     execution.affected += 1;
                 }
             }
@@ -85,9 +89,9 @@ impl Database {
         // If the row has changed, set its `ON UPDATE CURRENT_TIMESTAMP` columns, except those that were assigned.
         if new.iter().zip(values).any(|(new, old)| !new.is_identical(old)) {
             let now = Value::Time(Time::after_start(self.clock()));
-            for (column, _) in table.columns().iter().enumerate().filter(|(_, column)| column.has_update_time) {
+            for (column, _) in table.columns().iter().enumerate().filter(|(_, definition)| definition.has_update_time) {
                 if settings.iter().all(|setting| setting.column != column) {
-                    // The row's number would only appear in an error message.
+                    // `store` needs a row number only for an error message, so any number will do.
                     let row_number = 1;
                     new[column] = table.store(column, &now, row_number)?;
                 }
@@ -106,10 +110,14 @@ impl Database {
         new: Row,
     ) -> Result<bool, Error> {
         let table = execution.prepared.table.clone();
-        let new_key = if table.key().columns.is_empty() { key.clone() } else { table.key().beginning(&new) };
+        // A row's key consists of its values in the primary key's columns. Without a primary key, a row has a hidden
+        // key that never changes.
+        let has_primary_key = !table.key().columns.is_empty();
+        let new_key = if has_primary_key { table.key().beginning(&new) } else { key.clone() };
         execution.rows.push((new_key.clone(), new.clone()));
         if cx.config().has_innodb_details() && new == *old {
-            // The monitor still counts it as a write, since it can lose another transaction's update.
+            // `MySQL` skips an update that changes nothing. Report the update to the monitor anyway, since it can still
+            // lose another transaction's update.
             let old = self.store.latest(key).cloned();
             execution.changes.push(Change {
                 key: key.clone(),
@@ -137,6 +145,7 @@ impl Database {
                 self.check_insertion(cx, execution.txn, &index.entry(key, &new))?;
             }
         }
+        // If the update has changed a generated id, `MySQL` advances its id counter beyond the new id.
         self.pass_updated_id(cx, &table, old, &new);
         Ok(true)
     }
@@ -156,7 +165,8 @@ impl Database {
         Ok(())
     }
 
-    /// Makes the writes that the current row still needs, each once the engine allows it.
+    /// Performs the queued writes of the current row. Before each write, the engine takes its locks and checks for
+    /// duplicates, which may stop the statement.
     pub(super) fn finish_writes(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
         while let Some(write) = execution.writes.front().cloned() {
             match (&write, cx.config().engine) {
@@ -181,6 +191,7 @@ impl Database {
         let old = self.store.latest(&key).cloned();
         match old.as_ref().filter(|old| old.row.is_some()) {
             Some(old) if key.index.holds_rows() => self.check_replacement(cx, txn, &key, old)?,
+            // Deleting an entry of a secondary index needs no check.
             Some(_) => {}
             None => self.check_insertion(cx, txn, &key)?,
         }
@@ -198,7 +209,8 @@ impl Database {
 
     /// Returns the duplicate-key error for a new index entry that conflicts with an existing one.
     pub(super) fn duplicate(table: &Table, new: &Key, existing: &Key) -> Stop {
-        let index = &table.indexes[new.index.index];
+        let index_position = new.index.index;
+        let index = &table.indexes[index_position];
         let values: Vec<String> = new.values[..index.columns.len()].iter().map(Value::to_string).collect();
         let error = Error::DuplicateKey {
             table: table.name().clone(),

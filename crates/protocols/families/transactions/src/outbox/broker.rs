@@ -28,7 +28,7 @@ impl Broker {
         trace!(cx, "on-publish", event.key.fact(), event.value);
         let partition = self.partition_of(cx, event);
         trace!(cx, "partition", partition);
-        // Without an unconfirmed event in the partition, no delivery is under way.
+        // A partition is idle if the consumer has confirmed all its events.
         let is_idle = self.durable.partitions.get(&partition).is_none_or(|stored| stored.next_event().is_none());
         cx.apply_and_persist(&mut self.durable, Record::Append(event, partition));
         cx.note("outbox.appends", &event.facts());
@@ -70,9 +70,11 @@ impl Broker {
     /// go to consecutive partitions.
     fn partition_of(&self, cx: &Cx<'_>, event: Event) -> u32 {
         let number = if cx.has_mutant(Mutant::IgnoreKey) {
+            // The deliberate bug: use the partitions in turn.
             saturating_u32(self.durable.published())
         } else {
-            event.key.0.into_iter().map(u32::from).sum()
+            let key_bytes = event.key.0;
+            key_bytes.into_iter().map(u32::from).sum()
         };
         number % cx.config().partitions
     }

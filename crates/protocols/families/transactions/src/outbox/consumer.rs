@@ -83,8 +83,9 @@ impl Consumer {
 
     fn apply(&mut self, cx: &mut Cx<'_>, event: Event) {
         trace!(cx, "apply");
-        let stores_id = cx.config().is_idempotent() && !cx.has_mutant(Mutant::VolatileIds);
-        if cx.config().is_idempotent() && !stores_id {
+        let keeps_id_in_memory = cx.config().is_idempotent() && cx.has_mutant(Mutant::VolatileIds);
+        let stores_id = cx.config().is_idempotent() && !keeps_id_in_memory;
+        if keeps_id_in_memory {
             *self.volatile_ids.get_mut(event.id) = true;
         }
         cx.apply_and_persist(&mut self.durable, Record::Apply { event, stores_id });

@@ -16,7 +16,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Arrow, CardDetail, Chip, Diagram, Pipeline, PipelineLine, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 
-/// The width of a view, in digits, below which cards have the least padding.
+/// In a view that is narrower than this number of characters, the cards have the least padding.
 const SLIM_WIDTH: u16 = 60;
 /// The relay's name. A view can hide the relay's card by this name.
 pub(super) const RELAY_NAME: &str = "relay";
@@ -61,7 +61,7 @@ pub(super) fn diagram(world: &World<Outbox>, has_relay: bool) -> Diagram {
     let payloads = in_flight(world).filter_map(|(flight, message)| {
         Some((flight.id, vec![chip(message.event()?).tag(Text::plain(message.look().name))]))
     });
-    // Responses to clients and routine confirmations recede: they are drawn as small dots.
+    // Responses to clients and routine confirmations are passed to `receding`, which draws them as small dots.
     let responses = world.flights().filter(|flight| matches!(flight.body, Body::Response { .. }));
     let confirmations = in_flight(world).filter_map(|(flight, message)| {
         let is_minor =
@@ -78,6 +78,7 @@ pub(super) fn diagram(world: &World<Outbox>, has_relay: bool) -> Diagram {
         .toned_note(note, note_tone)
 }
 
+/// Returns the alert for a violation. `between` and `despite` add the two facts that contradict each other.
 pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<Alert> {
     const IN_DATABASE: &str = "outbox.conflict.database";
     const AT_BROKER: &str = "outbox.conflict.broker";
@@ -88,13 +89,13 @@ pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<
         properties::NO_LOST_EVENT => {
             let event = findings.last_lost?;
             let is_discarded = world.monitor().is_discarded(event);
-            let (key, lost) = if is_discarded {
+            let (sentence_key, missing_fact) = if is_discarded {
                 ("outbox.violation.discarded", worded(AT_CONSUMER, "outbox.conflict.unapplied").shown_by(CONSUMER))
             } else {
                 ("outbox.violation.lost", worded(AT_BROKER, "outbox.conflict.unpublished").shown_by(BROKER))
             };
-            let alert = Alert::new(event_text(key, event)).contrasting([anchor(DATABASE_ROWS, event)]);
-            alert.despite("outbox.conflict.lost", event_fact(IN_DATABASE, event), lost)
+            let alert = Alert::new(event_text(sentence_key, event)).contrasting([anchor(DATABASE_ROWS, event)]);
+            alert.despite("outbox.conflict.lost", event_fact(IN_DATABASE, event), missing_fact)
         }
         properties::NO_PHANTOM_EVENT => {
             let event = findings.last_phantom?;
@@ -191,6 +192,7 @@ fn rows_line(key: &str, disk: &Durable) -> PipelineLine {
 /// Returns the line with the database's outbox or, if there is no outbox, with its commits in order.
 fn changes_line(world: &World<Outbox>, disk: &Durable) -> PipelineLine {
     if world.config().has_outbox() {
+        // `named` links the heading to any mention of the outbox in a caption.
         Tail::of(disk.outbox.iter())
             .line("outbox", heading("outbox.line.outbox").named(Text::key("outbox.line.outbox")))
     } else {

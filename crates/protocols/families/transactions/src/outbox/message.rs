@@ -30,7 +30,8 @@ pub struct Position {
 }
 
 /// A message between nodes. The variants are listed in pairs: a request, then its response. The attributes give each
-/// message's letter and shape in the figure, which is filled for a request and hollow for a response.
+/// message's letter and shape in the figure. The shape is filled for a request and hollow for a response. `bytes` is
+/// the message's assumed size on the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
 #[message(prefix = "outbox", bytes = if self.event().is_some() { 40 } else { 24 })]
 pub enum Message {
@@ -45,6 +46,7 @@ pub enum Message {
     /// Passes an event of the outbox to the relay.
     #[message(filled('O', Diamond))]
     Change(Event),
+    /// Tells the database that it may remove the event from the outbox.
     #[message(hollow('O', Diamond))]
     Delete(Id),
     #[message(filled('P', Circle))]

@@ -1,8 +1,10 @@
 //! The dual write and the transactional outbox: a service changes a row in its database, and a consumer must learn of it
 //! through a message broker.
 //!
-//! The `service` either writes to both the `database` and the `broker`, or commits the event with the row and leaves it to
-//! the `relay`. The design follows Morling, *Reliable Microservices Data Exchange With the Outbox Pattern* (2019).
+//! In a dual write, the `service` writes to both the `database` and the `broker`. With an outbox, the service commits
+//! the event together with the row, and the `relay` publishes the event later.
+//!
+//! The design follows Morling, *Reliable Microservices Data Exchange With the Outbox Pattern* (2019).
 
 mod broker;
 mod consumer;
@@ -109,7 +111,7 @@ impl Protocol for Outbox {
     type Mutant = Mutant;
     type Monitor = properties::Monitor;
 
-    /// All nodes before the service, which is the only one that clients contact.
+    /// Clients contact only the service. The service has the greatest id, so its id is the number of other nodes.
     const BACK_END_NODES: u16 = SERVICE.0;
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 

@@ -14,10 +14,10 @@ use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::properties;
 
 properties! { "outbox.property." {
-    /// The event of a committed write has been published, or a node or a message still has it. The consumer
-    /// confirms no event without applying it.
+    /// The event of a committed write has been published, or is still held by a node or a message. Also, the
+    /// consumer confirms no event without applying it.
     NO_LOST_EVENT = always "no-lost-event" from SOURCE, unless(Some("outbox.beyond.dual_write"));
-    /// The write of a published event has been committed, or the service or a message still has it.
+    /// The write of a published event has been committed, or is still held by the service or a message.
     NO_PHANTOM_EVENT = always "no-phantom-event" from SOURCE, unless(Some("outbox.beyond.dual_write"));
     /// The consumer applies no event twice.
     APPLIED_ONCE = always "applied-once" from SOURCE, unless(Some("outbox.beyond.duplicates"));
@@ -251,7 +251,7 @@ impl Monitor {
             return;
         }
         let newest = self.newest.get(&event.key).copied().filter(|newest| is_comparable(*newest));
-        // Without another event to compare with, the event is paired with itself and becomes the newest.
+        // The first event of a key is paired with itself. It then becomes the newest, and the check is skipped.
         let mut pair = [event, newest.unwrap_or(event)];
         pair.sort_by_key(|event| status(*event).commit);
         let [older, newer] = pair;
@@ -269,7 +269,8 @@ impl Monitor {
     /// still take it to the other.
     fn check_risk(&mut self, observation: &Observation<'_, Outbox>, event: Event, report: &mut MonitorReport) {
         let is_committed = self.is_committed(event);
-        // A committed event lacks its publication or its outbox entry. An uncommitted one lacks its row.
+        // If the event is committed, the missing write is its publication or its outbox entry. Otherwise, the missing
+        // write is its row.
         let carries_missing_write = |message: &Message| match *message {
             Message::Commit(carried, Tables::Outbox) | Message::Change(carried) | Message::Publish(carried) => {
                 carried == event && is_committed
@@ -285,7 +286,8 @@ impl Monitor {
         let can_complete =
             |(id, node): (ProcessId, &Node)| (is_committed || id == SERVICE) && node.has_pending(event.id);
         let is_being_appended = || is_committed && is_being_written(BROKER);
-        if observation.up().any(can_complete)
+        let mut running_nodes = observation.up();
+        if running_nodes.any(can_complete)
             || observation.messages().any(carries_missing_write)
             || is_being_written(DATABASE)
             || is_being_appended()

@@ -24,7 +24,7 @@ impl Spec for Outbox {
         KeySetting::new("ignore-key").label("outbox.key.ignore-key").lesson_only(),
     ];
     const KEY_METRICS: &'static [&'static str] = &["commits", "applied"];
-    /// All nodes before the service, which has the greatest id.
+    /// The number of nodes other than the service. That equals the service's id, which is the greatest.
     const CONTROL_NODES: u16 = SERVICE.0;
     const NODES_MAX: u16 = SERVICE.0 + 1;
     const EXPLORED_OPERATIONS: &'static [&'static str] = &["write x #"];
@@ -80,6 +80,7 @@ impl Spec for Outbox {
         }
     }
 
+    /// Checks the only liveness property, `ALL_APPLIED`.
     fn eventually(world: &World<Self>, _: usize) -> bool {
         findings(world).unapplied == 0
     }

@@ -80,8 +80,13 @@ impl Render for Outbox {
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        let mut fields = Vec::from_iter(contents(*message).map(|contents| field("outbox.field.contents", contents)));
-        fields.extend(message.event().map(|event| Field { name: Text::key("outbox.field.id"), value: id_text(event) }));
+        let mut fields = Vec::new();
+        if let Some(contents) = contents(*message) {
+            fields.push(field("outbox.field.contents", contents));
+        }
+        if let Some(event) = message.event() {
+            fields.push(Field { name: Text::key("outbox.field.id"), value: id_text(event) });
+        }
         if let Message::Deliver(_, position) = message {
             fields.push(field("outbox.field.partition", position.partition));
             fields.push(field("outbox.field.offset", position.offset));

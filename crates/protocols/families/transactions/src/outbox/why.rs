@@ -41,6 +41,7 @@ pub(super) fn describe(world: &World<Outbox>) -> (Text, Tone) {
     } else if findings(world).unapplied > 0 {
         count_badge("outbox.state.behind", findings(world).unapplied)
     } else if world.disk(DATABASE).is_some_and(|disk| disk.rows.is_empty()) {
+        // Nothing has been written yet, so describe the service's strategy.
         Text::key(rule_key(world, SERVICE))
     } else {
         Text::key("outbox.state.applied")

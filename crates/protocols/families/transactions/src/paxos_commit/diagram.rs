@@ -1,4 +1,4 @@
-//! The diagram: the rounds between the manager, the RMs and the acceptors, whose cards hold the votes.
+//! The diagram: the rounds between the manager, the RMs and the acceptors. The acceptors' cards show the votes.
 //!
 //! An RM (resource manager) is a participant. Each RM's vote is decided by its own instance of Paxos, and is "chosen"
 //! once a majority of the acceptors has accepted it. A "seat" is the chip for one RM on an acceptor's card.
@@ -102,6 +102,7 @@ impl CommitDiagram for PaxosCommit {
         Some(Bracket::new(members, Text::key("paxos-commit.diagram.quorum"), Phase::Accepting.tone()))
     }
 
+    /// Returns the chips on a node's card, or `None` for an RM's default chips.
     fn held(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Vec<Chip>> {
         if roles(focus.world).is_acceptor(id) {
             return Some(seats(focus, id));
@@ -145,14 +146,15 @@ fn acceptor_state(focus: &Focus<'_, PaxosCommit>, id: ProcessId) -> (Accepted, V
     (accepted, Votes::new())
 }
 
-/// Draws an acceptor's vote in each instance: dashed until it is accepted, and solid once it is chosen.
+/// Draws each RM's vote as the acceptor `id` knows it. A vote is dashed while it is pending, tinted once it is
+/// accepted, and solid once it is chosen.
 fn seats(focus: &Focus<'_, PaxosCommit>, id: ProcessId) -> Vec<Chip> {
     let chosen = chosen(focus, roles(focus.world));
     let (accepted, pending) = acceptor_state(focus, id);
     if accepted.is_empty() && pending.is_empty() {
         return vec![Chip::from(Text::key("paxos-commit.diagram.acceptor")).tone(Tone::Muted)];
     }
-    let vote = |rm| match (accepted.get(&rm), pending.get(&rm)) {
+    let full_seat = |rm| match (accepted.get(&rm), pending.get(&rm)) {
         (Some(&(ballot, value)), _) => {
             let chip = vote_chip("paxos-commit.diagram.accepted", rm, ballot, value);
             if chosen.get(&rm) == Some(&value) { chip.solid() } else { chip.tinted() }
@@ -160,19 +162,24 @@ fn seats(focus: &Focus<'_, PaxosCommit>, id: ProcessId) -> Vec<Chip> {
         (None, Some(value)) => vote_chip("paxos-commit.diagram.pending", rm, Ballot::ZERO, *value).dashed(),
         (None, None) => seat(rm, "?").faint(),
     };
-    // If a seat is too narrow for both the RM's name and the tick, keep the name, since the fill already shows the
-    // vote.
-    let has_few_members = usize::from(focus.members.count()) <= NAMED_VOTERS_MAX;
+    let has_room_for_names = usize::from(focus.members.count()) <= NAMED_VOTERS_MAX;
     let seat_of = |rm| {
         let accepted_value = accepted.get(&rm).map(|(_, value)| value);
         let is_prepared = accepted_value.or(pending.get(&rm)) == Some(&Value::Prepared);
-        if is_prepared && has_few_members {
-            vote(rm).or_shorter(Text::key("plain").with("text", Arg::Process(rm)))
+        if is_prepared && has_room_for_names {
+            // If the seat is too narrow for the RM's name and the tick, drop the tick. The colour still shows the vote.
+            let name_only = plain_text(Arg::Process(rm));
+            full_seat(rm).or_shorter(name_only)
         } else {
-            vote(rm)
+            full_seat(rm)
         }
     };
     focus.members.nodes().map(seat_of).collect()
+}
+
+/// Returns a text that consists of one argument and no other words.
+fn plain_text(argument: Arg) -> Text {
+    Text::key("plain").with("text", argument)
 }
 
 fn vote_chip(title: &'static str, rm: ProcessId, ballot: Ballot, value: Value) -> Chip {
@@ -248,11 +255,11 @@ pub(super) fn message_label(world: &World<PaxosCommit>, message: &Message) -> Te
 /// Summarises the votes in a ballot's message by naming the RMs that have voted to abort or, if there are none, those
 /// that are prepared. The message's symbol in the figure tells the two cases apart.
 fn votes_text(world: &World<PaxosCommit>, votes: &Votes) -> Text {
-    // `Aborted` is the greater value. One such vote decides the transaction, so the others need no mention.
+    // `Aborted` sorts after `Prepared`, so the maximum is `Aborted` if any RM has voted to abort.
     let Some(value) = votes.values().max() else { return Text::key("paxos-commit.diagram.no_votes") };
     let rms: Vec<ProcessId> = votes.iter().filter(|(_, vote)| *vote == value).map(|(rm, _)| *rm).collect();
     if rms.len() <= NAMED_VOTERS_MAX {
-        return Text::key("plain").with("text", names(world, &rms));
+        return plain_text(names(world, &rms));
     }
     Text::key("paxos-commit.diagram.votes").with("count", number(rms.len())).with("value", Arg::Word(value.word()))
 }
@@ -262,8 +269,9 @@ pub(super) fn violation(world: &World<PaxosCommit>, violation: &Violation) -> Op
     let alert = match violation.property {
         properties::INSTANCE_AGREEMENT => {
             const CHOSEN: &str = "paxos-commit.conflict.chosen";
-            let (rm, prepared, aborted) = instances.disagreement.0?;
-            let [prepared, aborted] = [prepared, aborted].map(|acceptors| names(world, &acceptors.to_vec()));
+            let (rm, accepted_prepared, accepted_aborted) = instances.disagreement.0?;
+            let [prepared, aborted] =
+                [accepted_prepared, accepted_aborted].map(|acceptors| names(world, &acceptors.to_vec()));
             let sentence = node_text("paxos-commit.diagram.two_values", rm);
             Alert::new(sentence.with("prepared", prepared.clone()).with("aborted", aborted.clone())).between(
                 "paxos-commit.conflict.two_values",
@@ -276,6 +284,7 @@ pub(super) fn violation(world: &World<PaxosCommit>, violation: &Violation) -> Op
             let argument = |ballot| Arg::Text(Box::new(ballot_text(ballot)));
             let sentence = node_text("paxos-commit.diagram.broken_promise", *violation.nodes.first()?);
             let sentence = sentence.with("ballot", argument(ballot)).with("promised", argument(promised));
+            // The two strings name the sentence's arguments that hold the conflicting ballots.
             broken_promise(Alert::new(sentence), "promised", "ballot")
         }
         _ => return evidence::violation(world, violation),

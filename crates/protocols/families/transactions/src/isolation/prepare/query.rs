@@ -1,4 +1,7 @@
-//! Prepares an SQL statement on rows: resolves its names, and refuses the forms that are invalid or not simulated.
+//! Prepares a `SELECT`, `INSERT`, `UPDATE` or `DELETE`: resolves its names, and refuses the forms that are invalid or
+//! not simulated.
+//!
+//! A set of columns, as `bits` and `Expression::fields` return it, is a bit mask: bit `n` stands for column `n`.
 
 use super::resolver::VisibleRows;
 use super::{Action, Filter, NewRows, Prepared, Resolution, Resolver, Setting};
@@ -41,10 +44,10 @@ pub(super) fn prepare(query: &Query, table: &Rc<Table>, engine: Engine, clock: u
         }
     }
     let is_aggregate = prepared.outputs.iter().any(|output| matches!(output, Output::Aggregate(..)));
-    let is_about_each_row = |output: &Output| matches!(output, Output::Value(value) if value.fields() != 0);
-    let has_row_output = prepared.outputs.iter().any(is_about_each_row);
+    let uses_column = |output: &Output| matches!(output, Output::Value(value) if value.fields() != 0);
+    let has_plain_column = prepared.outputs.iter().any(uses_column);
     let is_write = !prepared.action.is_read();
-    let is_unsupported_aggregate = is_aggregate && (has_row_output || is_write || *limit == Some(0));
+    let is_unsupported_aggregate = is_aggregate && (has_plain_column || is_write || *limit == Some(0));
     let is_unsupported_offset = *offset > 0 && (is_aggregate || is_write);
     if is_unsupported_aggregate || is_unsupported_offset {
         return Err(Error::refused(query.text(Spelling::Sql)));
@@ -55,12 +58,14 @@ pub(super) fn prepare(query: &Query, table: &Rc<Table>, engine: Engine, clock: u
     Ok(prepared)
 }
 
+/// Resolves the assignments of a `SET` clause.
 fn settings(assignments: &[Assignment], table: &Table, resolver: &Resolver<'_>) -> Result<Vec<Setting>, Error> {
     let setting = |Assignment { column: name, value }: &Assignment| {
         let column = table.position(name)?;
-        let is_allowed = table.columns()[column].generation != Some(Generation::Always);
+        let is_writable = table.columns()[column].generation != Some(Generation::Always);
         match resolver.assigned(column, value)? {
-            Some(value) if is_allowed => Ok(Setting { column, value }),
+            Some(value) if is_writable => Ok(Setting { column, value }),
+            // The column is `GENERATED ALWAYS`, or the statement sets a generated id to `DEFAULT`.
             _ => Err(Error::refused(format!("SET {name}"))),
         }
     };
@@ -91,25 +96,28 @@ fn new_rows(insertion: &Insertion, table: &Table, resolver: &Resolver<'_>, engin
     if has_target && arbiters.is_empty() {
         return Err(Error::refused(format!("ON CONFLICT ({})", target.join(", "))));
     }
-    let named = table.positions(&insertion.columns)?;
-    let row = |values: &Vec<Expression>| new_row(&named, values, table, &resolver.with_rows(VisibleRows::None), engine);
+    let listed_columns = table.positions(&insertion.columns)?;
+    let values_resolver = resolver.with_rows(VisibleRows::None);
+    let row = |values: &Vec<Expression>| new_row(&listed_columns, values, table, &values_resolver, engine);
     Ok(NewRows { rows: insertion.rows.iter().map(row).collect::<Result<_, _>>()?, resolution, arbiters })
 }
 
-/// Returns the expression for each column of a new row, or `None` for a generated id. `named` has the positions of the
-/// columns that the statement lists. If it lists none, `PostgreSQL` fills as many leading columns as there are values.
+/// Returns the expression for each column of a new row, or `None` for a generated id.
+///
+/// `listed_columns` has the positions of the columns in `INSERT INTO t (a, b)`. Without such a list, `PostgreSQL` fills
+/// as many leading columns as there are values.
 fn new_row(
-    named: &[usize],
+    listed_columns: &[usize],
     values: &[Expression],
     table: &Table,
     resolver: &Resolver<'_>,
     engine: Engine,
 ) -> Result<Vec<Option<Expression>>, Error> {
     let column_count = table.columns().len();
-    let is_complete = if !named.is_empty() {
-        let distinct_count = bits(named).count_ones() as usize;
-        let has_repeated_column = distinct_count != named.len();
-        values.len() == named.len() && !has_repeated_column
+    let values_match_columns = if !listed_columns.is_empty() {
+        let distinct_count = bits(listed_columns).count_ones() as usize;
+        let has_repeated_column = distinct_count != listed_columns.len();
+        values.len() == listed_columns.len() && !has_repeated_column
     } else if engine == Engine::Postgres {
         values.len() <= column_count
     } else {
@@ -119,13 +127,17 @@ fn new_row(
         let texts: Vec<String> = values.iter().map(|value| value.text(Spelling::Sql)).collect();
         Error::refused(format!("VALUES ({})", texts.join(", ")))
     };
-    if !is_complete {
+    if !values_match_columns {
         return Err(refused());
     }
     let mut row = Vec::new();
     for (position, column) in table.columns().iter().enumerate() {
-        let index = if named.is_empty() { Some(position) } else { named.iter().position(|listed| *listed == position) };
-        let given = index.and_then(|index| values.get(index)).filter(|value| **value != Expression::Default);
+        let value_position = if listed_columns.is_empty() {
+            Some(position)
+        } else {
+            listed_columns.iter().position(|listed| *listed == position)
+        };
+        let given = value_position.and_then(|at| values.get(at)).filter(|value| **value != Expression::Default);
         if given.is_some() && column.generation == Some(Generation::Always) {
             return Err(refused());
         }

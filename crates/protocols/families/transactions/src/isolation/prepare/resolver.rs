@@ -30,6 +30,7 @@ impl Class {
         }
     }
 
+    /// Returns whether the class can be used as a number. A boolean counts as a number.
     fn is_number(self) -> bool {
         matches!(self, Self::Number | Self::Unsigned | Self::Boolean)
     }
@@ -142,9 +143,10 @@ impl<'a> Resolver<'a> {
 
     /// Types a comparison or an arithmetic operation. Returns `None` if the operands do not suit the operator.
     fn binary(&self, left: Typed, operator: Operator, right: Typed) -> Option<Typed> {
-        let is_sum = matches!(operator, Operator::Add | Operator::Subtract);
-        if is_sum && matches!((left.class, right.class), (Class::Time(_), Class::Interval)) {
-            return Some(Typed { expression: Expression::binary(left.expression, operator, right.expression), ..left });
+        let is_add_or_subtract = matches!(operator, Operator::Add | Operator::Subtract);
+        if is_add_or_subtract && matches!((left.class, right.class), (Class::Time(_), Class::Interval)) {
+            let expression = Expression::binary(left.expression, operator, right.expression);
+            return Some(Typed { expression, class: left.class });
         }
         if operator.is_comparison() || operator == Operator::Like {
             let (operands, class) = self.unify(vec![left, right])?;
@@ -155,15 +157,11 @@ impl<'a> Resolver<'a> {
             return Some(Typed { expression: Expression::binary(left, operator, right), class: Class::Boolean });
         }
         let is_mysql = self.engine == Engine::MySql;
-        let has_decimal = |operand: &Typed| match operand.expression {
-            Expression::Field(_) => operand.class == Class::Number && !self.is_integer(&operand.expression),
-            ref other => matches!(other, Expression::Literal(Value::Decimal(_))),
-        };
         // In `MySQL`, integer arithmetic with an unsigned operand fails if its result is negative.
         let is_unsigned = is_mysql
             && [left.class, right.class].contains(&Class::Unsigned)
-            && !has_decimal(&left)
-            && !has_decimal(&right);
+            && !self.is_fractional(&left)
+            && !self.is_fractional(&right);
         let left = self.converted(left, Class::Number)?;
         let right = self.converted(right, Class::Number)?;
         Some(if is_mysql && operator == Operator::Divide {
@@ -176,13 +174,18 @@ impl<'a> Resolver<'a> {
         })
     }
 
-    /// Returns whether an expression is a column of an integer type.
-    fn is_integer(&self, expression: &Expression) -> bool {
-        let Expression::Field(field) = expression else { return false };
-        let columns = self.table.columns();
-        // The remainder maps a field of an upsert's proposed row to its column.
-        let ColumnType(kind) = columns[field % columns.len()].column_type;
-        matches!(kind, Kind::Integer { .. })
+    /// Returns whether an operand is a decimal literal, or a numeric column whose type is not an integer.
+    fn is_fractional(&self, operand: &Typed) -> bool {
+        match operand.expression {
+            Expression::Field(field) if operand.class == Class::Number => {
+                let columns = self.table.columns();
+                // An upsert's proposed row repeats the columns after the existing row, hence the `%`.
+                let ColumnType(kind) = columns[field % columns.len()].column_type;
+                !matches!(kind, Kind::Integer { .. })
+            }
+            Expression::Literal(Value::Decimal(_)) => true,
+            _ => false,
+        }
     }
 
     fn call(&self, function: Function, arguments: Vec<Typed>) -> Option<Typed> {
@@ -224,12 +227,13 @@ impl<'a> Resolver<'a> {
             return Some(expression);
         }
         if class == Class::Text && target.is_number() && self.engine == Engine::MySql {
-            // `MySQL` converts the text to a number. An index on the text is then useless, so it scans and locks the
-            // whole table.
+            // `MySQL` converts the text to a number. An index on the text is then useless, so the statement scans and
+            // locks the whole table.
             return Some(Expression::Call(Function::Number, vec![expression]));
         }
-        // Otherwise, only a quoted literal can be converted. `NULL` has no text, and suits every class as it is.
+        // Otherwise, only a quoted literal or `NULL` can be converted.
         let (Expression::Literal(literal), Class::Unknown) = (&expression, class) else { return None };
+        // The only such literal without a text is `NULL`, which is valid in every class.
         let Some(text) = literal.text() else { return Some(expression) };
         Some(Expression::Literal(match target {
             Class::Number | Class::Unsigned => Value::number(text.trim())?,

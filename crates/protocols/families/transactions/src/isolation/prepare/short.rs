@@ -16,6 +16,7 @@ use std::rc::Rc;
 const COLUMN_COUNT: usize = 2;
 
 pub(super) fn prepare(statement: &Statement, table: &Rc<Table>, engine: Engine) -> Result<Prepared, Error> {
+    // The positions of the key column and of the value column.
     let columns = table.pair().ok_or_else(|| Error::refused(statement.to_string()))?;
     match statement.scan() {
         Some(scan) => Ok(prepare_scan(scan, table, columns, engine)),
@@ -25,54 +26,59 @@ pub(super) fn prepare(statement: &Statement, table: &Rc<Table>, engine: Engine) 
 
 /// Prepares a statement that looks for rows. `columns` has the positions of the table's key and value.
 fn prepare_scan(scan: &Scan, table: &Rc<Table>, columns: [usize; 2], engine: Engine) -> Prepared {
-    let [key, value] = columns;
+    let [key_column, value_column] = columns;
     // A short statement numbers the key 0 and the value 1. This renumbers them to their positions in the table.
     let on_table = |expression: &Expression| expression.with_fields(&|field| Expression::Field(columns[field]));
     let action = match (&scan.action, scan.action.new_value()) {
-        (_, Some(new)) => {
+        (_, Some(new_value)) => {
             // Adding 0 makes the statement fail if the new value is a text, which the column would otherwise convert.
-            let sum = Expression::binary(on_table(&new), Operator::Add, Expression::Literal(Value::Integer(0)));
+            let sum = Expression::binary(on_table(&new_value), Operator::Add, Expression::Literal(Value::Integer(0)));
+            // In `MySQL`, arithmetic on an unsigned column fails if its result is negative.
             let is_unsigned = engine == Engine::MySql
-                && table.columns()[value].column_type.is_unsigned()
-                && has_bit(sum.fields(), value);
-            let new = if is_unsigned { Expression::Call(Function::Unsigned, vec![sum]) } else { sum };
-            Action::Update(vec![Setting { column: value, value: new }])
+                && table.columns()[value_column].column_type.is_unsigned()
+                && has_bit(sum.fields(), value_column);
+            let value = if is_unsigned { Expression::Call(Function::Unsigned, vec![sum]) } else { sum };
+            Action::Update(vec![Setting { column: value_column, value }])
         }
         (short::Action::Lock(mode), _) => Action::Lock(Locking { mode: *mode, contention: Contention::Wait }),
         (short::Action::Delete, _) => Action::Delete,
         _ => Action::Read,
     };
-    let keys = scan.keys.range(&|end| table.collated(key, end));
+    let keys = scan.keys.range(&|end| table.collated(key_column, end));
     let filter = Filter::new(table, keys, scan.condition.as_ref().map(on_table));
     let mut prepared = Prepared::unplanned(table, action, filter);
     let default_output = if prepared.is_single() { short::Output::Values } else { short::Output::Rows };
     let field = |column| Output::Value(Expression::Field(column));
     if prepared.action.is_read() {
         prepared.outputs = match scan.output.0.unwrap_or(default_output) {
-            short::Output::Rows => vec![field(key), field(value)],
-            short::Output::Keys => vec![field(key)],
-            short::Output::Values => vec![field(value)],
-            short::Output::Count => vec![Output::Aggregate(Aggregate::Count, Expression::Field(key))],
-            short::Output::Sum => vec![Output::Aggregate(Aggregate::Sum, Expression::Field(value))],
+            short::Output::Rows => vec![field(key_column), field(value_column)],
+            short::Output::Keys => vec![field(key_column)],
+            short::Output::Values => vec![field(value_column)],
+            short::Output::Count => vec![Output::Aggregate(Aggregate::Count, Expression::Field(key_column))],
+            short::Output::Sum => vec![Output::Aggregate(Aggregate::Sum, Expression::Field(value_column))],
         };
     }
     prepared
 }
 
-fn prepare_inserts(inserts: &[Insert], table: &Rc<Table>, [key, value]: [usize; 2]) -> Result<Prepared, Error> {
+fn prepare_inserts(
+    inserts: &[Insert],
+    table: &Rc<Table>,
+    [key_column, value_column]: [usize; 2],
+) -> Result<Prepared, Error> {
     let mut rows = Vec::new();
-    for (number, insert) in (1..).zip(inserts) {
+    for (row_number, insert) in (1..).zip(inserts) {
         let mut row = vec![None; COLUMN_COUNT];
-        for (column, given) in [(key, insert.key.clone()), (value, Value::Integer(insert.value))] {
-            // Only check that the value fits its column. `number` is the row's number in an error message.
-            table.store(column, &given, number)?;
+        for (column, given) in [(key_column, insert.key.clone()), (value_column, Value::Integer(insert.value))] {
+            // `store` fails if the value does not fit its column. Its converted value is not needed here.
+            table.store(column, &given, row_number)?;
             row[column] = Some(Expression::Literal(given));
         }
         rows.push(row);
     }
     let new = if inserts.iter().any(|insert| insert.is_upsert) {
-        // The fields of the proposed row follow the two of the existing row.
-        let settings = vec![Setting { column: value, value: Expression::Field(COLUMN_COUNT + value) }];
+        // Assign the proposed value. The proposed row's fields are numbered after the existing row's fields.
+        let settings = vec![Setting { column: value_column, value: Expression::Field(COLUMN_COUNT + value_column) }];
         let primary_index = 0;
         NewRows { rows, resolution: Resolution::Update { settings, condition: None }, arbiters: vec![primary_index] }
     } else {

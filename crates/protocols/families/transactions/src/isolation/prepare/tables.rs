@@ -1,4 +1,4 @@
-//! Lets the SQL reader refuse a statement before it is sent.
+//! Checks statements against the tables without running them, so that the SQL importer can refuse an invalid script.
 
 use super::Prepared;
 use crate::isolation::catalog::{Catalog, TABLES_MAX};
@@ -14,7 +14,7 @@ pub enum Refusal {
     UnknownTable(Name),
     /// The statement's table has no column of this name.
     UnknownColumn(Name),
-    /// A table of this name exists, or there are already [`Tables::MAX`].
+    /// A table of this name exists, or the number of tables has reached [`Tables::MAX`].
     TableExists(Name),
     /// This part of the statement is invalid, or not simulated.
     Part(String),
@@ -31,7 +31,7 @@ impl Tables {
     /// The greatest number of tables.
     pub const MAX: usize = TABLES_MAX;
 
-    /// Starts with the built-in table `t(k, v)`, in `MySQL` or else in `PostgreSQL`.
+    /// Starts with the built-in table `t(k, v)`. The engine is `MySQL` if `is_mysql`, and otherwise `PostgreSQL`.
     pub fn new(is_mysql: bool) -> Self {
         let config = Config { engine: if is_mysql { Engine::MySql } else { Engine::Postgres }, ..Config::default() };
         Self { catalog: Catalog::new(&[], None, &config), config }
@@ -40,6 +40,7 @@ impl Tables {
     /// Checks a statement against the tables. If the statement creates a table, that table is added.
     pub fn accept(&mut self, statement: &Statement) -> Result<(), Refusal> {
         let result = match statement {
+            // `Create` replaces the built-in table of the short statements. `Define` is SQL's `CREATE TABLE`.
             Statement::Create(schema) => {
                 self.catalog = Catalog::new(&[], Some(schema), &self.config);
                 Ok(())

@@ -21,7 +21,7 @@ use core::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum KeyType {
-    /// 1 to 8 ASCII letters, digits or underscores. `10` precedes `2`.
+    /// 1 to 8 ASCII letters, digits or underscores. Texts are sorted alphabetically, so `10` precedes `2`.
     Text,
     /// A signed 64-bit integer.
     Integer,
@@ -75,6 +75,7 @@ impl fmt::Display for Keys {
         if *self == Self::ALL {
             return formatter.write_str("all");
         }
+        // A range is written as `low..high`, and a single key as just `high`.
         if self.single().is_none() {
             self.low.fmt(formatter)?;
             formatter.write_str("..")?;
@@ -137,7 +138,7 @@ impl Scan {
     /// Returns whether the scan uses a feature that mainly exists to represent SQL: a select list, a computed value or
     /// a complex condition.
     pub(super) fn is_sql(&self) -> bool {
-        // A simple condition compares the value with a number, as in `value > 5`.
+        // `on_value` recognises a simple condition, which compares the value with a number, as in `value > 5`.
         let has_complex_condition = self.condition.as_ref().is_some_and(|condition| condition.on_value().is_none());
         self.output.0.is_some() || matches!(self.action, Action::Compute(_)) || has_complex_condition
     }

@@ -64,8 +64,10 @@ impl Schema {
             [before @ .., "types", key, value] => (before, Some([ColumnType::parse(key)?, ColumnType::parse(value)?])),
             _ => (options, None),
         };
-        // The declared types must agree with the key's type, and the value must be an integer.
-        if types.is_some_and(|types| types.map(ColumnType::key_type) != [key_type, KeyType::Integer]) {
+        // The key's declared type must match the word `int` or `text`. The value's declared type must be an integer.
+        if let Some([declared_key, declared_value]) = types
+            && (declared_key.key_type() != key_type || declared_value.key_type() != KeyType::Integer)
+        {
             return None;
         }
         let (is_value_first, options) = match options {

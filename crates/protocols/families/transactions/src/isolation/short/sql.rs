@@ -1,4 +1,6 @@
-//! Writes any statement as SQL for people to read. A short statement, such as `read x`, gets the names of a [`Schema`].
+//! Writes any statement as SQL for people to read.
+//!
+//! A short statement, such as `read x`, names no table or column. Its SQL takes those names from a [`Schema`].
 
 use super::{Action, Insert, Keys, Output, Scan, Schema};
 use crate::isolation::Level;
@@ -6,35 +8,25 @@ use crate::isolation::language::{Expression, Mode, Scope, Spelling, Statement, V
 use consistory_kernel::ChoiceEnum;
 
 pub(crate) fn sql(statement: &Statement, schema: &Schema) -> String {
-    let Schema { table, key, value, .. } = schema;
-    let level =
+    let table = &schema.table;
+    let level_clause =
         |level: &Level| format!("ISOLATION LEVEL {}", level.choice().name.replace('-', " ").to_ascii_uppercase());
     match statement {
-        Statement::Begin(Some(chosen)) => format!("BEGIN {}", level(chosen)),
+        Statement::Begin(Some(chosen)) => format!("BEGIN {}", level_clause(chosen)),
         Statement::Begin(None) | Statement::Commit | Statement::Rollback => statement.to_string().to_ascii_uppercase(),
-        Statement::SetLevel(Scope::Transaction, chosen) => format!("SET TRANSACTION {}", level(chosen)),
+        Statement::SetLevel(Scope::Transaction, chosen) => format!("SET TRANSACTION {}", level_clause(chosen)),
         Statement::SetLevel(Scope::Session | Scope::SessionTransaction, chosen) => {
-            format!("SET SESSION TRANSACTION {}", level(chosen))
+            format!("SET SESSION TRANSACTION {}", level_clause(chosen))
         }
         Statement::SetLevel(Scope::Characteristics, chosen) => {
-            format!("SET SESSION CHARACTERISTICS AS TRANSACTION {}", level(chosen))
+            format!("SET SESSION CHARACTERISTICS AS TRANSACTION {}", level_clause(chosen))
         }
         Statement::SetAutocommit(is_on) => format!("SET autocommit={}", u8::from(*is_on)),
-        // Write `CREATE TABLE` with the schema that it creates, whichever schema was passed. The recursive call reaches
-        // the next arm.
-        Statement::Create(new) if **new != *schema => sql(statement, new),
-        Statement::Create(_) => {
-            let [key_type, value_type] = match schema.types.0 {
-                // `int-unsigned` becomes `int unsigned`.
-                Some(types) => types.map(|declared| declared.to_string().replace('-', " ")),
-                None => [schema.key_type_name(), "int"].map(str::to_owned),
-            };
-            let columns = schema.in_order(format!("{key} {key_type} PRIMARY KEY"), format!("{value} {value_type}"));
-            format!("CREATE TABLE {table} ({})", columns.join(", "))
-        }
+        // `CREATE TABLE` uses the schema that it creates, not the schema that was passed.
+        Statement::Create(new_schema) => create_sql(new_schema),
         Statement::Insert(_) | Statement::InsertSeveral(_) => {
-            let row = |row: &Insert| schema.in_order(literal(&row.key), row.value.to_string()).join(",");
-            let rows: Vec<String> = statement.inserts().iter().map(row).collect();
+            let row_text = |row: &Insert| schema.in_order(literal(&row.key), row.value.to_string()).join(",");
+            let rows: Vec<String> = statement.inserts().iter().map(row_text).collect();
             let verb = if statement.inserts()[0].is_upsert { "UPSERT" } else { "INSERT" };
             format!("{verb} INTO {table} VALUES ({})", rows.join("), ("))
         }
@@ -43,6 +35,17 @@ pub(crate) fn sql(statement: &Statement, schema: &Schema) -> String {
         Statement::Define(table) => table.text(Spelling::Sql),
         Statement::BeginWithSnapshot | Statement::SelectConstant => statement.to_string(),
     }
+}
+
+fn create_sql(schema: &Schema) -> String {
+    let Schema { table, key, value, .. } = schema;
+    let [key_type, value_type] = match schema.types.0 {
+        // `int-unsigned` becomes `int unsigned`.
+        Some(types) => types.map(|declared| declared.to_string().replace('-', " ")),
+        None => [schema.key_type_name(), "int"].map(str::to_owned),
+    };
+    let columns = schema.in_order(format!("{key} {key_type} PRIMARY KEY"), format!("{value} {value_type}"));
+    format!("CREATE TABLE {table} ({})", columns.join(", "))
 }
 
 /// Writes a statement as SQL that both engines accept, which excludes `UPSERT`. An upsert becomes an `INSERT` if it has
@@ -87,10 +90,12 @@ fn where_clause(Scan { keys, condition, .. }: &Scan, schema: &Schema) -> String 
     match condition {
         None if *keys == Keys::ALL => String::new(),
         None => format!(" WHERE {range}"),
-        Some(test) if *keys == Keys::ALL => format!(" WHERE {}", with_column_names(test, schema)),
+        Some(condition) if *keys == Keys::ALL => format!(" WHERE {}", with_column_names(condition, schema)),
         // A single comparison such as `value > 5` needs no parentheses.
-        Some(test) if test.on_value().is_some() => format!(" WHERE {range} AND {}", with_column_names(test, schema)),
-        Some(test) => format!(" WHERE {range} AND ({})", with_column_names(test, schema)),
+        Some(condition) if condition.on_value().is_some() => {
+            format!(" WHERE {range} AND {}", with_column_names(condition, schema))
+        }
+        Some(condition) => format!(" WHERE {range} AND ({})", with_column_names(condition, schema)),
     }
 }
 
@@ -100,6 +105,7 @@ fn literal(key: &Value) -> String {
 
 /// Writes an expression with the names of the table's columns.
 fn with_column_names(expression: &Expression, schema: &Schema) -> String {
+    // In a short statement, field 0 is the key and field 1 is the value.
     let names = [&schema.key, &schema.value];
     expression.with_fields(&|field| Expression::Column(names[field].as_str().into())).text(Spelling::Sql)
 }

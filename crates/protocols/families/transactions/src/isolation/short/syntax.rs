@@ -115,7 +115,7 @@ fn parse_scan(verb: &str, words: &[&str], default_type: KeyType) -> Option<State
         ("read", [], None) => Action::Read,
         ("read", [], Some([mode])) if mode.eq_ignore_ascii_case("share") => Action::Lock(Mode::Shared),
         ("read", [], Some([mode])) if mode.eq_ignore_ascii_case("update") => Action::Lock(Mode::Exclusive),
-        ("update", new, None) => update_action(Expression::parse_short(&new.join(" "))?),
+        ("update", new_value, None) => update_action(Expression::parse_short(&new_value.join(" "))?),
         ("add", [amount], None) => Action::Add(amount.parse().ok()?),
         ("delete", [], None) => Action::Delete,
         _ => return None,
@@ -123,12 +123,15 @@ fn parse_scan(verb: &str, words: &[&str], default_type: KeyType) -> Option<State
     Some(Statement::Scan(Scan { action, keys, condition, output: Appended(output) }.into()))
 }
 
-/// Returns the simplest action that assigns an expression.
+/// Returns the simplest action that assigns an expression. For example, `5` gives `Update(5)`, and `value - 2` gives
+/// `Add(-2)`.
 fn update_action(new: Expression) -> Action {
-    match (new.constant().and_then(|constant| constant.integer()), new.on_value()) {
+    let constant = new.constant().and_then(|constant| constant.integer());
+    let operation_on_old_value = new.on_value();
+    match (constant, operation_on_old_value) {
         (Some(value), _) => Action::Update(value),
         (_, Some((Operator::Add, amount))) => Action::Add(amount),
-        (_, Some((Operator::Subtract, amount @ 0..))) => Action::Add(-amount),
+        (_, Some((Operator::Subtract, amount))) if amount >= 0 => Action::Add(-amount),
         _ => Action::Compute(new),
     }
 }
@@ -153,6 +156,7 @@ impl fmt::Display for Statement {
             Self::Query(query) => formatter.write_str(&query.text(Spelling::Scenario)),
             Self::Define(table) => formatter.write_str(&table.text(Spelling::Scenario)),
             Self::BeginWithSnapshot => formatter.write_str("START TRANSACTION WITH CONSISTENT SNAPSHOT"),
+            // `version()` stands for any `SELECT` that reads no table.
             Self::SelectConstant => formatter.write_str("SELECT version()"),
             Self::Insert(_) | Self::InsertSeveral(_) => {
                 formatter.write_str(if self.inserts()[0].is_upsert { "write" } else { "insert" })?;

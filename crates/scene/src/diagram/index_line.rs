@@ -1,4 +1,6 @@
-//! [`IndexLine`]: the entries of a database's index, above each transaction's locks on them and on their gaps.
+//! [`IndexLine`]: a database's index, drawn as a line of entries with gaps between them.
+//!
+//! Each transaction has a *lane* below the line, which shows its locks on entries and on gaps.
 
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
@@ -125,20 +127,21 @@ impl IndexLine {
     fn paint_entries(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let axis = [grid.left, grid.right].map(|x| Point { x, y: grid.axis });
         let mut item = Item::new(&format!("{}/axis", self.key), Rect::around_points(&axis));
-        // The dotted guides run from each entry down to the lower edge of the locks on the last lane.
-        let bottom = grid.lane_y(self.lanes.len()) - PITCH + MARK_HEIGHT / 2.0;
         let entry_box = |(index, entry): (usize, &Chip)| {
             let place = 2 * index + 1;
             entry.rect_at(canvas, Point { x: grid.x(place), y: grid.axis }, grid.room(place) - space::M)
         };
         let boxes: Vec<Rect> = self.entries.iter().enumerate().map(entry_box).collect();
-        // The line is interrupted at each entry.
+        // The line is interrupted at each entry. `ends` lists the start and the end of each remaining piece.
         let mut ends = vec![grid.left];
         ends.extend(boxes.iter().flat_map(|rect| [rect.left(), rect.right()]));
         ends.push(grid.right);
         let pieces =
             ends.chunks_exact(2).map(|pair| [Point { x: pair[0], y: grid.axis }, Point { x: pair[1], y: grid.axis }]);
         item.shapes.push(Shape::segments(pieces).stroked(Ink::Soft, line::REGULAR));
+        // The dotted guides run from each entry down to the lower edge of the locks on the last lane.
+        let last_lane_y = grid.lane_y(self.lanes.len()) - PITCH;
+        let bottom = last_lane_y + MARK_HEIGHT / 2.0;
         let guides = boxes.iter().map(|rect| [rect.bottom(), bottom].map(|y| Point { x: rect.centre.x, y }));
         item.shapes.push(Shape::segments(guides).stroked(Ink::Soft, line::THIN).patterned(dashes::DOTTED));
         canvas.add(Layer::Lines, item);
@@ -166,7 +169,7 @@ impl IndexLine {
             } else if self.entries.is_empty() {
                 [grid.left, grid.right]
             } else {
-                [grid.edge(mark.first) + MARK_HEIGHT / 2.0, grid.edge(mark.last) - MARK_HEIGHT / 2.0]
+                grid.gap_lock_edges(mark.first, mark.last)
             };
             if right - left < space::S {
                 continue;
@@ -207,26 +210,26 @@ impl IndexLine {
         let rivals = self.lanes.iter().filter(is_rival).count();
         let rank = self.lanes[..index].iter().filter(is_rival).count();
         let is_in_gap = request.place % 2 == 0;
-        // The lock on a gap stays visible on both sides of a request.
+        // A request in a gap leaves a wider margin, so that the gap's lock stays visible on both sides.
         let room = grid.room(request.place) - if is_in_gap { 3.0 * MARK_HEIGHT } else { MARK_HEIGHT };
-        let size = request.chip.rect_at(canvas, Point::default(), room.max(2.0 * CHIP_HEIGHT));
+        let chip_box = request.chip.rect_at(canvas, Point::default(), room.max(2.0 * CHIP_HEIGHT));
         // If the transaction already has a lock on the entry, its request moves aside. Rivals take alternate sides.
         let has_own_lock = lane.marks.iter().any(|mark| mark.is_on_entry() && mark.first == request.place);
         let direction = if rank % 2 == 0 { 1.0 } else { -1.0 };
-        let shift = if has_own_lock { direction * (size.width + MARK_HEIGHT + space::S) / 2.0 } else { 0.0 };
-        let rect = Rect { centre: Point { x: grid.x(request.place) + shift, y: grid.lane_y(index) }, ..size };
+        let shift = if has_own_lock { direction * (chip_box.width + MARK_HEIGHT + space::S) / 2.0 } else { 0.0 };
+        let rect = Rect { centre: Point { x: grid.x(request.place) + shift, y: grid.lane_y(index) }, ..chip_box };
         let key = format!("{}/request/{index}", self.key);
         let backing = Shape::rounded(rect, radius::CHIP).filled(Ink::Card);
         canvas.add(Layer::Content, Item::new(&format!("{key}/backing"), rect).with(backing));
         request.chip.paint(canvas, &key, rect, Align::Middle);
         let Some(blocker) = request.blocker.filter(|blocker| *blocker != index) else { return };
         canvas.describe(format!("{}: {} → {}", lane.name, request.chip.describe(canvas), self.lanes[blocker].name));
-        // The arrows of requests in one gap run beside each other.
-        let spread = if is_in_gap { (as_length(rank) - as_length(rivals - 1) / 2.0) * space::XXL } else { 0.0 };
+        // Rivals in one gap have parallel arrows, which are centred on the gap as a group.
+        let arrow_shift = if is_in_gap { (as_length(rank) - as_length(rivals - 1) / 2.0) * space::XXL } else { 0.0 };
         // This is 1 if the blocker's lane is below the request, and -1 if it is above.
         let down = if blocker > index { 1.0 } else { -1.0 };
-        let start = Point { x: rect.centre.x + spread, y: rect.centre.y + down * rect.height / 2.0 };
-        let end = Point { x: grid.x(request.place) + spread, y: grid.lane_y(blocker) - down * MARK_HEIGHT / 2.0 };
+        let start = Point { x: rect.centre.x + arrow_shift, y: rect.centre.y + down * rect.height / 2.0 };
+        let end = Point { x: grid.x(request.place) + arrow_shift, y: grid.lane_y(blocker) - down * MARK_HEIGHT / 2.0 };
         let mut arrow = Item::new(&format!("{key}/arrow"), Rect::around_points(&[start, end]));
         let has_head = true;
         Stroke::thick(request.chip.tone).draw(&mut arrow, straight(start, end), has_head);
@@ -242,7 +245,7 @@ struct Grid {
     gap_borders: Vec<f64>,
     /// The y coordinate of the line.
     axis: f64,
-    /// The place after the last entry.
+    /// The place of the last gap, which follows the last entry.
     last_place: usize,
 }
 
@@ -261,34 +264,54 @@ impl Grid {
         let shares: Vec<f64> = (0..=last_place).step_by(2).map(share).collect();
         let unit = (right - left) / shares.iter().sum::<f64>();
         let mut gap_borders = vec![left];
+        let mut border = left;
         for share in shares {
-            gap_borders.push(gap_borders[gap_borders.len() - 1] + share * unit);
+            border += share * unit;
+            gap_borders.push(border);
         }
         Self { left, right, gap_borders, axis, last_place }
     }
 
     /// Returns the x coordinate of the middle of a place.
     fn x(&self, place: usize) -> f64 {
-        // For a gap, these are its two borders. For an entry, both are the border on which the entry lies.
-        f64::midpoint(self.gap_borders[place.div_ceil(2)], self.gap_borders[place / 2 + 1])
+        // Border `n` is at the left of place `2 * n`. The gap at place 2 lies between borders 1 and 2. The entry at
+        // place 1 lies exactly on border 1, which is then both its left and its right border.
+        let left = self.gap_borders[place.div_ceil(2)];
+        let right = self.gap_borders[place / 2 + 1];
+        f64::midpoint(left, right)
     }
 
-    /// Returns the width of a gap, or the greatest width of something that is centred on an entry.
+    /// Returns the width that is available to a chip at a place.
     fn room(&self, place: usize) -> f64 {
-        let width = |gap: usize| self.gap_borders[gap / 2 + 1] - self.gap_borders[gap / 2];
-        // An entry has half of the gap on each side, but all of a gap at an end of the line.
-        let share = |gap: usize| width(gap) * if gap == 0 || gap == self.last_place { 2.0 } else { 1.0 };
-        if place.is_multiple_of(2) { width(place) } else { share(place - 1).min(share(place + 1)) }
+        if place.is_multiple_of(2) {
+            return self.gap_width(place);
+        }
+        // An entry's chip may cover half of each adjacent gap. A gap at an end of the line has no second entry to share
+        // with, so the chip may cover all of it. The chip is centred, so it extends equally far in both directions.
+        let width_allowed_by = |gap_place: usize| {
+            let is_at_end = gap_place == 0 || gap_place == self.last_place;
+            if is_at_end { 2.0 * self.gap_width(gap_place) } else { self.gap_width(gap_place) }
+        };
+        width_allowed_by(place - 1).min(width_allowed_by(place + 1))
     }
 
-    /// Returns the x coordinate to which a gap lock extends at a place. The caller shortens the lock to leave room for
-    /// an entry lock. The two ends of the line have no entry, so there the coordinate is further out by that amount.
-    fn edge(&self, place: usize) -> f64 {
-        match place {
-            0 => self.left - MARK_HEIGHT / 2.0,
-            _ if place >= self.last_place => self.right + MARK_HEIGHT / 2.0,
+    /// Returns the width of the gap at an even place.
+    fn gap_width(&self, place: usize) -> f64 {
+        let left_border = place / 2;
+        self.gap_borders[left_border + 1] - self.gap_borders[left_border]
+    }
+
+    /// Returns the x coordinates of the left and right edges of a gap lock between two places.
+    fn gap_lock_edges(&self, first: usize, last: usize) -> [f64; 2] {
+        // The gap lock is shortened at each end, to leave room for the circle of an entry lock.
+        let radius = MARK_HEIGHT / 2.0;
+        // The ends of the line have no entry. Starting further out there cancels the shortening.
+        let unshortened = |place: usize| match place {
+            0 => self.left - radius,
+            _ if place >= self.last_place => self.right + radius,
             _ => self.x(place),
-        }
+        };
+        [unshortened(first) + radius, unshortened(last) - radius]
     }
 
     /// Returns the y coordinate of a lane.

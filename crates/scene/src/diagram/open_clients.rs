@@ -30,11 +30,11 @@ pub(super) fn explain(canvas: &mut Canvas<'_>) {
     let label_width = label.rect_at(canvas, Point::default(), view_width).width;
     let mut centres = Vec::new();
     for client in open.iter().filter_map(|id| canvas.card(*id)) {
-        let is_level = |node: &Card| {
+        let is_at_same_height = |node: &Card| {
             canvas.card(node.id).is_some_and(|card| (card.centre.y - client.centre.y).abs() < client.height)
         };
-        // A client that is level with a node needs the space beside it for its messages.
-        if !scene.cards.iter().any(is_level) {
+        // If a node is at the client's height, their messages need the space beside the client.
+        if !scene.cards.iter().any(is_at_same_height) {
             let offset = client.width / 2.0 + label_width / 2.0 + space::M;
             centres.extend([client.centre.moved(-offset, 0.0), client.centre.moved(offset, 0.0)]);
         }

@@ -17,7 +17,7 @@ const FONT: Font = Font::HEADING;
 const GAP: f64 = space::XS;
 /// The space on each side of a tile's text.
 const PADDING: f64 = 5.0;
-/// The space around all tiles.
+/// The space above and below the tiles. The space at their left and right is half as large again.
 const MARGIN: f64 = space::S;
 /// The greatest total width of the tiles. Further tiles are replaced by their count.
 const WIDTH_MAX: f64 = 150.0;
@@ -26,18 +26,19 @@ const WIDTH_MAX: f64 = 150.0;
 fn pill(canvas: &mut Canvas<'_>, chips: &[Chip]) -> Vec<Item> {
     let width_of = |chip: &Chip| {
         let font = if chip.is_bare() { Font::REGULAR } else { FONT };
-        let text = font.width(&canvas.translate(&chip.text)).max(Font::REGULAR.width(&chip.tag_text(canvas)));
-        (text + 2.0 * PADDING).max(CHIP_HEIGHT)
+        let text_width = font.width(&canvas.translate(&chip.text)).max(Font::REGULAR.width(&chip.tag_text(canvas)));
+        (text_width + 2.0 * PADDING).max(CHIP_HEIGHT)
     };
-    // Each tile adds a gap below, but the first tile needs none.
+    // The loop adds a gap for every tile, but there is one gap fewer than there are tiles.
     let mut total_width = -GAP;
     let mut shown = Vec::new();
     for (index, chip) in chips.iter().enumerate() {
-        let is_full = index > 0 && total_width + width_of(chip) > WIDTH_MAX;
-        let chip = if is_full { Chip::more(chips.len() - index) } else { chip.clone() };
+        // The first tile is always shown. The first tile that overflows is replaced by a count of the remaining tiles.
+        let overflows = index > 0 && total_width + width_of(chip) > WIDTH_MAX;
+        let chip = if overflows { Chip::more(chips.len() - index) } else { chip.clone() };
         total_width += width_of(&chip) + GAP;
         shown.push((width_of(&chip), chip));
-        if is_full {
+        if overflows {
             break;
         }
     }

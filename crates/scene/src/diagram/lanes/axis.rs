@@ -1,7 +1,9 @@
 //! Draws the time axis: its ticks, its named periods and the present.
+//!
+//! The axis of a *timeline* shows time. An axis of *rounds* shows a protocol's rounds instead.
 
 use super::geometry::Geometry;
-use super::{AXIS, Lanes};
+use super::{AXIS as AXIS_HEIGHT, Lanes};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Bracket, Chip};
 use crate::graphics::scale::{line, space};
@@ -27,12 +29,13 @@ impl Lanes {
         }
     }
 
-    /// Keeps the labels of a timeline's events and messages before `now`, so that they do not read as future events.
+    /// Sets the present time of a timeline. The labels of events and messages then stay to the left of `now`, so that
+    /// they do not look like future events.
     pub fn set_present(&mut self, now: u64) {
         self.present = Some(now);
     }
 
-    /// Draws the present as a line with this name.
+    /// Sets the present time, and marks it with a vertical line that is labelled `name`.
     pub fn follow(&mut self, now: u64, name: Text) {
         self.set_present(now);
         self.present_name = Some(name);
@@ -40,13 +43,13 @@ impl Lanes {
 
     pub(super) fn paint_axis(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, rect: Rect) {
         self.paint_present(canvas, geometry, rect);
-        // Returns the point that is `down` below the top of the axis.
-        let point = |x, down| Point { x, y: geometry.plot.bottom() + down };
+        // Returns a point near the axis. `below_axis` is negative for a point above the axis.
+        let point = |x, below_axis| Point { x, y: geometry.plot.bottom() + below_axis };
         for (position, label) in self.ticks.iter().filter(|(position, _)| geometry.shows(*position)) {
             let text = canvas.translate(label);
             let width = Font::REGULAR.width(&text);
             let x = geometry.x(*position);
-            let room = Rect { centre: point(x, AXIS / 2.0), width: width + 2.0 * TICK_MARGIN, height: 0.0 };
+            let room = Rect { centre: point(x, AXIS_HEIGHT / 2.0), width: width + 2.0 * TICK_MARGIN, height: 0.0 };
             if canvas.is_free(room) {
                 let mut item = Item::new(&format!("{}/tick/{position}", self.key), room);
                 item.shapes.push(Shape::line(&[point(x, -space::S), point(x, 0.0)], Ink::LineStrong, line::THIN));
@@ -59,14 +62,15 @@ impl Lanes {
             // The last period may not have ended yet, so it is widened to fit its name.
             let width_min = if index + 1 == self.periods.len() { name.short_width(canvas) + space::XS } else { 0.0 };
             let end = geometry.x(during.end).max(start + width_min).min(geometry.plot.right());
-            let room = Rect::around_points(&[point(start, 1.0), point(end, AXIS)]);
+            let room = Rect::around_points(&[point(start, 1.0), point(end, AXIS_HEIGHT)]);
             if name.short_width(canvas) + space::XXS <= room.width {
                 let mut item = Item::new(&format!("period/{index}/bracket"), room);
                 let bracket = Bracket::new([], name.text.clone(), name.tone);
                 let bracket_ends = [room.left() + space::XXS, room.right() - space::XXS];
-                // The bracket is raised by its depth, so that its long side lies on the axis.
+                // `lines` puts the bracket's long side at y = `depth`. Subtracting `depth` moves it onto the axis.
                 let depth = space::L;
-                item.shapes = bracket.lines(&[bracket_ends], depth, &|x, y| point(x, y - depth));
+                let onto_axis = |x: f64, y: f64| point(x, y - depth);
+                item.shapes = bracket.lines(&[bracket_ends], depth, &onto_axis);
                 canvas.add(Layer::Lines, item);
                 name.paint_from(canvas, &format!("period/{index}"), room, Align::Middle, Point::default());
             }
@@ -83,8 +87,8 @@ impl Lanes {
         let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&line));
         item.shapes.push(Shape::line(&line, Ink::LineStrong, line::THIN));
         // An axis of rounds is filled with the names of periods, so the name of the present goes above the lanes.
-        let y = if self.has_rounds { top.y - AXIS / 2.0 } else { geometry.plot.bottom() + AXIS / 2.0 };
-        let has_room_for_name = y - AXIS / 2.0 >= rect.top();
+        let y = if self.has_rounds { top.y - AXIS_HEIGHT / 2.0 } else { geometry.plot.bottom() + AXIS_HEIGHT / 2.0 };
+        let has_room_for_name = y - AXIS_HEIGHT / 2.0 >= rect.top();
         if has_room_for_name {
             let name = canvas.translate(name);
             let x = top.x.min(rect.right() - Font::BOLD.width(&name) / 2.0);

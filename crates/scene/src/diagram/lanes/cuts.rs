@@ -25,16 +25,16 @@ impl Lanes {
             let mut item = Item::new(&key, Rect::around_points(&line));
             item.shapes.push(stroke.apply(Shape::polyline(&line)));
             canvas.routing.obstacles.add(&line);
-            // A line at one instant, such as the present, passes below the intervals and their texts.
+            // A line at one instant, such as the present, is drawn behind the intervals and their texts.
             let (_, first_time) = points[0];
             let is_instant = points.iter().all(|(_, time)| *time == first_time);
             canvas.add(if is_instant { Layer::Lines } else { Layer::Labels }, item);
             if let Some(label) = label {
-                // The label may go to the right of, left of, above or below each end of the line and the middle of each
-                // segment.
-                let aside = label.natural_width(canvas) / 2.0 + space::S;
+                // The label is placed near an end of the line or near the middle of a segment. Each of those points
+                // offers four positions: right, left, above and below.
+                let sideways = label.natural_width(canvas) / 2.0 + space::S;
                 let midpoints = line.windows(2).map(|pair| pair[0].toward(pair[1], 0.5));
-                let offsets = [(aside, 0.0), (-aside, 0.0), (0.0, -space::XL), (0.0, space::XL)];
+                let offsets = [(sideways, 0.0), (-sideways, 0.0), (0.0, -space::XL), (0.0, space::XL)];
                 let around = |at: Point| offsets.map(|(x, y)| Point { x: at.x + x, y: at.y + y });
                 let centres = [first, last].into_iter().chain(midpoints).flat_map(around);
                 // Places above the lanes are tried last, because the view's buttons may be there.

@@ -1,4 +1,4 @@
-//! Draws each lane's line, and the card or the label at its head.
+//! Draws each lane's line, and the card or the label at the lane's left end, which is called its *head*.
 //!
 //! A *chip* is a small box with a text. A card may hold chips that show what its node stores.
 
@@ -32,7 +32,8 @@ impl Lanes {
         self.rows.iter().any(|row| row.held.is_some())
     }
 
-    /// Returns the size of the largest head, in a timeline of this width.
+    /// Returns the size of the largest head. `width` is the timeline's width, and `pitch` is the distance between
+    /// two lanes.
     pub(super) fn head_size(&self, sizing: &Sizing<'_>, width: f64, pitch: f64) -> Rect {
         let (card_width, card_height) = sizing.card();
         let width_of = |head: &Head| match head {
@@ -65,12 +66,12 @@ impl Lanes {
 
 impl Row {
     /// Draws the head within `room`, and returns its box.
-    fn paint(&self, canvas: &mut Canvas<'_>, kind: &Head, key: &str, room: Rect) -> Rect {
-        match (kind, &self.held) {
-            (Head::Card(id), Some(held)) => {
+    fn paint(&self, canvas: &mut Canvas<'_>, head: &Head, key: &str, room: Rect) -> Rect {
+        match (head, &self.held) {
+            (Head::Card(id), Some(chips)) => {
                 canvas.owner = Some(*id);
                 let chips_area = self.paint_frame(canvas, *id, room);
-                paint_held(canvas, &format!("data/{}", id.0), held, chips_area);
+                paint_chips(canvas, &format!("data/{}", id.0), chips, chips_area);
                 canvas.owner = None;
                 room
             }
@@ -91,9 +92,11 @@ impl Row {
 
     /// Draws a card that holds chips, and returns the area for the chips.
     fn paint_frame(&self, canvas: &mut Canvas<'_>, id: ProcessId, rect: Rect) -> Rect {
+        // Only a card with its chips below its name is taller than the name's box.
         let is_stacked = rect.height > NAME_HEIGHT;
         let width = if is_stacked { rect.width } else { NAME_WIDTH };
         let name = Rect::from_top_left(rect.left(), rect.top(), width, NAME_HEIGHT);
+        // The node's texts go into the name's box, but its messages and its border use the whole card.
         canvas.place(id, name);
         canvas.set_outline(id, rect);
         canvas.set_frame(rect, None);
@@ -102,6 +105,7 @@ impl Row {
         {
             canvas.set_content(Card { tone, ..card.clone() });
         }
+        // Labels must not be placed over the card.
         canvas.cover(rect);
         canvas.reserved.content.push(rect);
         let mut item = canvas.frame_background(id, rect);
@@ -117,18 +121,21 @@ impl Row {
     }
 }
 
-/// Draws chips in equal parts of `rect`, without their texts if those do not fit.
-fn paint_held(canvas: &mut Canvas<'_>, key: &str, chips: &[Chip], rect: Rect) {
+/// Draws chips side by side in equal columns of `rect`. A chip whose text does not fit is drawn empty.
+fn paint_chips(canvas: &mut Canvas<'_>, key: &str, chips: &[Chip], rect: Rect) {
     canvas.anchor(key, rect);
     for (index, (chip, chip_box)) in chips.iter().zip(rect.columns(chips.len(), space::XXS)).enumerate() {
-        let width = if chip.is_bare() { chip.short_width(canvas) } else { chip.least_width(canvas) };
-        let chip = if width <= chip_box.width { chip } else { &chip.without_text() };
+        let needed_width = if chip.is_bare() { chip.short_width(canvas) } else { chip.least_width(canvas) };
+        let chip = if needed_width <= chip_box.width { chip } else { &chip.without_text() };
         chip.paint(canvas, &format!("{key}/{index}"), chip_box, Align::Middle);
     }
 }
 
+/// Draws a padlock as a narrow loop, whose lower part is hidden by a filled body.
 fn padlock(centre: Point, ink: Ink) -> [Shape; 2] {
-    let lock = Rect::square(centre, space::M);
-    let shackle = Shape::rounded(Rect { width: space::M, ..lock }, space::XS).stroked(ink, line::REGULAR);
-    [shackle, Shape::rounded(lock.bottom_part(space::L), space::XXS).filled(ink)]
+    let radius = space::M;
+    let bounds = Rect::square(centre, radius);
+    let shackle = Shape::rounded(Rect { width: radius, ..bounds }, space::XS).stroked(ink, line::REGULAR);
+    let body = Shape::rounded(bounds.bottom_part(space::L), space::XXS).filled(ink);
+    [shackle, body]
 }

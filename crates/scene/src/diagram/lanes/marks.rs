@@ -37,8 +37,9 @@ impl Lanes {
         self.marks.push(Mark { at, label, kind: Kind::Event(tone) });
     }
 
-    /// Adds a second label to an event, on its other side. It is left out if there is no room.
+    /// Adds a second label to an event, opposite the first label. The second label is left out if there is no room.
     pub fn remark(&mut self, at: LanePoint, label: Chip) {
+        // Marks are painted from last to first, so a remark at the front gets only the room that other labels leave.
         self.marks.insert(0, Mark { at, label: Some(label), kind: Kind::Remark });
     }
 
@@ -64,6 +65,7 @@ impl Lanes {
     }
 
     pub(super) fn paint_marks(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+        // Later marks are painted first, so that their labels get the first choice of room.
         for mark in self.marks.iter().rev().filter(|mark| mark.is_shown(geometry)) {
             let key = format!("{}/{}", self.key, mark.key());
             mark.paint(canvas, geometry, &key);
@@ -75,11 +77,12 @@ impl Lanes {
         }
     }
 
-    /// Returns the places for a mark's label of `width`, the best first.
+    /// Returns the possible centres of a mark's label, the best first. `width` is the label's width.
     fn label_centres(&self, geometry: &Geometry, mark: &Mark, width: f64) -> Vec<Point> {
         let at = geometry.at(mark.at);
-        // How far the label's centre is from the mark if the label is beside it, and if it is below it.
+        // The distance from the mark to the centre of a label beside the mark.
         let aside = width / 2.0 + GAP;
+        // The distance from the mark to the centre of a label above or below the mark.
         let down = geometry.label_offset();
         let leftmost = geometry.plot.left() + width / 2.0;
         let moved = |x: f64, y: f64| Point { x: (at.x + x).max(leftmost), y: at.y + y };
@@ -91,30 +94,34 @@ impl Lanes {
                 let is_just_after = |other: &Mark| {
                     let (other_lane, other_time) = other.at;
                     let distance = geometry.x(other_time) - at.x;
+                    // A deadline that is less than a pixel away does not count, which excludes `mark` itself.
                     let is_within_label_width = (1.0..width).contains(&distance);
                     matches!(other.kind, Kind::Deadline { .. }) && other_lane == lane && is_within_label_width
                 };
                 let mut centres = Vec::new();
-                // If another deadline follows closely, this label leans to the left, so that both labels fit.
+                // If another deadline follows closely, this label moves left until it ends just after its own line.
+                // Both labels then fit.
                 if self.marks.iter().any(is_just_after) {
                     centres.push(moved(2.0 * GAP - aside, -down));
                 }
                 centres.extend(row_at(-down));
                 centres
             }
+            // A bar is one `thickness` below its lane. The label goes below the bar, or else level with it.
             Kind::BarEnd => [row_at(geometry.thickness + down), row_at(geometry.thickness)].concat(),
             Kind::State => {
                 let to_present = self.present.map_or(0.0, |now| geometry.x(now) - at.x);
                 // On an axis of rounds, a label that would cross the line of the present goes after that line.
                 let crosses_present = self.has_rounds && (0.0..width).contains(&to_present);
-                let aside = if crosses_present { aside + to_present } else { aside };
-                let aside = aside.min(geometry.plot.right() - width / 2.0 - at.x);
-                [0.0, -down, down].map(|y| moved(aside, y)).to_vec()
+                let preferred_shift = if crosses_present { aside + to_present } else { aside };
+                let shift_to_right_edge = geometry.plot.right() - width / 2.0 - at.x;
+                let shift = preferred_shift.min(shift_to_right_edge);
+                [0.0, -down, down].map(|y| moved(shift, y)).to_vec()
             }
             Kind::Event(_) | Kind::Remark | Kind::Record(_) => {
-                // The label prefers the side on which no message arrives.
-                // Points are ordered by their lane first, so a lesser point is on a higher lane, or earlier on the same
-                // lane.
+                // The label avoids an arriving message: it prefers to be below the lane if one arrives from above.
+                // `from` and `to` are (lane, time) pairs, so `from < to` holds for an arrow that points down. It also
+                // holds for an arrow that runs forward along one lane.
                 let is_from_above = self.messages.iter().any(|trail| trail.to == mark.at && trail.from < trail.to);
                 let side = if is_from_above { down } else { -down };
                 let centres = [moved(-aside, 0.0)].into_iter().chain(row_at(side)).chain(row_at(-side));
@@ -123,7 +130,8 @@ impl Lanes {
         }
     }
 
-    /// Moves a label of `width` so that it is over the axis, and before the present if there is room.
+    /// Moves a label's centre sideways, so that the label ends before the present. The label never moves past the left
+    /// edge of the plot.
     pub(super) fn in_the_past(&self, geometry: &Geometry, centre: Point, width: f64) -> Point {
         let end = self.present.map_or(f64::INFINITY, |now| geometry.x(now) - space::XXS);
         Point { x: centre.x.min(end - width / 2.0).max(geometry.plot.left() + width / 2.0), ..centre }
@@ -162,7 +170,8 @@ impl Mark {
                 item.title = Some(canvas.translate(title));
             }
             Kind::Deadline { last_lane, tone } => {
-                // The line starts above the first lane, and ends below the bars under the last lane.
+                // The line starts above the first lane, and ends below the bars under the last lane. Those bars reach
+                // about 1.5 times `thickness` below the lane.
                 let ends = [
                     at.y - geometry.thickness / 2.0 - space::XS,
                     geometry.y(*last_lane) + 1.5 * geometry.thickness + GAP,
@@ -171,7 +180,8 @@ impl Mark {
                 item.bounds = Rect::around_points(&line);
                 canvas.routing.obstacles.add(&line);
                 item.shapes.push(Stroke::thick(*tone).dashed().apply(Shape::polyline(&line)));
-                return canvas.add(Layer::Lines, item);
+                canvas.add(Layer::Lines, item);
+                return;
             }
             Kind::Remark | Kind::BarEnd | Kind::State => return,
         }

@@ -40,14 +40,15 @@ impl Lanes {
         self.messages.push(Trail { from, to, stroke, label, carried: None });
     }
 
-    /// Makes a message travel on the arrow that was added last. The message then gets no arrow of its own.
+    /// Makes a message in flight travel along the arrow that was added last. No second arrow is drawn for the message.
     pub fn carry(&mut self, id: MessageId) {
         if let Some(trail) = self.messages.last_mut() {
             trail.carried = Some(id);
         }
     }
 
-    /// Makes a message in flight travel from its send to its future receipt. The figure draws its label and its arrow.
+    /// Makes a message in flight travel from its send to its future receipt. The figure draws the message's
+    /// label and arrow, so the caller need not add them.
     pub fn flight(&mut self, id: MessageId, from: LanePoint, to: LanePoint) {
         self.flights.push((id, [from, to]));
     }
@@ -58,8 +59,8 @@ impl Lanes {
         self.lost.push(Lost { id: None, ends: [from, toward], loss: Loss::Receiver });
     }
 
-    /// Adds a message that ends in a cross at the cause of its loss. `toward` is the receiver's lane at the time of the
-    /// loss.
+    /// Adds a lost message. Its arrow ends in a cross where the message was lost, such as at a partition. `toward`
+    /// holds the receiver's lane and the time of the loss.
     pub fn lost_by(&mut self, loss: Loss, id: MessageId, from: LanePoint, toward: LanePoint) {
         self.lost.push(Lost { id: Some(id), ends: [from, toward], loss });
     }
@@ -69,8 +70,8 @@ impl Lanes {
         self.trail_labels.push(([from, to], label));
     }
 
-    /// Returns the ends of an arrow. An end that is within an interval of its lane moves to the interval's edge. An
-    /// arrow along one lane passes below the intervals in its way.
+    /// Returns the ends of an arrow. The arrow avoids the *intervals*, which are the boxes drawn on a lane. It stops
+    /// at an interval's edge, and passes below the intervals if it runs along one lane.
     fn ends(&self, geometry: &Geometry, [from, to]: [LanePoint; 2]) -> [Point; 2] {
         let (from_lane, sent) = from;
         let (to_lane, received) = to;
@@ -96,6 +97,7 @@ impl Lanes {
     }
 
     pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
+        // A `Leg` describes a message's route from lane to lane, with both ends in pixels.
         let leg = |message, ends: [LanePoint; 2]| Leg {
             message,
             lanes: ends.map(|(lane, _)| lane),
@@ -117,10 +119,11 @@ impl Lanes {
                 self.paint_trail(canvas, geometry, trail);
             }
         }
-        // The planned ends of each lost message, with the ends of the part that is drawn.
+        // For each lost message, this holds the ends of its whole route and the ends of its shortened arrow.
         let mut lost_ends = Vec::new();
         for Lost { id, ends, loss } in &self.lost {
-            let [from @ (_, sent), (to_lane, _)] = *ends;
+            let [from, (to_lane, _)] = *ends;
+            let (_, sent) = from;
             if !geometry.shows(sent) {
                 continue;
             }
@@ -130,24 +133,26 @@ impl Lanes {
             lost_ends.push((ends, drawn));
         }
         for (ends, label) in &self.trail_labels {
-            let [from @ (from_lane, sent), (to_lane, _)] = *ends;
+            let [from, (to_lane, _)] = *ends;
+            let (from_lane, sent) = from;
             if !geometry.shows(sent) {
                 continue;
             }
             // The label of a lost message stays on the part of the arrow that is drawn.
             let lost = lost_ends.iter().find(|(planned, _)| *planned == ends);
             let [start, end] = lost.map_or(self.ends(geometry, *ends), |(_, drawn)| *drawn);
-            // The best place is a third of a lane from the sender, so that the labels of a request and its response are
-            // at different heights.
-            let near = 1.0 / as_length(3 * from_lane.abs_diff(to_lane).max(1));
+            // The best place is a third of the way from the sender to the next lane. The labels of a request and its
+            // response are then at different heights. An arrow along one lane counts as crossing one lane.
+            let lanes_crossed = from_lane.abs_diff(to_lane).max(1);
+            let near_sender = 1.0 / as_length(3 * lanes_crossed);
             let width = label.natural_width(canvas);
-            let size = Rect { width, height: height::TEXT, ..Rect::default() };
-            let on_line = [near, 1.0 - near].into_iter().chain(LABEL_PARTS).map(|part| start.toward(end, part));
-            let mut centres: Vec<Point> = on_line.collect();
+            let label_box = Rect { width, height: height::TEXT, ..Rect::default() };
+            let fractions_of_arrow = [near_sender, 1.0 - near_sender].into_iter().chain(LABEL_PARTS);
+            let mut centres: Vec<Point> = fractions_of_arrow.map(|part| start.toward(end, part)).collect();
             if label.is_bare() {
                 // A label without a box may also go beside each of those places on the line.
                 for index in 0..centres.len() {
-                    centres.extend(size.beside_line(centres[index], end, space::XXS));
+                    centres.extend(label_box.beside_line(centres[index], end, space::XXS));
                 }
             }
             let centres = centres.into_iter().map(|centre| self.in_the_past(geometry, centre, width));
@@ -166,16 +171,18 @@ impl Lanes {
         let (from_lane, sent) = *from;
         let (to_lane, received) = *to;
         let [start, end] = self.ends(geometry, [*from, *to]);
-        // A message that was sent before the visible time enters at its edge.
-        let hidden_part = fraction(geometry.range.start.saturating_sub(sent), received.saturating_sub(sent));
-        let start = Point { y: start.toward(end, hidden_part).y, ..start };
-        let is_mostly_hidden = hidden_part > 0.0 && end.x - start.x < ROUTE_LENGTH_MIN;
+        // A message that was sent before the visible time range enters at the left edge of the plot. `start.x` is
+        // already at that edge. `start.y` moves to the height that the message had reached by then.
+        let hidden_fraction = fraction(geometry.range.start.saturating_sub(sent), received.saturating_sub(sent));
+        let start = Point { y: start.toward(end, hidden_fraction).y, ..start };
+        let is_mostly_hidden = hidden_fraction > 0.0 && end.x - start.x < ROUTE_LENGTH_MIN;
         let is_shorter_than_head = start.distance(end) < symbol::ARROWHEAD;
         if is_mostly_hidden || is_shorter_than_head || carried.is_some_and(|id| canvas.is_stopped(id)) {
             return;
         }
         let key = format!("{}/message/{from:?}/{to_lane}", self.key);
         let leg = Leg { message: *carried, lanes: [from_lane, to_lane], ends: [start, end] };
+        // If the message had to wait for a partition to heal, its arrow starts where the partition ends.
         let start = self.lines.delivered(canvas, &geometry.grid, &key, leg);
         let curve = straight(start, end);
         canvas.routing.obstacles.add(&[start, end]);

@@ -1,4 +1,6 @@
-//! Draws the intervals on the lanes and below them.
+//! Draws intervals of time, as boxes on a lane or as bars below a lane.
+//!
+//! Each interval is drawn as a stretched *chip*, which is a small box with a text.
 
 use super::Lanes;
 use super::geometry::Geometry;
@@ -51,8 +53,8 @@ impl Lanes {
         let mut drawn = Vec::new();
         for (index, span) in self.spans.iter().enumerate() {
             let mut rect = span.rect(geometry);
-            let has_start = geometry.shows(span.during.start);
-            if !has_start && rect.width < CUT_OFF_WIDTH_MIN {
+            let is_start_visible = geometry.shows(span.during.start);
+            if !is_start_visible && rect.width < CUT_OFF_WIDTH_MIN {
                 continue;
             }
             let key = format!("{}/span/{}/{}", self.key, span.lane, span.during.start);
@@ -65,17 +67,18 @@ impl Lanes {
                 span.chip.without_text().paint_from(canvas, &key, rect, Align::Middle, Point::default());
                 continue;
             }
-            if span.during.end > geometry.range.end && visible_width >= rect.width {
+            let is_end_uncovered = visible_width >= rect.width;
+            if span.during.end > geometry.range.end && is_end_uncovered {
                 span.paint_continuation(canvas, &key, rect);
             }
             rect = rect.left_part(visible_width);
             let has_text_inside = span.paint(canvas, &key, rect);
-            if !has_text_inside && span.kind != SpanKind::Plain && has_start {
+            if !has_text_inside && span.kind != SpanKind::Plain && is_start_visible {
                 span.label(canvas, geometry, &key, rect);
             }
             drawn.push(Rect { height: rect.height - space::XXS, ..rect });
         }
-        // Intervals may lie on each other, but labels keep off them.
+        // Labels must not cover the intervals. The intervals may overlap each other, so their boxes are reserved last.
         for rect in drawn {
             canvas.cover(rect);
             canvas.reserved.content.push(rect);
@@ -105,11 +108,12 @@ impl Span {
     /// Draws the chip, and returns whether its text had room. The chip is not animated, since its edges stand for
     /// times.
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) -> bool {
-        // The chip shows its full text if that fits, and otherwise its shortest form.
+        // The chip shows its full text if that fits, and otherwise its shortest form. The full text may use less
+        // padding than usual.
         let full_width = self.chip.natural_width(canvas) - space::S;
         let least_width = self.chip.least_width(canvas);
-        let text_width = if full_width <= rect.width { full_width } else { least_width };
-        let text_box = Rect { width: text_width - space::S, height: rect.height / 2.0, ..rect };
+        let padded_text_width = if full_width <= rect.width { full_width } else { least_width };
+        let text_box = Rect { width: padded_text_width - space::S, height: rect.height / 2.0, ..rect };
         let has_room =
             canvas.translate(&self.chip.text).is_empty() || (least_width <= rect.width && canvas.is_free(text_box));
         let chip = if has_room { &self.chip } else { &self.chip.without_text() };
@@ -138,14 +142,27 @@ impl Span {
         let text = if is_long { chip.shorter.as_ref().unwrap_or(&chip.text) } else { &chip.text };
         let label = Chip::from(text.clone()).tone(chip.tone).strong();
         let aside = rect.width / 2.0 + label.natural_width(canvas) / 2.0 + space::L;
-        let up = geometry.label_offset() - space::XS;
-        // If a line passes through the interval's end, the label may still fit just before that line.
-        let before_end = (rect.width - label.natural_width(canvas)) / 2.0 - space::XS;
-        let offsets =
-            [(aside, 0.0), (-aside, 0.0), (0.0, -up), (0.0, up), (before_end, -up), (aside, -up), (-aside, -up)];
+        let vertical = geometry.label_offset() - space::XS;
+        // This offset aligns the label's right edge with the interval's end. The label then stays clear of a vertical
+        // line there, such as a deadline.
+        let right_aligned = (rect.width - label.natural_width(canvas)) / 2.0 - space::XS;
+        let offsets = [
+            (aside, 0.0),
+            (-aside, 0.0),
+            (0.0, -vertical),
+            (0.0, vertical),
+            (right_aligned, -vertical),
+            (aside, -vertical),
+            (-aside, -vertical),
+        ];
         let centres = offsets.map(|(x, y)| rect.translated(Point { x, y }).centre);
-        let on_axis = centres.into_iter().filter(|centre| centre.x > geometry.plot.left());
+        let within_plot = centres.into_iter().filter(|centre| centre.x > geometry.plot.left());
         let is_required = false;
-        canvas.float(&format!("{}/label", chip.key.as_deref().unwrap_or(key)), label, on_axis.collect(), is_required);
+        canvas.float(
+            &format!("{}/label", chip.key.as_deref().unwrap_or(key)),
+            label,
+            within_plot.collect(),
+            is_required,
+        );
     }
 }

@@ -17,8 +17,10 @@ pub struct Boundary {
     /// The node whose committed entries end here.
     pub(super) owner: ProcessId,
     end: u32,
+    /// What the entries before the line are called, such as "committed".
     before: Text,
     name: Option<Text>,
+    /// See [`Self::mentioned_as`].
     mention: Option<Text>,
 }
 
@@ -34,7 +36,7 @@ impl Boundary {
         Self { name: Some(name), ..self }
     }
 
-    /// Sets further words by which captions refer to the line, separated by `|`.
+    /// Sets synonyms for the line, separated by `|`. A caption that uses a synonym is linked to the line.
     #[must_use]
     pub fn mentioned_as(self, words: Text) -> Self {
         Self { mention: Some(words), ..self }
@@ -43,7 +45,9 @@ impl Boundary {
     /// Draws the line from the top to the bottom of `extent`, and returns its box, or `None` if it is not drawn.
     ///
     /// The labels have the font size `size`. They go into `labels`, a strip at the top or the bottom of `extent`.
-    /// During a partition, the caller has removed the title of the side from the left of that strip.
+    ///
+    /// During a partition, each side has a title that says whether it has a majority. `labels` then starts to the right
+    /// of that title, and so may start to the right of the line.
     pub(super) fn paint(
         &self,
         canvas: &mut Canvas<'_>,
@@ -73,10 +77,10 @@ impl Boundary {
         let name_offset = (labels.left() - x).max(GAP);
         let name_fits_after_line = x + name_offset + bold.width(&name) <= labels.right();
         if name_fits_after_line {
-            let arrow = format!("← {before}");
+            let before_label = format!("← {before}");
             let font = if name.is_empty() { bold } else { Font::sized(size) };
-            if is_after_entry && has_room_before(font.width(&arrow)) {
-                item.write(arrow, Point { x: -GAP, y }, font, Align::End, ink);
+            if is_after_entry && has_room_before(font.width(&before_label)) {
+                item.write(before_label, Point { x: -GAP, y }, font, Align::End, ink);
             }
             item.write(name.clone(), Point { x: name_offset, y }, bold, Align::Start, ink);
         } else if has_room_before(bold.width(&name)) {
@@ -86,7 +90,8 @@ impl Boundary {
         let title_height = if x < labels.left() { size + space::S } else { 0.0 };
         let top = title_height - extent.height / 2.0;
         let ends = [top, extent.height / 2.0].map(|y| Point { x: 0.0, y });
-        item.shapes.push(Shape::line(&ends, ink, if size > font_size::SMALL { line::HEAVY } else { line::THICK }));
+        let thickness = if size > font_size::SMALL { line::HEAVY } else { line::THICK };
+        item.shapes.push(Shape::line(&ends, ink, thickness));
         let bounds = item.bounds;
         canvas.add(Layer::Above, item);
         canvas.describe(name.clone());

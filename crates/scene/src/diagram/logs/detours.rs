@@ -1,5 +1,8 @@
-//! The routes between the rows of logs and the *pills* above them, which are the clients and the nodes without a log. A
-//! route to the first row leads straight down. A route to any other row is a *detour* around the side of the rows.
+//! The routes of messages between the rows of logs and the pills above the rows. A *pill* is the small box of a client
+//! or of a node without a log.
+//!
+//! A *detour* is a route of horizontal and vertical lines. It reaches the first row from above, and any other row from
+//! the side. A detour starts and ends one pixel outside a box's border, except at the top of the first row.
 
 use crate::Rect;
 use crate::diagram::routing::ROUTE_LENGTH_MIN;
@@ -10,7 +13,7 @@ use crate::layout::Point;
 const ROOM_MIN: f64 = 14.0;
 /// The greatest distance of a detour from the rows.
 const DISTANCE_MAX: f64 = 40.0;
-/// The least distance between a pill and the first row at which a detour can run between them.
+/// The least height of the gap between a pill and the first row, if a detour is to run through that gap.
 const PASSAGE_MIN: f64 = 40.0;
 /// The least length of a horizontal line that has room for a label.
 const LABELLED_MIN: f64 = 80.0;
@@ -20,7 +23,7 @@ const LABELLED_MIN: f64 = 80.0;
 pub(crate) struct Detours {
     /// The box of the first row.
     pub(crate) first: Rect,
-    /// The top of the first node below the clients, which may be a pill.
+    /// The y coordinate of the top of the highest node below the clients. That node may be a row or a pill.
     pub(crate) top: f64,
     /// The x coordinate of the left edge of the brackets, which mark sets of nodes at the left of the rows.
     pub(crate) margin: f64,
@@ -33,13 +36,14 @@ pub(crate) struct Detours {
 /// A detour from a row to a pill.
 #[derive(Clone, Copy)]
 pub(crate) struct Detour {
+    /// The start, the corners and the end. A detour with only two corners repeats its end.
     points: [Point; 5],
-    /// The fraction of the detour's length at which a message's label rests.
+    /// Where a travelling message slows down so that its label can be read, as a fraction of the detour's length.
     pub(crate) rest: f64,
 }
 
 impl Detours {
-    /// Returns the detour from the top of a column of the first row to a pill, if there is room for it.
+    /// Returns the detour from the first row's top edge at `x` up to a pill, if there is room for it.
     pub(crate) fn above(&self, x: f64, pill: Rect) -> Option<Detour> {
         // The route ends on the straight part of the pill's bottom edge, which extends this far from the middle.
         let reach = (pill.width - pill.height).max(0.0) / 2.0;
@@ -68,20 +72,24 @@ impl Detours {
         let end = if enters_side {
             Point { x: pill.right() + 1.0, ..pill.centre }
         } else {
-            Point {
-                x: pill.centre.x.min(outside.x - LABELLED_MIN).max(pill.left() + pill.height),
-                y: pill.bottom() + 1.0,
-            }
+            // The detour aims at the client's middle, but moves left if the horizontal line would be too short for a
+            // label. It stays clear of the pill's round left end.
+            let x_for_label = outside.x - LABELLED_MIN;
+            let x_min = pill.left() + pill.height;
+            Point { x: pill.centre.x.min(x_for_label).max(x_min), y: pill.bottom() + 1.0 }
         };
         let y = if enters_side { end.y } else { pill.bottom() + (self.top - pill.bottom()).max(0.0) / 2.0 };
         let points = [start, outside, Point { y, ..outside }, Point { y, ..end }, end];
-        // The label rests on the horizontal line toward the client if that is long enough, and otherwise halfway to the
-        // corner at which that line starts. Both distances are measured along the detour from its start.
-        let to_corner = outside.x - start.x + start.y - y;
+        // The detour runs right, then up to a corner, and then left toward the client. `to_corner` and `to_label` are
+        // distances along the detour from its start.
+        let rightward = outside.x - start.x;
+        let to_corner = rightward + start.y - y;
         let horizontal_length = outside.x - end.x;
         let to_label = if horizontal_length >= LABELLED_MIN - 1.0 {
+            // The label rests in the middle of the horizontal line, but at most `LABELLED_MIN` from the client.
             to_corner + (horizontal_length / 2.0).max(horizontal_length - LABELLED_MIN)
         } else {
+            // The horizontal line is too short, so the label rests halfway to the corner.
             to_corner / 2.0
         };
         Some(Detour::with_label_at(points, to_label))
@@ -99,7 +107,9 @@ impl Detours {
         let outside = Point { x: self.margin - DISTANCE_MAX, ..start };
         let end = Point { x: pill.left() - 1.0, ..pill.centre };
         // The label rests on the vertical line, level with the gap between the pill and the first row.
-        let to_label = start.x - outside.x + start.y - f64::midpoint(pill.bottom(), self.first.top());
+        let label_y = f64::midpoint(pill.bottom(), self.first.top());
+        let leftward = start.x - outside.x;
+        let to_label = leftward + start.y - label_y;
         Some(Detour::with_label_at([start, outside, Point { x: outside.x, ..end }, end, end], to_label))
     }
 }

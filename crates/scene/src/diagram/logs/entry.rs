@@ -1,7 +1,7 @@
 //! [`Entry`]: one entry of a log, which looks the same in its slot and in a message.
 //!
-//! An *epoch* is the protocol's term, ballot or view. A *wording* is one of several texts of different lengths that say
-//! the same.
+//! An *epoch* is the protocol's term, ballot or view. A *wording* is one of several texts of different lengths that
+//! mean the same, such as "term 2" and "2".
 
 use crate::graphics::scale::{client, dashes, font_size, height, line, opacity, radius, space};
 use crate::graphics::{Align, Fill, Font, Ink, Item, Shape, TextLine};
@@ -15,10 +15,10 @@ const SPACED_WIDTH: f64 = 54.0;
 const TEXT_SHARE: f64 = 0.92;
 /// The width of an entry in multiples of its font size.
 const WIDTH_IN_EMS: f64 = 4.8;
-/// The same ratio for a narrow entry, whose font would otherwise be smaller than body text.
+/// The width of a narrow entry in multiples of its font size. The lower ratio keeps its text readable.
 const NARROW_WIDTH_IN_EMS: f64 = 3.0;
 
-/// What the entries of a figure say.
+/// Which texts are written on the entries of a figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum EntryLabel {
@@ -27,7 +27,7 @@ pub enum EntryLabel {
     Command,
     /// Their command, and below it their epoch.
     CommandAndEpoch,
-    /// Their epoch, and below it their command if that is a client's.
+    /// Their epoch, and below it their command. A no-op shows only its epoch.
     Epoch,
 }
 
@@ -91,13 +91,13 @@ impl Entry {
         self
     }
 
-    /// Returns the key of the slot at an index of a node's log, by which an alert marks it.
+    /// Returns the key of the slot at an index of a node's log. An alert uses the key to mark the slot.
     pub fn key(id: ProcessId, index: u32) -> String {
         format!("log/{}/{index}", id.0)
     }
 
-    /// Declares that a snapshot has replaced the entry. It then stands for whichever command was committed at its
-    /// index.
+    /// Declares that a snapshot has replaced the entry. The entry then stands for whichever command was committed at
+    /// its index.
     #[doc(hidden)]
     #[must_use]
     pub fn compacted(self) -> Self {
@@ -153,9 +153,9 @@ impl Entry {
         if self.is_lost {
             remark_on(&mut item, label, &[translate(&Text::key("figure.discarded"))]);
             outline_in_red(&mut item);
-            let line = item.texts.first().map_or(rect.centred(), TextLine::bounds).expanded(space::XXS);
+            let struck_text = item.texts.first().map_or(rect.centred(), TextLine::bounds).expanded(space::XXS);
             item.shapes.push(Shape::line(
-                &[line.left_middle(), line.right_middle()],
+                &[struck_text.left_middle(), struck_text.right_middle()],
                 Ink::Tone(Tone::Bad),
                 line::REGULAR,
             ));
@@ -201,7 +201,7 @@ impl Entry {
                 (&self.epochs[..], if self.is_requested { &self.commands[..] } else { &[] })
             }
             // Only the longest wording of the epoch is used. The shorter one is a bare number, which would be unclear.
-            EntryLabel::CommandAndEpoch => (&self.commands[..], &self.epochs[..self.epochs.len().min(1)]),
+            EntryLabel::CommandAndEpoch => (&self.commands[..], self.epochs.get(..1).unwrap_or_default()),
             EntryLabel::Command | EntryLabel::Epoch => (&self.commands[..], &[][..]),
         };
         let rect = item.bounds;
@@ -221,8 +221,8 @@ impl Entry {
     }
 }
 
-/// Returns the translations of `texts`, each followed by its tight form, which has no spaces around an equals sign. A
-/// narrow log has only the tight forms, so that all its entries look alike.
+/// Translates `texts`, and adds a tight form after each translation: `x = 1` is followed by `x=1`. A narrow log gets
+/// only the tight forms, so that all its entries look alike.
 fn wordings(texts: &[Text], is_narrow: bool, translate: &dyn Fn(&Text) -> String) -> Vec<String> {
     let mut wordings = Vec::new();
     for text in texts {
@@ -236,11 +236,16 @@ fn wordings(texts: &[Text], is_narrow: bool, translate: &dyn Fn(&Text) -> String
     wordings
 }
 
-/// Chooses the text and the font of an entry's first line: the first wording that fits the width `room`, or that fits
-/// the entry's box in the smallest font. If none does, the line shows only the written value.
+/// Chooses the text and the font of an entry's first line.
+///
+/// Each wording is first shrunk to fit the width `room`. If that fails, the wording may use almost the whole width of
+/// `rect` in the smallest font. If that fails too, the next wording is tried.
 fn fit_first_line(wordings: &[String], rect: Rect, room: f64) -> (String, Font) {
     // The size follows from the box, so that entries with short and long commands look alike.
-    let size_for_width = (rect.width / WIDTH_IN_EMS).max((rect.width / NARROW_WIDTH_IN_EMS).min(font_size::BODY));
+    let usual_size = rect.width / WIDTH_IN_EMS;
+    // A narrow entry has a larger font for its width, up to the size of body text.
+    let narrow_size = (rect.width / NARROW_WIDTH_IN_EMS).min(font_size::BODY);
+    let size_for_width = usual_size.max(narrow_size);
     let size = size_for_width.min(rect.height / 2.0 + space::XXS).min(font_size::VALUE);
     for text in wordings {
         if let Some(font) = font_size::up_to(size).map(Font::bold).find(|font| font.fits(text, room)) {
@@ -250,7 +255,7 @@ fn fit_first_line(wordings: &[String], rect: Rect, room: f64) -> (String, Font) 
             return (text.clone(), Font::BOLD);
         }
     }
-    // No wording fits. The text after the equals sign, which is the written value, tells commands apart best.
+    // No wording fits. Only the value is shown, because it distinguishes commands best: `x=12` becomes `12`.
     let value = wordings.last().and_then(|text| text.rsplit('=').next()).unwrap_or_default().replace(',', "");
     let first_word = value.split(' ').next().unwrap_or_default();
     let width = rect.width - 1.0;
@@ -264,7 +269,7 @@ fn with_zeros(text: &str) -> String {
 }
 
 /// Adds a remark to a drawn entry, in the first of `wordings` that fits. The remark is appended to the entry's second
-/// line if there is room. Otherwise it replaces that line, unless the line is the command.
+/// line if there is room. Otherwise the remark replaces the second line. A command is never replaced.
 pub(super) fn remark_on(item: &mut Item, label: EntryLabel, wordings: &[String]) {
     let second_line = item.texts.get(1);
     let mut candidates = Vec::new();
@@ -332,7 +337,8 @@ pub(super) fn violated_slot(key: &str, rect: Rect, word: String) -> Item {
 
 /// Returns the unpainted outline of a slot, around the origin.
 fn outline(rect: Rect) -> Shape {
-    // The outline is inset by half a pixel, so that its stroke stays inside the slot.
+    // A smaller slot has less rounded corners.
     let radius = (rect.width.min(rect.height) / 6.0).clamp(space::XXS, radius::CARD);
+    // The outline is inset by half a pixel, so that its stroke stays inside the slot.
     Shape::rounded(rect.centred().expanded(-0.5), radius)
 }

@@ -1,7 +1,8 @@
 //! Draws the part of a log's card that is not the log: its border, name, role, epoch and timer. The *badge* is the
 //! epoch in words, such as "term 2". The *dial* of a card on a ring is the epoch's number inside a circular timer.
 //!
-//! A *fact* is a short remark on the node's state. A *tag* is a small pill on the top edge of the card.
+//! A *fact* is a short remark on the node's state. A *tag* is a small pill on the top edge of the card. A *step* of a
+//! walkthrough may hide details, such as timers.
 
 use super::{Logs, Remark};
 use crate::diagram::canvas::Canvas;
@@ -15,10 +16,10 @@ use crate::{Arg, Card, Emphasis, Rect, Status, Text, TimerArc, Tone};
 const BAR_LENGTH: f64 = 52.0;
 /// The least width of a small heading whose role is beside its name.
 const ONE_LINE_WIDTH: f64 = 140.0;
-/// The least width at which a heading on a ring has its role beside its name.
-const LARGE_DIAL_WIDTH: f64 = 160.0;
+/// The least width of a large heading on a ring. A large heading has a larger dial, and its role beside its name.
+const LARGE_RING_HEADING_WIDTH: f64 = 160.0;
 /// The least width at which a heading on a ring has the largest texts.
-const LARGEST_DIAL_WIDTH: f64 = 200.0;
+const LARGEST_RING_HEADING_WIDTH: f64 = 200.0;
 /// The least height of a small heading whose lines are spaced out.
 const TALL_HEADING: f64 = 3.0 * height::LINE;
 
@@ -55,7 +56,7 @@ impl<'c, 'a> Heading<'c, 'a> {
         if remark.is_none() {
             rest = self.write_badge(rest, Font::HEADING);
         }
-        // A remark is shown with the timer even in a step of the walkthrough that leaves timers out.
+        // A heading with a remark always shows the timer, even if the walkthrough's step hides timers.
         let timer = if remark.is_some() { self.card.timer.as_ref() } else { self.shown_timer() };
         if timer.is_some() {
             self.draw_timer(Rect { height: space::M, ..rest.left_part(BAR_LENGTH.min(rest.width)) });
@@ -79,12 +80,14 @@ impl<'c, 'a> Heading<'c, 'a> {
         let role_height = if is_role_below_name { font_size::NAME } else { 0.0 };
         let has_bar = area.height >= height::ROW + role_height && self.shown_timer().is_some();
         let bar_height = if area.height >= TALL_HEADING { space::XL } else { space::M };
-        let [first, second, bar] = area.lines([height::LINE, role_height, if has_bar { bar_height } else { 0.0 }]);
+        let [name_line, role_line, bar] =
+            area.lines([height::LINE, role_height, if has_bar { bar_height } else { 0.0 }]);
         let size = if area.height >= client::HEIGHT { font_size::NAME } else { font_size::BODY };
-        let mut rest = self.write_name(first.with_right(area.right() + space::XS), size, space::S);
+        let mut rest = self.write_name(name_line.with_right(area.right() + space::XS), size, space::S);
         if is_role_below_name {
-            self.write_role(second.with_right(area.right() + space::M), font_size::SMALL);
+            self.write_role(role_line.with_right(area.right() + space::M), font_size::SMALL);
         } else if is_role_beside_name {
+            // The role goes between the name and the badge.
             let badge_width = Font::REGULAR.width(&self.canvas.translate(&self.card.badge));
             let room =
                 Rect { height: area.height - space::S, ..rest }.with_right(rest.right() - badge_width - space::XL);
@@ -104,8 +107,8 @@ impl<'c, 'a> Heading<'c, 'a> {
         self.finish();
     }
 
-    /// Writes an important role, such as leader, in a heading that has no place reserved for it. If the role fits into
-    /// `rest`, the line after the name, it replaces the badge. Otherwise it becomes a tag.
+    /// Writes an important role, such as leader, in a heading that has no place reserved for it. `rest` is the part
+    /// of the line after the name. The role replaces the badge there if it fits, and otherwise becomes a tag.
     fn squeeze_in_role(&mut self, rest: Rect) {
         let line = rest.with_right(rest.right() + space::XS);
         if !Font::REGULAR.fits(&self.brief_role(), line.width) {
@@ -120,6 +123,7 @@ impl<'c, 'a> Heading<'c, 'a> {
             self.item.write_from_left(epoch, after_role, Font::REGULAR, Ink::of_text(self.card.tone));
         }
     }
+
     /// Draws the heading of a card on a ring in `area`: name and role, with `fact` below them and the dial at the
     /// right. A heading of one line writes its role into `role_line`, if there is one.
     ///
@@ -131,24 +135,26 @@ impl<'c, 'a> Heading<'c, 'a> {
         role_line: Option<Rect>,
         fact: Option<&'f Remark>,
     ) -> Option<&'f Remark> {
-        let is_large = area.width >= LARGE_DIAL_WIDTH;
+        let is_large = area.width >= LARGE_RING_HEADING_WIDTH;
         let diameter = if is_large { height::TALL } else { (area.height - space::S).min(height::CHIP + space::XXS) };
         let dial = area.expanded(-1.0).right_part(diameter).top_part(diameter);
-        let beside = area.with_right(dial.left() - space::S);
+        let left_of_dial = area.with_right(dial.left() - space::S);
         let line_height = if area.height >= TALL_HEADING { height::LINE + 1.0 } else { font_size::NAME };
         let has_two_lines = !is_large && area.height >= 2.0 * height::TEXT;
-        let first = beside.top_part(if has_two_lines { line_height } else { diameter + space::XXS });
-        let mut below = area.with_top(first.bottom());
-        let mut after_name = first.right_part(0.0);
+        let name_line = left_of_dial.top_part(if has_two_lines { line_height } else { diameter + space::XXS });
+        // The unused room below the texts, for the fact.
+        let mut below = area.with_top(name_line.bottom());
+        // The room after the name, for a word such as "term". Its width is 0 unless the heading has two lines.
+        let mut after_name = name_line.right_part(0.0);
         if is_large {
-            self.write_name_and_role(first, area.width >= LARGEST_DIAL_WIDTH);
-            below = below.with_right(beside.right());
+            self.write_name_and_role(name_line, area.width >= LARGEST_RING_HEADING_WIDTH);
+            below = below.with_right(left_of_dial.right());
         } else if has_two_lines {
-            after_name = self.write_name(first, font_size::NAME, space::M);
+            after_name = self.write_name(name_line, font_size::NAME, space::M);
             self.write_role(below.top_part(line_height).with_right(dial.left()), font_size::SMALL);
             below = below.with_top(below.top() + line_height);
         } else {
-            self.write_name(first, font_size::BODY, 0.0);
+            self.write_name(name_line, font_size::BODY, 0.0);
             if let Some(line) = role_line {
                 self.write_role(line, font_size::SMALL);
             } else if self.card.has_notable_role() {
@@ -161,7 +167,9 @@ impl<'c, 'a> Heading<'c, 'a> {
         };
         let unwritten_fact = if is_fact_written { None } else { fact };
         if self.card.status == Status::Crashed {
-            self.item.shapes.push(cross_in(dial.expanded(-diameter / 5.0), line::HEAVY));
+            // A cross replaces the dial.
+            let cross_margin = diameter / 5.0;
+            self.item.shapes.push(cross_in(dial.expanded(-cross_margin), line::HEAVY));
             self.finish();
             return unwritten_fact;
         }
@@ -206,10 +214,11 @@ impl<'c, 'a> Heading<'c, 'a> {
         self.canvas.add_to_face(self.card.id, Item { key: "role".to_owned(), ..tag });
     }
 
-    /// Writes a fact in a line if it fits and has no countdown. Returns whether it was written.
+    /// Writes a fact in a line, and returns `true`. Returns `false` without writing if the fact is too long, or if it
+    /// has a countdown, whose bar needs a tag.
     fn write_fact(&mut self, fact: &Remark, line: Rect) -> bool {
         let text = self.canvas.translate(&fact.text);
-        let size = if line.width >= LARGEST_DIAL_WIDTH { font_size::BODY } else { font_size::SMALL };
+        let size = if line.width >= LARGEST_RING_HEADING_WIDTH { font_size::BODY } else { font_size::SMALL };
         let font = Font { size, is_bold: fact.tone == Tone::Bad };
         let fits = font.fits(&text, line.width) && fact.remaining().is_none();
         if fits {
@@ -235,8 +244,8 @@ impl<'c, 'a> Heading<'c, 'a> {
         rest.with_left(rest.left() + gap)
     }
 
-    /// Writes the role, and returns the x coordinate at which it ends. A leader's role is put in a filled pill, if the
-    /// pill fits and `size` is larger than the smallest font size.
+    /// Writes the role, and returns the x coordinate at which it ends. A leader's role is highlighted by a
+    /// filled pill. The pill is left out if it does not fit, or if `size` is the smallest font size.
     fn write_role(&mut self, line: Rect, size: f64) -> f64 {
         let card = self.card;
         let text = self.canvas.translate(&card.shown_role());
@@ -254,7 +263,8 @@ impl<'c, 'a> Heading<'c, 'a> {
         let is_plain = card.emphasis == Emphasis::Plain && card.status == Status::Up;
         let font = Font { size, is_bold: !is_plain }.shrunk_to_fit(&wording, line.width);
         let text = self.canvas.fitted(&wording, font, line.width);
-        self.item.write_from_left(text, line, font, card.role_ink()).left()
+        let after_role = self.item.write_from_left(text, line, font, card.role_ink());
+        after_role.left()
     }
 
     /// Writes the epoch if it fits, and returns the rest of the line.
@@ -292,9 +302,9 @@ pub(super) fn paint_tags(canvas: &mut Canvas<'_>, card: &Card, fact: Option<&Rem
     for remark in faults.chain(fact.cloned()) {
         let text = canvas.translate(&remark.text);
         let mut item = tag(text.clone(), remark.tone, left, rect.top() - space::XS);
-        if let Some(part) = remark.remaining() {
+        if let Some(remaining_fraction) = remark.remaining() {
             let inner = item.bounds.centred().expanded(-1.0);
-            let bar = Shape::rounded(inner.left_part(part * inner.width), inner.height / 2.0);
+            let bar = Shape::rounded(inner.left_part(remaining_fraction * inner.width), inner.height / 2.0);
             item.shapes.push(bar.shaded(Ink::Tone(remark.tone), opacity::PALE));
         }
         left = item.bounds.right() + space::XS;
@@ -308,7 +318,7 @@ pub(super) fn paint_tags(canvas: &mut Canvas<'_>, card: &Card, fact: Option<&Rem
     tags_end
 }
 
-/// Returns the fact that a card shows if it has room for only one.
+/// Returns the fact that a card shows if it has room for only one. Muted facts are details, and are skipped.
 pub(super) fn main_fact(facts: &[Remark]) -> Option<&Remark> {
     facts.iter().find(|fact| fact.tone != Tone::Muted)
 }

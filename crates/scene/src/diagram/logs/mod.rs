@@ -50,8 +50,8 @@ pub struct Logs {
     pub first_index: u32,
     /// The highest index that the run is known to reach. The slots are sized for it.
     pub last_index: u32,
-    /// The index of the last entry that a client requests in the run. The clients are placed above that column, or at
-    /// the right with `None`.
+    /// The index of the last entry that a client requests in the run. The clients are placed above that column. With
+    /// `None`, they are placed at the right.
     pub last_request: Option<u32>,
     /// Whether entries show their command, their epoch or both.
     pub label: EntryLabel,
@@ -150,7 +150,8 @@ impl Logs {
         logs
     }
 
-    /// Returns whether the run is about elections: no client has a part in it, and each leader adds one entry.
+    /// Returns whether the run is only about elections. Such a run shows no entries, or has no clients that could add
+    /// entries.
     fn is_election(&self, scene: &Scene) -> bool {
         !self.has_entries || (scene.clients.is_empty() && !self.is_store)
     }
@@ -177,7 +178,7 @@ impl Logs {
         let known = self.logs.iter().filter_map(|log| log.entry(entry.index)).filter(|other| other.is_committed);
         let forgotten = self.forgotten.iter().filter(|other| other.index == entry.index);
         let uncompacted = known.chain(forgotten).filter(|other| !other.is_compacted);
-        // A compacted entry counts only if there is no other committed entry at the index.
+        // `committed` prefers uncompacted entries, so it adds a compacted entry only if `uncompacted` is empty.
         uncompacted.chain(self.committed(entry.index)).any(|other| entry.is_copy_of(other))
     }
 
@@ -187,16 +188,17 @@ impl Logs {
         copies.filter(|entry| entry.is_committed && !self.is_store).min_by_key(|entry| entry.is_compacted)
     }
 
-    /// Returns the boundaries to draw. If the protocol gives none, as while there is no leader, one is derived from the
-    /// committed entries.
+    /// Returns the boundaries to draw. The protocol may give none, for example while there is no leader. A boundary is
+    /// then derived from the committed entries.
     fn shown_boundaries(&self) -> Vec<Boundary> {
         if self.boundaries.is_empty() { self.derived_boundary().into_iter().collect() } else { self.boundaries.clone() }
     }
 
-    /// Returns a boundary after the committed entries at the start of the window, owned by a node that has the last of
-    /// them.
+    /// Returns a boundary after the committed entries at the start of the window. Its owner is a node that has the
+    /// last of those entries.
     fn derived_boundary(&self) -> Option<Boundary> {
-        let window = self.end().saturating_sub(Self::WINDOW).max(self.first_index)..self.end();
+        let window_start = self.end().saturating_sub(Self::WINDOW).max(self.first_index);
+        let window = window_start..self.end();
         let last = window.map_while(|index| self.committed(index)).last()?;
         let has_copy = |log: &&Log| log.entry(last.index).is_some_and(|entry| entry.is_copy_of(last));
         let owner = self.logs.iter().find(has_copy)?;
@@ -221,7 +223,8 @@ impl Logs {
         let texts: Vec<String> = remarks.iter().map(|remark| canvas.translate(&remark.text)).collect();
         // The gap between two remarks equals the font size.
         let total_width = |size: f64| texts.iter().map(|text| Font::bold(size).width(text) + size).sum::<f64>() - size;
-        let largest = match (canvas.view().width >= breakpoint::WIDE, self.has_headline()) {
+        let is_wide = canvas.view().width >= breakpoint::WIDE;
+        let largest = match (is_wide, self.has_headline()) {
             (true, true) => font_size::VALUE,
             (true, false) | (false, true) => font_size::BODY,
             (false, false) => font_size::SMALL,
@@ -229,7 +232,8 @@ impl Logs {
         let fits = |size: &f64| total_width(*size) <= line.width && *size < line.height;
         let size = font_size::up_to(largest).find(fits).unwrap_or(font_size::SMALL);
         let mut left = line.left();
-        // Of several phases that do not fit, only the current one is shown.
+        // The status may list several phases, with the current phase strong. If they do not all fit on a phone, only
+        // the strong remarks are shown.
         let is_abridged = canvas.view().width < breakpoint::PHONE
             && total_width(size) > line.width
             && remarks.iter().any(|remark| remark.is_strong);
@@ -273,7 +277,7 @@ impl Remark {
         Self { text, shorter: None, tone, is_strong: false, detail: None, countdown: None }
     }
 
-    /// Adds a shorter wording, for where a row has little room.
+    /// Adds a shorter wording, which is used if a row has little room.
     #[must_use]
     pub fn or_shorter(self, shorter: Text) -> Self {
         Self { shorter: Some(shorter), ..self }
@@ -285,8 +289,8 @@ impl Remark {
         Self { is_strong: true, ..self }
     }
 
-    /// Makes the remark an optional detail with this name. A walkthrough [step](crate::figure::Step) that declares its
-    /// details shows the remark only if it lists this one.
+    /// Makes the remark an optional detail with this name. A walkthrough [step](crate::figure::Step) may list the
+    /// details to show. The remark is then hidden unless its name is in the list.
     #[must_use]
     pub fn about(self, detail: &'static str) -> Self {
         Self { detail: Some(detail), ..self }
@@ -298,13 +302,13 @@ impl Remark {
         Self { countdown: Some([left.min(whole), whole]), ..self }
     }
 
-    /// Returns the part of its bar that is filled, if it has one.
+    /// Returns the filled fraction of the countdown's bar, or `None` without a countdown.
     fn remaining(&self) -> Option<f64> {
         self.countdown.map(|[left, whole]| crate::chart::fraction(left, whole))
     }
 
     /// Returns the longest wording that fits a width, and the largest font up to `font` in which it fits. Also adds the
-    /// full wording to the text alternative.
+    /// full wording to the figure's description for screen readers.
     fn fitted(&self, canvas: &mut Canvas<'_>, font: Font, width: f64) -> (String, Font) {
         let mut text = canvas.translate(&self.text);
         canvas.describe(text.clone());
@@ -350,7 +354,8 @@ impl Element for Logs {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let hides_open_quorums = canvas.routing.is_at_violation && canvas.step.caption().is_empty();
+        let has_caption = !canvas.step.caption().is_empty();
+        let hides_open_quorums = canvas.routing.is_at_violation && !has_caption;
         let logs = if hides_open_quorums { &self.without_open_quorums() } else { self };
         let is_drawn_as_ring = canvas.sizing.arrangement == Arrangement::Ring && ring::paint(logs, canvas, rect);
         if !is_drawn_as_ring {

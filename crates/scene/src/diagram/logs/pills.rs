@@ -19,16 +19,18 @@ const NAME_ASPECT: f64 = 1.4;
 const NODE_ASPECT: f64 = 4.6;
 /// The greatest width of a client's pill, relative to its height.
 const CLIENT_ASPECT: f64 = 5.6;
-/// The width that a node has for its name and its role, if there is room.
+/// The width that a node's pill needs for its name and its role. Only a crowded band has narrower pills.
 const NODE_WIDTH_MIN: f64 = 102.0;
-/// The width that clients leave for a status beside them.
+/// The width that is kept free beside the clients for the status, which is a text about the whole cluster.
 pub(super) const STATUS_WIDTH: f64 = 440.0;
 /// The width below which pills wrap into another line.
 const WIDTH_MIN: f64 = 68.0;
 
 /// Returns the number of lines that `count` pills need in a width.
 fn line_count(count: usize, width: f64) -> usize {
-    count.div_ceil(whole((width + GAP) / (WIDTH_MIN + GAP)).max(1))
+    // A line holds at least one pill, however narrow it is.
+    let pills_per_line = whole((width + GAP) / (WIDTH_MIN + GAP)).max(1);
+    count.div_ceil(pills_per_line)
 }
 
 /// Returns the height of a band of `count` pills.
@@ -36,8 +38,10 @@ pub(super) fn height(count: usize, width: f64, pill_height: f64) -> f64 {
     (as_length(line_count(count, width)) * (pill_height + GAP) - GAP).max(0.0)
 }
 
-/// Places pills of a height in a band: the nodes from the left, and the clients at the right, or around the x
-/// coordinate `middle` if there is one. Returns the free width between the nodes and the clients.
+/// Places the pills of `ids` in a band, with the nodes at the left and the clients at the right. If `middle` is given,
+/// the clients are centred on that x coordinate instead.
+///
+/// Returns the width of the free space between the nodes and the clients, in the last line.
 pub(super) fn paint(
     canvas: &mut Canvas<'_>,
     logs: &Logs,
@@ -48,11 +52,13 @@ pub(super) fn paint(
 ) -> f64 {
     let scene = canvas.sizing.scene;
     let mut free = band.width;
+    // The pills are spread evenly over the lines. `max(1)` only matters if there are no pills.
     let pills_per_line = ids.len().div_ceil(line_count(ids.len(), band.width).max(1)).max(1);
     for (line, ids) in ids.chunks(pills_per_line).enumerate() {
         let is_idle = |id: &ProcessId| logs.idle.contains(id);
         let count = as_length(ids.len());
         let idle_count = as_length(ids.iter().filter(|id| is_idle(id)).count());
+        // Only nodes have a card in the scene. A process without a card is a client.
         let node_count = as_length(ids.iter().filter(|id| scene.card(**id).is_some()).count());
         // Idle clients show only their names. The other pills share the remaining width.
         let idle_width = idle_count * (NAME_ASPECT * height + GAP);
@@ -76,7 +82,9 @@ pub(super) fn paint(
             let status_width = if logs.status.is_some() && band.width >= breakpoint::WIDE { STATUS_WIDTH } else { 0.0 };
             // The clients move left from the band's end toward `middle`, but leave room for the status.
             let shift_to_middle = band.right() - middle - clients_width / 2.0;
-            free -= shift_to_middle.min(free - status_width).max(0.0);
+            let shift_max = free - status_width;
+            let shift = shift_to_middle.min(shift_max).max(0.0);
+            free -= shift;
         }
         let top = band.top() + as_length(line) * (height + GAP);
         let mut left = band.left();
@@ -85,7 +93,8 @@ pub(super) fn paint(
             let card = scene.card(*id);
             // The free width goes before the first client only.
             if card.is_none() {
-                left += core::mem::take(&mut gap_before_clients);
+                left += gap_before_clients;
+                gap_before_clients = 0.0;
             }
             let rect = Rect::from_top_left(left, top, width(id), height);
             canvas.place(*id, rect);

@@ -32,7 +32,8 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
             let scale = 1.0;
             let path = detour.path(scale);
             let mut item = Item::new(&format!("request/{}", client.id.0), path.bounds());
-            let line = path.shape(0.0, 1.0).stroked(Ink::Tone(Tone::Client), line::THICK);
+            let whole_path = path.shape(0.0, 1.0);
+            let line = whole_path.stroked(Ink::Tone(Tone::Client), line::THICK);
             item.shapes.push(line.patterned(dashes::DOTTED).faded(opacity::STRONG));
             item.owner = Some(client.id);
             canvas.add(Layer::Lines, item);
@@ -41,12 +42,12 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
     in_first_row
 }
 
-/// Returns a leader's log, and the last entry in it with the command for which a client waits.
+/// Finds the command of a client's pending operation in a leader's log. Returns that log and its last matching entry.
 fn awaited_entry<'a>(canvas: &Canvas<'_>, logs: &'a Logs, client: &Client) -> Option<(&'a Log, &'a Entry)> {
     let operation = client.operations.last().filter(|last| last.state == OperationState::Pending)?;
     let command = canvas.translate(&operation.label);
     // The first of an entry's words is its command.
-    let is_requested = |entry: &&Entry| entry.words(canvas.translator()).first() == Some(&command);
+    let has_command = |entry: &&Entry| entry.words(canvas.translator()).first() == Some(&command);
     let mut leaders = logs.logs.iter().filter(|log| log.leads(canvas));
-    leaders.find_map(|log| Some((log, log.entries.iter().rfind(is_requested)?)))
+    leaders.find_map(|log| Some((log, log.entries.iter().rfind(has_command)?)))
 }

@@ -10,9 +10,9 @@ use consistory_kernel::ProcessId;
 /// With more sides than this, the cards stay in place.
 const SIDES_MAX: usize = 3;
 
-/// The processes by their side. Without a partition there is one side, which has only the logs.
+/// The processes, grouped by their side of a partition. Without a partition there is one side, which has only the logs.
 pub(super) struct Sides<'a> {
-    /// The processes without a log that are on no side.
+    /// The clients and the nodes without a log that belong to no side. Without a partition, these are all of them.
     pub(super) open: Vec<ProcessId>,
     pub(super) all: Vec<Side<'a>>,
 }
@@ -64,19 +64,19 @@ impl<'a> Sides<'a> {
 }
 
 impl Side<'_> {
-    /// Writes at the left of a line whether the side has a majority of running voters. Returns the x coordinate at
-    /// which the text ends.
+    /// Writes the side's title at the left of `line`, and returns the x coordinate at which the title ends. The title
+    /// says whether the side's running voters are a majority of all voters.
     pub(super) fn paint_title(&self, canvas: &mut Canvas<'_>, logs: &Logs, line: Rect, size: f64) -> f64 {
         let total = logs.voters.len();
         let voters = || self.logs.iter().filter(|log| logs.voters.contains(&log.id));
-        let count = voters().filter(|log| canvas.sizing.scene.status(log.id) == Some(Status::Up)).count();
+        let running = voters().filter(|log| canvas.sizing.scene.status(log.id) == Some(Status::Up)).count();
         let Some(first) = self.logs.first() else { return line.left() };
         if total == 0 {
             return line.left();
         }
         let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
-        let is_majority = 2 * count > total;
-        let are_all_running = count == voters().count();
+        let is_majority = 2 * running > total;
+        let are_all_running = running == voters().count();
         // If verdicts are hidden, the title gives only the numbers.
         let hides_verdict = canvas.sizing.verdicts == Verdicts::Hidden;
         let (key, tone) = match (is_majority, are_all_running) {
@@ -87,7 +87,7 @@ impl Side<'_> {
             (true, false) => ("figure.majority-running", Tone::Good),
             (false, false) => ("figure.minority-running", Tone::Bad),
         };
-        let title = canvas.translate(&Text::key(key).with("count", number(count)).with("total", number(total)));
+        let title = canvas.translate(&Text::key(key).with("count", number(running)).with("total", number(total)));
         let font = Font::sized(size);
         let shown = canvas.fitted(&title, font, line.width);
         let mut item = Item::new(&format!("side/{}", first.id.0), line);

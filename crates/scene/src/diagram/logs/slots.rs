@@ -37,11 +37,14 @@ impl Slots {
 
     /// Returns the greatest width that the slots of a run can use.
     pub(super) fn width_max(logs: &Logs) -> f64 {
-        let index_count_with_spare_slot = logs.last_index + 2 - logs.first_index;
-        f64::from(index_count_with_spare_slot.clamp(COUNT_MIN + 1, Logs::WINDOW)) * PITCH_MAX
+        // The slots run from the first index through a spare slot after the last index.
+        let spare_index = logs.last_index + 1;
+        let slot_count = spare_index + 1 - logs.first_index;
+        f64::from(slot_count.clamp(COUNT_MIN + 1, Logs::WINDOW)) * PITCH_MAX
     }
 
-    /// Spreads `count` slots over an area. The window ends before the index `end`, or later if the log is short.
+    /// Spreads `count` slots over an area. They normally show the `count` indices before `end`. If there are fewer
+    /// such indices, the slots start at the first index and continue past `end`.
     pub(super) fn new(logs: &Logs, area: Rect, count: u32, end: u32) -> Self {
         let first = end.saturating_sub(count).max(logs.first_index);
         Self {
@@ -67,7 +70,7 @@ impl Slots {
         self.pitch - (self.pitch / PITCH_PER_GAP).clamp(space::XXS, space::L)
     }
 
-    /// Draws a log's slots on its card, in the height of `line`.
+    /// Draws a log's slots on its card. The slots take their y coordinate and their height from `line`.
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, line: Rect) {
         let mut described = Vec::new();
         let is_down = canvas.is_down(log.id);
@@ -118,8 +121,8 @@ impl Slots {
                 remark_on(&mut item, self.label, &[word("figure.untold")]);
             }
             State::Replaced => {
-                // A leader's entry is not called replaced, only conflicting: if a safety rule is disabled, it may still
-                // win.
+                // A leader's entry is only called conflicting, not replaced. If a safety rule is disabled, the leader
+                // may still overwrite the committed entry.
                 let [replaced, conflicts] = [word("figure.replaced"), word("figure.conflicts")];
                 let wordings: &[String] = if log.leads(canvas) { &[conflicts] } else { &[replaced, conflicts] };
                 remark_on(&mut item, self.label, wordings);
@@ -138,7 +141,7 @@ impl Slots {
         item
     }
 
-    /// Draws the end of the entry before the window, which shows that the log continues to the left.
+    /// Draws a sliver of the last entry that is out of view, to show that the log continues to the left.
     fn stub(&self, entry: &Entry, line: Rect) -> Item {
         let mut item = Item::at("earlier", line.with_right(self.left - 0.5).right_part(space::XS));
         let opacity = if entry.is_committed { 1.0 } else { opacity::HALF };
@@ -147,7 +150,7 @@ impl Slots {
     }
 }
 
-/// What has become of an entry. Its look and its text alternative both follow from this.
+/// What has become of an entry. The state decides how the entry is drawn and described.
 #[derive(Clone, Copy)]
 enum State {
     Uncommitted,
@@ -200,16 +203,16 @@ fn add_to_vocabulary(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &En
     let position = Text::key("figure.entry").with("word", Arg::Word(logs.index_word));
     let position = canvas.translate(&position.with("index", Arg::Plain(entry.index.to_string())));
     let words = entry.words(canvas.translator());
-    // The words are the command and the epoch. The epoch refers to entries only if they are labelled with it. Otherwise
-    // it refers to the nodes that are in that epoch.
-    let count = if logs.label == EntryLabel::Epoch { words.len() } else { 1 };
+    // `words` holds the command and then the epoch. If the entries are not labelled with their epoch, a caption's
+    // "term 2" means the nodes in that term, so only the command is linked to the entry.
+    let linked_words = if logs.label == EntryLabel::Epoch { &words[..] } else { &words[..1] };
     let target = Target::Item(key.to_owned());
     // A word that names several entries takes the colour of the one with the highest rank. A higher index ranks higher,
     // and at the same index the leader's entry does. Ranks 0 and 1 are left for other targets.
     let follower_rank = 2 + 2 * entry.index;
     let rank = if log.leads(canvas) { follower_rank + 1 } else { follower_rank };
     // The translation of the position lists several phrases, separated by `|`.
-    for word in words[..count].iter().map(String::as_str).chain(position.split('|')) {
+    for word in linked_words.iter().map(String::as_str).chain(position.split('|')) {
         canvas.vocabulary.add_ranked(word, entry.tone, rank, target.clone());
     }
 }

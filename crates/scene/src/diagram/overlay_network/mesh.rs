@@ -30,9 +30,9 @@ const ABRIDGED_HEIGHT: f64 = 220.0;
 const SIDE_SHIFT: f64 = 0.45;
 /// How far the two directions of a link bend apart.
 const OPPOSED_BEND: f64 = 36.0;
-/// With more nodes than this on a ring, a straight line would touch those that it passes.
+/// With more nodes than this on a ring, a straight tie would touch the nodes that it passes.
 const STRAIGHT_NODES_MAX: usize = 6;
-/// The fraction of the way out to the tangents' intersection at which a curve follows the ellipse.
+/// Scales down the outward bend of a tie between neighbours, so that the tie follows the ellipse. See [`outward_bend`].
 const BULGE_SHARE: f64 = 0.85;
 /// The fraction of the way toward the centre by which a tie bends in a crowded ring.
 const INWARD_BEND: f64 = 0.6;
@@ -43,11 +43,13 @@ pub struct Mesh {
     peers: Vec<Peer>,
     ties: Vec<Tie>,
     is_circular: bool,
+    /// `None` if the nodes are always drawn as discs.
     card_width: Option<f64>,
 }
 
 impl Mesh {
-    /// Creates a mesh from a peer for each node. All should have the same kinds of content throughout the run.
+    /// Creates a mesh from a peer for each node. All cards get the size of the first peer's card, so the peers should
+    /// have the same kinds of content throughout the run.
     pub fn new(peers: impl IntoIterator<Item = Peer>, ties: impl IntoIterator<Item = Tie>) -> Self {
         Self {
             peers: peers.into_iter().collect(),
@@ -57,7 +59,7 @@ impl Mesh {
         }
     }
 
-    /// Makes the ties between neighbours on the ellipse follow it.
+    /// Makes the ties between neighbours curve along the ellipse.
     #[must_use]
     pub fn circular(self) -> Self {
         Self { is_circular: true, ..self }
@@ -69,7 +71,8 @@ impl Mesh {
         Self { card_width: Some(WIDE_CARD_WIDTH), ..self }
     }
 
-    /// Draws the nodes as discs even where cards would fit, so that their content may change.
+    /// Draws the nodes as discs even where cards would fit. A disc's size does not depend on its content, so the
+    /// content may change during the run.
     #[must_use]
     pub fn discs(self) -> Self {
         Self { card_width: None, ..self }
@@ -111,11 +114,24 @@ fn move_sides_apart(scene: &Scene, mut points: Vec<Point>) -> Option<Vec<Point>>
     let members = (0..points.len()).filter(|index| is_member(*index));
     // The sum of the members' positions points from the ring's centre toward their arc.
     let outward = members.clone().fold(Point::default(), |sum, index| sum.moved(points[index].x, points[index].y));
-    let step = SIDE_SHIFT / outward.distance(Point::default()).max(TOLERANCE);
+    // This factor scales `outward` to the length `SIDE_SHIFT`.
+    let scale = SIDE_SHIFT / outward.distance(Point::default()).max(TOLERANCE);
     for index in members {
-        points[index] = points[index].moved(step * outward.x, step * outward.y);
+        points[index] = points[index].moved(scale * outward.x, scale * outward.y);
     }
     Some(points)
+}
+
+/// Returns how far a tie between two neighbours on a ring of `count` nodes bends, as a fraction of the way from the
+/// tie's midpoint to the ring's centre. The fraction is negative, because the tie bends away from the centre.
+fn outward_bend(count: usize) -> f64 {
+    // The tie bends toward the point where the ring's tangents at the two nodes meet. Let `a` be half the angle between
+    // the nodes. That point is then 1 / cos²(a) times as far from the centre as the tie's midpoint.
+    // With fewer than four nodes the point would be very far away, so such a ring is treated as having four.
+    let half_angle_in_turns = 0.5 / as_length(count.max(4));
+    // `on_circle` returns the point (sin a, -cos a).
+    let cosine = -crate::layout::on_circle(half_angle_in_turns).y;
+    1.0 - cosine.powi(2).recip()
 }
 
 /// Scales points so that boxes of a size around them fill an area.
@@ -136,7 +152,8 @@ impl Element for Mesh {
     }
 
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
-        sizing.abridge((if has_straight_links(sizing.scene) { LINKED_HEIGHT } else { RING_HEIGHT }, ABRIDGED_HEIGHT))
+        let regular_height = if has_straight_links(sizing.scene) { LINKED_HEIGHT } else { RING_HEIGHT };
+        sizing.abridge((regular_height, ABRIDGED_HEIGHT))
     }
 
     fn is_flexible(&self) -> bool {
@@ -151,8 +168,8 @@ impl Element for Mesh {
         let scene = canvas.sizing.scene;
         let mut points = scene.positions();
         if scene.is_ring() && points.len() <= STRAIGHT_NODES_MAX && rect.width < breakpoint::ROOMY {
-            // Two cards side by side need all the width for a message between them. The fourth root pushes every card
-            // toward the left or the right edge.
+            // In a narrow view, the cards move toward the left and right edges to make room for messages between them.
+            // x lies between -1 and 1, so its fourth root is nearer to an edge: 0.5 becomes 0.84.
             for point in points.iter_mut().filter(|point| point.x.abs() > TOLERANCE) {
                 point.x = point.x.signum() * point.x.abs().sqrt().sqrt();
             }
@@ -165,20 +182,14 @@ impl Element for Mesh {
         let boxes = move_sides_apart(scene, points).map(|points| place(&points)).filter(keeps_size).unwrap_or(usual);
         let mut centre = Point::default();
         for (index, (card, rect)) in scene.cards.iter().zip(&boxes).enumerate() {
-            // The running mean of the centres.
+            // Updates the mean incrementally. After the loop, `centre` is the mean of all boxes' centres.
             centre = centre.toward(rect.centre, 1.0 / as_length(index + 1));
             if let Some(peer) = self.peers.iter().find(|peer| peer.id == card.id) {
                 peer.paint(canvas, *rect);
             }
         }
         let count = boxes.len();
-        // A tie along the ellipse bends outward, toward the point where the tangents at its two nodes meet. If `a` is
-        // half the angle between the nodes, that point is 1 / cos²(a) times as far from the centre as the tie's
-        // midpoint.
-        let half_angle_in_turns = 0.5 / as_length(count.max(4));
-        let cosine = crate::layout::on_circle(half_angle_in_turns).y;
-        // The fraction of the way from the midpoint toward the centre, which is negative because the point is outside.
-        let bulge = 1.0 - cosine.powi(2).recip();
+        let bulge = outward_bend(count);
         let links: Vec<Tie> = scene.links.iter().map(|(one, other)| Tie::link(*one, *other)).collect();
         for tie in links.iter().chain(&self.ties).filter(|tie| !tie.is_superseded(&self.ties)) {
             let [from, to] = [tie.from, tie.to].map(|id| scene.cards.iter().position(|card| card.id == id));

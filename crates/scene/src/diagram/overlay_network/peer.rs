@@ -23,8 +23,8 @@ const INSET: f64 = 5.0;
 const TWO_LINES_DIAMETER: f64 = 2.0 * height::LINE;
 /// The greatest font size on a disc, relative to its diameter.
 const FONT_PER_DIAMETER: f64 = 0.39;
-/// The rank of a node's further words in the vocabulary. Their colour wins over that of ordinary names, which have rank
-/// 0.
+/// The rank of the words given to [`Peer::named`]. If a word in a caption refers to several things, the highest
+/// rank decides its colour. Ordinary names have rank 0.
 const MENTION_RANK: u32 = 1;
 
 /// The face of a node in a [`Mesh`](super::Mesh) or on a [`Ring`](crate::diagram::Ring): a card, or a disc with only
@@ -58,7 +58,7 @@ impl Peer {
         Self { number: Some(number), ..self }
     }
 
-    /// Adds what the node stores, which follows the name on a card that has room.
+    /// Adds the value that the node stores. A card shows the value after the name, if there is room.
     #[must_use]
     pub fn value(self, value: String) -> Self {
         Self { value: Some(value), ..self }
@@ -70,14 +70,14 @@ impl Peer {
         Self { is_angular: true, ..self }
     }
 
-    /// Adds a word for the node's own state, or a chip for what the node believes. A disc has no room for either, and
-    /// is filled in the chip's tone instead.
+    /// Adds a line for the node's state. Pass a plain text for the node's own state, or a chip for something that the
+    /// node believes. A disc has no room for this line, and is filled in the chip's tone instead.
     #[must_use]
     pub fn state(self, state: impl Into<Chip>) -> Self {
         Self { state: Some(state.into()), ..self }
     }
 
-    /// Links the node to further words of a caption, which are separated by `|`.
+    /// Sets other names for the node, separated by `|`. A caption that uses one of these names is linked to the node.
     #[must_use]
     pub fn named(self, words: Text) -> Self {
         Self { mention: Some(words), ..self }
@@ -143,6 +143,7 @@ impl Peer {
         let number = self.number.map(|number| number.to_string()).unwrap_or_default();
         match [large, Font::BOLD].into_iter().find(|font| font.width(&number) < diameter - space::M) {
             Some(font) if !number.is_empty() && diameter >= TWO_LINES_DIAMETER => {
+                // The name is above the number. Each moves by half the other's height, which centres the pair.
                 write_centred(item, card.name.clone(), -font.size / 2.0 - 1.0, Font::REGULAR, ink);
                 write_centred(item, number, Font::REGULAR.size / 2.0, font, ink);
             }
@@ -184,6 +185,7 @@ impl Peer {
             line.centre.y -= space::S;
             ink = Ink::Tone(state.tone);
         } else if !state.is_bare() {
+            // The chip has a box. Drawing the box also yields the ink for the text on it.
             ink = state.paint_box(item, line);
         }
         let shorter = if state.natural_width(canvas) > item.bounds.width { state.shorter.as_ref() } else { None };

@@ -20,7 +20,7 @@ const LOST_AT: f64 = 0.8;
 const GAP: f64 = space::XS;
 /// The number of points at which a curve is tested against a node.
 const SAMPLES: u32 = 100;
-/// The argument that gives a stroke an arrowhead.
+/// Passed to [`Stroke::draw`] to draw an arrowhead.
 const WITH_HEAD: bool = true;
 
 /// A line from one node to another. The element that places the nodes chooses its curve.
@@ -47,7 +47,7 @@ impl Tie {
         Self { from, to, kind: Kind::Link, label: None }
     }
 
-    /// Creates a thin arrow, for a node that another one knows.
+    /// Creates a thin arrow, which shows that `from` knows `to`.
     pub fn pointer(from: ProcessId, to: ProcessId, tone: Tone) -> Self {
         Self { from, to, kind: Kind::Pointer(tone), label: None }
     }
@@ -62,13 +62,14 @@ impl Tie {
         Self { from, to, kind: Kind::Lost, label: None }
     }
 
-    /// Creates an invisible tie for messages in flight. They travel where their trail will be, and are never drawn as
-    /// routine traffic.
+    /// Creates an invisible tie for messages in flight. They follow the curve that their trail will have. They are
+    /// drawn in full, unlike routine messages such as heartbeats.
     pub fn live(from: ProcessId, to: ProcessId) -> Self {
         Self { from, to, kind: Kind::Live, label: None }
     }
 
-    /// Adds a label, which is shown if there is room: a text beside the line, and a chip on it.
+    /// Adds a label, which is shown if there is room. A plain text goes beside the line, and a label with a box goes on
+    /// the line.
     #[must_use]
     pub fn label(self, label: Chip) -> Self {
         Self { label: Some(label), ..self }
@@ -102,7 +103,7 @@ impl Tie {
 
     pub(crate) fn paint_along(&self, canvas: &mut Canvas<'_>, curve: [Point; 4]) {
         let route = Route::along(curve);
-        let pale =
+        let pale_shaft =
             |tone, end| Shape::curve(route.piece(0.0, end)).stroked(Ink::Tone(tone), line::THICK).faded(opacity::HALF);
         if self.is_message() {
             canvas.routing.featured.push(([self.from, self.to], curve));
@@ -113,7 +114,7 @@ impl Tie {
         let is_separated = canvas.routing.separates(self.from, self.to);
         match self.kind {
             Kind::Live => return,
-            // The figure has no time axis, so an earlier message would seem to pass the partition.
+            // A trail from before the partition is hidden. Without a time axis, it would seem to cross the partition.
             Kind::Trail(_) if is_separated => return,
             Kind::Lost if is_separated => {
                 if !canvas.is_down(self.to) {
@@ -123,19 +124,19 @@ impl Tie {
             }
             Kind::Link => item.shapes.push(Shape::curve(curve).stroked(Ink::LineStrong, line::THIN)),
             Kind::Pointer(tone) => Stroke::thin(tone).draw(&mut item, curve, WITH_HEAD),
-            // Many old trails would compete with the messages in flight.
+            // An old trail is faint, so that it does not distract from the messages in flight.
             Kind::Trail(Tone::Muted) if self.label.is_none() => {
                 Stroke::FAINT.draw(&mut item, curve, WITH_HEAD);
                 item.fade();
             }
             Kind::Trail(tone) => {
                 // The line ends where the arrowhead starts.
-                let neck = route.part_before_end(symbol::LARGE_ARROWHEAD);
-                let head = Shape::arrowhead(route.at(neck), curve[3], symbol::LARGE_ARROWHEAD);
-                item.shapes = vec![pale(tone, neck), head.filled(Ink::Tone(tone))];
+                let shaft_end = route.part_before_end(symbol::LARGE_ARROWHEAD);
+                let head = Shape::arrowhead(route.at(shaft_end), curve[3], symbol::LARGE_ARROWHEAD);
+                item.shapes = vec![pale_shaft(tone, shaft_end), head.filled(Ink::Tone(tone))];
             }
             Kind::Lost => {
-                item.shapes = vec![pale(Tone::Bad, LOST_AT), cross(route.at(LOST_AT))];
+                item.shapes = vec![pale_shaft(Tone::Bad, LOST_AT), cross(route.at(LOST_AT))];
             }
         }
         canvas.routing.obstacles.add_curve(curve);
@@ -166,13 +167,17 @@ fn places_beside(route: &Route, label: Rect) -> Vec<Point> {
 pub(crate) fn between(from: Rect, to: Rect, control: Point, aside: f64) -> [Point; 4] {
     let across = to.centre.x - from.centre.x;
     let down = to.centre.y - from.centre.y;
+    // The vector (down, -across) points to the left of the direction of travel, and is scaled to the length `aside`.
+    // `max(1.0)` avoids a division by zero if the nodes coincide.
     let shift = aside / length(across, down).max(1.0);
     let control = Point { x: control.x + down * shift, y: control.y - across * shift };
     let route = Route::along(quadratic(from.centre, control, to.centre));
     let is_clear = |node: Rect, part: f64| {
         let at = route.at(part);
         if is_disc(node) {
-            Rect::square(node.centre, 0.0).distance(at) > node.width / 2.0 + GAP
+            // A square of radius 0 is just the disc's centre.
+            let distance_from_centre = Rect::square(node.centre, 0.0).distance(at);
+            distance_from_centre > node.width / 2.0 + GAP
         } else {
             node.distance(at) > GAP
         }
@@ -180,5 +185,7 @@ pub(crate) fn between(from: Rect, to: Rect, control: Point, aside: f64) -> [Poin
     // The curve runs from centre to centre, so the parts inside the two nodes are cut off.
     let mut parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
     let start = parts.find(|part| is_clear(from, *part)).unwrap_or(0.5);
-    route.piece(start, parts.rfind(|part| is_clear(to, *part)).unwrap_or(start))
+    // `parts` now holds only the samples after `start`, so `end` cannot precede `start`.
+    let end = parts.rfind(|part| is_clear(to, *part)).unwrap_or(start);
+    route.piece(start, end)
 }

@@ -1,4 +1,5 @@
-//! [`Trie`]: the binary tree of identifiers, whose leaves are nodes with a distance each.
+//! [`Trie`]: the binary tree of the nodes' identifiers. Each leaf is a node's card, which can show the node's distance
+//! from a key.
 
 use super::Tie;
 use super::peer::{add_with_faults, place_blank};
@@ -81,28 +82,27 @@ pub struct Trie {
 /// Where the rows are.
 struct Rows {
     area: Rect,
-    /// The card of the first row.
-    first: Rect,
+    first_card: Rect,
     count: usize,
     /// The distance from one row to the next.
     pitch: f64,
-    /// The width of a level of the tree.
-    level: f64,
+    /// The width of one level of the tree.
+    level_width: f64,
     /// The position and the tone of the key.
     key: Option<(u32, Tone)>,
 }
 
 impl Rows {
     fn card(&self, index: usize) -> Rect {
-        self.first.translated(Point { x: 0.0, y: as_length(index) * self.pitch })
+        self.first_card.translated(Point { x: 0.0, y: as_length(index) * self.pitch })
     }
 }
 
 /// Divides sorted leaves at the highest bit in which they differ. Returns `None` if they all have one position.
 fn halves(leaves: &[Leaf]) -> Option<[&[Leaf]; 2]> {
     let bit = (leaves.first()?.position ^ leaves.last()?.position).checked_ilog2()?;
-    let first_one = leaves.partition_point(|leaf| (leaf.position >> bit) & 1 == 0);
-    let (zeros, ones) = leaves.split_at(first_one);
+    let zero_count = leaves.partition_point(|leaf| (leaf.position >> bit) & 1 == 0);
+    let (zeros, ones) = leaves.split_at(zero_count);
     Some([zeros, ones])
 }
 
@@ -117,8 +117,8 @@ impl Trie {
         Self { leaves, ties, key: None, heading }
     }
 
-    /// Shows the key that is looked up above the identifiers. It highlights the branches on the path to the key, and
-    /// the leading bits that each identifier shares with the key.
+    /// Sets the key of a lookup. The key is written above the identifiers, and the branches that lead to it are
+    /// highlighted. In each identifier, the leading bits that match the key are underlined.
     #[must_use]
     pub fn key(self, position: u32, chip: Chip) -> Self {
         Self { key: Some((position, chip)), ..self }
@@ -127,19 +127,22 @@ impl Trie {
 
 /// Draws the branches of the subtree whose first leaf is in row `first`, and returns its root, which is at `x`.
 fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, x: f64) -> Point {
-    let Some([zeros, ones]) = halves(leaves) else { return Point { x: rows.first.left(), ..rows.card(first).centre } };
+    let Some([zeros, ones]) = halves(leaves) else {
+        return Point { x: rows.first_card.left(), ..rows.card(first).centre };
+    };
     let halves = [(zeros, first), (ones, first + zeros.len())];
     let ends = halves.map(|(half, first)| {
         if is_one_subtree(half) && !is_one_subtree(leaves) {
             shade(canvas, rows, half, first, x + space::XS);
         }
-        paint_branches(canvas, rows, half, first, x + rows.level)
+        paint_branches(canvas, rows, half, first, x + rows.level_width)
     });
     let root = Point { x, y: f64::midpoint(ends[0].y, ends[1].y) };
     let mut item =
         Item::new(&format!("branch/{}", first + zeros.len()), Rect::around_points(&[root, ends[0], ends[1]]));
     for (bit, ((half, _), end)) in halves.into_iter().zip(ends).enumerate() {
-        // The key takes this branch if it agrees with the half beyond the bits that both halves share.
+        // All leaves of both halves start with the same `common_bits` bits. The next bit chooses the half. A branch is
+        // on the path to the key if its leaves also share that next bit with the key.
         let common_bits = zeros[0].shared_bits(ones[0].position);
         let stroke = match rows.key {
             Some((key, tone)) if half[0].shared_bits(key) > common_bits => Stroke::thick(tone),
@@ -147,8 +150,8 @@ fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: 
         };
         item.shapes.push(stroke.apply(Shape::rounded_polyline(&[root, Point { x, ..end }, end], radius::CHIP)));
         canvas.routing.obstacles.add(&[root, Point { x, ..end }, end]);
-        if rows.level >= 2.0 * CHARACTER {
-            let above = Point { x: x + rows.level.min(ROW) / 2.0, y: end.y - space::L };
+        if rows.level_width >= 2.0 * CHARACTER {
+            let above = Point { x: x + rows.level_width.min(ROW) / 2.0, y: end.y - space::L };
             item.write(bit.to_string(), above, Font::REGULAR, Align::Middle, Ink::of_text(stroke.tone));
         }
     }
@@ -176,9 +179,10 @@ fn shade(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, le
     canvas.add(Layer::Regions, item);
     canvas.reserved.has_shaded_groups = true;
     // In a narrow view, only the label of the last band is clear of the ties, so the others use their shorter texts.
-    let is_roomy = rows.first.width > CARD_WIDTH_MIN || first + leaves.len() == rows.count;
-    let width = if is_roomy { label.natural_width(canvas) } else { label.short_width(canvas) };
-    let width = width.min(band.right() - rows.first.right() - CHARACTER);
+    let is_wide = rows.first_card.width > CARD_WIDTH_MIN;
+    let is_last_band = first + leaves.len() == rows.count;
+    let width = if is_wide || is_last_band { label.natural_width(canvas) } else { label.short_width(canvas) };
+    let width = width.min(band.right() - rows.first_card.right() - CHARACTER);
     let corner = band.inset(space::M, 0.0).right_part(width).bottom_part(CHIP_HEIGHT);
     label.paint(canvas, &format!("subtree/{first}/label"), corner, Align::Middle);
 }
@@ -237,6 +241,7 @@ impl Element for Trie {
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let count = as_length(self.leaves.len().max(1));
         let pitch = ((area.height - ROW) / count).min(PITCH_MAX);
+        // The heading's line, of height `ROW`, and the rows are centred together. `top` is the top of the first row.
         let top = area.centre.y + (ROW - count * pitch) / 2.0;
         let width = (CARDS_SHARE * area.width).max(CARD_WIDTH_MIN);
         // The branches and the ties divide the width beside the cards in the ratio of their shares.
@@ -246,11 +251,11 @@ impl Element for Trie {
         let key = self.key.as_ref().map(|(position, chip)| (*position, chip.tone));
         let rows = Rows {
             area,
-            first,
+            first_card: first,
             count: self.leaves.len(),
             key,
             pitch,
-            level: branches / as_length(depth(&self.leaves).max(1)),
+            level_width: branches / as_length(depth(&self.leaves).max(1)),
         };
         paint_branches(canvas, &rows, &self.leaves, 0, area.left() + space::XS);
 
@@ -259,6 +264,7 @@ impl Element for Trie {
         // These two boxes are relative to a card's centre. The identifier has one character of padding on each side.
         let identifier =
             Rect::from_top_left(NAME_WIDTH - width / 2.0, -height / 2.0, as_length(digits + 2) * CHARACTER, height);
+        // The bar follows the identifier, and leaves room for its label at the card's right end.
         let bar =
             Rect::from_edges(identifier.right() + space::M, -space::L, width / 2.0 - 2.0 * height::TEXT, space::L);
         // Returns a box in the line above the cards. `left` is relative to a card's centre.

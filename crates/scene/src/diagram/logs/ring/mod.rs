@@ -19,21 +19,21 @@ use core::ops::RangeInclusive;
 
 /// The sizes of a card, the largest first.
 const SIZES: [Size; 8] = [
-    Size { width: 296.0, height: 140.0, padding: 18.0, cell: 42.0, pitch: 60.0, gap: 110.0 },
-    Size { width: 252.0, height: 124.0, padding: 16.0, cell: 36.0, pitch: 54.0, gap: 84.0 },
-    Size { width: 224.0, height: 108.0, padding: 12.0, cell: 30.0, pitch: 50.0, gap: 64.0 },
-    Size { width: 188.0, height: 96.0, padding: 10.0, cell: 24.0, pitch: 42.0, gap: 48.0 },
-    Size { width: 136.0, height: 78.0, padding: 7.0, cell: 26.0, pitch: 30.5, gap: 44.0 },
-    Size { width: 124.0, height: 66.0, padding: 6.0, cell: 19.0, pitch: 37.0, gap: 30.0 },
-    Size { width: 88.0, height: 54.0, padding: 5.0, cell: 18.0, pitch: 39.0, gap: 24.0 },
-    Size { width: 64.0, height: 40.0, padding: 4.0, cell: 6.0, pitch: 11.0, gap: 12.0 },
+    Size { width: 296.0, height: 140.0, padding: 18.0, entry_height: 42.0, pitch: 60.0, gap: 110.0 },
+    Size { width: 252.0, height: 124.0, padding: 16.0, entry_height: 36.0, pitch: 54.0, gap: 84.0 },
+    Size { width: 224.0, height: 108.0, padding: 12.0, entry_height: 30.0, pitch: 50.0, gap: 64.0 },
+    Size { width: 188.0, height: 96.0, padding: 10.0, entry_height: 24.0, pitch: 42.0, gap: 48.0 },
+    Size { width: 136.0, height: 78.0, padding: 7.0, entry_height: 26.0, pitch: 30.5, gap: 44.0 },
+    Size { width: 124.0, height: 66.0, padding: 6.0, entry_height: 19.0, pitch: 37.0, gap: 30.0 },
+    Size { width: 88.0, height: 54.0, padding: 5.0, entry_height: 18.0, pitch: 39.0, gap: 24.0 },
+    Size { width: 64.0, height: 40.0, padding: 4.0, entry_height: 6.0, pitch: 11.0, gap: 12.0 },
 ];
 /// The greatest number of nodes in a small cluster.
 const FEW_MAX: usize = 3;
 /// A further size for a small cluster, which suits a wide view.
-const FEW_WIDE: Size = Size { width: 344.0, height: 156.0, padding: 20.0, cell: 52.0, pitch: 72.0, gap: 130.0 };
+const FEW_WIDE: Size = Size { width: 344.0, height: 156.0, padding: 20.0, entry_height: 52.0, pitch: 72.0, gap: 130.0 };
 /// A further size for a small cluster, which suits a narrow view.
-const FEW_NARROW: Size = Size { width: 148.0, height: 114.0, padding: 7.0, cell: 38.0, pitch: 42.0, gap: 60.0 };
+const FEW_NARROW: Size = Size { width: 148.0, height: 114.0, padding: 7.0, entry_height: 38.0, pitch: 42.0, gap: 60.0 };
 /// The greatest ratio of a ring's width to its height, and of its height to its width.
 const STRETCH_MAX: f64 = 2.1;
 /// The greatest distance between the centres of two cards in a ring of up to three, relative to the size of a card.
@@ -60,6 +60,12 @@ const PILL_PER_CARD_HEIGHT: f64 = 0.42;
 const SEATS_PER_CARD_HEIGHT: f64 = 0.62;
 /// The ratio of width to height above which the sides of a partition are beside each other.
 const SIDE_BY_SIDE_ASPECT: f64 = 1.2;
+/// The share of the area for a side with a ring, before its cards are counted. A side of up to two cards has share 1.
+const RING_SHARE: f64 = 1.1;
+/// What each card adds to [`RING_SHARE`].
+const RING_SHARE_PER_CARD: f64 = 0.2;
+/// Two cards go side by side only if that leaves this many times as much room between them as stacking them does.
+const SIDE_BY_SIDE_ADVANTAGE: f64 = 1.5;
 /// The least number of slots for entries on a card, if they fit.
 const SLOTS_MIN: u32 = 3;
 
@@ -68,8 +74,7 @@ struct Size {
     width: f64,
     height: f64,
     padding: f64,
-    /// The height of an entry.
-    cell: f64,
+    entry_height: f64,
     /// The least distance from one entry to the next.
     pitch: f64,
     /// The least gap between two cards.
@@ -79,12 +84,12 @@ struct Size {
 impl Size {
     /// Returns whether a card has room for its role besides its entries.
     fn has_role(self) -> bool {
-        self.height - 2.0 * self.padding - self.cell - space::XXS >= 2.0 * height::TEXT
+        self.height - 2.0 * self.padding - self.entry_height - space::XXS >= 2.0 * height::TEXT
     }
 
     /// Returns the size of a card without entries. A small card keeps its size, and shows its role instead.
     fn without_entries(self) -> Self {
-        if self.has_role() { Self { height: self.height - self.cell, cell: 0.0, ..self } } else { self }
+        if self.has_role() { Self { height: self.height - self.entry_height, entry_height: 0.0, ..self } } else { self }
     }
 
     /// Returns the room that messages need between a card and the edge of its side.
@@ -97,10 +102,9 @@ impl Size {
 struct Ring<'a> {
     sides: Sides<'a>,
     size: Size,
-    /// The height of a pill, which is a client or a node without a log.
-    pill: f64,
-    /// The band of the pills that are on no side.
-    open: Rect,
+    pill_height: f64,
+    /// The horizontal strip for the pills that belong to no side of a partition. Without a partition, it has all pills.
+    open_band: Rect,
     /// The area of each side.
     areas: Vec<Rect>,
     cards: Vec<(&'a Log, Rect)>,
@@ -129,7 +133,7 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     else {
         return false;
     };
-    let free = pills::paint(canvas, logs, &ring.sides.open, ring.open, ring.pill, None);
+    let free = pills::paint(canvas, logs, &ring.sides.open, ring.open_band, ring.pill_height, None);
     logs.paint_status(canvas, ring.status_line(area, free));
     if ring.sides.is_divided() {
         for (side, side_area) in ring.sides.all.iter().zip(&ring.areas) {
@@ -137,12 +141,14 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
             let size = if area.width >= breakpoint::WIDE { font_size::BODY } else { font_size::SMALL };
             // Cards that have stayed in place leave no room at the bottom.
             let is_title_at_bottom = is_lower_side(*side_area, ring.areas[0]) && !ring.is_in_place;
-            let top = |height: f64| if is_title_at_bottom { inner.bottom() - height } else { inner.top() };
-            let title = Rect::from_top_left(inner.left(), top(LINE), inner.width, LINE);
+            // The side's title and its pills share one strip. This returns the strip's top for a given height.
+            let strip_top = |height: f64| if is_title_at_bottom { inner.bottom() - height } else { inner.top() };
+            let title = Rect::from_top_left(inner.left(), strip_top(LINE), inner.width, LINE);
             let left = side.paint_title(canvas, logs, title, size) + space::L;
             let width = inner.right() - left;
-            let band = Rect::from_top_left(left, top(pills::height(side.others.len(), width, ring.pill)), width, 0.0);
-            pills::paint(canvas, logs, &side.others, band, ring.pill, None);
+            let band_height = pills::height(side.others.len(), width, ring.pill_height);
+            let band = Rect::from_top_left(left, strip_top(band_height), width, 0.0);
+            pills::paint(canvas, logs, &side.others, band, ring.pill_height, None);
         }
         canvas.reserved.division = Some(Division::new(canvas.sizing.scene, ring.areas.clone(), ring.sides.largest()));
     }
@@ -152,6 +158,7 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     for (log, rect) in &ring.cards {
         ring.paint_seats(canvas, log, *rect, area);
     }
+    // The labels of messages grow with the cards.
     canvas.routing.token_height =
         Some((ring.size.height / 4.0 - space::XXS).clamp(height::LINE + space::XXS, height::TALL));
     true
@@ -197,7 +204,7 @@ impl<'a> Ring<'a> {
         let below = bounds(&sides.all[1])?.top();
         // The title of the upper side is above its cards.
         let top = bounds(&sides.all[0])?.top() - LINE - space::L;
-        let has_room = below - above >= CUT_MIN && top >= self.open.bottom();
+        let has_room = below - above >= CUT_MIN && top >= self.open_band.bottom();
         if !has_room || sides.all.iter().any(|side| !side.others.is_empty()) {
             return None;
         }
@@ -213,13 +220,13 @@ impl<'a> Ring<'a> {
         let home = |log: &Log| {
             layout::ring(logs.logs.iter().position(|other| other.id == log.id).unwrap_or(0), logs.logs.len())
         };
-        let middle = |side: &Side<'_>| {
-            let along = side.logs.iter().map(|log| if is_side_by_side(area) { home(log).x } else { home(log).y });
-            along.sum::<f64>() / as_length(side.logs.len().max(1))
+        let mean_home = |side: &Side<'_>| {
+            let coordinates = side.logs.iter().map(|log| if is_side_by_side(area) { home(log).x } else { home(log).y });
+            coordinates.sum::<f64>() / as_length(side.logs.len().max(1))
         };
-        sides.all.sort_by(|one, other| middle(one).total_cmp(&middle(other)));
+        sides.all.sort_by(|one, other| mean_home(one).total_cmp(&mean_home(other)));
         let is_wide = area.width >= breakpoint::WIDE;
-        let pill = if is_wide && size.cell > height::ROW {
+        let pill_height = if is_wide && size.entry_height > height::ROW {
             height::TWO_LINES
         } else {
             (PILL_PER_CARD_HEIGHT * size.height).clamp(LINE, height::TALL - space::XXS)
@@ -230,22 +237,22 @@ impl<'a> Ring<'a> {
         let has_status_line =
             logs.status.is_some() && (!has_room_beside_pills || sides.is_divided() || has_nodes_without_log);
         let top = area.top() + if has_status_line { LINE } else { 0.0 };
-        let open = Rect::from_top_left(area.left(), top, area.width, pills::height(sides.open.len(), area.width, pill));
+        let open_band =
+            Rect::from_top_left(area.left(), top, area.width, pills::height(sides.open.len(), area.width, pill_height));
         // A ring with an odd number of cards has one card at its top, and may have room for pills in the corner beside
         // it.
         let corner_width = area.width / 2.0 - size.width;
-        let has_free_corner = corner_width >= (client::WIDTH + 4.0 * space::XXL) * as_length(sides.open.len())
-            && logs.logs.len() % 2 == 1
-            && logs.logs.len() > FEW_MAX;
+        let width_for_pills = (client::WIDTH + 4.0 * space::XXL) * as_length(sides.open.len());
+        let has_free_corner = corner_width >= width_for_pills && logs.logs.len() % 2 == 1 && logs.logs.len() > FEW_MAX;
         let starts_level_with_pills = sides.open.is_empty() || (has_free_corner && !sides.is_divided());
         let passage = if sides.is_divided() { space::M } else { (2.0 * size.clearance()).min(PASSAGE_MAX) };
-        let top = if starts_level_with_pills { top + space::M } else { open.bottom() + passage };
+        let top = if starts_level_with_pills { top + space::M } else { open_band.bottom() + passage };
         let rest = area.with_top(top);
         let areas = strips(&sides, rest, is_side_by_side(area));
         let mut cards = Vec::new();
         for (side, side_area) in sides.all.iter().zip(&areas) {
             let inner = if sides.is_divided() {
-                let title_height = pills::height(side.others.len(), side_area.width / 2.0, pill).max(LINE);
+                let title_height = pills::height(side.others.len(), side_area.width / 2.0, pill_height).max(LINE);
                 let inner =
                     cards_area(*side_area, size, side.logs.len(), title_height, is_lower_side(*side_area, rest));
                 // Messages end at the partition line, and need room on their way to it.
@@ -265,16 +272,16 @@ impl<'a> Ring<'a> {
             }
             cards.extend(side.logs.iter().copied().zip(places));
         }
-        Some(Self { sides, size, pill, open, areas, cards, is_in_place: false })
+        Some(Self { sides, size, pill_height, open_band, areas, cards, is_in_place: false })
     }
 
     /// Returns the place of the status. That is its own line if one is reserved. Otherwise it is the `free` width
     /// beside the pills, shortened if a card is in the way.
     fn status_line(&self, area: Rect, free: f64) -> Rect {
-        if self.open.top() > area.top() {
+        if self.open_band.top() > area.top() {
             return area.top_part(LINE);
         }
-        let beside = area.top_part(self.pill).left_part(free).inset(space::M, 0.0);
+        let beside = area.top_part(self.pill_height).left_part(free).inset(space::M, 0.0);
         if self.cards.iter().all(|(_, card)| card.gap(beside) > 0.0) {
             return beside;
         }
@@ -283,25 +290,28 @@ impl<'a> Ring<'a> {
 
     fn paint_card(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, rect: Rect) {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return };
-        let Size { padding, cell, pitch, .. } = self.size;
+        let Size { padding, entry_height, pitch, .. } = self.size;
         let inner = rect.centred().expanded(-padding);
-        let head = inner.top_part(inner.height - cell - space::XXS);
+        let head = inner.top_part(inner.height - entry_height - space::XXS);
         // In an election, the role matters more than the entries.
-        let is_role_below = !self.size.has_role() && cell >= height::TEXT && logs.is_election(canvas.sizing.scene);
-        let role_line = is_role_below.then(|| inner.bottom_part(cell));
+        let is_role_below =
+            !self.size.has_role() && entry_height >= height::TEXT && logs.is_election(canvas.sizing.scene);
+        let role_line = is_role_below.then(|| inner.bottom_part(entry_height));
         let unwritten_fact = Heading::new(canvas, card, rect).with_dial(logs, head, role_line, main_fact(&log.facts));
         if is_role_below || !logs.has_entries {
             paint_tags(canvas, card, unwritten_fact, rect);
             return;
         }
 
-        let line = rect.inset(padding - 1.0, padding).bottom_part(cell);
+        let line = rect.inset(padding - 1.0, padding).bottom_part(entry_height);
         let fitting = u32::try_from(whole(line.width / pitch)).unwrap_or(1);
         let needed = logs.end().max(logs.last_index + 1) - logs.first_index;
         let count = fitting.min(needed.max(SLOTS_MIN)).max(1);
-        // All cards show the same indices, unless a card would then show no entry.
+        // All cards normally show the same indices. A card whose log is far behind shows earlier indices, so that its
+        // last entry is still in its first slot.
         let last = log.entries.last().map_or(0, |entry| entry.index);
-        let mut slots = Slots::new(logs, line, count, logs.end().min(last + count));
+        let window_end = logs.end().min(last + count);
+        let mut slots = Slots::new(logs, line, count, window_end);
         if slots.label == EntryLabel::CommandAndEpoch && !canvas.step.keeps("epochs") {
             slots.label = EntryLabel::Command;
         }
@@ -311,24 +321,28 @@ impl<'a> Ring<'a> {
     }
 }
 
-/// Returns the part of a side's area that holds its `count` cards, without the room for its title and its clients.
-/// Those are at the top. On a side below the partition line they are at the bottom, away from the messages that end at
-/// the line.
+/// Returns the part of a side's area that holds its `count` cards.
+///
+/// The side's title and clients normally take the top of the area. If the side is below the partition line
+/// (`is_lower`), they take the bottom instead, away from the messages that end at the line.
 fn cards_area(side_area: Rect, size: Size, count: usize, title_height: f64, is_lower: bool) -> Rect {
     let title_room = title_height + size.clearance();
-    let top_margin = if is_lower { 0.5 * size.gap } else { title_room };
     let padded = side_area.expanded(-size.padding);
-    let inner = padded.with_top(padded.top() + top_margin).top_part(padded.height - title_room);
+    let height_without_title = padded.height - title_room;
     if !is_lower {
-        return inner;
+        return padded.with_top(padded.top() + title_room).top_part(height_without_title);
     }
-    // The height that is left over if the cards are in one line.
-    let spare = inner.height - top_margin + size.clearance() - size.height;
-    if count <= 2 && spare >= 0.0 {
-        // One line of cards is enough.
-        inner.with_top(inner.top() + (spare / 2.0).min(0.5 * size.gap)).top_part(size.height)
+    // The cards keep this distance from the top, where the partition line is.
+    let top_margin = 0.5 * size.gap;
+    let shifted_down = padded.with_top(padded.top() + top_margin).top_part(height_without_title);
+    let height_for_cards = shifted_down.height - top_margin;
+    // One or two cards can be in a single line. That line may also use the clearance above the title.
+    let spare_height = height_for_cards + size.clearance() - size.height;
+    if count <= 2 && spare_height >= 0.0 {
+        let further_margin = (spare_height / 2.0).min(top_margin);
+        shifted_down.with_top(shifted_down.top() + further_margin).top_part(size.height)
     } else {
-        inner.top_part(inner.height - top_margin)
+        shifted_down.top_part(height_for_cards)
     }
 }
 
@@ -337,12 +351,13 @@ fn is_side_by_side(area: Rect) -> bool {
     area.width > SIDE_BY_SIDE_ASPECT * area.height
 }
 
-/// Returns whether another side is above a side's area. `topmost` is any box that starts at the top of all sides.
+/// Returns whether a side is below another side. `topmost` is a box whose top edge is that of the highest side.
 fn is_lower_side(side_area: Rect, topmost: Rect) -> bool {
     side_area.top() > topmost.top() + 1.0
 }
 
-/// Turns the places of a ring so that each is nearest to the direction of its card in `homes`.
+/// Rotates the list of places, so that the cards end up close to where they are without a partition. `homes` has each
+/// card's direction from the centre of the undivided ring.
 fn turn_toward(places: &mut [Rect], homes: &[Point]) {
     // The sum of the dot products is greatest where the places point in the directions of the homes.
     let agreement = |turn: &usize| {
@@ -358,7 +373,10 @@ fn turn_toward(places: &mut [Rect], homes: &[Point]) {
 fn strips(sides: &Sides<'_>, area: Rect, is_side_by_side: bool) -> Vec<Rect> {
     // A side's share of the area. Up to two cards need only one column or one line. More cards need a ring, which
     // grows with their number.
-    let weight = |side: &Side<'_>| if side.logs.len() <= 2 { 1.0 } else { 1.1 + 0.2 * as_length(side.logs.len()) };
+    let weight = |side: &Side<'_>| {
+        if side.logs.len() <= 2 { 1.0 } else { RING_SHARE + RING_SHARE_PER_CARD * as_length(side.logs.len()) }
+    };
+    // A stack pairs each length with some content. Only the boxes are needed here, so the content is `()`.
     let lengths = sides.all.iter().map(|side| ((), Length::growing(0.0, weight(side))));
     let stack = Stack::with_gaps(lengths, DIVIDER.into());
     let strips = if is_side_by_side { stack.across(area) } else { stack.down(area) };
@@ -382,13 +400,16 @@ fn spread(count: usize, area: Rect, size: Size, outline: Outline) -> Option<Vec<
         return None;
     }
     // Two cards are one above the other, unless there is clearly more room side by side.
-    let is_upright = count == 2 && (across - size.width < 1.5 * (down - size.height));
-    let point = |index| if is_upright { layout::on_circle(as_length(index) / 2.0) } else { layout::ring(index, count) };
+    let gap_if_side_by_side = across - size.width;
+    let gap_if_stacked = down - size.height;
+    let is_stacked = count == 2 && gap_if_side_by_side < SIDE_BY_SIDE_ADVANTAGE * gap_if_stacked;
+    let point = |index| if is_stacked { layout::on_circle(as_length(index) / 2.0) } else { layout::ring(index, count) };
     // This parabola moves x away from 0, and leaves -1, 0 and 1 in place.
     let widened = |point: Point| Point { x: point.x * (2.0 - point.x.abs()), ..point };
     let points: Vec<Point> =
         (0..count).map(point).map(|point| if outline == Outline::Widened { widened(point) } else { point }).collect();
     let bounds = Rect::around_points(&points);
+    // In a large area, the cards must not drift too far apart, and the ring must not become too flat or too tall.
     let spread_max = SPREAD_MAX + SPREAD_PER_CARD * as_length(count.saturating_sub(3));
     across = across.min(spread_max * size.width);
     if count > 2 {

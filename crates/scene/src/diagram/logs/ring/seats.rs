@@ -8,18 +8,19 @@ use crate::diagram::canvas::{Canvas, Layer};
 use crate::graphics::scale::{height, space, symbol};
 use crate::layout::Point;
 
-/// The number of points at which a link is tested for passing the seats.
+/// The number of steps in which the line between two processes is sampled, to see whether it passes the seats.
 const SAMPLES: u32 = 16;
 /// The width of seats that fit beside a card on a phone.
 const NARROW_SEATS: f64 = 100.0;
 /// The radius of a large seat, relative to the width of a card.
 const RADIUS_PER_CARD_WIDTH: f64 = 0.07;
-/// How many times more a line to another log counts than a line to any other process.
+/// The weight of a line to a peer in [`Ring::traffic`]. A line to any other process has weight 1.
 const PEER_WEIGHT: usize = 4;
 
 impl Ring<'_> {
     /// Draws a node's seats next to its card and within `area`, where the fewest of its messages pass.
     pub(super) fn paint_seats(&self, canvas: &mut Canvas<'_>, log: &Log, card: Rect, area: Rect) {
+        // The seats keep away from the area's left and right edges, but may reach a little beyond its top and bottom.
         let area = area.inset(space::M, -space::XS);
         for seats in &log.seats {
             let large_radius = (RADIUS_PER_CARD_WIDTH * self.size.width).max(space::XL);
@@ -51,14 +52,17 @@ impl Ring<'_> {
         }
     }
 
-    /// Estimates how many messages of a card pass `rect`, by counting the nearby points on the straight lines from the
-    /// card to the other processes. Lines to the logs with which the card exchanges messages count more.
+    /// Estimates how much `rect` would be in the way of a card's messages.
+    ///
+    /// It samples the straight lines from the card to the other processes, and counts the points near `rect`. Most
+    /// messages go to *peers*, which are the other nodes with a log, so those lines count more.
     fn traffic(&self, canvas: &Canvas<'_>, card: Rect, rect: Rect) -> usize {
         let passing = |other: &Rect| {
             let points =
                 (1..SAMPLES).map(|sample| card.centre.toward(other.centre, f64::from(sample) / f64::from(SAMPLES)));
-            let is_peer =
-                self.cards.iter().any(|(_, peer)| peer == other) && (self.is_in_place || self.is_on_side(*other, card));
+            let has_log = self.cards.iter().any(|(_, peer)| peer == other);
+            // If a partition has moved the cards apart, only the nodes on the card's own side are peers.
+            let is_peer = has_log && (self.is_in_place || self.is_on_side(*other, card));
             let reach = (self.size.height / 4.0).max(space::XXL);
             let count = points.filter(|point| !card.contains(*point) && rect.distance(*point) < reach).count();
             if is_peer { PEER_WEIGHT * count } else { count }
@@ -83,8 +87,10 @@ fn around(card: Rect, size: Rect, view: Rect) -> impl Iterator<Item = Rect> {
     // For each alignment, the box goes to the right of, left of, below and above the card.
     let offsets = alignments.into_iter().flat_map(move |(x, y)| [(across, y), (-across, y), (x, down), (x, -down)]);
     offsets.map(move |(x, y)| {
-        let x =
-            (card.centre.x + x).min(view.right() - size.width / 2.0 - 1.0).max(view.left() + size.width / 2.0 + 1.0);
+        // The box is moved sideways to stay one pixel inside the view.
+        let x_min = view.left() + size.width / 2.0 + 1.0;
+        let x_max = view.right() - size.width / 2.0 - 1.0;
+        let x = (card.centre.x + x).min(x_max).max(x_min);
         Rect { centre: Point { x, y: card.centre.y + y }, ..size }
     })
 }

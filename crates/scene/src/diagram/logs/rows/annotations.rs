@@ -14,15 +14,17 @@ use consistory_kernel::ProcessId;
 impl Rows<'_> {
     /// Draws the seats of the first two quorums below the logs.
     pub(super) fn paint_seats_below(&self, canvas: &mut Canvas<'_>, band: Rect) {
-        let all: Vec<_> = self.logs.logs.iter().flat_map(|log| &log.seats).take(2).collect();
-        for (seats, place) in all.iter().zip(band.bottom_part(band.height.min(height::ROW)).columns(all.len(), 0.0)) {
+        let quorums: Vec<_> = self.logs.logs.iter().flat_map(|log| &log.seats).take(2).collect();
+        let line = band.bottom_part(band.height.min(height::ROW));
+        for (seats, place) in quorums.iter().zip(line.columns(quorums.len(), 0.0)) {
             for item in seats.items(canvas, place) {
                 canvas.add(Layer::Content, item);
             }
         }
     }
 
-    /// Draws each node's first seats in the gap below its heading, or for the last node above it.
+    /// Draws the seats of each node's first quorum in the gap below the node's heading. The last node has no gap below
+    /// it, so its seats go above its heading.
     pub(super) fn paint_seats_in_gaps(&self, canvas: &mut Canvas<'_>) {
         for (position, log) in self.logs.logs.iter().enumerate() {
             let (Some(seats), Some(card)) = (log.seats.first(), canvas.card(log.id)) else { continue };
@@ -30,9 +32,11 @@ impl Rows<'_> {
             let is_last = position + 1 == self.logs.logs.len();
             let top = if is_last { card.top() - height - space::M } else { card.bottom() + space::XXS };
             // The seats may reach beyond the heading.
-            let place = Rect::from_top_left(card.left() + space::XXS, top, self.heading + SEATS_GAP, height);
+            let place = Rect::from_top_left(card.left() + space::XXS, top, self.heading_width + SEATS_GAP, height);
             if canvas.is_free(place) {
-                let place = place.left_part(seats.size(canvas, space::XL, place.width).width.max(self.heading));
+                let seat_radius = space::XL;
+                let seats_width = seats.size(canvas, seat_radius, place.width).width;
+                let place = place.left_part(seats_width.max(self.heading_width));
                 for item in seats.items(canvas, place) {
                     canvas.add(Layer::Content, Item { owner: Some(log.id), ..item });
                 }
@@ -67,15 +71,19 @@ impl Rows<'_> {
             // The arrow leaves one card to the left, runs along the margin, and enters the next card. Arrows that go
             // down are nearer to the cards than those that go up, so that they do not overlap.
             let direction = (to.centre.y - from.centre.y).signum();
+            // Each end is a little off its card's middle, so that a card's incoming and outgoing arrows stay apart.
             let start = Point { x: from.left() - 1.0, y: from.centre.y + direction * from.height / 5.0 };
             let end = Point { x: to.left() - space::XXS, y: to.centre.y - direction * to.height / 5.0 };
-            let margin_x = from.left() - depth + if direction > 0.0 { depth / 3.0 } else { space::XXS };
+            let margin_left = from.left() - depth;
+            let goes_down = direction > 0.0;
+            let indent = if goes_down { depth / 3.0 } else { space::XXS };
+            let margin_x = margin_left + indent;
             let corner = Point { x: margin_x, ..end };
             let mut item =
                 Item::new(&format!("chain/{}/{}", link[0].0, link[1].0), Rect::around_points(&[start, corner]));
-            let neck = Point { x: end.x - space::S, ..end };
+            let shaft_end = Point { x: end.x - space::S, ..end };
             item.shapes.push(Shape::line(
-                &[start, Point { x: margin_x, ..start }, corner, neck],
+                &[start, Point { x: margin_x, ..start }, corner, shaft_end],
                 Ink::Soft,
                 line::THICK,
             ));
@@ -92,11 +100,12 @@ impl Rows<'_> {
 pub(super) fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
     let font = Font::sized(if area.height >= MEDIUM_ROW { font_size::BODY } else { font_size::SMALL });
     let shown = log.facts.iter().filter(|fact| fact.detail.is_none_or(|detail| canvas.step.keeps(detail)));
-    if let Some((fact, part)) = shown.clone().find_map(|fact| Some((fact, fact.remaining()?))) {
-        return paint_countdown(canvas, log, fact, part, area);
+    if let Some((fact, filled_fraction)) = shown.clone().find_map(|fact| Some((fact, fact.remaining()?))) {
+        return paint_countdown(canvas, log, fact, filled_fraction, area);
     }
     let line_count = if area.height >= 2.0 * height::TEXT + space::XXS { 2 } else { 1 };
     let facts: Vec<_> = shown.take(line_count).collect();
+    // The item's coordinates are relative to the centre of `area`.
     let mut item = Item::at("facts", area);
     for (index, fact) in facts.iter().enumerate() {
         let (text, font) = fact.fitted(canvas, font, area.width);
@@ -106,8 +115,8 @@ pub(super) fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
     canvas.add_to_face(log.id, item);
 }
 
-/// Draws a fact above a bar that is filled to the fraction `part`.
-fn paint_countdown(canvas: &mut Canvas<'_>, log: &Log, fact: &Remark, part: f64, area: Rect) {
+/// Draws a fact above a bar that is filled to `filled_fraction`.
+fn paint_countdown(canvas: &mut Canvas<'_>, log: &Log, fact: &Remark, filled_fraction: f64, area: Rect) {
     let mut item = Item::at("facts", area);
     let thickness = (area.height - height::LINE).clamp(space::XS, space::XL);
     let [line, bar] =
@@ -115,6 +124,7 @@ fn paint_countdown(canvas: &mut Canvas<'_>, log: &Log, fact: &Remark, part: f64,
     let (text, font) = fact.fitted(canvas, Font::BOLD, line.width);
     item.write_from_left(text, line, font, fact.ink());
     item.shapes.push(Shape::rounded(bar, thickness / 2.0).filled(Ink::Line));
-    item.shapes.push(Shape::rounded(bar.left_part(part * bar.width), thickness / 2.0).filled(Ink::Tone(fact.tone)));
+    item.shapes
+        .push(Shape::rounded(bar.left_part(filled_fraction * bar.width), thickness / 2.0).filled(Ink::Tone(fact.tone)));
     canvas.add_to_face(log.id, item);
 }

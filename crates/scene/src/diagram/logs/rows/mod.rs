@@ -77,7 +77,7 @@ impl Share {
 #[derive(Clone, Copy)]
 enum Band<'a> {
     Status,
-    /// The processes that have no log and are on no side.
+    /// The pills that belong to no side of a partition. Without a partition, these are all pills.
     OpenPills,
     /// The pills of the side with this index.
     Pills(usize),
@@ -99,16 +99,16 @@ struct Rows<'a> {
     is_wide: bool,
     /// The width of the brackets at the left of the cards.
     margin: f64,
-    /// The width of a card's heading.
-    heading: f64,
+    /// The width of a card's heading, which has the node's name and role.
+    heading_width: f64,
     /// The width of the column of facts, which is 0 if there is no such column.
-    facts: f64,
+    facts_width: f64,
     /// The width of a card.
     width: f64,
     /// Whether the line of text about the whole cluster is in the band of the clients.
     is_status_beside_clients: bool,
     /// The height of a row, from which all other heights follow.
-    row: f64,
+    row_height: f64,
     /// The gap between two rows.
     gap: f64,
 }
@@ -122,16 +122,18 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) {
     // Chooses the tallest rows that fit.
     let row_max = if rows.is_wide { ROW_MAX } else { NARROW_ROW_MAX };
     for row in (ROW_MIN..=row_max).rev() {
-        rows.set_row(row);
+        rows.set_row_height(row);
         if rows.bands().least() <= area.height {
             break;
         }
     }
-    // The gaps share the spare height. Three more shares are for the bands of pills and the space around the figure.
+    // The gaps between the rows grow into the spare height. The divisor is larger than the number of rows, which leaves
+    // some height for the bands of pills and the space around the figure.
     let growth = (area.height - rows.bands().least()) / as_length(logs.logs.len() + 3);
     rows.gap = (rows.gap + growth).floor().min(GAP_MAX).max(rows.gap);
-    let centred = area.centre.x + (rows.margin - rows.width) / 2.0;
-    let left = if rows.is_wide { centred } else { centred.min(area.left() + rows.margin + space::XS) };
+    // The cards and the margin at their left are centred together. A narrow view keeps them near its left edge.
+    let centred_left = area.centre.x + (rows.margin - rows.width) / 2.0;
+    let left = if rows.is_wide { centred_left } else { centred_left.min(area.left() + rows.margin + space::XS) };
     rows.paint(canvas, area.with_left(left).left_part(rows.width));
 }
 
@@ -143,37 +145,48 @@ impl<'a> Rows<'a> {
         let brackets = logs.brackets.len();
         let levels = as_length(if logs.chain.is_some() { brackets + 1 } else { brackets });
         let margin = levels * if is_wide { bracket::DEPTH } else { bracket::DEPTH_MIN };
-        let heading = if is_wide { HEADING.of(width) } else { NARROW_HEADING };
+        let heading_width = if is_wide { HEADING.of(width) } else { NARROW_HEADING };
         let has_room_for_facts = width >= breakpoint::WIDE + FACTS.least - space::XXL;
-        let facts = if logs.has_facts && has_room_for_facts { FACTS.of(width) } else { 0.0 };
+        let facts_width = if logs.has_facts && has_room_for_facts { FACTS.of(width) } else { 0.0 };
         let detours_width = if width >= breakpoint::DESKTOP {
             2.0 * SIDE_DETOUR
         } else if is_wide {
             2.0 * space::XXL
         } else {
-            // A phone has a detour only on the right, as far as its width allows.
+            // A phone has a detour only on the right. The detour shrinks to nothing on the narrowest phones.
             ((width - breakpoint::PHONE - space::L) / 2.0).clamp(0.0, space::XXL + space::XXS)
         };
-        let width =
-            (width - margin - detours_width).min(breakpoint::FULL).min(heading + facts + Slots::width_max(logs));
+        let width = (width - margin - detours_width)
+            .min(breakpoint::FULL)
+            .min(heading_width + facts_width + Slots::width_max(logs));
         let sides = Sides::of(logs, scene);
         let has_room_for_status = width >= pills::STATUS_WIDTH + 2.0 * (client::WIDTH + space::XXL + space::L);
         let is_status_beside_clients =
             has_room_for_status && (1..=2).contains(&sides.open.len()) && scene.cards.len() == logs.logs.len();
-        let mut rows =
-            Self { logs, sides, is_wide, margin, heading, facts, width, is_status_beside_clients, row: 0.0, gap: 0.0 };
-        rows.set_row(ROW_MIN);
+        let mut rows = Self {
+            logs,
+            sides,
+            is_wide,
+            margin,
+            heading_width,
+            facts_width,
+            width,
+            is_status_beside_clients,
+            row_height: 0.0,
+            gap: 0.0,
+        };
+        rows.set_row_height(ROW_MIN);
         rows
     }
 
-    fn set_row(&mut self, row: u8) {
-        self.row = row.into();
+    fn set_row_height(&mut self, row: u8) {
+        self.row_height = row.into();
         let least = if self.has_seats_in_gaps() { SEATS_GAP } else { ROW_MIN.into() };
-        self.gap = (GAP_RATIO * self.row).round().clamp(least, GAP_MAX);
+        self.gap = (GAP_RATIO * self.row_height).round().clamp(least, GAP_MAX);
     }
 
     fn has_large_texts(&self) -> bool {
-        self.is_wide && self.row >= MEDIUM_ROW
+        self.is_wide && self.row_height >= MEDIUM_ROW
     }
 
     fn font_size(&self) -> f64 {
@@ -185,10 +198,10 @@ impl<'a> Rows<'a> {
     }
 
     /// Returns the height of the band around a partition line.
-    fn divider(&self) -> f64 {
+    fn divider_height(&self) -> f64 {
         let least = if self.has_large_texts() { height::TWO_LINES } else { height::ROW };
-        // The messages that the partition stops are read on both sides of the line.
-        (self.gap + height::LINE).min(self.row + space::M).max(least)
+        // The band needs room above and below the line, for the labels of the messages that the partition stops.
+        (self.gap + height::LINE).min(self.row_height + space::M).max(least)
     }
 
     fn pill_height(&self) -> f64 {
@@ -197,22 +210,22 @@ impl<'a> Rows<'a> {
 
     /// Returns the height of pills and seats in a view with small texts.
     fn control_height(&self) -> f64 {
-        (CONTROL_RATIO * self.row).round().clamp(height::LINE, height::TALL)
+        (CONTROL_RATIO * self.row_height).round().clamp(height::LINE, height::TALL)
     }
 
     /// Returns whether the seats need a place of their own, because there is no column of facts beside the logs.
-    fn has_seats_apart(&self) -> bool {
-        self.logs.has_facts && self.facts == 0.0
+    fn has_seats_outside_cards(&self) -> bool {
+        self.logs.has_facts && self.facts_width == 0.0
     }
 
     fn has_seats_in_gaps(&self) -> bool {
-        self.has_seats_apart() && self.has_labels_below() && self.logs.logs.len() > 1
+        self.has_seats_outside_cards() && self.has_labels_below() && self.logs.logs.len() > 1
     }
 
     /// Returns whether the labels of the boundary are below the rows, where the messages of the clients do not cross
     /// them.
     fn has_labels_below(&self) -> bool {
-        self.row >= ROOMY_ROW && !self.sides.is_divided()
+        self.row_height >= ROOMY_ROW && !self.sides.is_divided()
     }
 
     fn bands(&self) -> Stack<Band<'a>> {
@@ -220,7 +233,7 @@ impl<'a> Rows<'a> {
         let mut stack = Stack::new();
         if self.logs.status.is_some() && !self.is_status_beside_clients {
             stack.add(Band::Status, line);
-            stack.gap(if self.row >= ROOMY_ROW { space::XL } else { space::XXS });
+            stack.gap(if self.row_height >= ROOMY_ROW { space::XL } else { space::XXS });
         }
         let add_pills = |stack: &mut Stack<Band<'a>>, band, count| {
             stack.add(band, pills::height(count, self.width, self.pill_height()));
@@ -229,17 +242,17 @@ impl<'a> Rows<'a> {
         };
         add_pills(&mut stack, Band::OpenPills, self.sides.open.len());
         for (index, side) in self.sides.all.iter().enumerate() {
-            stack.gap(if index > 0 { self.divider() } else { 0.0 });
+            stack.gap(if index > 0 { self.divider_height() } else { 0.0 });
             if side.logs.is_empty() {
                 stack.add(Band::Pills(index), pills::height(side.others.len(), self.width, self.pill_height()));
             } else {
                 add_pills(&mut stack, Band::Pills(index), side.others.len());
             }
-            let title = if self.has_labels_below() { space::XXL } else { line };
-            stack.add(Band::Title(index), if side.logs.is_empty() { 0.0 } else { title });
+            let title_height = if self.has_labels_below() { space::XXL } else { line };
+            stack.add(Band::Title(index), if side.logs.is_empty() { 0.0 } else { title_height });
             for (position, log) in side.logs.iter().enumerate() {
                 stack.gap(if position > 0 { self.gap } else { 0.0 });
-                stack.add(Band::Row(index, log), self.row);
+                stack.add(Band::Row(index, log), self.row_height);
             }
         }
         stack.gap(space::S);
@@ -247,7 +260,7 @@ impl<'a> Rows<'a> {
         if self.has_labels_below() {
             stack.add(Band::Labels, line - space::XXS);
         }
-        if self.has_seats_apart() && !self.has_seats_in_gaps() && self.row > f64::from(ROW_MIN) {
+        if self.has_seats_outside_cards() && !self.has_seats_in_gaps() && self.row_height > f64::from(ROW_MIN) {
             stack.add(Band::Seats, self.control_height());
         }
         stack
@@ -294,7 +307,7 @@ impl<'a> Rows<'a> {
         for (side, (side_area, title)) in self.sides.all.iter().zip(areas.iter().zip(titles)) {
             boundaries.extend(self.paint_boundary(canvas, side, &slots, *side_area, title, labels));
         }
-        if !has_seats_below && self.facts == 0.0 && self.gap >= SEATS_GAP {
+        if !has_seats_below && self.facts_width == 0.0 && self.gap >= SEATS_GAP {
             self.paint_seats_in_gaps(canvas);
         }
         self.paint_margin(canvas);
@@ -320,11 +333,16 @@ impl<'a> Rows<'a> {
             if self.sides.is_divided() { Vec::new() } else { requests::paint(canvas, self.logs, &slots, detours) };
         let last_of_first_row =
             self.sides.all.iter().flat_map(|side| &side.logs).next().and_then(|log| log.entries.last());
-        // Hubs talk to all other nodes: leaders have a strong emphasis, and candidates a tentative one.
-        let hubs = |emphasis| canvas.sizing.scene.cards.iter().filter(move |card| card.emphasis == emphasis);
+        // The hubs are the nodes that talk to all others, namely the leaders and the candidates. A card's emphasis
+        // shows its node's role.
+        let nodes_with = |emphasis| {
+            canvas.sizing.scene.cards.iter().filter(|card| card.emphasis == emphasis).map(|card| card.id).collect()
+        };
+        let leaders = nodes_with(Emphasis::Strong);
+        let candidates = nodes_with(Emphasis::Tentative);
         canvas.routing.columns = Some(Columns {
             rows: self.logs.logs.iter().map(|log| log.id).collect(),
-            hubs: [Emphasis::Strong, Emphasis::Tentative].map(|emphasis| hubs(emphasis).map(|card| card.id).collect()),
+            hubs: [leaders, candidates],
             inset: self.inset(),
             gap: self.gap,
             slots: slots.clone(),
@@ -340,15 +358,18 @@ impl<'a> Rows<'a> {
 
     /// Returns the space between a row's edge and its slots.
     fn inset(&self) -> f64 {
-        (INSET_RATIO * self.row).round().max(space::XS)
+        (INSET_RATIO * self.row_height).round().max(space::XS)
     }
 
-    /// Returns the x coordinate on which the clients are centred, so that they are above the entries that they will
-    /// request last. Each active client is assumed to have one of those entries.
+    /// Returns the x coordinate on which the clients are centred, or `None` if the last request's index is unknown.
+    ///
+    /// The clients are placed above the run's last requested entries, assuming one entry per active client. With three
+    /// active clients and a last request at index 7, they are centred on the slots 5 to 7.
     fn clients_middle(&self, scene: &Scene, area: Rect) -> Option<f64> {
         let slots = self.slots(area, self.logs.last_index + 1);
-        let further_active_clients = scene.clients.len().saturating_sub(self.logs.idle.len() + 1);
-        Some(slots.middle(self.logs.last_request?) - as_length(further_active_clients) * slots.pitch / 2.0)
+        let active_client_count = scene.clients.len().saturating_sub(self.logs.idle.len());
+        let earlier_slot_count = active_client_count.saturating_sub(1);
+        Some(slots.middle(self.logs.last_request?) - as_length(earlier_slot_count) * slots.pitch / 2.0)
     }
 
     /// Returns the room around the rows, once they and the pills are placed.
@@ -367,17 +388,19 @@ impl<'a> Rows<'a> {
         }
     }
 
-    /// Returns the slots while the longest log ends before `end`.
+    /// Chooses the slots to show. `end` is the index after the last entry of the longest log.
     fn slots(&self, area: Rect, end: u32) -> Slots {
-        let right = if self.facts > 0.0 { self.facts } else { self.inset() - 1.0 };
-        let room = area.with_left(area.left() + self.heading).with_right(area.right() - right);
-        let is_brief = self.logs.label == EntryLabel::Epoch && self.logs.entries().all(|entry| !entry.is_requested);
-        let PitchMin { wide, narrow } = if is_brief { BRIEF_PITCH_MIN } else { PITCH_MIN };
+        let right_margin = if self.facts_width > 0.0 { self.facts_width } else { self.inset() - 1.0 };
+        let room = area.with_left(area.left() + self.heading_width).with_right(area.right() - right_margin);
+        let shows_only_epochs =
+            self.logs.label == EntryLabel::Epoch && self.logs.entries().all(|entry| !entry.is_requested);
+        let PitchMin { wide, narrow } = if shows_only_epochs { BRIEF_PITCH_MIN } else { PITCH_MIN };
         let pitch_min = if self.is_wide { wide } else { narrow };
         let needed = end.max(self.logs.last_index + 1) - self.logs.first_index;
         // A wide view also shows the empty slot after the last entry.
         let useful = if self.is_wide { needed + 1 } else { needed };
         let count = Slots::count(useful, room.width, pitch_min);
+        // A key-value store has one slot per key, and needs no spare slots.
         let count = if self.logs.is_store { count.min(needed.max(1)) } else { count };
         // If not all indices fit, the last slot stays empty, so that the next entry can be seen landing in it.
         let keeps_slot_free = needed > count && count > 2;
@@ -388,7 +411,8 @@ impl<'a> Rows<'a> {
     fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots) -> f64 {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return rect.left() };
         let padding = if self.is_wide { space::XXL + space::S } else { space::M + 1.0 };
-        let area = rect.centred().left_part(self.heading - space::M).with_left(padding - rect.width / 2.0);
+        // The heading's box is relative to the card's centre.
+        let area = rect.centred().left_part(self.heading_width - space::M).with_left(padding - rect.width / 2.0);
         // In a key-value store, the badge beside the name would only repeat the value that the slots show.
         let card = if self.logs.is_store { &Card { badge: Text::plain(""), ..card.clone() } } else { card };
         let heading = Heading::new(canvas, card, rect);
@@ -403,10 +427,10 @@ impl<'a> Rows<'a> {
         }
         let line = rect.expanded(-self.inset());
         slots.paint(canvas, self.logs, log, line);
-        if self.facts == 0.0 {
+        if self.facts_width == 0.0 {
             return paint_tags(canvas, card, fact_for_tag, rect);
         }
-        let beside = rect.right_part(self.facts).inset(space::M, space::S);
+        let beside = rect.right_part(self.facts_width).inset(space::M, space::S);
         if log.seats.is_empty() {
             annotations::paint_facts(canvas, log, beside);
             return paint_tags(canvas, card, None, rect);

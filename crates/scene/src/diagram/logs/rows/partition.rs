@@ -11,17 +11,18 @@ use crate::graphics::scale::space;
 use crate::layout::Point;
 
 impl Rows<'_> {
-    /// Reserves an area for each side, and a partition line between each two. The lines extend beyond the rows, so that
-    /// they also cross the routes that lead around the rows.
-    pub(super) fn divide(&self, canvas: &mut Canvas<'_>, area: Rect, sides: &[Rect]) {
-        let margin = (self.divider() / 2.0 - space::L).min(canvas.view().right() - area.right());
-        let areas = sides.iter().map(|side| side.expanded(margin)).collect();
+    /// Reserves an area for each side, and a partition line between adjacent sides. The lines extend beyond the rows,
+    /// so that they also cross the routes that lead around the rows.
+    pub(super) fn divide(&self, canvas: &mut Canvas<'_>, area: Rect, side_boxes: &[Rect]) {
+        let padding = (self.divider_height() / 2.0 - space::L).min(canvas.view().right() - area.right());
+        let areas = side_boxes.iter().map(|side| side.expanded(padding)).collect();
         let line_span =
             area.with_left(area.left() - self.margin).expanded(SIDE_DETOUR + space::L).clipped(canvas.view());
-        // The messages of clients that reach every side go around the end of the line.
-        let are_clients_open = canvas.sizing.scene.clients.iter().all(|client| self.sides.open.contains(&client.id));
-        let line_span = if are_clients_open { line_span.with_right(area.right()) } else { line_span };
-        let line = |pair: &[Rect]| Rect {
+        // A client that belongs to no side can reach every node. If that holds for all clients, the line stops at the
+        // right end of the rows, so that the clients' messages can pass it.
+        let clients_reach_all = canvas.sizing.scene.clients.iter().all(|client| self.sides.open.contains(&client.id));
+        let line_span = if clients_reach_all { line_span.with_right(area.right()) } else { line_span };
+        let line_between = |pair: &[Rect]| Rect {
             centre: Point { y: pair[0].bottom().midpoint(pair[1].top()), ..line_span.centre },
             height: 0.0,
             ..line_span
@@ -31,11 +32,11 @@ impl Rows<'_> {
         let has_free_headings = canvas.sizing.scene.cards.len() == self.logs.logs.len();
         let division = Division::new(canvas.sizing.scene, areas, self.sides.largest());
         canvas.reserved.division =
-            Some(Division { lines: sides.windows(2).map(line).collect(), has_free_headings, ..division });
+            Some(Division { lines: side_boxes.windows(2).map(line_between).collect(), has_free_headings, ..division });
     }
 
     /// Draws the title and the boundary of a side, and returns the box of the boundary if there is one. The boundary's
-    /// labels go into the line `below`, or after the title if there is no such line.
+    /// labels go into `label_line`, which is below the rows. Without that line, they follow the title.
     pub(super) fn paint_boundary(
         &self,
         canvas: &mut Canvas<'_>,
@@ -43,17 +44,17 @@ impl Rows<'_> {
         slots: &Slots,
         side_area: Rect,
         mut title: Rect,
-        below: Option<Rect>,
+        label_line: Option<Rect>,
     ) -> Option<Rect> {
         if self.sides.is_divided() {
             title = title.with_left(side.paint_title(canvas, self.logs, title, self.font_size()) + space::XL);
         }
         let boundaries = self.logs.shown_boundaries();
         let boundary = boundaries.iter().find(|boundary| side.logs.iter().any(|log| log.id == boundary.owner))?;
-        let extent = match below {
-            Some(below) => below.with_top(title.bottom() - space::M),
+        let extent = match label_line {
+            Some(line) => line.with_top(title.bottom() - space::M),
             None => side_area.with_top(title.top()).with_bottom(side_area.bottom() + space::S),
         };
-        boundary.paint(canvas, slots, self.logs.first_index, extent, below.unwrap_or(title), self.font_size())
+        boundary.paint(canvas, slots, self.logs.first_index, extent, label_line.unwrap_or(title), self.font_size())
     }
 }

@@ -1,7 +1,8 @@
 //! The quorum store's diagram: one key's replicas and preference list, and the quorums of its last write and read.
 //!
-//! The diagram reconstructs operations from notes, which are the entries that the nodes record in the run's journal. A
-//! [`Phase`] is one such read or write, with the nodes that have responded as its members.
+//! The diagram reconstructs reads and writes from notes, which are the entries that the nodes record in the run's
+//! journal. A [`Phase`] is one reconstructed read or write. Its `members` are the nodes that have responded. The
+//! diagram "follows" one operation, and shows that operation's key.
 
 mod cards;
 mod evidence;
@@ -45,7 +46,7 @@ const BOTH: Exchange = Exchange {
     responses: &[MessageKind::Ack.name(), MessageKind::Response.name()],
 };
 
-/// The key of the followed operation, and the last operations on it.
+/// The key that the diagram shows, with the last write and the last read of that key.
 struct Shown<'a> {
     key: Option<Key>,
     /// The key's preference list.
@@ -58,6 +59,7 @@ struct Shown<'a> {
 }
 
 impl<'a> Shown<'a> {
+    /// `followed` is the note that starts the followed operation. Without that note, the first stored key is shown.
     fn new(cx: &DiagramContext<'a, QuorumStore>, followed: Option<&PastNote<'_>>) -> Self {
         let world = cx.world;
         let starts = || cx.notes().filter(is_start);
@@ -65,25 +67,27 @@ impl<'a> Shown<'a> {
         let Some(key) = followed.and_then(key_of).or_else(first_stored_key) else {
             return Self { key: None, owners: Vec::new(), write: None, read: None, undeleted: Vec::new() };
         };
+        // The notes are listed from the latest, so `find` returns the last operation.
         let last_start = |notes: &[&str]| starts().find(|note| notes.contains(&note.key) && key_of(note) == Some(key));
         let write = last_start(WRITES).map(|start| follow(cx, start, key));
         let read = last_start(&[notes::READ_BEGUN]).map(|start| follow(cx, start, key));
         let read = read.filter(|read| write.as_ref().is_none_or(|write| !read.precedes(write)));
         let owners = ring::owners(key, world.config().replicas, world.node_count()).collect();
         let undeleted = write.as_ref().map_or_else(Vec::new, |write| undeleted(world, key, write));
-        // If some replica still has the deleted value, a read that found nothing would distract from that, so it is
-        // hidden.
+        // Hide a read that found nothing if some replica still has the deleted value. The read would distract from that
+        // replica.
         let found_nothing = |read: &Phase<'_>| read.end.is_some_and(|end| value_in(&end).is_none());
         let read = read.filter(|read| undeleted.is_empty() || !found_nothing(read));
         Self { key: Some(key), owners, write, read, undeleted }
     }
 
+    /// Returns the nodes that have responded to both the write and the read.
     fn intersection(&self) -> NodeSet {
         let both = self.write.as_ref().zip(self.read.as_ref());
         both.map_or(NodeSet::EMPTY, |(write, read)| write.members & read.members)
     }
 
-    /// Returns whether a fallback node is part of a quorum.
+    /// Returns whether an operation's quorum includes a node that is not on the key's preference list.
     fn is_sloppy(&self, phase: &Phase<'_>) -> bool {
         phase.members.nodes().any(|id| !self.owners.contains(&id))
     }
@@ -106,8 +110,8 @@ fn follow<'a>(cx: &DiagramContext<'a, QuorumStore>, start: PastNote<'a>, key: Ke
     Phase::follow(cx, start, Trace { response: response.kind(), retry: Some(notes::WAITED), ends })
 }
 
-/// Returns all versions that a completed read returned. They are taken from the reply that the coordinator remembers,
-/// because the read's note has only the last sibling.
+/// Returns all versions in the result of a completed read. The read's note has only the last sibling, so the versions
+/// are taken from the reply that the coordinator remembers.
 fn returned<'a>(world: &'a World<QuorumStore>, read: &Phase<'_>) -> Option<&'a VersionSet> {
     let client = read.end?.process("client")?;
     match world.node(read.start.actor())?.answered.get(&client)? {
@@ -147,20 +151,29 @@ fn value_in(note: &PastNote<'_>) -> Option<i64> {
     note.fact("value").and_then(value::of_fact)
 }
 
-/// Names the value of a write, or a tombstone.
+/// Names what a write stores: its value, or a tombstone if the write is a deletion.
 fn written(start: &PastNote<'_>) -> Arg {
     value_in(start).map_or(Arg::Word("quorum-store.diagram.a_tombstone"), |value| Arg::Plain(value::text(value)))
 }
 
+/// Returns the notes that start the operations to draw. The first note starts the followed operation.
+fn current_starts<'a>(cx: &DiagramContext<'a, QuorumStore>) -> Vec<PastNote<'a>> {
+    let world = cx.world;
+    let busy_coordinators =
+        alive(world).filter(|(_, node)| node.running.values().any(|operation| !operation.is_answered));
+    // After a violation, an operation on the affected key is preferred.
+    let evidence = cx.violation().and_then(|violation| world.monitor().evidence.0.get(&violation.property));
+    let preferred_key = evidence.map(|evidence| evidence.key);
+    quorum_diagram::current_of_one_key(cx, &is_start, preferred_key, busy_coordinators.map(|(id, _)| id).collect())
+}
+
 pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let world = cx.world;
-    let busy = alive(world).filter(|(_, node)| node.running.values().any(|operation| !operation.is_answered));
-    let evidence = cx.violation().and_then(|violation| world.monitor().evidence.0.get(&violation.property));
-    let violated = evidence.map(|evidence| evidence.key);
-    let starts = quorum_diagram::current_of_one_key(cx, &is_start, violated, busy.map(|(id, _)| id).collect());
+    let starts = current_starts(cx);
     let shown = Shown::new(cx, starts.first());
-    let [copies, readers, writers] = sizes(world);
-    // `name` is the translation key of the quorum's name, and `label` that of its label once it is complete.
+    let [copies, read_size, write_size] = sizes(world);
+    // Draws a bracket around the nodes that have responded. `name` is the translation key of the quorum's name. `label`
+    // is the translation key of the text that the bracket gets once `needed` nodes have responded.
     let bracket = |phase: &Phase<'_>, needed: usize, label, name, tone| {
         if usize::from(phase.members.count()) < needed {
             return quorum_diagram::bracket(phase.members, needed, Text::key(name), tone);
@@ -170,30 +183,31 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     };
     let write = shown.write.as_ref().map(|write| {
         let name = if shown.is_sloppy(write) { "quorum-store.diagram.sloppy" } else { "diagram.quorum.write" };
-        bracket(write, writers, "quorum-store.diagram.write", name, cards::tone_in(&write.start))
+        bracket(write, write_size, "quorum-store.diagram.write", name, cards::tone_in(&write.start))
     });
     let read = shown
         .read
         .as_ref()
-        .map(|read| bracket(read, readers, "quorum-store.diagram.read", "diagram.quorum.read", Tone::Client));
+        .map(|read| bracket(read, read_size, "quorum-store.diagram.read", "diagram.quorum.read", Tone::Client));
     let phases = shown.write.as_ref().zip(shown.read.as_ref());
     let must_intersect = phases.is_some_and(|(write, read)| write.precedes(read) && read.end.is_some());
-    let entry = |id, key, slot| cards::entry(world, id, key, slot);
+    let entry = |id, key, column| cards::entry(world, id, key, column);
     let comparison_table = store_rows::of_keys(cx, |disk| disk.copies.keys(), entry, [write.clone(), read.clone()]);
-    let list = Bracket::new(shown.owners.clone(), Text::key("quorum-store.diagram.list"), Tone::Muted);
+    let preference_list = Bracket::new(shown.owners.clone(), Text::key("quorum-store.diagram.list"), Tone::Muted);
     let replicas = Replicas::new(nodes(world).map(|id| cards::replica(world, &shown, id)))
-        .group((copies < world.node_count().into()).then_some(list))
+        .group((copies < world.node_count().into()).then_some(preference_list))
         .quorums(write, read)
         .overlap(must_intersect.then(|| quorum_diagram::overlap(world, shown.intersection())));
-    let (operations, trails): (Vec<_>, Vec<_>) = starts.iter().filter_map(|start| operation(cx, *start)).unzip();
-    let (sentence, tone) = note(world, &shown);
+    let (operations, response_arrows): (Vec<_>, Vec<_>) =
+        starts.iter().filter_map(|start| operation(cx, *start)).unzip();
+    let (sentence, tone) = explanation(world, &shown);
     let mut sentence = with_sizes(sentence, world);
     if shown.read.as_ref().is_some_and(|read| has_later_read(cx, read)) {
         sentence = Text::key("quorum-store.diagram.previous").with("text", quorum_diagram::nested(sentence));
     }
     let diagram = quorum_diagram::diagram(replicas, &operations, BOTH, quorum_diagram::messages(cx));
     quorum_diagram::following(cx, diagram, &starts)
-        .arrows(trails.into_iter().flatten())
+        .arrows(response_arrows.into_iter().flatten())
         .compared_as(comparison_table)
         .toned_note(sentence, tone)
 }
@@ -203,23 +217,23 @@ fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Optio
     let node = start.actor();
     let key = key_of(&start)?;
     let phase = follow(cx, start, key);
-    let [_, readers, writers] = sizes(cx.world);
+    let [_, read_size, write_size] = sizes(cx.world);
     let chip = if start.key == notes::READ_BEGUN {
-        let pending = Chip::new(quorum_diagram::reads(node, key)).tone(Tone::Client).tag(phase.progress(readers));
+        let pending = Chip::new(quorum_diagram::reads(node, key)).tone(Tone::Client).tag(phase.progress(read_size));
         result(cx.world, &phase).unwrap_or(pending)
     } else {
         let title = match start.fact("value") {
             Some(_) => node_text("diagram.quorum.writes", node).with("value", written(&start)),
             None => node_text("quorum-store.diagram.deletes", node).with("key", Arg::Plain(key.to_string())),
         };
-        Chip::new(title).tone(cards::tone_in(&start)).tag(phase.progress(writers))
+        Chip::new(title).tone(cards::tone_in(&start)).tag(phase.progress(write_size))
     };
     let figure = Coordinator::new(node, chip, phase.waiting_client());
-    let trails = responses(cx.world, &phase, &figure);
+    let response_arrows = responses(cx.world, &phase, &figure);
     let exchange = if start.key == notes::READ_BEGUN { READING } else { WRITING };
     // Responses after the quorum no longer change the result.
-    let phase = if phase.end.is_some() { Exchange { responses: &[], ..exchange } } else { exchange };
-    Some((Operation { node, figure, phase }, trails))
+    let exchange = if phase.end.is_some() { Exchange { responses: &[], ..exchange } } else { exchange };
+    Some((Operation { node, figure, phase: exchange }, response_arrows))
 }
 
 /// Returns an arrow for each response in the quorum of the coordinator's latest operation. Responses to a read are
@@ -238,6 +252,7 @@ fn responses(world: &World<QuorumStore>, phase: &Phase<'_>, figure: &Coordinator
         let Some(reported) = reported else { return Some(arrow) };
         Some(arrow.label(Chip::plain(contents(reported)).tone(tone).solid()))
     };
+    // `places` has one request for each replica that the coordinator contacts.
     operation.places.iter().filter_map(arrow).collect()
 }
 
@@ -268,27 +283,28 @@ fn merged_versions(world: &World<QuorumStore>, key: Key) -> VersionSet {
     stored.fold(VersionSet::default(), |merged, versions| world.config().versions.merge(&merged, versions))
 }
 
-/// Says why the read was fresh or stale, or what the operation is waiting for.
-fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
+/// Returns the sentence that says why the read was fresh or stale, or what an operation is waiting for.
+fn explanation(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
     let client = |phase: &Phase<'_>| phase.start.process("client").unwrap_or_else(|| phase.start.actor());
-    let phase_text =
-        |key, phase: &Phase<'_>| node_text(key, phase.start.actor()).with("client", Arg::Process(client(phase)));
+    let phase_text = |sentence, phase: &Phase<'_>| {
+        node_text(sentence, phase.start.actor()).with("client", Arg::Process(client(phase)))
+    };
     let Some(read) = &shown.read else {
         let Some(write) = &shown.write else { return (Text::key("quorum-store.diagram.idle"), Tone::Neutral) };
         if !shown.undeleted.is_empty() {
             let holders = names(world, &shown.undeleted);
             return (Text::key("quorum-store.diagram.undeleted").with("nodes", holders), Tone::Bad);
         }
-        let [copies, readers, _] = sizes(world);
-        let key = match write.end {
+        let [copies, read_size, _] = sizes(world);
+        let sentence = match write.end {
             None if world.node(write.start.actor()).is_none() => "quorum-store.diagram.interrupted",
             None => "quorum-store.diagram.writing",
             Some(_) if shown.is_sloppy(write) => "quorum-store.diagram.written_sloppily",
             // Every read quorum intersects the nodes that have acknowledged the write.
-            Some(_) if usize::from(write.members.count()) + readers > copies => "quorum-store.diagram.written",
+            Some(_) if usize::from(write.members.count()) + read_size > copies => "quorum-store.diagram.written",
             Some(_) => "quorum-store.diagram.written_partially",
         };
-        return (phase_text(key, write), Tone::Neutral);
+        return (phase_text(sentence, write), Tone::Neutral);
     };
     let Some(end) = read.end else { return (phase_text("quorum-store.diagram.reading", read), Tone::Neutral) };
     let result = returned(world, read);
@@ -298,16 +314,17 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
         (None, Some(noted_value)) => value::text(noted_value),
         (None, None) => "∅".to_owned(),
     };
-    let read_text = |key| phase_text(key, read).with("value", Arg::Plain(value.clone()));
+    let read_text = |sentence| phase_text(sentence, read).with("value", Arg::Plain(value.clone()));
     let Some(write) = &shown.write else { return (read_text("quorum-store.diagram.no_write"), Tone::Neutral) };
     let written_value = value_in(&write.start);
     let has_written_value =
         |result: &VersionSet| result.versions.iter().any(|(version, _)| version.value() == written_value);
     let is_returned = noted_value == written_value || result.is_some_and(has_written_value);
+    // With last-writer-wins, a version with a later timestamp overrules the write.
     let is_overruled = world.config().versions == Versioning::LastWriterWins
         && result.and_then(VersionSet::newest).is_some_and(|newest| newest.at > write.start.time());
     let freshness = Freshness::of(write, read, is_returned);
-    let key = match freshness {
+    let sentence = match freshness {
         Freshness::Fresh if end.key == notes::READ_SIBLINGS => "quorum-store.diagram.read_siblings",
         Freshness::Fresh => "quorum-store.diagram.fresh",
         Freshness::Lucky => "quorum-store.diagram.lucky",
@@ -320,7 +337,7 @@ fn note(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
         Freshness::Early => "quorum-store.diagram.early",
         Freshness::Concurrent => "quorum-store.diagram.concurrent",
     };
-    let text = read_text(key).with("written", written(&write.start));
+    let text = read_text(sentence).with("written", written(&write.start));
     (text.with("nodes", names(world, &shown.intersection().to_vec())), freshness.tone())
 }
 
@@ -339,7 +356,7 @@ pub(super) fn message_label(world: &World<QuorumStore>, message: &Message) -> Te
         Message::Ack { .. } => Text::key("quorum-store.diagram.stored"),
         Message::Read { key, .. } | Message::Taken { key, .. } => named(name, key),
         Message::Write { key, kept, .. } | Message::Response { key, kept, .. } => plain_label(entry(key, kept)),
-        // A hash is shown as its first four hexadecimal digits.
+        // Only the top 16 bits of each 64-bit hash are shown, as four hexadecimal digits.
         Message::Compare { hashes } => named_list(name, hashes.iter().map(|(_, hash)| format!("{:04x}", hash >> 48))),
         Message::Exchange { entries, .. } => named_list(name, entries.iter().map(|(key, kept)| entry(key, kept))),
     }

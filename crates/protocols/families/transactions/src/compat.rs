@@ -1,4 +1,5 @@
-//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. Use the new ones.
+//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. New code should use the
+//! items that they refer to.
 
 pub mod transaction {
     pub use crate::atomic_commit::*;

@@ -21,8 +21,10 @@ pub(crate) trait CommitRun<P: CommitProtocol> {
     fn submit_as(&mut self, client: ProcessId, op: &str);
     /// Duplicates the most recent message in flight, and holds the duplicate.
     fn hold_duplicate(&mut self) -> MessageId;
-    /// Asserts that an abort reply is final. A transaction aborts because a participant is down; after the participant
-    /// and the home node have restarted, a duplicate of the request arrives.
+    /// Asserts that an abort reply is final.
+    ///
+    /// A transaction aborts because a participant is down. Then the participant and the home node restart, and a
+    /// duplicate of the request arrives. The duplicate must not commit the transaction.
     fn assert_abort_is_final(self, context: &str);
     /// Asserts that the simulator explains why a second client waits for a lock.
     ///
@@ -31,6 +33,7 @@ pub(crate) trait CommitRun<P: CommitProtocol> {
     fn assert_lock_wait_is_explained(self);
     /// Returns a key's value. The node that stores it must be up.
     fn value(&self, key: &str) -> Option<i64>;
+    /// Returns the costs of the last completed transaction.
     fn costs(&self) -> Costs;
     fn node_card(&self, id: u16) -> Card;
     /// Returns the labels of the log records on a node's card. Those that are not on disk are in brackets.
@@ -38,7 +41,7 @@ pub(crate) trait CommitRun<P: CommitProtocol> {
     /// Asserts that no transaction is undecided, that the keys x and y have the same value, and that no property is
     /// violated.
     fn assert_settled(&self, context: &str);
-    /// Returns the explanations for a subject, after asserting that they can be rendered in both languages.
+    /// Returns the explanations for a subject, after asserting that they can be rendered in English and Chinese.
     fn ask(&self, subject: Subject) -> Vec<Explanation>;
     /// Returns the claim of each explanation for a subject, as the part of its translation key after `why.`.
     fn claims(&self, subject: Subject) -> Vec<&'static str>;
@@ -57,7 +60,9 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
     }
 
     fn submit(&mut self, op: &str) {
-        self.submit_as(ProcessId(self.world.node_count()), op);
+        // The ids of the clients come after the ids of the nodes.
+        let first_client = ProcessId(self.world.node_count());
+        self.submit_as(first_client, op);
     }
 
     fn submit_as(&mut self, client: ProcessId, op: &str) {
@@ -91,6 +96,7 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
         self.run_for(500 * MS);
         self.apply(&Edit::Message(copy, MessageAction::Release));
         self.run_for(2_000 * MS);
+        // The condition "committed 1" means that at least one transaction has committed.
         assert!(!self.holds("committed 1"), "{context}");
         self.assert_settled(context);
         assert_eq!(self.value("x"), None, "{context}");
@@ -98,7 +104,7 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
 
     fn assert_lock_wait_is_explained(mut self) {
         let [rm1, rm2] = [1, 2].map(ProcessId);
-        // The first client's id follows those of the nodes, and the reader is the second client.
+        // The reader is the second client. The ids of the clients come after the ids of the nodes.
         let reader = ProcessId(self.world.node_count() + 1);
         // With rm1 cut off, the first transaction stays undecided, and keeps its lock on y at rm2.
         self.apply(&Edit::Cut(rm1, MANAGER));
@@ -130,10 +136,12 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
 
     fn log_labels(&self, id: u16) -> String {
         let cells = self.node_card(id).strip.expect("every node has a log").cells;
+        // In these logs, a cell is `committed` if its record is on disk.
         cells.into_iter().map(|cell| if cell.committed { cell.label } else { format!("({})", cell.label) }).collect()
     }
 
     fn assert_settled(&self, context: &str) {
+        // The condition "quiet" means that no running node has an undecided transaction.
         assert!(self.holds("quiet"), "{context}");
         assert_eq!(self.value("x"), self.value("y"), "{context}");
         assert!(self.world.violations().is_empty(), "{context}: {:?}", self.world.violations());
@@ -191,7 +199,7 @@ pub(crate) fn assert_vote_no_aborts_once<P: CommitProtocol<Durable: Storage<Dire
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
 }
 
-/// Returns the key suffix of each explanation's claim.
+/// Returns each explanation's claim, as the part of its translation key after `why.`.
 pub(crate) fn claims(answers: &[Explanation]) -> Vec<&'static str> {
     answers.iter().map(|answer| key_suffix(answer.claim.key)).collect()
 }
@@ -203,7 +211,7 @@ pub(crate) fn writes(participants: u16) -> String {
     format!("txn {}", actions.join(", "))
 }
 
-/// Returns the key suffix of each fact of an explanation.
+/// Returns each fact of an explanation, as the part of its translation key after `why.`.
 pub(crate) fn facts(why: &Explanation) -> Vec<&'static str> {
     why.facts.iter().map(|fact| key_suffix(fact.key)).collect()
 }

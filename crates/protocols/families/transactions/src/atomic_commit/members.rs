@@ -56,6 +56,8 @@ pub(crate) use execution_members;
 
 /// Defines the members of [`Spec`](consistory_protocol_api::Spec) for the metrics, the `vote` directive, liveness and
 /// the oracle. The argument is the index of the protocol's termination property.
+///
+/// A scenario uses the directive to force a vote, as in `vote rm2 no`.
 macro_rules! spec_members {
     ($termination:expr) => {
         const DIRECTIVES: &'static [&'static str] = &["vote"];

@@ -1,7 +1,10 @@
 //! Recognises the anomalies in what transactions have read and written.
 //!
 //! The names G1b, PMP and OTV are those of Adya (1999) and of Kleppmann's Hermitage. The parameters `own` and `reader`
-//! hold the reads and writes of the transaction that is being examined. Sets of columns are bit masks.
+//! hold the reads and writes of the transaction that is being examined.
+//!
+//! Sets of columns are bit masks. `Read::fields` is the set of columns that a read depends on. If it is `None`, the
+//! read depends on each version as a whole, so every new version counts as a change even if its values are the same.
 
 use super::TxnId;
 use super::dependencies::{Accesses, Dependency, Edge, Read};
@@ -13,9 +16,11 @@ use super::properties::{CIRCULAR_FLOW, LOST_UPDATE, PREDICATE_SKEW, READ_SKEW, W
 /// Returns whether `change` loses an update: whether it overwrites a value that another transaction wrote after this
 /// transaction last read the key.
 ///
-/// Returns `None` if the question does not apply. That is so if the transaction has not read the value, if the
-/// statement computes the new value from the current one, or if the statement's condition guards against a concurrent
-/// change.
+/// Returns `None` in three cases in which no update can be lost:
+///
+/// - The transaction has not read the value.
+/// - The statement computes the new value from the current value, as in `SET v = v + 1`.
+/// - The statement's condition detects a concurrent change, as in `SET v = 11 WHERE v = 10`.
 pub(super) fn loses_update(own: &Accesses, execution: &Execution, change: &Change) -> Option<bool> {
     let old = change.old.as_ref().filter(|old| old.writer != execution.txn)?;
     let old_row = old.row.as_ref()?;
@@ -23,29 +28,31 @@ pub(super) fn loses_update(own: &Accesses, execution: &Execution, change: &Chang
     let prepared = &execution.prepared;
     // The columns that the statement sets without regard to their current value.
     let overwritten = prepared.overwritten();
-    // A scan has read the value if it uses an overwritten column, and its filter selects either the version that it saw
-    // or the version that is now being replaced.
+    // Find the transaction's last read of the value. The read must use an overwritten column. Its filter must also
+    // select the row, either in the version that the read saw or in the version that is now being replaced.
     let has_read = |read: &&Read| {
         let uses_overwritten_column = read.fields.is_none_or(|fields| fields & overwritten != 0);
         read.covers(key) && uses_overwritten_column && (read.selects(key) || read.scan.filter.selects(Some(old_row)))
     };
     let read = own.reads.iter().rfind(has_read)?;
     let read_row = read.row(key);
-    // The statement's condition accepts `old_row`. It guards nothing if it would accept any value, or if it also
-    // accepts the different value that was read.
-    let is_unprotected =
-        prepared.filter.always_selects(old_row) || (read_row != Some(old_row) && prepared.filter.selects(read_row));
+    // The statement's condition fails to detect a concurrent change in two cases. Either the condition tests only the
+    // key, or the row has changed since the read and the condition accepts the row both before and after that change.
+    let tests_only_key = prepared.filter.always_selects(old_row);
+    let is_unprotected = tests_only_key || (read_row != Some(old_row) && prepared.filter.selects(read_row));
+    // Nothing is lost if the overwritten columns still have the values that were read.
     let is_value_unchanged = match (read.fields, read_row) {
         (Some(fields), Some(row)) => row.agrees_with(old_row, fields & overwritten),
         _ => false,
     };
-    let has_missed_version = read.number(key)? < old.number;
+    let has_missed_version = read.version_number(key)? < old.number;
     let is_blind_write = overwritten != 0 && is_unprotected;
-    is_blind_write.then_some(has_missed_version && !is_value_unchanged)
+    let is_lost = has_missed_version && !is_value_unchanged;
+    if is_blind_write { Some(is_lost) } else { None }
 }
 
-/// Returns the keys that two reads of a transaction both cover and that it has not written itself, each with whether
-/// the reads saw the same value.
+/// Returns the keys that a transaction has read twice, in `one` and in `other`. Each key comes with a flag that says
+/// whether both reads saw the same value. Keys that the transaction has written itself are left out.
 pub(super) fn repeated<'a>(own: &'a Accesses, one: &'a Read, other: &'a Read) -> impl Iterator<Item = (&'a Key, bool)> {
     let keys = one.seen.keys().chain(other.seen.keys()).filter(|key| one.covers(key) && other.covers(key));
     keys.filter(|key| !own.writes.contains_key(key)).map(|key| (key, one.row(key) == other.row(key)))
@@ -53,8 +60,9 @@ pub(super) fn repeated<'a>(own: &'a Accesses, one: &'a Read, other: &'a Read) ->
 
 /// Detects predicate-many-preceders (PMP), a phantom between two range scans of one transaction.
 ///
-/// That is a row which another transaction has changed between the scans, such that the later scan's filter selects
-/// only one of the two versions, and the earlier scan's filter selects at least one.
+/// A phantom is a row that another transaction has changed between the scans, so it has an old and a new version. The
+/// change must matter to both scans. The later scan's filter must select exactly one of the two versions. The earlier
+/// scan's filter must select at least one.
 pub(super) fn has_phantom(own: &Accesses, earlier: &Read, later: &Read) -> bool {
     if earlier.scan.is_single() || later.scan.is_single() {
         return false;
@@ -73,8 +81,8 @@ pub(super) fn reads_intermediate(reader: &Accesses, txn: TxnId, writer: &Accesse
         for (key, version) in read.seen.iter().filter(|(key, version)| version.writer == txn && read.selects(key)) {
             let Some(last) = writer.writes.get(key) else { continue };
             let is_replaced = last.new.number > version.number;
-            // If reads depend only on values, replacing a version with an equal one does not count.
-            if is_replaced && (read.fields.is_none() || last.new.row != version.row) {
+            let depends_on_whole_version = read.fields.is_none();
+            if is_replaced && (depends_on_whole_version || last.new.row != version.row) {
                 return true;
             }
         }
@@ -92,11 +100,11 @@ pub(super) fn observes(read: &Read, txn: TxnId) -> bool {
 pub(super) fn vanishes(reader: &Accesses, txn: TxnId, writer: &Accesses) -> bool {
     let plain_reads = reader.reads.iter().filter(|read| read.scan.action == Action::Read);
     let mut since_observed = plain_reads.skip_while(|read| !observes(read, txn));
-    since_observed.any(|read| writer.writes.values().any(|change| read.precedes(change) == Some(true)))
+    since_observed.any(|read| writer.writes.values().any(|change| read.has_missed(change)))
 }
 
-/// Returns the property that a cycle of dependencies violates. It depends on how many of the edges are read-write
-/// dependencies on single rows, and how many are on predicates.
+/// Classifies a cycle of dependencies, and returns the index of the property that the cycle violates. The class depends
+/// on the number of read-write dependencies on single rows and on predicates.
 pub(super) fn name_of(cycle: &[Edge], loses_update: bool) -> u8 {
     if loses_update {
         return LOST_UPDATE;

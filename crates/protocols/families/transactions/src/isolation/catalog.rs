@@ -1,8 +1,10 @@
 //! The tables of a run, with their names resolved and their indexes in the engine's order.
 //!
-//! A table's first index holds its rows, and that index's columns are the table's "key". The "short statements", such
-//! as `read x`, are a shorthand for SQL that the module `short` defines. They use a built-in table of keys and
-//! integers.
+//! The rows of a table are stored in its first index, which is usually the primary key. The columns of that index are
+//! called the table's "key".
+//!
+//! A "short statement", such as `read x`, is a shorthand for SQL that the module `short` defines. Short statements use
+//! a built-in table of keys and integers.
 
 use super::error::{Error, Place};
 use super::key::{IndexId, Key};
@@ -21,7 +23,7 @@ pub(super) const TABLES_MAX: usize = 4;
 const COLUMNS_MAX: usize = 64;
 /// The greatest number of indexes in a table, as in `MySQL`.
 const INDEXES_MAX: usize = 64;
-/// The time of the clock that is assumed while the expressions in a table's definition are resolved.
+/// Resolving an expression needs the current time. A table's definition is resolved with this placeholder time.
 const DEFINITION_TIME: u32 = 0;
 
 pub(super) fn is_same_name(one: &str, other: &str) -> bool {
@@ -63,13 +65,13 @@ pub struct Table {
     pub(super) indexes: Vec<Index>,
     /// The `CHECK` constraints with their names, in the order in which they are tested.
     checks: Vec<(Name, Expression)>,
-    /// Whether texts are compared without their case, unless their column is binary.
+    /// Whether texts are compared case-insensitively. Binary columns are always case-sensitive.
     ignores_case: bool,
     /// Whether this is the table of the short statements, whose key column takes both integers and texts.
     pub(super) is_short: bool,
 }
 
-/// The tables. A run that creates none has `t(k, v)`.
+/// The tables of a run. A run without `CREATE TABLE` has only the built-in table of the short statements.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Catalog {
     pub(super) tables: Vec<Rc<Table>>,
@@ -112,8 +114,8 @@ impl Catalog {
         &self.tables[key.index.table]
     }
 
-    /// Returns the number of sessions of an imported script. Their transactions get the reserved numbers T1, T2 and so
-    /// on.
+    /// Returns the number of sessions in the SQL script that this run was made from, or 0. The transaction numbers T1,
+    /// T2 and so on are reserved for these sessions.
     pub(super) fn sessions(&self) -> u8 {
         self.tables.iter().map(|table| table.definition.sessions).max().unwrap_or(0)
     }
@@ -123,7 +125,12 @@ impl Catalog {
     pub(super) fn value_of(&self, key: &Key) -> String {
         let column_count = self.table_of(key).indexes[key.index.index].columns.len();
         let is_row_number = column_count == 0 && key.integer().is_some();
-        if is_row_number { format!("#{key}") } else { key.beginning(column_count.max(1)).to_string() }
+        if is_row_number {
+            return format!("#{key}");
+        }
+        // In an index without columns, a key that is no row number marks an end of the index. Its only value is shown.
+        let value_count = column_count.max(1);
+        key.beginning(value_count).to_string()
     }
 
     /// Names a key for a reader: `x`, `id=1`, or `jobs.id=1` if there are several tables.
@@ -147,7 +154,8 @@ impl Table {
     fn short(schema: &Schema, config: &Config) -> Self {
         let default_key_type =
             if schema.key_type == KeyType::Text { ColumnType(Kind::Text) } else { ColumnType::BIGINT };
-        let types = schema.types.0.unwrap_or([default_key_type, ColumnType::BIGINT]);
+        let declared_types = schema.types.0;
+        let types = declared_types.unwrap_or([default_key_type, ColumnType::BIGINT]);
         let mut definition = TableDefinition::new(schema.table.as_str().into());
         for (name, column_type) in [&schema.key, &schema.value].into_iter().zip(types) {
             let column = ColumnDefinition::new(name.as_str().into(), column_type);
@@ -198,6 +206,7 @@ impl Table {
 
     fn check_shape(&self) -> Result<(), Error> {
         let TableDefinition { name, columns, indexes, .. } = &self.definition;
+        // `position` finds the first column with a name, so it gives the wrong position for a duplicate name.
         let has_distinct_names =
             || columns.iter().enumerate().all(|(position, column)| self.position(&column.name) == Ok(position));
         let primary_keys = indexes.iter().filter(|index| index.kind == IndexKind::Primary).count();
@@ -252,6 +261,7 @@ impl Table {
         match (engine, index.kind, &index.name) {
             (Engine::MySql, IndexKind::Primary, _) => "PRIMARY".into(),
             (_, _, Some(name)) => name.clone(),
+            // `MySQL` names an index after its first column, and numbers duplicates from 2: `a`, `a_2`, `a_3`.
             (Engine::MySql, ..) => unused_name(&index.columns[0], |count| format!("_{}", count + 1), is_taken),
             (_, IndexKind::Primary, _) => format!("{table}_pkey").into(),
             (_, IndexKind::Unique, _) => {
@@ -269,13 +279,10 @@ impl Table {
         let mut unnamed = 0;
         for check in &self.definition.checks {
             let condition = Resolver::new(self, engine, DEFINITION_TIME).condition(&check.condition)?;
-            let used_columns = condition.fields();
-            let has_single_column = used_columns.is_power_of_two();
             // `PostgreSQL` includes the column in the name of a constraint on a single column.
-            let column = if has_single_column {
-                format!("_{}", self.columns()[used_columns.trailing_zeros() as usize].name)
-            } else {
-                String::new()
+            let column = match only_column(condition.fields()) {
+                Some(position) => format!("_{}", self.columns()[position].name),
+                None => String::new(),
             };
             let is_taken = |name: &str| checks.iter().any(|(taken, _)| **taken == *name);
             if check.name.is_none() {
@@ -320,8 +327,8 @@ impl Table {
         columns.iter().map(|column| &*self.columns()[*column].name).collect::<Vec<_>>().join(separator)
     }
 
-    /// Returns the positions of the key column and of the value column, if the table has exactly these two and the
-    /// value is an integer.
+    /// Returns the positions of the key column and of the value column, if this is a key-value table. A key-value table
+    /// has exactly two columns, and its value column has integers.
     pub(super) fn pair(&self) -> Option<[usize; 2]> {
         let [key] = self.key().columns[..] else { return None };
         if self.columns().len() != 2 {
@@ -378,7 +385,7 @@ impl Table {
         Place { table: self.name().clone(), column: name.clone(), column_type: *column_type, row }.into()
     }
 
-    /// Makes a row of stored values, if they satisfy `NOT NULL` and `CHECK`.
+    /// Checks the `NOT NULL` and `CHECK` constraints, and builds a row. The values must come from [`Self::store`].
     pub(super) fn checked_row(&self, values: Vec<Value>) -> Result<Row, Error> {
         let is_missing = |(column, value): (&ColumnDefinition, &Value)| column.is_required && value.is_null();
         if let Some(column) = self.columns().iter().zip(&values).position(is_missing) {
@@ -434,6 +441,12 @@ pub(super) fn bits(columns: &[usize]) -> u128 {
 /// Returns whether a set of columns, given as bits, contains a column.
 pub(super) fn has_bit(columns: u128, column: usize) -> bool {
     (columns >> column) & 1 == 1
+}
+
+/// If a set of columns, given as bits, has exactly one column, returns the position of that column.
+fn only_column(columns: u128) -> Option<usize> {
+    let has_one_bit = columns.is_power_of_two();
+    has_one_bit.then_some(columns.trailing_zeros() as usize)
 }
 
 /// Returns `name` if it is free, and otherwise appends the first of `suffix(1)`, `suffix(2)`, … that makes it free.

@@ -1,4 +1,7 @@
-//! Finds the results that a real server may not give, because it differs from the simulator in a known way.
+//! Warns about statements whose result may be different on a real server.
+//!
+//! Each [`Caveat`] is a known difference between the simulator and a real server. A [`Line`] is a statement that the
+//! monitor has recorded, with its outcome.
 
 use super::error::Error;
 use super::language::{ColumnType, Spelling, Statement, Value};
@@ -82,13 +85,14 @@ fn mysql(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> 
     if statement.uses_rows() && has_text_keys && letter_case_matters(world, statement, schema) {
         caveats.push(Caveat::Collation);
     }
-    if line.summary().is_some_and(|summary| summary.is_rewrite) {
+    let has_written_same_values = line.summary().is_some_and(|summary| summary.is_rewrite);
+    if has_written_same_values {
         caveats.push(Caveat::SameValue);
     }
     if let Some(prepared) = &line.prepared
         && prepared.plan.is_doubtful
     {
-        // The choice of index matters only if the statement takes locks.
+        // A real optimiser might choose another index. That matters only if the statement takes locks.
         let takes_locks = is_serializable(world, line) || prepared.action.mode().is_some();
         if takes_locks {
             caveats.push(Caveat::Plan);
@@ -98,7 +102,8 @@ fn mysql(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> 
         caveats.push(Caveat::GeneratedKey);
     }
     let condition = statement.scan().and_then(|scan| scan.condition.as_ref());
-    let has_unsigned_column = schema.types.0.into_iter().flatten().any(ColumnType::is_unsigned);
+    let declared_types = schema.types.0;
+    let has_unsigned_column = declared_types.is_some_and(|types| types.into_iter().any(ColumnType::is_unsigned));
     let condition_has_minus = || condition.is_some_and(|condition| condition.text(Spelling::Short).contains('-'));
     if has_unsigned_column && condition_has_minus() {
         caveats.push(Caveat::UnsignedCondition);
@@ -114,5 +119,6 @@ fn letter_case_matters(world: &World<Isolation>, statement: &Statement, schema: 
     texts.extend(sql(statement, schema).split('\'').skip(1).step_by(2).map(str::to_owned));
     // The set is sorted case-sensitively. If lower-casing its texts changes their order or makes two equal, case
     // matters.
-    !texts.iter().map(|text| text.to_ascii_lowercase()).is_sorted_by(|one, other| one < other)
+    let is_still_ascending = texts.iter().map(|text| text.to_ascii_lowercase()).is_sorted_by(|one, other| one < other);
+    !is_still_ascending
 }

@@ -28,7 +28,7 @@ pub struct Console<'a>(&'a World<Isolation>);
 pub struct Entry {
     /// The client that sent it.
     pub client: ProcessId,
-    /// The statement, with the table's names.
+    /// The statement as SQL, with the actual names of the table and its columns.
     pub sql: String,
     /// What the client sees.
     pub response: Response,
@@ -60,9 +60,10 @@ pub enum Response {
     Waits,
     /// The statement has succeeded, and neither reads nor writes rows.
     Done,
-    /// The rows that it has selected, such as `10`, `(1, Ann, 10)`, or `1=10` for a key and its only value.
+    /// The rows that the statement has selected, such as `10` or `(1, Ann, 10)`. A key with a single value is
+    /// written as `1=10`.
     Selected(Vec<String>),
-    /// The number of rows that it has inserted, updated or deleted.
+    /// The number of rows that the statement has inserted, updated or deleted.
     Changed(usize),
     /// The engine's own message.
     Error(Text),
@@ -84,8 +85,8 @@ impl Trouble {
     pub const ALL: [Self; 3] = [Self::Deadlock, Self::Abort, Self::NotSerializable];
 }
 
-/// Parses a short statement for a table with keys of this type, and returns it as a scenario writes it. Returns `None`
-/// if it is invalid.
+/// Parses a short statement, and returns its spelling in the scenario language. `key_type` is the type of the table's
+/// keys. Returns `None` if the statement is invalid.
 pub fn operation(text: &str, key_type: KeyType) -> Option<String> {
     Statement::parse_short(text, key_type).map(|statement| statement.to_string())
 }
@@ -96,7 +97,7 @@ impl<'a> Console<'a> {
         Self(world.typed())
     }
 
-    /// Returns whether a client has statements that it sends only after the response to its current one.
+    /// Returns whether a client has queued statements. They are sent once the current statement has its response.
     pub fn has_queued(self, client: ProcessId) -> bool {
         self.0.client(client).is_some_and(|client| !client.queue.is_empty())
     }
@@ -128,6 +129,7 @@ impl<'a> Console<'a> {
             let id = table.key().id;
             let stored = disk.rows.iter().filter(|(key, _)| key.index == id);
             let mut versions: Vec<_> = stored.map(|(_, version)| version).collect();
+            // A run with the built-in table has no other table, so this case returns the whole result.
             if table.is_short {
                 let rows = versions.iter().filter_map(|version| version.row.as_ref());
                 let to_insert = |row: &Row| {
@@ -142,6 +144,7 @@ impl<'a> Console<'a> {
             versions.sort_by_key(|version| version.number);
             let rows: Vec<Vec<Expression>> =
                 versions.iter().filter_map(|version| Some(literals(version.row.as_ref()?))).collect();
+            // The recreated table continues with the id that the original table would generate next.
             let first_id = disk.ids.get(&id.table).copied().unwrap_or(table.definition.first_id);
             let mut definition = TableDefinition { first_id, ..table.definition.clone() };
             // The insertions include the rows' ids, which `GENERATED ALWAYS` would refuse.
@@ -189,8 +192,9 @@ impl<'a> Console<'a> {
     pub fn entries_since(self, position: usize) -> Vec<Entry> {
         let lines = &self.0.monitor().terminals.0.lines;
         let schema = self.schema();
-        // The oldest lines have been dropped, so `position` must be converted to an index among those that remain.
-        let first_new = (lines.len() + position).saturating_sub(self.position());
+        // `position` counts all lines of the run, but the oldest lines have been dropped.
+        let new_line_count = self.position().saturating_sub(position);
+        let first_new = lines.len().saturating_sub(new_line_count);
         lines.iter().skip(first_new).filter_map(|line| self.entry(line, &schema)).collect()
     }
 
@@ -198,6 +202,7 @@ impl<'a> Console<'a> {
         let Line { client, statement, prepared, outcome, .. } = line;
         let engine = self.0.config().engine;
         let response = match outcome {
+            // A failed statement has two lines. The entry is made from the second line, which has the error.
             Outcome::Failed => return None,
             Outcome::Waits | Outcome::Waited => Response::Waits,
             Outcome::Error(error) => Response::Error(error.text(engine, statement)),
@@ -219,6 +224,7 @@ impl<'a> Console<'a> {
 
 fn access(prepared: &Prepared, engine: Engine) -> Option<Access> {
     let plan = &prepared.plan;
+    // In `MySQL`, even a full scan counts as using an index if it reads a secondary index.
     let uses_index = plan.uses_index(prepared) || (engine == Engine::MySql && !plan.index.holds_rows());
     let index = uses_index.then(|| prepared.table.indexes[plan.index.index].name.to_string());
     let searches_rows = !plan.ranges.is_empty() && !prepared.action.is_insert();

@@ -29,7 +29,7 @@ pub(super) struct Transaction {
     pub(super) is_autocommit: bool,
     /// Below repeatable read, a transaction has a snapshot only during a statement.
     pub(super) snapshot: Option<Snapshot>,
-    /// The statement that has started and waits for a lock.
+    /// The statement that `Database::run` executes next. Between steps, this is a statement that waits for a lock.
     pub(super) blocked: Option<Execution>,
     /// The level that becomes the session's default if this transaction commits.
     pub(super) later_level: Option<Level>,
@@ -43,7 +43,7 @@ pub(super) struct Transaction {
     age: u16,
 }
 
-/// The locks and the data at the moment of a wait.
+/// A copy of the locks and the data, taken when a transaction begins to wait. The diagram can show it later.
 #[derive(Clone, Debug)]
 pub(super) struct Contention {
     /// The waiting requests in the order of the deadlock's cycle, or none if the wait has caused no deadlock.
@@ -90,7 +90,7 @@ pub struct Database {
     pub(super) row_numbers: Map<usize, i64>,
     /// The number of statements that the server has received since it started.
     pub(super) received: Unhashed<u32>,
-    /// The number of the next transaction.
+    /// Counts the transaction numbers that have been used or reserved. This is also the next transaction's number.
     pub(super) begun: TxnId,
     pub(super) events: Unhashed<Vec<Event>>,
 }
@@ -104,7 +104,8 @@ impl Database {
     pub(super) fn begin(&mut self, cx: &mut Cx<'_>, client: ProcessId, first: &Statement) -> TxnId {
         let chosen = if let Statement::Begin(level) = *first { level } else { None };
         let settings = &mut self.session(client).settings.0;
-        let is_autocommit = !first.is_begin() && !settings.is_manual.0;
+        let has_autocommit_off = settings.is_manual.0;
+        let is_autocommit = !first.is_begin() && !has_autocommit_off;
         // `SET TRANSACTION` chooses a level for the next transaction only. That choice is used up now, even if `BEGIN`
         // names another level.
         let next_level = settings.next_level.take();
@@ -160,6 +161,7 @@ impl Database {
     pub(super) fn snapshot(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Snapshot {
         let mut snapshot = self.view(txn);
         snapshot.is_dirty |= cx.has_mutant(Mutant::SeeUncommitted);
+        // Each `trace!` marks a line of the pseudocode as executed, including the line that tests for a snapshot.
         trace!(cx, "snapshot");
         trace!(cx, "has-no-snapshot");
         if self.transaction(txn).snapshot.replace(snapshot).is_none() {
@@ -189,6 +191,7 @@ impl Database {
             Ok(prepared) => {
                 let prepared = Rc::new(prepared);
                 self.events.0.push(Event::Prepared(prepared.clone()));
+                // `run` takes its statement from `blocked`, for a new statement as well as for a resumed one.
                 self.transaction(txn).blocked = Some(Execution::new(txn, level, statement, prepared, first_write));
                 self.run(cx, txn);
             }
@@ -200,6 +203,7 @@ impl Database {
     pub(super) fn run(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let mut execution = self.transaction(txn).blocked.take().expect("a waiting transaction has a statement");
         trace!(cx, "run", txn);
+        // Every lock that is granted from now on records this statement's number.
         self.locks.statement = self.open[&txn].statement;
         let result = match cx.config().engine {
             Engine::Postgres => self.execute_postgres(cx, &mut execution),
@@ -217,8 +221,8 @@ impl Database {
         }
     }
 
-    /// Fails a waiting statement at once if it ends with `UNTIL TIMEOUT` or `UNTIL CANCEL`, with which a script says
-    /// that the wait is interrupted. This is called after any deadlock has been resolved.
+    /// Fails a waiting statement at once if it ends with `UNTIL TIMEOUT` or `UNTIL CANCEL`. A script uses these clauses
+    /// to say that the wait is interrupted. This function is called after any deadlock has been resolved.
     fn interrupt(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let is_waiting = self.locks.awaited_by(txn).is_some_and(|request| self.locks.must_wait(request));
         if !is_waiting {
@@ -269,8 +273,8 @@ impl Database {
 
     pub(super) fn abort(&mut self, cx: &mut Cx<'_>, txn: TxnId, error: Option<Error>) {
         trace!(cx, "abort", txn);
-        let from_first_write = 0;
-        let undone = self.store.undo(txn, from_first_write);
+        // Undo all writes of the transaction, which are those from version number 0 on.
+        let undone = self.store.undo(txn, 0);
         if cx.config().engine == Engine::MySql {
             self.after_abort(cx, txn, undone);
         }
@@ -280,13 +284,13 @@ impl Database {
         self.end(txn);
     }
 
-    /// Aborts a transaction that is idle or waiting, and fails its statement.
+    /// Aborts a transaction that is idle or waits for a lock. A waiting statement fails with `error`.
     pub(super) fn kill(&mut self, cx: &mut Cx<'_>, txn: TxnId, error: Error) {
         let client = self.open[&txn].client;
         let is_blocked = self.open[&txn].blocked.is_some();
         self.abort(cx, txn, Some(error.clone()));
         if error == Error::Deadlock && cx.config().engine == Engine::MySql {
-            // The session's next statement is a transaction of its own.
+            // After a deadlock, `MySQL` also ends the `BEGIN` block. The next statement is a transaction of its own.
             self.session(client).is_in_block = false;
         }
         if is_blocked {
@@ -308,8 +312,9 @@ impl Database {
 
     /// Returns the number for a client's new transaction.
     ///
-    /// An imported script calls its sessions T1, T2 and so on. These numbers are therefore reserved: after the setup
-    /// transaction T0, the first transaction of each such client gets the client's own number.
+    /// An imported SQL script calls its sessions T1, T2 and so on, and client 1 runs session T1. To match the script,
+    /// the first transaction of client 1 is numbered T1, and likewise for the other sessions. The setup transaction T0
+    /// comes before all of them. Other transactions get the numbers after the reserved ones.
     fn take_number(&mut self, client: ProcessId) -> TxnId {
         let reserved = TxnId::from(self.catalog.sessions());
         let client_number = TxnId::from(client.0);
@@ -358,14 +363,16 @@ impl Database {
         }
     }
 
-    /// Queues a lock request, and aborts transactions until it is part of no deadlock.
+    /// Queues a lock request. If the request causes deadlocks, aborts one transaction after another until no
+    /// deadlock is left.
     fn wait(&mut self, cx: &mut Cx<'_>, request: Lock) {
         let txn = request.owner;
         let holder = self.locks.blockers(&request).first().copied().unwrap_or_default();
         trace!(cx, "wait", txn, holder);
         self.locks.waiting.push(request);
         cx.note("isolation.waits", &[("txn", Fact::count(txn)), ("holder", Fact::count(holder))]);
-        // Only in runs with declared tables does the diagram show the locks at a wait without a deadlock.
+        // In a run with `CREATE TABLE`, the diagram shows the locks at every wait. Other runs need only the deadlocks,
+        // which are reported below.
         if !self.catalog.declared().is_empty() {
             self.report_contention(Vec::new());
         }

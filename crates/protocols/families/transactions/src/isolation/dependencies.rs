@@ -34,6 +34,17 @@ pub(super) struct Edge {
     pub(super) key: Key,
 }
 
+/// How a read relates to a change of one row.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Timing {
+    /// The read saw the state before the change.
+    BeforeChange,
+    /// The read saw the change, or a later state.
+    AfterChange,
+    /// The change does not affect the read's result.
+    Unaffected,
+}
+
 /// A scan, with the version of each key that it has examined.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Read {
@@ -41,14 +52,15 @@ pub(super) struct Read {
     pub(super) seen: Map<Key, Version>,
     /// Whether the scan may have left out matching rows. It then counts as a read of only the rows that it returned.
     is_partial: bool,
-    /// The columns that the scan depends on, as a set of bits. `None` means that it depends on each version as a whole.
+    /// The columns that the scan depends on, as a bit mask. `None` means that the scan depends on each version as a
+    /// whole, so every new version counts as a change even if its values are the same.
     pub(super) fields: Option<u128>,
 }
 
 impl Read {
-    /// Returns what a statement has read, or `None` for an insertion. `has_details` is the parameter `server_details`,
-    /// with which reads depend on individual columns instead of whole versions.
-    pub(super) fn of(execution: &Execution, has_details: bool) -> Option<Self> {
+    /// Returns what a statement has read, or `None` for an insertion. If `tracks_columns` is set, the read
+    /// depends on individual columns instead of whole versions.
+    pub(super) fn of(execution: &Execution, tracks_columns: bool) -> Option<Self> {
         if execution.prepared.action.is_insert() {
             return None;
         }
@@ -61,12 +73,12 @@ impl Read {
             let returned: Set<&Key> = execution.rows.iter().map(|(key, _)| key).chain(changed).collect();
             seen.retain(|key, _| returned.contains(&key));
         }
-        // An SQL query, or a scan that needs only its index, uses just the columns that it names. Any other statement
-        // is a shorthand that selects the whole row.
+        // An SQL query uses only the columns that it names. A short statement such as `read x` uses the whole row,
+        // unless the scanned index has all the columns that the statement needs.
         let all_columns = u128::MAX;
         let uses_named_columns = matches!(execution.statement, Statement::Query(_)) || scan.plan.is_covering;
         let used = if uses_named_columns { scan.fields() } else { all_columns };
-        Some(Self { scan, seen, is_partial, fields: has_details.then_some(used) })
+        Some(Self { scan, seen, is_partial, fields: tracks_columns.then_some(used) })
     }
 
     /// Returns whether a key is among those that the scan counts as having read, whether or not its row exists.
@@ -76,7 +88,7 @@ impl Read {
 
     /// Returns the number of the version of a key that the scan saw, or 0 if it saw none. Returns `None` if the scan
     /// does not cover the key.
-    pub(super) fn number(&self, key: &Key) -> Option<u32> {
+    pub(super) fn version_number(&self, key: &Key) -> Option<u32> {
         self.covers(key).then(|| self.seen.get(key).map_or(0, |version| version.number))
     }
 
@@ -104,12 +116,19 @@ impl Read {
         changes_selection || (is_selected && !is_same)
     }
 
-    /// Returns `true` if this read saw the state before a change, and `false` if it saw the change or a later state.
-    /// Returns `None` if the change does not affect the read's result.
-    pub(super) fn precedes(&self, change: &Change) -> Option<bool> {
-        let number = self.number(&change.key)?;
-        let matters = self.is_affected(self.selects(&change.key), change.old_row(), change.new.row.as_ref());
-        matters.then(|| number <= change.old.as_ref().map_or(0, |old| old.number))
+    /// Returns whether a change affects this read's result, and the read saw the state before the change.
+    pub(super) fn has_missed(&self, change: &Change) -> bool {
+        self.timing(change) == Timing::BeforeChange
+    }
+
+    fn timing(&self, change: &Change) -> Timing {
+        let Some(seen_number) = self.version_number(&change.key) else { return Timing::Unaffected };
+        if !self.is_affected(self.selects(&change.key), change.old_row(), change.new.row.as_ref()) {
+            return Timing::Unaffected;
+        }
+        // As in `version_number`, 0 stands for a key that has no version.
+        let replaced_number = change.old.as_ref().map_or(0, |old| old.number);
+        if seen_number <= replaced_number { Timing::BeforeChange } else { Timing::AfterChange }
     }
 }
 
@@ -143,21 +162,24 @@ impl Accesses {
         let from_own_writes = self.writes.values().filter_map(|change| {
             // A statement that blindly overwrites a row does not count as reading it.
             let is_blind_write = |read: &Read| read.scan.only_overwrites() && read.selects(&change.key);
-            let has_seen_change = |read: &Read| read.precedes(change) == Some(false) && !is_blind_write(read);
+            let has_seen_change = |read: &Read| read.timing(change) == Timing::AfterChange && !is_blind_write(read);
             if other.reads.iter().any(has_seen_change) {
                 return Some((Dependency::WriteRead, &change.key));
             }
-            let is_overwritten = change.new.number < other.writes.get(&change.key)?.new.number;
+            let other_change = other.writes.get(&change.key)?;
+            let is_overwritten = change.new.number < other_change.new.number;
             is_overwritten.then_some((Dependency::WriteWrite, &change.key))
         });
         // The dependencies that arise because this transaction's reads have missed the writes of `other`.
         let from_own_reads = other.writes.values().flat_map(|change| {
-            let reads = self.reads.iter().filter(|read| read.precedes(change) == Some(true));
+            let reads = self.reads.iter().filter(|read| read.has_missed(change));
             reads.map(|read| {
-                let is_item = read.selects(&change.key) || read.scan.is_single();
-                (if is_item { Dependency::ReadWrite } else { Dependency::Phantom }, &change.key)
+                // A row is a phantom if a range scan did not select it. A lookup of a single key has no phantoms.
+                let has_read_row = read.selects(&change.key) || read.scan.is_single();
+                (if has_read_row { Dependency::ReadWrite } else { Dependency::Phantom }, &change.key)
             })
         });
+        // The minimum is the dependency that `Dependency` lists first.
         from_own_writes.chain(from_own_reads).min().map(|(dependency, key)| (dependency, key.clone()))
     }
 }

@@ -14,10 +14,16 @@ const WAIT_DELAYS: Time = 2;
 const ROUND: u64 = Lanes::ROUND as u64;
 /// The length that the name of a state or of a wait needs.
 const NAME_LENGTH: u64 = ROUND * 8 / 5;
-/// The room after the present for the name of a state that has just begun.
-const AHEAD: u64 = ROUND * 17 / 10;
+/// The length that is kept free after the present, so that a state which has just begun has room for its name.
+const ROOM_AFTER_NOW: u64 = ROUND * 17 / 10;
 
-/// The position of each moment at which something is drawn.
+/// A message or a state that needs a minimum length on the axis.
+struct Span {
+    start: Moment,
+    min_length: u64,
+}
+
+/// The position of each moment at which something is drawn. These are called the "placed" moments.
 pub(super) struct Axis {
     positions: Map<Moment, u64>,
     /// The median delay of the messages.
@@ -25,36 +31,35 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    /// Lays out the axis. Messages that were sent at or after `wide_from` get twice the usual length.
-    pub(super) fn new(past: &Past, wide_from: Option<Moment>) -> Self {
-        let message_length = |sent| if wide_from.is_some_and(|from| from <= sent) { 2 * ROUND } else { ROUND };
+    /// Lays out the axis. Messages that were sent at or after `double_length_from` get twice the usual length.
+    pub(super) fn new(past: &Past, double_length_from: Option<Moment>) -> Self {
+        let message_length = |sent| if double_length_from.is_some_and(|from| from <= sent) { 2 * ROUND } else { ROUND };
         let messages = past.transfers.iter().map(|transfer| transfer.origin.at..transfer.end);
         let mut delays: Vec<Time> = messages.clone().map(|during| duration(&during)).collect();
         delays.sort_unstable();
         let delay = delays.get(delays.len() / 2).map_or(1, |median| (*median).max(1));
-        // `starts` maps each moment to the messages and states that end then, each given by its start and its minimum
-        // length.
+        // Collect the moments to place. Each moment is mapped to the spans that end at it.
         let changes = past.changes.values().flatten();
-        let mut starts: Map<Moment, Vec<(Moment, u64)>> = changes.map(|change| (change.at, Vec::new())).collect();
+        let mut spans_by_end: Map<Moment, Vec<Span>> = changes.map(|change| (change.at, Vec::new())).collect();
         let states = past.changes.values().flat_map(|changes| changes.windows(2));
         let state_lengths = states.map(|pair| (pair[0].at..pair[1].at, NAME_LENGTH));
         let message_lengths = messages.map(|during| (during.clone(), message_length(during.start)));
         for (during, min_length) in message_lengths.chain(state_lengths) {
-            starts.entry(during.start).or_default();
-            starts.entry(during.end).or_default().push((during.start, min_length));
+            spans_by_end.entry(during.start).or_default();
+            spans_by_end.entry(during.end).or_default().push(Span { start: during.start, min_length });
         }
         // The start and the end of a partition get positions too, so that they are drawn in the right order with the
         // messages around them.
         let partition_bounds =
             past.partitions.iter().flat_map(|partition| [Some(partition.start), partition.end]).flatten();
-        // A bound from before the transaction began has the default moment, and needs no position.
+        // `past.moment` returns `Moment::default()` for a step before the transaction. Those steps need no position.
         for moment in partition_bounds.map(|(step, _)| past.moment(step)).filter(|moment| *moment > Moment::default()) {
-            starts.entry(moment).or_default();
+            spans_by_end.entry(moment).or_default();
         }
         // Place each moment far enough along that everything which ends there has its minimum length.
         let mut axis = Self { positions: Map::new(), delay };
-        for (moment, starts) in starts {
-            let required = starts.iter().map(|(start, min_length)| axis.at(*start) + min_length);
+        for (moment, spans) in spans_by_end {
+            let required = spans.iter().map(|span| axis.at(span.start) + span.min_length);
             let position = required.fold(axis.at(moment), u64::max);
             axis.positions.insert(moment, position);
         }
@@ -76,11 +81,13 @@ impl Axis {
     /// Returns the position up to which the axis must be in view: the last placed moment, or some room after `now`.
     pub(super) fn end(&self, now: Moment) -> u64 {
         let last = self.positions.values().next_back().copied().unwrap_or(0);
-        last.max(self.at(now).min(last) + AHEAD)
+        // The view does not move on during a wait after the last placed moment.
+        let present = self.at(now).min(last);
+        last.max(present + ROOM_AFTER_NOW)
     }
 
-    /// Returns the intervals between consecutive placed moments, and from the last of them to `now` if that is later.
-    /// Consecutive waits are merged into one interval.
+    /// Returns the intervals between consecutive placed moments. If `now` is after the last placed moment, one more
+    /// interval ends at `now`. Consecutive waits are merged into one interval.
     pub(super) fn gaps(&self, now: Moment) -> Vec<Range<Moment>> {
         let mut gaps: Vec<Range<Moment>> = Vec::new();
         let ends = self.positions.keys().skip(1).chain([&now]);
@@ -93,6 +100,7 @@ impl Axis {
         gaps
     }
 
+    /// Returns whether a period without events is long enough to be shown as a wait.
     pub(super) fn is_wait(&self, gap: &Range<Moment>) -> bool {
         duration(gap) > self.delay.saturating_mul(WAIT_DELAYS)
     }

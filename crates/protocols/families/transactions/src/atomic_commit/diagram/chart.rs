@@ -1,7 +1,7 @@
 //! Draws a lane per node with its states, its data or its votes, and the rounds of messages between the lanes.
 //!
-//! The manager is the node that coordinates the transaction. A transfer is a message, and its trail is the arrow that
-//! it leaves once it has arrived or been lost.
+//! The manager is the node that coordinates the transaction. A transfer is a message. A trail is the arrow that remains
+//! after a message has arrived or been lost. Each lane starts with the card of its process.
 
 use super::axis::{Axis, duration};
 use super::past::{Change, Content, Kind, Moment, Past, Transfer};
@@ -18,14 +18,14 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The number of clients that have a lane.
 const CLIENTS_MAX: usize = 4;
-/// The least width, in digits, at which a few rounds fit beside the cards.
+/// The narrowest view in which a few rounds fit beside the cards, in characters.
 const NARROWEST: u16 = 41;
-/// When this run is compared with another, it shows a linear time axis instead of rounds once the manager's crash is
-/// this long ago.
+/// In a comparison of runs, a long outage of the manager is drawn on a linear time axis. An outage counts as long once
+/// it has lasted this time. The linear axis also begins this much before the crash.
 const OUTAGE_MIN: Time = 150 * MS;
-/// The linear time axis is shown until this long after the crash.
+/// The linear time axis ends this long after the crash. From then on, the usual diagram is shown again.
 const OUTAGE_WINDOW: Time = 3_000 * MS;
-/// A position on the axis that is after all others.
+/// A position after all others. A label at this position goes to the end of its lane.
 const END_OF_AXIS: u64 = u64::MAX;
 
 /// Gives a moment its position on the axis.
@@ -62,7 +62,8 @@ impl<P: CommitDiagram> Focus<'_, P> {
         }
         draw_requests(&mut lanes, cx, self.operation(cx).as_ref(), past.now, &|moment| axis.at(moment));
         draw_messages(&mut lanes, &past, &axis, ballot_start);
-        // The time since the last event is named as a wait only while some participant is in doubt.
+        // The time since the last event is labelled as a wait only while some participant is in doubt. Otherwise the
+        // last wait is omitted, by letting it end at the earliest possible moment.
         let last_wait_end = if doubt.is_some() { past.now } else { Moment::default() };
         name_periods(&mut lanes, &past, &axis, last_wait_end);
         if let Some(bracket) = quorum {
@@ -72,13 +73,16 @@ impl<P: CommitDiagram> Focus<'_, P> {
             lanes.partition(partition.on_axis(&|step, _| axis.at(past.moment(step))));
         }
         lanes.follow(axis.at(past.now), Text::key("diagram.now"));
-        let diagram = lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(minor_messages(cx, &|_| false));
-        let others = past.transfers.iter().filter(|transfer| !transfer.origin.is_followed).map(|transfer| transfer.id);
+        // Receding messages are drawn as small dots. Here, no message in flight between nodes recedes.
+        let receding = minor_messages(cx, &|_| false);
+        let diagram = lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(receding);
+        let of_other_txns =
+            past.transfers.iter().filter(|transfer| !transfer.origin.is_followed).map(|transfer| transfer.id);
         // The diagram says which operation it follows only if another client is waiting too.
         let is_waiting = |id| self.world.client(id).is_some_and(|client| client.pending.is_some());
         let has_rival =
             |operation: &PastOperation<'_, P>| cx.clients().any(|id| id != operation.client && is_waiting(id));
-        let mut diagram = cx.following(diagram.unrelated(others), self.operation(cx).filter(has_rival), &[]);
+        let mut diagram = cx.following(diagram.unrelated(of_other_txns), self.operation(cx).filter(has_rival), &[]);
         let is_old_crash = |change: &Change| {
             change.state == Some(State::Crashed)
                 && (OUTAGE_MIN..OUTAGE_WINDOW).contains(&duration(&(change.at..past.now)))
@@ -86,6 +90,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
         if let Some(crash) = past.changes_of(MANAGER).iter().find(|change| is_old_crash(change)) {
             diagram = diagram.compared_as_diagram(self.outage(cx, &past, crash.at.time));
         }
+        // Add the sentence that says who is in doubt or blocked.
         self.noted(diagram, doubt)
     }
 
@@ -111,10 +116,11 @@ impl<P: CommitDiagram> Focus<'_, P> {
             axis.lanes.partition(partition.on_axis(&|_, time| time));
         }
         axis.lanes.follow(past.now.time, Text::key("diagram.now"));
+        // This diagram is about the states, so all messages are drawn as small dots.
         lanes_diagram(axis.lanes.into()).receding(minor_messages(cx, &|_| true))
     }
 
-    /// Lists the processes from the top.
+    /// Lists the processes in the order of their lanes, from top to bottom.
     fn order(&self, cx: &DiagramContext<'_, P>) -> Vec<ProcessId> {
         let mut order: Vec<ProcessId> = nodes(self.world).collect();
         // If there are two participants, the manager (node 0) goes between them, so that no message crosses a lane.
@@ -135,6 +141,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             let is_before_takeover = past.takeover.is_some_and(|(_, at)| change.at < at);
             let is_current = next.is_none();
             let bar = Self::bar(id, state, is_current);
+            // States that no longer matter are pale, so that they do not distract from the others.
             let bar = match state {
                 State::Decided(_) if self.has_client_moved_on() => bar.pale(),
                 _ if change.is_blocked => self.blocked_bar(id, state, is_current),
@@ -142,8 +149,9 @@ impl<P: CommitDiagram> Focus<'_, P> {
                 State::Accepted(_) if self.in_doubt().is_empty() => bar.pale(),
                 _ => bar,
             };
-            // Only the current state is labelled, except for a crash: lost messages end where that label would be.
-            let draw = if next.is_some() || state == State::Crashed { Lanes::span } else { Lanes::labelled_span };
+            // If the name of the current state does not fit in its bar, the name goes beside the bar. A crash is the
+            // exception, because the arrows of lost messages end there.
+            let draw = if is_current && state != State::Crashed { Lanes::labelled_span } else { Lanes::span };
             draw(lanes, lane, position(change.at)..position(next.map_or(past.now, |next| next.at)), bar);
         }
     }
@@ -175,16 +183,17 @@ impl<P: CommitDiagram> Focus<'_, P> {
         }
     }
 
-    /// Draws a node's data: a mark for each state that it has written to disk or recovered from disk, the chips on its
-    /// card, whether it holds locks, and who waits for a lock.
+    /// Draws a node's data. The lane gets a mark for each state that the node has written to disk or recovered from
+    /// disk. The card gets its chips, and a padlock if the node holds locks. A label names a client that waits for a
+    /// lock.
     fn draw_data(&self, lanes: &mut Lanes, lane: usize, id: ProcessId, past: &Past, axis: &Axis) {
         let changes = past.changes_of(id);
         for (index, change) in changes.iter().enumerate() {
+            // A node that returns to a state after a pause does not access its disk, so that state gets no second mark.
             let mut since_crash =
                 changes[..index].iter().rev().take_while(|earlier| earlier.state != Some(State::Crashed));
-            let is_first_since_crash = since_crash.all(|earlier| earlier.state != change.state);
-            if is_first_since_crash && let Some(record) = change.state.and_then(|state| self.record_on_disk(id, state))
-            {
+            let is_repeated = since_crash.any(|earlier| earlier.state == change.state);
+            if !is_repeated && let Some(record) = change.state.and_then(|state| self.record_on_disk(id, state)) {
                 let title =
                     node_text("transaction.why.stable", id).with("record", Arg::Text(Box::new(P::look(record).title)));
                 lanes.record((lane, axis.at(change.at)), title);
@@ -192,7 +201,8 @@ impl<P: CommitDiagram> Focus<'_, P> {
         }
         let store = self.world.node(id).map(|node| &P::site(node).store);
         let is_locked = store.is_some_and(|store| store.entries().any(|(.., lock)| lock.is_some()));
-        lanes.hold(lane, P::held(self, id).unwrap_or_else(|| self.held(id, past)), is_locked.then_some(Tone::Warning));
+        let chips = P::held(self, id).unwrap_or_else(|| self.default_card_chips(id, past));
+        lanes.hold(lane, chips, is_locked.then_some(Tone::Warning));
         if let Some(wait) = store.and_then(|store| store.waits().next()) {
             let text = Text::key("transaction.diagram.waits").with("client", Arg::Process(wait.txn.client));
             let chip = Chip::new(text.with("key", Arg::Plain(wait.key.to_string())));
@@ -206,6 +216,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
         client.is_some_and(|(txn, client)| client.pending.is_some() && client.serial != txn.serial)
     }
 
+    /// Names a state. Three-phase commit calls the prepared state "uncertain".
     fn name(state: State) -> Text {
         state.name(if P::HAS_PRE_COMMIT { "transaction.diagram.uncertain" } else { "transaction.diagram.prepared" })
     }
@@ -243,8 +254,9 @@ impl<P: CommitDiagram> Focus<'_, P> {
 
     /// Returns the chips on a node's card: the votes that the manager has received, or one value that a participant
     /// stores.
-    fn held(&self, id: ProcessId, past: &Past) -> Vec<Chip> {
-        if id == MANAGER && !self.placement.has(id) {
+    fn default_card_chips(&self, id: ProcessId, past: &Past) -> Vec<Chip> {
+        let is_participant = self.placement.has(id);
+        if id == MANAGER && !is_participant {
             let is_collecting = past.state(id) == Some(State::Collecting);
             if past.votes.is_empty() && !is_collecting {
                 return vec![coordinator()];
@@ -264,6 +276,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
         };
         let value = value.map_or("∅".to_owned(), |value| value.to_string().replace('-', "−"));
         let chip = Chip::plain(format!("{key} = {value}")).or_shorter(Text::plain(format!("{key}={value}")));
+        // The chip is solid only if the value is not locked and no transaction is undecided at this node.
         vec![match lock.and_then(|lock| lock.holders().first()) {
             Some((txn, _)) => chip
                 .tone(Tone::Warning)
@@ -285,6 +298,7 @@ fn draw_requests<P: CommitDiagram>(
 ) {
     for client in cx.clients() {
         let Some(lane) = lanes.lane_of(client) else { continue };
+        // Move the next lane up, close to the client's lane.
         lanes.close_up(lane + 1);
         let Some(last) = cx.operations().find(|operation| operation.client == client) else { continue };
         let end = |operation: &PastOperation<'_, P>| position(operation.ended_at.map_or(now, Moment::first));
@@ -303,8 +317,8 @@ fn draw_requests<P: CommitDiagram>(
 
 /// Draws the messages. The trails of a round share one label.
 ///
-/// If a new leader has begun a ballot at `ballot_start`, the only trails are those of the message that caused the
-/// takeover, and those of the latest phase.
+/// `ballot_start` is the moment at which a new leader has begun a ballot. After such a takeover, most trails are
+/// hidden. Only the message that caused the takeover and the messages of the latest phase leave trails.
 fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot_start: Option<Moment>) {
     // Inquiries are repeated alongside the other phases, so they never count as the latest phase.
     let phase_of = |transfer: &Transfer| transfer.kind.map(|kind| kind.phase).filter(|phase| *phase != Phase::Inquiry);
@@ -312,6 +326,7 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot_start: Opti
     // Unless the manager's lane is between the participants', arrows cross lanes. The trails of the execution are then
     // hidden once voting has begun.
     let first_participant = ProcessId(1);
+    // Lanes are numbered from the top, so this asks whether the manager is below the first participant.
     let is_manager_between = lanes.lane_of(MANAGER) > lanes.lane_of(first_participant);
     let is_crowded = !is_manager_between && past.transfers.iter().any(|transfer| transfer.is_in(Phase::Voting));
     let manager_crash = past.changes_of(MANAGER).last().filter(|change| change.state == Some(State::Crashed));
@@ -326,10 +341,13 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot_start: Opti
         // The acceptors' cards already show which votes arrived before the manager crashed.
         let is_shown_on_card =
             transfer.is_in(Phase::Accepting) && manager_crash.is_some_and(|crash| transfer.end < crash.at);
-        let is_superseded = ballot_start
-            .is_some_and(|start| transfer.end < start || (transfer.end > start && phase_of(transfer) != latest_phase));
-        let is_in_flight = transfer.ending.is_none();
-        let is_relevant = transfer.origin.is_followed || transfer.fails_client();
+        let is_superseded = ballot_start.is_some_and(|start| {
+            let is_before_takeover = transfer.end < start;
+            let is_earlier_phase_of_ballot = transfer.end > start && phase_of(transfer) != latest_phase;
+            is_before_takeover || is_earlier_phase_of_ballot
+        });
+        let is_in_flight = transfer.end_kind.is_none();
+        let is_relevant = transfer.origin.is_followed || transfer.is_lost_client_message();
         if is_in_flight || !is_relevant || is_crowded_out || is_shown_on_card || is_superseded {
             continue;
         }
@@ -337,10 +355,13 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot_start: Opti
             lanes.lost_by(loss, transfer.id, sent, ended);
         } else {
             lanes.message(sent, ended, Stroke::thin(tone(transfer)), None);
+            // Attach the message to the arrow that was just added, so that it does not get a second arrow.
             lanes.carry(transfer.id);
         }
         let Some(kind) = transfer.kind else { continue };
         let label = label(kind, transfer.origin.state);
+        // The loop goes backwards in time. A labelled message is in the same round as this message if it has the same
+        // label and was sent before this message ended.
         let is_round_labelled = labelled.iter().any(|(drawn, sent_at)| *drawn == label && *sent_at <= transfer.end);
         if !is_round_labelled {
             lanes.label_trail(
@@ -371,12 +392,12 @@ fn name_periods(lanes: &mut Lanes, past: &Past, axis: &Axis, until: Moment) {
     }
 }
 
-/// Names the manager's role, on a card that holds nothing else.
+/// Returns the chip "coordinator", which is shown on the manager's card while the card has no other chips.
 pub(crate) fn coordinator() -> Chip {
     Chip::from(Text::key("transaction.diagram.coordinator")).tone(Tone::Muted)
 }
 
-/// Draws the place of a participant's vote.
+/// Returns the chip for one participant's vote, such as "rm1 ✓". The sign is `?` while the vote is missing.
 pub(crate) fn seat(voter: ProcessId, sign: &str) -> Chip {
     let text = node_text("transaction.diagram.response", voter).with("response", Arg::Plain(sign.to_owned()));
     Chip::new(text).or_shorter(Text::plain(sign))
@@ -386,7 +407,7 @@ pub(crate) fn seat(voter: ProcessId, sign: &str) -> Chip {
 /// tone of the outcome. Any other message has the tone of its phase.
 fn tone(transfer: &Transfer) -> Tone {
     match (transfer.kind, transfer.origin.state) {
-        _ if transfer.ending == Some(StepKind::Lose) => Tone::Bad,
+        _ if transfer.end_kind == Some(StepKind::Lose) => Tone::Bad,
         (Some(Kind { content: Content::Decision | Content::Vote, .. }), Some(State::Decided(outcome))) => {
             outcome_tone(outcome)
         }

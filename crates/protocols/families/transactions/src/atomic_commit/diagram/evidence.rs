@@ -6,7 +6,7 @@ use crate::atomic_commit::site::CommitProtocol;
 use crate::atomic_commit::view::outcome_tone;
 use crate::atomic_commit::{Outcome, TxnId};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
-use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, stated, worded};
+use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::why::{names, node_text};
 use consistory_scene::diagram::Alert;
 use consistory_scene::{Arg, Text, Tone};
@@ -20,17 +20,22 @@ const ABORTED: &str = "transaction.badge.aborted";
 
 /// Describes a violation of one of the properties that all commit protocols have.
 pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violation) -> Option<Alert> {
-    let judge = P::judge(world.monitor());
+    let checker = P::judge(world.monitor());
     let list = |nodes: NodeSet| names(world, &nodes.to_vec());
     // The keys of the diagram's bars that show an outcome at these nodes.
     let state_keys = |nodes: NodeSet, outcome| nodes.nodes().map(move |id| State::Decided(outcome).key(id));
+    // The fact that these nodes have decided on an outcome. The alert draws a line from the fact to each node's bar.
     let decided_at = |nodes, outcome| {
-        let fact = worded(AT, if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
-        state_keys(nodes, outcome).fold(fact.with("nodes", list(nodes)).tone(outcome_tone(outcome)), Fact::shown_by)
+        let outcome_word = if outcome == Outcome::Commit { COMMITTED } else { ABORTED };
+        let mut fact = worded(AT, outcome_word).with("nodes", list(nodes)).tone(outcome_tone(outcome));
+        for bar in state_keys(nodes, outcome) {
+            fact = fact.shown_by(bar);
+        }
+        fact
     };
     match violation.property {
         ATOMICITY => {
-            let (txn, committed, aborted) = judge.split_decision()?;
+            let (txn, committed, aborted) = checker.split_decision()?;
             let sentence = Text::key("transaction.diagram.split").with("txn", in_words(txn));
             let alert = Alert::new(sentence.with("committed", list(committed)).with("aborted", list(aborted)));
             Some(
@@ -44,24 +49,25 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
             )
         }
         VALIDITY => {
-            let (txn, committed, missing) = judge.invalid_commit()?;
+            let (txn, committed, without_yes_vote) = checker.invalid_commit()?;
             let sentence = Text::key("transaction.diagram.invalid").with("txn", in_words(txn));
-            let alert = Alert::new(sentence.with("committed", list(committed)).with("missing", list(missing)));
+            let alert = Alert::new(sentence.with("committed", list(committed)).with("missing", list(without_yes_vote)));
             Some(alert.marking(state_keys(committed, Outcome::Commit)).despite(
                 "transaction.conflict.invalid",
-                worded(AT, "transaction.conflict.no_vote").with("nodes", list(missing)).tone(Tone::Bad),
+                worded(AT, "transaction.conflict.no_vote").with("nodes", list(without_yes_vote)).tone(Tone::Bad),
                 decided_at(committed, Outcome::Commit),
             ))
         }
         STABLE_DECISION => {
-            let (txn, later) = judge.reversal.0?;
-            let (key, earlier) = match later {
+            // A node has decided twice on this transaction, and `later` is its second decision.
+            let (txn, later) = checker.reversal.0?;
+            let (sentence, earlier) = match later {
                 Outcome::Abort => ("transaction.diagram.reversed", Outcome::Commit),
                 Outcome::Commit => ("transaction.diagram.reversed_to_commit", Outcome::Abort),
             };
             let decided = |heading, outcome: Outcome| worded(heading, outcome.word()).tone(outcome_tone(outcome));
             let id = *violation.nodes.first()?;
-            let alert = Alert::new(node_text(key, id).with("txn", in_words(txn)));
+            let alert = Alert::new(node_text(sentence, id).with("txn", in_words(txn)));
             Some(alert.contrasting([State::Decided(earlier).key(id)]).marking([State::Decided(later).key(id)]).between(
                 "transaction.conflict.reversed",
                 decided("conflict.first", earlier),
@@ -77,8 +83,8 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
 fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Alert> {
     let store = &P::site(world.node(id)?).store;
     // Each undecided transaction, with the keys that it has accessed at this node.
-    let works = store.works();
-    let pairs = works.iter().flat_map(|accessor| works.iter().map(move |writer| (accessor, writer)));
+    let undecided = store.works();
+    let pairs = undecided.iter().flat_map(|accessor| undecided.iter().map(move |writer| (accessor, writer)));
     let accesses = pairs.filter_map(|((txn, work), (writer, writer_work))| {
         if txn == writer {
             return None;
@@ -96,10 +102,17 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     let sentence = Text::key("transaction.diagram.dirty")
         .with("client", Arg::Process(txn.client))
         .with("other", Arg::Process(writer.client));
-    let same_client = Text::key("transaction.diagram.other_of_client").with("client", Arg::Process(txn.client));
-    let writer = if writer.client == txn.client { Arg::Text(Box::new(same_client)) } else { in_words(writer) };
-    let sentence = sentence.with("txn", in_words(txn)).with("writer", writer);
-    Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([format!("data/{}", id.0)]).despite(
+    // Transactions are named after their clients. If both have the same client, the writer needs another name.
+    let writer_name = if writer.client == txn.client {
+        let text = Text::key("transaction.diagram.other_of_client").with("client", Arg::Process(txn.client));
+        Arg::Text(Box::new(text))
+    } else {
+        in_words(writer)
+    };
+    let sentence = sentence.with("txn", in_words(txn)).with("writer", writer_name);
+    let chips_on_card = format!("data/{}", id.0);
+    // The two facts show the sentence's arguments `writer` and `txn`.
+    Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([chips_on_card]).despite(
         "transaction.conflict.dirty",
         stated("transaction.conflict.written", "writer"),
         stated("transaction.conflict.accessed", "txn"),

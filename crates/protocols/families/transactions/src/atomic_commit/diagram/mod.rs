@@ -1,11 +1,11 @@
 //! The parts that the diagrams of the commit protocols share.
 //!
 //! A diagram follows one transaction at a time, which is its [`Focus`]. The module `past` reconstructs the history of
-//! that transaction, `axis` assigns positions to its events, `chart` draws them, and `note` says who is blocked.
-//! [`evidence`] describes violations.
+//! that transaction, `axis` assigns positions to its events, `chart` draws them, and `note` writes the sentence
+//! that says who is blocked. [`evidence`] describes violations.
 //!
-//! Elsewhere in this module, a "note" is an entry that a node has recorded in the run's journal. The manager is the
-//! node that coordinates the transaction.
+//! A [`PastNote`], or "note", is an entry that a node has recorded in the run's journal. The manager is the node that
+//! coordinates the transaction.
 
 mod axis;
 mod chart;
@@ -33,20 +33,21 @@ use consistory_scene::diagram::{Bracket, Chip};
 use consistory_scene::{Arg, Text, Tone};
 use core::cmp::Reverse;
 
-/// The number of records at the end of each log that are searched for those of a transaction.
+/// The search for a transaction's records covers only this many records at the end of each log.
 const RECORDS_SEARCHED: usize = 256;
-/// The greatest number of characters with which a message's label shows a transaction's actions.
+/// In a message's label, a transaction's actions are shortened to this many characters.
 const ACTIONS_LENGTH: usize = 17;
 
 /// The protocol-specific part of a commit protocol's diagram.
 pub(crate) trait CommitDiagram: CommitView + Render {
     /// Whether the participants' state machine has the committable state.
     const HAS_PRE_COMMIT: bool = false;
-    /// The id of the note of a node that takes over from the coordinator, if one can.
+    /// A node records the note with this id when it takes over from the coordinator. `None` if the protocol has no
+    /// takeover.
     const TAKEOVER_NOTE: Option<&'static str> = None;
 
-    /// Returns the state that a node enters by writing a record. It may return `None` for a coordinator's decision,
-    /// whose state follows from the record's outcome.
+    /// Returns the state that a node enters by writing a record. For a coordinator's decision, this may return `None`.
+    /// The diagram then derives the state from the record's outcome.
     fn state_after(record: &Self::Record) -> Option<State>;
     /// Returns the state that one of the protocol's own notes reports.
     fn state_noted(note: &PastNote<'_>) -> Option<State>;
@@ -97,7 +98,8 @@ pub(crate) struct Focus<'a, P: CommitDiagram> {
 
 impl<'a, P: CommitDiagram> Focus<'a, P> {
     pub(crate) fn new(cx: &DiagramContext<'a, P>) -> Self {
-        let txn = selected_txn(cx).or_else(|| violated_txn(cx)).or_else(|| open_txn(cx)).or_else(|| latest_txn(cx));
+        let txn =
+            selected_txn(cx).or_else(|| violated_txn(cx)).or_else(|| undecided_txn(cx)).or_else(|| latest_txn(cx));
         Self::on(cx.world, txn)
     }
 
@@ -113,6 +115,7 @@ impl<'a, P: CommitDiagram> Focus<'a, P> {
             _ => None,
         };
         let states: Vec<Option<State>> = nodes(world).map(state_of).collect();
+        // While the transaction executes, the node that runs it knows which participants it has contacted.
         let executions = alive(world).filter_map(|(_, node)| P::site(node).running.get(&txn?));
         let executing: NodeSet = executions.flat_map(super::execution::Execution::participants).collect();
         let started: NodeSet = nodes(world).filter(|id| states[id.index()].is_some()).collect();
@@ -148,11 +151,13 @@ impl<'a, P: CommitDiagram> Focus<'a, P> {
         self.states[id.index()]
     }
 
-    /// Returns the record from which a node would recover a state.
+    /// Returns the record on a node's disk that stands for `state`. After a crash, the node would recover the state
+    /// from this record.
     fn record_on_disk(&self, id: ProcessId, state: State) -> Option<&P::Record> {
         let mut stable =
             self.records.get(id.index())?.iter().filter(|(_, is_stable)| *is_stable).map(|(record, _)| record);
-        stable.find(|record| P::state_after(record).or(record.outcome().map(State::Decided)) == Some(state))
+        let recorded_state = |record: &P::Record| P::state_after(record).or(record.outcome().map(State::Decided));
+        stable.find(|record| recorded_state(record) == Some(state))
     }
 }
 
@@ -183,8 +188,8 @@ fn selected_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
 
 /// Returns the transaction that is mentioned in the step which violated a property.
 fn violated_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
-    let name = cx.step(cx.violation()?.step)?.notes().find_map(|note| note.fact("txn"))?;
-    known_txns(cx.world).find(|txn| txn.fact() == name)
+    let txn_name = cx.step(cx.violation()?.step)?.notes().find_map(|note| note.fact("txn"))?;
+    known_txns(cx.world).find(|txn| txn.fact() == txn_name)
 }
 
 /// Names a transaction in a sentence.
@@ -192,15 +197,14 @@ fn in_words(txn: TxnId) -> Arg {
     Arg::Text(Box::new(Text::key("transaction.diagram.of_client").with("client", Arg::Process(txn.client))))
 }
 
-/// Returns the undecided transaction to follow. Those at the selected node come first, and then those that have reached
-/// the commit protocol.
-fn open_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
+/// Chooses an undecided transaction to follow. The first preference is a transaction at the selected node. The second
+/// preference is a transaction that has reached the commit protocol.
+fn undecided_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
     let candidates = alive(cx.world).flat_map(|(id, node)| {
-        // Each transaction is paired with whether it has reached the commit protocol.
+        // The three lists have pairs `(txn, is_committing)`. The flag says whether the commit protocol has begun.
         let site = P::site(node);
         let parts = site.parts.iter().map(|(txn, part)| (*txn, part.is_in_doubt()));
         let coordinated = P::coordinated(node).into_iter().filter(|(_, is_undecided)| *is_undecided);
-        // A transaction that is still executing has not reached it.
         let executing = site.running.keys().map(|txn| (*txn, false));
         let is_selected = cx.selected == Some(id);
         parts.chain(coordinated).chain(executing).map(move |(txn, is_committing)| (is_selected, is_committing, txn))
@@ -210,8 +214,8 @@ fn open_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
     best.map(|(.., txn)| txn)
 }
 
-/// Returns the transaction that was active last. The candidates are the transactions of each log's last record, and the
-/// one that a note has mentioned most recently wins.
+/// Returns the transaction that was active last. Each log's last record gives one candidate. The candidate that appears
+/// in the most recent note wins.
 fn latest_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
     let last_of = |id| {
         let log = log_of(cx.world, id)?;

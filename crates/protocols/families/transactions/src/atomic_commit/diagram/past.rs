@@ -16,8 +16,8 @@ use consistory_scene::Loss;
 
 /// The number of steps that are examined.
 const STEPS_MAX: usize = 1_500;
-/// For at most this many recent faults, the diagram determines which participants were blocked just before the fault.
-/// Each costs a replay of the run.
+/// The diagram replays the run to find out which participants were blocked just before a fault. Replays are expensive,
+/// so only this many of the latest faults are examined.
 const FAULTS_MAX: usize = 6;
 
 /// A point in the run. Events at the same time have different moments if a fault lies between them.
@@ -63,7 +63,7 @@ pub(crate) struct Kind {
 }
 
 /// What a message reports about its sender. The journal does not record a message's content, so the label is derived
-/// from the sender's state when it was sent.
+/// from the state in which the sender sent the message.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Content {
     Vote,
@@ -73,7 +73,7 @@ pub(crate) enum Content {
     Other,
 }
 
-/// A message.
+/// A message that is in flight, or that has been delivered or lost.
 #[derive(Clone, Copy)]
 pub(super) struct Transfer {
     pub(super) id: MessageId,
@@ -82,17 +82,18 @@ pub(super) struct Transfer {
     pub(super) from: ProcessId,
     pub(super) to: ProcessId,
     pub(super) origin: Origin,
+    /// When the message was delivered or lost, or when it is due to arrive.
     pub(super) end: Moment,
     /// The kind of the step that delivered or lost the message, or `None` while it is in flight.
-    pub(super) ending: Option<StepKind>,
+    pub(super) end_kind: Option<StepKind>,
     /// Why it was lost.
     pub(super) loss: Option<Loss>,
 }
 
 impl Transfer {
     /// Returns whether this is a client's request or response that was lost, which explains why the client waits.
-    pub(super) fn fails_client(&self) -> bool {
-        self.kind.is_none() && self.ending == Some(StepKind::Lose)
+    pub(super) fn is_lost_client_message(&self) -> bool {
+        self.kind.is_none() && self.end_kind == Some(StepKind::Lose)
     }
 
     pub(super) fn is_in(&self, phase: Phase) -> bool {
@@ -113,7 +114,7 @@ pub(super) struct Past {
     pub(super) partitions: Vec<PastPartition>,
     /// The step and the moment of each fault.
     faults: Vec<(StepId, Moment)>,
-    /// The origin that each examined step gives to the messages that it sends.
+    /// An [`Origin`] for each examined step. All messages that a step sends share its origin.
     origins: Map<StepId, Origin>,
 }
 
@@ -134,6 +135,7 @@ impl Past {
         for step in steps.iter().rev() {
             past.add_step(focus, *step, txn_name);
         }
+        // The diagram starts at the client's request. If that step is unknown, it starts at the earliest examined step.
         let first_origin = request.and_then(|request| past.origins.get(&request)).or(past.origins.values().next());
         let start = first_origin.map(|origin| origin.at).unwrap_or_default();
         for id in nodes(cx.world) {
@@ -144,7 +146,7 @@ impl Past {
             past.mark_blocking(id, &blocked);
         }
         past.now.time = cx.now();
-        past.leave_out_side_messages();
+        past.remove_irrelevant_messages();
         for flight in cx.world.flights() {
             let kind = if let Body::Peer { kind, .. } = flight.body { P::kind(kind) } else { None };
             let mut origin =
@@ -162,7 +164,7 @@ impl Past {
                 to: flight.to,
                 origin,
                 end,
-                ending: None,
+                end_kind: None,
                 loss: None,
             });
         }
@@ -177,7 +179,7 @@ impl Past {
         let cause = self.origins.get(&record.cause).copied();
         let mut names_any_txn = false;
         let mut names_followed_txn = false;
-        let mut announced = None;
+        let mut noted_decision = None;
         for note in step.notes() {
             let Some(txn) = note.fact("txn") else {
                 self.add_fault(focus, &note);
@@ -186,28 +188,30 @@ impl Past {
             names_any_txn = true;
             if Some(txn) == txn_name {
                 names_followed_txn = true;
-                announced = decision_in(&note).or(announced);
+                noted_decision = decision_in(&note).or(noted_decision);
                 self.add_note(focus, &note);
             }
         }
         // A step that names no transaction belongs to the same one as the step that caused it.
         let is_followed = if names_any_txn { names_followed_txn } else { cause.is_some_and(|cause| cause.is_followed) };
-        let state = announced.or(self.state(record.actor));
+        let state = noted_decision.or(self.state(record.actor));
         self.origins.insert(step.id, Origin { at: self.now, is_followed, state });
         if let Some(cause) = cause
             && matches!(record.kind, StepKind::Deliver | StepKind::Lose)
         {
+            // In a step that delivers or loses a message, `detail` is the message's kind and `item` is its id.
             let kind = P::kind(record.detail);
-            // A message between nodes is followed only if both its sending and its receiving step are. For a client's
-            // message, the receiving step decides.
+            // A message between nodes belongs to the followed transaction only if both the sending step and the
+            // receiving step belong to it. For a client's message, only the receiving step counts.
+            let is_client_message = kind.is_none();
             self.add_transfer(Transfer {
                 id: MessageId(record.item),
                 kind,
                 from: record.peer,
                 to: record.actor,
-                origin: Origin { is_followed: is_followed && (cause.is_followed || kind.is_none()), ..cause },
+                origin: Origin { is_followed: is_followed && (cause.is_followed || is_client_message), ..cause },
                 end: self.now,
-                ending: Some(record.kind),
+                end_kind: Some(record.kind),
                 loss: step.loss(&self.partitions),
             });
         }
@@ -247,7 +251,7 @@ impl Past {
         let state = match note.key {
             // A restarted node returns to the last state that it has on disk.
             RESTARTED => earlier.flatten().find(|state| focus.record_on_disk(id, *state).is_some()),
-            // A resumed node returns to the state before its pause.
+            // A resumed node returns to the state before its pause. The latest state is `Paused`, so skip that one.
             RESUMED => earlier.nth(1).flatten(),
             PAUSED => Some(State::Paused),
             key if is_crash(key) => Some(State::Crashed),
@@ -265,39 +269,42 @@ impl Past {
     /// identical messages are kept. Of a series of inquiries, only the latest is kept.
     fn add_transfer(&mut self, new: Transfer) {
         let identity = |transfer: &Transfer| (transfer.kind, transfer.from, transfer.to, transfer.origin.is_followed);
-        let is_past = |old: &Transfer| old.ending.is_some() && old.end.time < self.now.time;
-        let mut repeated =
-            self.transfers.iter().enumerate().filter(|(_, old)| identity(old) == identity(&new) && is_past(old));
-        let earlier_copies_kept = match new.kind {
-            Some(Kind { phase: Phase::Inquiry, .. }) => 0,
-            _ => 1,
-        };
-        if let Some((index, _)) = repeated.nth(earlier_copies_kept) {
+        let has_ended_earlier = |old: &Transfer| old.end_kind.is_some() && old.end.time < self.now.time;
+        let mut earlier_copies = self
+            .transfers
+            .iter()
+            .enumerate()
+            .filter(|(_, old)| identity(old) == identity(&new) && has_ended_earlier(old));
+        // The new message replaces the first copy of an inquiry, or the second copy of any other message.
+        let is_inquiry = new.is_in(Phase::Inquiry);
+        let replaced = if is_inquiry { earlier_copies.next() } else { earlier_copies.nth(1) };
+        if let Some((index, _)) = replaced {
             self.transfers.remove(index);
         }
         self.transfers.push(new);
     }
 
     /// Removes the past messages of other transactions. Also removes a message that was lost at a crashed manager, if
-    /// it was part of a broadcast that reached other nodes.
-    fn leave_out_side_messages(&mut self) {
+    /// it was part of a broadcast that reached other nodes. A message that ends right now is always kept.
+    fn remove_irrelevant_messages(&mut self) {
+        // The messages of one broadcast have the same sender and were sent at the same moment.
         let broadcast = |transfer: &Transfer| (transfer.from, transfer.origin.at);
         let delivered: Vec<_> = self
             .transfers
             .iter()
-            .filter(|transfer| transfer.ending == Some(StepKind::Deliver))
+            .filter(|transfer| transfer.end_kind == Some(StepKind::Deliver))
             .map(broadcast)
             .collect();
-        let is_futile = |transfer: &Transfer| {
+        let is_lost_part_of_broadcast = |transfer: &Transfer| {
             transfer.to == MANAGER
-                && transfer.ending == Some(StepKind::Lose)
+                && transfer.end_kind == Some(StepKind::Lose)
                 && delivered.contains(&broadcast(transfer))
                 && self.state_at(MANAGER, transfer.origin.at) == Some(State::Crashed)
         };
         let is_kept = |transfer: &Transfer| {
             transfer.end.time == self.now.time
-                || transfer.fails_client()
-                || (transfer.origin.is_followed && !is_futile(transfer))
+                || transfer.is_lost_client_message()
+                || (transfer.origin.is_followed && !is_lost_part_of_broadcast(transfer))
         };
         self.transfers = self.transfers.iter().copied().filter(is_kept).collect();
     }
@@ -339,8 +346,8 @@ impl Past {
         };
         let starts = [Moment::default()].into_iter().chain(self.faults.iter().map(|(_, at)| *at));
         let ends = self.faults.iter().map(|(step, _)| Some(*step)).chain([None]);
-        let older = self.faults.len().saturating_sub(FAULTS_MAX);
-        starts.zip(ends).skip(older).map(|(start, end)| period(start, end)).collect()
+        let skipped_periods = self.faults.len().saturating_sub(FAULTS_MAX);
+        starts.zip(ends).skip(skipped_periods).map(|(start, end)| period(start, end)).collect()
     }
 
     fn has_doubt_at(&self, at: Moment) -> bool {
@@ -355,8 +362,8 @@ impl Past {
         let change = |at| {
             let state = self.state_at(id, at);
             let period = periods.iter().rfind(|(start, _)| *start <= at);
-            let is_cut_off = period.is_some_and(|(_, blocked)| blocked.contains(id));
-            Change { at, state, is_blocked: is_cut_off && state.is_some_and(State::is_in_doubt) }
+            let is_blocked_in_period = period.is_some_and(|(_, blocked)| blocked.contains(id));
+            Change { at, state, is_blocked: is_blocked_in_period && state.is_some_and(State::is_in_doubt) }
         };
         let mut changes: Vec<Change> =
             moments.into_iter().map(change).skip_while(|change| change.state.is_none()).collect();
@@ -400,7 +407,8 @@ fn blocked_participants<P: CommitDiagram>(focus: &Focus<'_, P>) -> NodeSet {
     focus.in_doubt().into_iter().filter(|id| P::blocked_on(focus, *id).is_some()).collect()
 }
 
-/// Returns the steps that began a crash or a partition that was still in effect at step `until`, the latest first.
+/// Finds the crashes and partitions that were still in effect at step `until`. Returns the steps in which they began,
+/// the latest first.
 fn lasting_faults<'a, P: CommitDiagram>(
     cx: &DiagramContext<'a, P>,
     partitions: &[PastPartition],
@@ -412,18 +420,21 @@ fn lasting_faults<'a, P: CommitDiagram>(
             start == step && partition.end.is_none_or(|(end, _)| end > until)
         })
     };
-    // Only a node's latest crash or restart counts, and the notes are visited from the latest.
-    let mut seen = NodeSet::EMPTY;
-    let is_lasting = |note: &PastNote<'_>| {
-        let is_latest = (is_crash(note.key) || note.key == RESTARTED) && !seen.contains(note.actor());
-        if is_latest {
-            seen.insert(note.actor());
+    let mut lasting = Vec::new();
+    // The steps are visited from the latest, and only a node's latest crash or restart counts.
+    let mut checked_nodes = NodeSet::EMPTY;
+    for note in cx.steps().take(STEPS_MAX).skip_while(|step| step.id >= until).flat_map(PastStep::notes) {
+        let is_crash_or_restart = is_crash(note.key) || note.key == RESTARTED;
+        if is_crash_or_restart && !checked_nodes.contains(note.actor()) {
+            checked_nodes.insert(note.actor());
+            if is_crash(note.key) {
+                lasting.push(note.step);
+            }
+        } else if note.key == PARTITIONED && begins_lasting_partition(note.step.id) {
+            lasting.push(note.step);
         }
-        let is_lasting_crash = is_latest && is_crash(note.key);
-        is_lasting_crash || (note.key == PARTITIONED && begins_lasting_partition(note.step.id))
-    };
-    let earlier = cx.steps().take(STEPS_MAX).skip_while(|step| step.id >= until).flat_map(PastStep::notes);
-    earlier.filter(is_lasting).map(|note| note.step).collect()
+    }
+    lasting
 }
 
 /// Returns the decision that a note reports.

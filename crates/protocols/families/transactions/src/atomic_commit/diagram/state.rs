@@ -40,7 +40,7 @@ impl State {
         matches!(self, Self::Collecting | Self::Promised(_) | Self::Accepted(_))
     }
 
-    /// Returns the key that identifies the bar which draws this state in a node's lane.
+    /// Returns the key of this state's bar in a node's lane. Alerts and captions refer to a bar by its key.
     pub(super) fn key(self, id: ProcessId) -> String {
         format!("state/{}/{self:?}", id.0)
     }
@@ -63,7 +63,8 @@ impl State {
         }
     }
 
-    /// Returns the state's name. `prepared` is the key of the protocol's word for [`Self::Prepared`].
+    /// Returns the state's name. Protocols have different words for [`Self::Prepared`], so the caller passes the
+    /// translation key of that word as `prepared`.
     pub(super) fn name(self, prepared: &'static str) -> Text {
         Text::key(match self {
             Self::Working => "transaction.diagram.working",
@@ -107,6 +108,8 @@ pub(crate) enum Phase {
 
 impl Phase {
     /// Returns the tone of this phase's messages. The state that they lead to has the same tone.
+    ///
+    /// [`Tone::Epoch`] serves only as a source of two more colours here.
     pub(crate) fn tone(self) -> Tone {
         match self {
             Self::Execution | Self::Inquiry => Tone::Muted,

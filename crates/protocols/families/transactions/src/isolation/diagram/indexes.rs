@@ -1,5 +1,7 @@
 //! Draws a locked index as a line of its entries. Below the line, each transaction has a lane that shows its locks and
 //! its waiting request.
+//!
+//! The line is divided into slots. A [`Slot`] shows one entry, or an ellipsis for several omitted entries.
 
 use super::{lock_text, name, tone};
 use crate::isolation::TxnId;
@@ -15,14 +17,14 @@ use consistory_scene::{Arg, Text, Tone};
 /// The number of entries that a line shows. An ellipsis stands for each run of omitted entries.
 const ENTRIES_MAX: usize = 5;
 
-/// The locks at one moment, with the data that they are on.
+/// The locks and the stored data at one moment.
 pub(super) struct State<'a> {
     pub(super) catalog: &'a Catalog,
     pub(super) store: &'a Store,
     pub(super) locks: &'a Locks,
     /// The requests that form a deadlock.
     pub(super) cycle: &'a [Lock],
-    /// The text that adds the moment, such as "at the deadlock", to a heading. It is `None` if the moment is the
+    /// For a past moment, a text that wraps each heading and adds words such as "at the deadlock". `None` for the
     /// present.
     pub(super) moment: Option<Text>,
 }
@@ -35,8 +37,8 @@ struct Slot<'a> {
 }
 
 impl State<'_> {
-    /// Returns up to `count` locked indexes, in the catalog's order. It prefers those with a waiting request, and then
-    /// those that were locked last.
+    /// Returns up to `count` locked indexes, in the catalog's order. Indexes with a waiting request are chosen
+    /// first, and then the most recently locked indexes.
     pub(super) fn locked_indexes(&self, count: usize) -> Vec<IndexId> {
         let granted = self.locks.granted();
         let locks = self.locks.waiting.iter().chain(granted.iter().rev().map(|held| &held.lock));
@@ -55,8 +57,8 @@ impl State<'_> {
         let entries = slots.iter().map(|slot| self.entry(slot)).collect();
         let mut drawing =
             IndexLine::new(format!("index/{}/{}", index.table, index.index), self.heading(index), entries);
-        // Places along the line alternate between gaps and slots: slot `n` is at place `2n + 1`, and the gap before it
-        // at place `2n`.
+        // Returns where a key is drawn on the line. Gaps and slots are numbered alternately: place 0 is the gap before
+        // the first slot, place 1 is the first slot, place 2 is the next gap, and so on.
         let place = |key: &Key| {
             let position = slots.partition_point(|slot| slot.last < key);
             let is_in_slot = slots.get(position).is_some_and(|slot| slot.first <= key);
@@ -117,7 +119,7 @@ impl State<'_> {
         let records: Vec<&Key> = self.store.records(&Range::all(index)).collect();
         let granted = self.locks.granted();
         let locks = self.locks.waiting.iter().chain(granted.iter().rev().map(|held| &held.lock));
-        // To draw a lock, its entry must be shown. For a lock on a gap, so must the entry before the gap.
+        // A lock needs its entry to be shown. A lock on a gap also needs the entry before the gap.
         let positions_needed = |lock: &Lock| {
             let position = records.partition_point(|record| *record < lock.resource.key());
             let has_gap = matches!(lock.resource, Resource::Gap(..) | Resource::Insertion(_));

@@ -21,11 +21,11 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Diagram};
 use consistory_scene::{Arg, Text, Tone};
 
-/// The width of the view, in digits, below which cards are reduced to one line.
+/// In a view that is narrower than this many characters, cards are reduced to one line.
 const NARROW: u16 = 60;
-/// The least width, in digits, at which two columns of statements are legible.
+/// The narrowest view in which two columns of statements are legible, in characters.
 const WIDTH_MIN: u16 = 29;
-/// The width, in digits, of a schedule that has room for statements in full SQL.
+/// The width, in characters, of a schedule that has room for statements in full SQL.
 const SQL_WIDTH: u16 = 73;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Isolation>) -> Diagram {
@@ -38,7 +38,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Isolation>) -> Diagram {
 /// Places the database's card beside the schedule, or above it in a narrow view.
 fn with_database(cx: &DiagramContext<'_, Isolation>, schedule: Block) -> Diagram {
     let (database, arrows) = versions::card(cx);
-    // The spaces are for the messages, which pass above the clients.
+    // Every layout has a blank line above the schedule, along which messages travel between the clients and the
+    // database. The card has weight 0, so the schedule gets all spare width.
     let beside =
         |schedule: Block| Block::column([Block::space(0, 1), Block::row([schedule, database.clone().weight(0)])]);
     let wide = beside(schedule.clone().width(SQL_WIDTH));
@@ -56,8 +57,9 @@ fn with_database(cx: &DiagramContext<'_, Isolation>, schedule: Block) -> Diagram
 
 pub(super) fn violation(world: &World<Isolation>, violation: &Violation) -> Option<Alert> {
     const OVERWRITES: &str = "isolation.conflict.overwrites";
-    // The translation keys of the alert's sentence and subject, and of the headings of its two conflicting facts.
-    let [sentence, subject, earlier, later] = match violation.property {
+    // Four translation keys: the alert's sentence, the title of the conflict, and the headings of the two conflicting
+    // facts.
+    let [sentence, title, earlier, later] = match violation.property {
         properties::NO_DIRTY_WRITE => {
             ["isolation.violation.dirty_write", "isolation.conflict.dirty_write", "figure.uncommitted", OVERWRITES]
         }
@@ -89,19 +91,22 @@ pub(super) fn violation(world: &World<Isolation>, violation: &Violation) -> Opti
     let all_columns = u128::MAX;
     let [old, new] = values.each_ref().map(|row| Arg::Plain(row_text(catalog, key, row.as_ref(), all_columns)));
     let sentence = txn_text(sentence, *txn).with("key", key_arg(catalog, key)).with("name", Arg::Plain(name(*txn)));
+    // The diagram keys of the results in the schedule that show the two values.
     let [old_result, new_result] = values.each_ref().map(|row| schedule::result_key(world, key, row.as_ref()));
     // If no result in the schedule shows the new value, the row on the database's card is marked instead.
     let alert = Alert::new(sentence)
         .contrasting(old_result)
         .marking([new_result.unwrap_or(format!("row/{}", catalog.describe(key)))]);
-    Some(alert.between(subject, fact(earlier, old), fact(later, new)))
+    Some(alert.between(title, fact(earlier, old), fact(later, new)))
 }
 
-/// Returns the alert of a cycle of waits or of dependencies, whose edges the schedule draws.
+/// Returns the alert for a deadlock or a dependency cycle. The alert only names the transactions, because the schedule
+/// already draws the cycle.
 fn cycle_alert(world: &World<Isolation>, property: u8) -> Alert {
     let key =
         if property == properties::NO_DEADLOCK { "isolation.violation.deadlock" } else { "isolation.violation.cycle" };
-    let names = || world.monitor().terminals.0.edges.iter().map(|edge| name(edge.from));
+    let cycle = &world.monitor().terminals.0.edges;
+    let names = || cycle.iter().map(|edge| name(edge.from));
     Alert::new(Text::key(key).with("transactions", comma_list(names()))).marking(names())
 }
 

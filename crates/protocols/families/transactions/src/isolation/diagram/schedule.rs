@@ -1,7 +1,8 @@
 //! Draws the schedule: a column of statements for each client, with arrows between statements that wait for or depend
 //! on each other.
 //!
-//! A [`Line`] is a statement that the monitor has recorded, and an [`Edge`] is a wait or a dependency between two
+//! A [`Line`] is a statement that the monitor has recorded. A statement that fails or waits gets a second line, with
+//! the error or the result. That second line has no `number`. An [`Edge`] is a wait or a dependency between two
 //! transactions.
 
 use super::{name, tone};
@@ -32,7 +33,7 @@ const COLUMNS_MAX: usize = 4;
 const RESULTS_MAX: usize = 3;
 /// The greatest length of a result, in characters.
 const RESULT_LENGTH: usize = 24;
-/// The greatest length, in characters, with which a statement that gets no response is shown.
+/// An unanswered statement is shortened to this many characters.
 const PENDING_LENGTH: usize = 18;
 /// The schedule always has room for at least this many statements.
 const LINES_MIN: usize = 8;
@@ -45,6 +46,7 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     let mut drawn: Vec<ScheduleLine> = lines.iter().map(|line| draw_line(cx.world, line, &schema)).collect();
     if let Some(Finding::Anomaly(property)) = terminals.finding {
         let name = properties::ROWS[usize::from(property)].name;
+        // A read skew can look like a lost update. In that case, the text adds that no update was lost.
         let text = if terminals.has_kept_updates() {
             Text::key("isolation.diagram.kept").with("name", Arg::Word(name))
         } else {
@@ -53,9 +55,10 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
         drawn.push(ScheduleLine::error(None, text));
     }
     drawn.extend(clients.iter().flat_map(|client| connection_lines(cx, *client, &lines)));
-    let longest = cx.end().monitor().terminals.0.longest;
+    // The schedule has room for the most lines that the run will ever have, so that its size stays constant.
+    let most_lines = cx.end().monitor().terminals.0.longest;
     // One more line is reserved for the name of an anomaly.
-    let mut schedule = Schedule::new(longest.max(LINES_MIN) + 1, drawn);
+    let mut schedule = Schedule::new(most_lines.max(LINES_MIN) + 1, drawn);
     for client in clients {
         let Some(terminal) = terminals.clients.get(&client) else {
             schedule.column(client, String::new(), Tone::Muted, Text::key("isolation.diagram.idle"));
@@ -83,18 +86,21 @@ fn add_arrows(schedule: &mut Schedule, world: &World<Isolation>, lines: &[&Line]
         _ => world.node(DATABASE).map(|database| &database.locks),
     };
     for edge in edges {
-        let Some([from, to]) = blocking_ends(lines, edge, locks).or_else(|| edge_ends(lines, edge)) else { continue };
-        let tone = if terminals.edges.contains(edge) { Tone::Bad } else { tone(edge.from) };
+        let Some([from, to]) = waiter_and_blocker(lines, edge, locks).or_else(|| edge_ends(lines, edge)) else {
+            continue;
+        };
+        let is_in_cycle = terminals.edges.contains(edge);
+        let tone = if is_in_cycle { Tone::Bad } else { tone(edge.from) };
         schedule.link(from, to, Stroke::thick(tone), label(edge).tone(tone));
     }
     for (index, line) in lines.iter().enumerate() {
-        if let Some(write) = unseen_write(&lines[..index], line) {
+        if let Some(write) = write_causing_error(&lines[..index], line) {
             let label = Chip::from(txn_text("isolation.diagram.unseen", line.txn)).or_shorter(Text::plain("ww"));
             schedule.link(write, index, Stroke::thick(Tone::Bad), label.strong().tone(Tone::Bad));
         }
     }
     if edges.is_empty()
-        && let Some((write, label)) = missed_write(lines)
+        && let Some((write, label)) = write_missed_by_last_read(lines)
     {
         schedule.link(write, lines.len() - 1, Stroke::thin(Tone::Neutral).dashed(), label);
     }
@@ -110,9 +116,9 @@ pub(super) fn result_key(world: &World<Isolation>, key: &Key, value: Option<&Row
             let (_, row) = &rows[index];
             row
         });
-        let is_evidence = covers(line, key) && returned_row == value;
+        let shows_value = covers(line, key) && returned_row == value;
         // If the result lacks the row, its first chip stands for it.
-        is_evidence.then_some(numbered_result(line, position.unwrap_or(0))?)
+        shows_value.then_some(numbered_result(line, position.unwrap_or(0))?)
     })
 }
 
@@ -144,15 +150,16 @@ fn connection_lines(cx: &DiagramContext<'_, Isolation>, client: ProcessId, lines
         let state = Chip::from(Text::key("isolation.diagram.unanswered")).tone(Tone::Bad).strong();
         let statement = shortened(&operation.op.statement.to_string(), PENDING_LENGTH);
         let line = ScheduleLine::new(client, None, Text::plain(statement), vec![state]);
-        let is_new = false;
-        let sql = portable_sql(&operation.op.statement, &console::schema(world), is_new);
+        // An upsert is printed as `INSERT` only if it has created its rows. This statement has no result yet.
+        let has_created_rows = false;
+        let sql = portable_sql(&operation.op.statement, &console::schema(world), has_created_rows);
         drawn.push(line.or_longer(shortened(&sql, 2 * PENDING_LENGTH)));
     }
     drawn
 }
 
 /// If `line` fails because of a concurrent update, returns the index of the committed write that caused the failure.
-fn unseen_write(earlier: &[&Line], line: &Line) -> Option<usize> {
+fn write_causing_error(earlier: &[&Line], line: &Line) -> Option<usize> {
     if !matches!(line.outcome, Outcome::Error(Error::ConcurrentUpdate | Error::ConcurrentDelete)) {
         return None;
     }
@@ -165,7 +172,7 @@ fn unseen_write(earlier: &[&Line], line: &Line) -> Option<usize> {
 
 /// If the last line is an SQL read that has not seen a newer version, returns the index of the line that wrote the
 /// version, and a label that gives the reason.
-fn missed_write(lines: &[&Line]) -> Option<(usize, Chip)> {
+fn write_missed_by_last_read(lines: &[&Line]) -> Option<(usize, Chip)> {
     let read = lines.last().filter(|line| matches!(line.statement, Statement::Query(_)))?;
     let unseen = read.summary()?.unseen.as_ref()?;
     let write = lines
@@ -180,7 +187,7 @@ fn action(line: &Line) -> Option<&Action> {
     line.prepared.as_ref().map(|prepared| &prepared.action)
 }
 
-/// Returns whether a line is anything but a read.
+/// Returns whether a line may have written rows. Every statement that is not a read counts.
 fn is_write(line: &Line) -> bool {
     !action(line).is_some_and(Action::is_read)
 }
@@ -190,7 +197,6 @@ fn is_scan(line: &Line) -> bool {
 }
 
 fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> ScheduleLine {
-    let has_sql = world.monitor().terminals.0.has_sql;
     let status = |key, tone| vec![Chip::from(Text::key(key)).tone(tone).strong()];
     let results = match &line.outcome {
         Outcome::Error(error) => {
@@ -205,6 +211,7 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
         }
         Outcome::Waits => status("isolation.diagram.waiting", tone(line.txn)),
         Outcome::Waited => status("isolation.diagram.waited", Tone::Muted),
+        // The next line shows the error.
         Outcome::Failed => Vec::new(),
         Outcome::Done(_) if world.violations().is_empty() => results(line),
         Outcome::Done(_) => {
@@ -220,10 +227,13 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     if line.number.is_none() {
         return ScheduleLine::new(line.client, None, Text::key("isolation.diagram.resumes"), results).small();
     }
-    let is_new = line.summary().is_some_and(|summary| summary.is_new);
-    let text = portable_sql(&line.statement, schema, is_new);
+    // An upsert is printed as `INSERT` if it has created its rows, and otherwise as `UPDATE`.
+    let has_created_rows = line.summary().is_some_and(|summary| summary.is_new);
+    let text = portable_sql(&line.statement, schema, has_created_rows);
     let drawn = |text| ScheduleLine::new(line.client, line.number, Text::plain(text), results);
-    if has_sql {
+    // A run that was written in SQL always shows SQL. Other runs show short statements, and SQL only if it fits.
+    let is_sql_run = world.monitor().terminals.0.has_sql;
+    if is_sql_run {
         return drawn(text.replace("TRANSACTION ISOLATION LEVEL", "…")).small();
     }
     // `BEGIN` omits the isolation level, which the column's heading shows.
@@ -231,10 +241,11 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     drawn(line.statement.to_string()).or_longer(longer)
 }
 
-/// Returns an engine's message, followed by shorter beginnings of it that still name the error.
+/// Returns an engine's error message, followed by shorter forms of it. Each shorter form is cut before a clause, as in
+/// "could not serialize access …".
 fn abridgements(message: String) -> Vec<String> {
-    let clauses = [";", ",", " among ", " due to ", " when ", " while ", " violates ", " for key "];
-    let prefixes = clauses.iter().filter_map(|clause| message.split_once(clause));
+    let clause_starts = [";", ",", " among ", " due to ", " when ", " while ", " violates ", " for key "];
+    let prefixes = clause_starts.iter().filter_map(|start| message.split_once(start));
     let mut texts: Vec<String> = prefixes.map(|(before, _)| format!("{before} …")).collect();
     texts.insert(0, message);
     texts
@@ -282,7 +293,7 @@ fn current_edges(world: &World<Isolation>) -> Vec<Edge> {
 
 /// For a wait of an SQL statement, returns the indices of two lines: the waiting statement, and the statement that has
 /// taken or requested the blocking lock.
-fn blocking_ends(lines: &[&Line], edge: &Edge, locks: Option<&Locks>) -> Option<[usize; 2]> {
+fn waiter_and_blocker(lines: &[&Line], edge: &Edge, locks: Option<&Locks>) -> Option<[usize; 2]> {
     if edge.dependency != Dependency::Waits {
         return None;
     }
@@ -301,23 +312,27 @@ fn blocking_ends(lines: &[&Line], edge: &Edge, locks: Option<&Locks>) -> Option<
     Some([waiter, holder?])
 }
 
-/// Returns the indices of the two statements that cause an edge.
+/// Returns the indices of the two statements that cause an edge: a statement of the transaction `from`, and a statement
+/// of the transaction `to`.
 fn edge_ends(lines: &[&Line], &Edge { from, to, dependency, ref key }: &Edge) -> Option<[usize; 2]> {
+    // These find the index of a transaction's first or last line that passes a test.
     let first = |txn: TxnId, test: &dyn Fn(&Line) -> bool| lines.iter().position(|line| line.txn == txn && test(line));
     let last = |txn: TxnId, test: &dyn Fn(&Line) -> bool| lines.iter().rposition(|line| line.txn == txn && test(line));
     let has_run = |line: &Line| matches!(line.outcome, Outcome::Done(_));
-    let reads = |line: &Line| is_scan(line) && covers(line, key);
-    let writes = |line: &Line| is_write(line) && covers(line, key);
-    let locks = |line: &Line| has_run(line) && action(line) != Some(&Action::Read) && covers(line, key);
+    let reads_key = |line: &Line| is_scan(line) && covers(line, key);
+    let writes_key = |line: &Line| is_write(line) && covers(line, key);
+    let locks_key = |line: &Line| has_run(line) && action(line) != Some(&Action::Read) && covers(line, key);
     Some(match dependency {
-        Dependency::WriteRead => [first(from, &writes)?, last(to, &reads)?],
-        Dependency::WriteWrite => [last(from, &writes)?, last(to, &writes)?],
-        Dependency::ReadWrite | Dependency::Phantom => [first(from, &reads)?, last(to, &writes)?],
+        Dependency::WriteRead => [first(from, &writes_key)?, last(to, &reads_key)?],
+        Dependency::WriteWrite => [last(from, &writes_key)?, last(to, &writes_key)?],
+        Dependency::ReadWrite | Dependency::Phantom => [first(from, &reads_key)?, last(to, &writes_key)?],
         Dependency::Waits => {
-            // A scan also locks the gaps around its keys.
             let scans = |line: &Line| has_run(line) && is_scan(line);
             let waiter = last(from, &|line| !has_run(line) && covers(line, key))?;
-            let candidates = [first(to, &locks), first(to, &reads), last(to, &scans)];
+            // The statement that took the lock must be guessed. The best guess is a write or a locking read of the key.
+            // The next best is any read of the key. The last is any scan, since a scan also locks the gaps near its
+            // keys.
+            let candidates = [first(to, &locks_key), first(to, &reads_key), last(to, &scans)];
             let mut candidates = candidates.into_iter().flatten();
             // Take the first candidate that precedes the waiter, or else the first candidate.
             let holder = candidates.clone().find(|holder| *holder <= waiter).or_else(|| candidates.next())?;
@@ -342,6 +357,7 @@ fn is_about(line: &Line, key: &Key) -> bool {
             // Until an SQL insertion has a result, it may concern any row of its table.
             return has_row.unwrap_or(prepared.table.key().id == key.index);
         }
+        // A short statement lists the keys that it inserts. Each of these keys consists of a single value.
         return line.statement.inserts().iter().any(|insert| *key.values == [insert.key.clone()]);
     }
     // An SQL update or deletion may have searched many rows, but concerns only those that it has changed or named.

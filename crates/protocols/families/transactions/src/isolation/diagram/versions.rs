@@ -31,7 +31,7 @@ const INDEXES_MAX: usize = 2;
 const VALUE_LENGTH: usize = 8;
 /// The number of clients that have a lane below an index.
 const LANES_MAX: usize = 4;
-/// The width of the card's content, in digits.
+/// The width of the card's content, in characters.
 const CONTENT_WIDTH: u16 = 36;
 /// The transaction that sets up the initial data.
 const SETUP_TXN: TxnId = 0;
@@ -53,31 +53,31 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
         recovered = cx.world.disk(DATABASE).map(|disk| Database::stored(disk, cx.world.config())).unwrap_or_default();
         &recovered
     };
-    let end = cx.end().monitor();
-    let indexes = index_lines(cx, database, end.locked_indexes.0.len().min(INDEXES_MAX));
-    let room = (ROWS_MAX - indexes.len()).max(1);
-    let keys = shown_keys(cx, database, room);
+    let final_monitor = cx.end().monitor();
+    let indexes = index_lines(cx, database, final_monitor.locked_indexes.0.len().min(INDEXES_MAX));
+    let room_for_rows = (ROWS_MAX - indexes.len()).max(1);
+    let keys = shown_keys(cx, database, room_for_rows);
     let mut arrows = Vec::new();
     let mut rows = Vec::new();
     for key in &keys {
-        let used = end.terminals.0.used_columns.get(&key.index.table).copied().unwrap_or(0);
+        let used_columns = final_monitor.terminals.0.used_columns.get(&key.index.table).copied().unwrap_or(0);
         rows.push(row(
             cx.world.config().engine,
             database,
             key,
-            shown_columns(&database.catalog, key, used),
+            shown_columns(&database.catalog, key, used_columns),
             &mut arrows,
         ));
     }
     // Blank rows reserve the room for rows that appear later in the run.
-    let reserved_rows = end.most_rows.0.clamp(1, room).max(keys.len());
+    let reserved_rows = final_monitor.most_rows.0.clamp(1, room_for_rows).max(keys.len());
     rows.resize(reserved_rows, row_block(Chip::plain("").bare(), NameWidth::Narrow, None, Vec::new()));
-    let has_lines = !indexes.is_empty();
+    let has_indexes = !indexes.is_empty();
     // The rows that are left out are counted only if no index is drawn, because an index's line indicates its own
     // omitted entries.
-    let omitted_rows = if has_lines { 0 } else { database.store.rows().count() - keys.len() };
+    let omitted_rows = if has_indexes { 0 } else { database.store.rows().count() - keys.len() };
     rows.extend(indexes);
-    rows.push(other_locks(database, &keys, has_lines).omitted(omitted_rows).into());
+    rows.push(other_locks(database, &keys, has_indexes).omitted(omitted_rows).into());
     // The engine's name is usually in the card's heading. A slim card has no room for it there, so it moves into the
     // content.
     let engine = Label::heading(Text::key(cx.world.config().engine.choice().label));
@@ -92,15 +92,19 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
 /// 2. the rows that were written last;
 /// 3. the first row that the last statement has used.
 fn shown_keys(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> Vec<Key> {
+    // The last statement is considered only in a run with `CREATE TABLE`.
     let has_declared_tables = !database.catalog.declared().is_empty();
     let last = if has_declared_tables { cx.world.monitor().terminals.0.lines.back() } else { None };
     let summary = last.and_then(|line| line.summary());
     let unseen = summary.and_then(|summary| summary.unseen.as_ref()).map(|unseen| &unseen.key);
     let used = summary.and_then(|summary| summary.rows.first()).map(|(key, _)| key);
     let rank = |(key, chain): &(&Key, &Vec<Version>)| {
+        let is_unseen = Some(*key) == unseen;
+        let is_used = Some(*key) == used;
         // With declared tables, the writes of the setup transaction do not count.
         let last_write = chain.last().filter(|version| version.writer != SETUP_TXN || !has_declared_tables);
-        Reverse((Some(*key) == unseen, last_write.map(|version| version.number), Some(*key) == used))
+        // The tuple has the three priorities. `Reverse` sorts the greatest tuple first.
+        Reverse((is_unseen, last_write.map(|version| version.number), is_used))
     };
     let mut rows: Vec<_> = database.store.rows().collect();
     rows.sort_by_key(rank);
@@ -114,12 +118,13 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
     let terminals = &cx.world.monitor().terminals.0;
     let mut state =
         State { catalog: &database.catalog, store: &database.store, locks: &database.locks, cycle: &[], moment: None };
-    if let Some((statement, contention)) = &terminals.contention {
+    if let Some((statement_number, contention)) = &terminals.contention {
         let is_deadlock = !contention.cycle.is_empty();
-        let has_just_deadlocked = is_deadlock && *statement == terminals.statements;
+        let is_latest_statement = *statement_number == terminals.statements;
+        let has_just_deadlocked = is_deadlock && is_latest_statement;
         if database.locks.is_empty() || has_just_deadlocked {
             let moment = if is_deadlock { "isolation.index.at_deadlock" } else { "isolation.index.at_wait" };
-            let moment = Some(Text::key(moment).with("number", number(*statement)));
+            let moment = Some(Text::key(moment).with("number", number(*statement_number)));
             state =
                 State { store: &contention.store, locks: &contention.locks, cycle: &contention.cycle, moment, ..state };
         }
@@ -136,7 +141,8 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
             indexes.insert(*index);
         }
     }
-    // The main index is the one with the most important lock now or, if none is locked, the last of those shown.
+    // Choose the main index. That is the index with a waiting request, or else the most recently locked index. If
+    // nothing is locked, it is the last index that is drawn.
     let last_shown = ever_locked.iter().rev().find(|index| indexes.contains(*index)).copied();
     let main = state.locked_indexes(1).pop().or(last_shown);
     // In the slim layout, where the card is above the schedule, there is room for only the main index.
@@ -157,6 +163,7 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
 /// Returns a chip above a label, with room for an arrow at each side.
 fn labelled_chip(chip: Chip, label: Label) -> Block {
     let chip = Block::of(chip.clone().large()).or_abridged(chip);
+    // A weight is a share of the spare width. The chip gets 8 shares, and each empty cell gets 1.
     Block::list([Block::across([Block::cell(None), chip.weight(8), Block::cell(None)]), label.into()])
 }
 
@@ -181,7 +188,8 @@ fn row(engine: Engine, database: &Database, key: &Key, columns: u128, arrows: &m
     // A transaction whose read would wait for a lock sees no version.
     let is_blocked = |txn: TxnId| {
         let lock = Lock::row(txn, key, Mode::Shared);
-        engine == Engine::MySql && database.locks_reads(txn) && database.locks.must_wait(&lock)
+        let reads_take_locks = engine == Engine::MySql && database.locks_reads(txn);
+        reads_take_locks && database.locks.must_wait(&lock)
     };
     let readers = database.open.keys().copied().filter(|txn| !is_blocked(*txn));
     let visible_versions: Vec<_> =
@@ -193,6 +201,7 @@ fn row(engine: Engine, database: &Database, key: &Key, columns: u128, arrows: &m
     // Show the newest version, then prefer older ones that a transaction still sees.
     let mut shown: Vec<&Version> = database.store.chain(key).iter().rev().collect();
     if let Some(older) = shown.get_mut(1..) {
+        // `false` sorts first, so the versions with readers move to the front.
         older.sort_by_cached_key(|version| readers_of(version).is_empty());
     }
     shown.truncate(VERSIONS_KEPT);
@@ -244,6 +253,7 @@ fn version_chip(catalog: &Catalog, key: &Key, version: &Version, columns: u128) 
 /// Draws a version's chip above a label that names its readers or, if it has none, its writer.
 fn version_block(version: &Version, chip: Chip, readers: &[TxnId]) -> Block {
     let chip = chip.tone(tone(version.writer)).key(version_key(version));
+    // Commits are numbered from 1.
     let is_first_commit = version.commit == Some(1);
     let is_initial_data = version.writer == SETUP_TXN && is_first_commit;
     let origin = if is_initial_data {
@@ -262,10 +272,11 @@ fn version_block(version: &Version, chip: Chip, readers: &[TxnId]) -> Block {
 
 fn several_readers(txns: &[TxnId]) -> Label {
     let names = comma_list(txns.iter().copied().map(name));
-    // If there is too little room, the names alone are shown if they are two with one digit each. Otherwise they are
-    // counted.
+    // The label needs a shorter form for narrow cells. Two short names such as "T1, T2" fit there. For any other
+    // readers, the shorter form gives only their number.
     let are_two_short_names = txns.len() == 2 && txns.iter().all(|txn| *txn < 10);
     let shorter = if are_two_short_names {
+        // The translation `plain` shows its argument unchanged.
         Text::key("plain").with("text", names.clone())
     } else {
         count_badge("isolation.diagram.readers", txns.len())
@@ -279,16 +290,18 @@ fn txn_label(key: &'static str, txn: TxnId) -> Label {
 }
 
 /// Lists the predicate locks, and the locks that are not drawn elsewhere. The rows in `keys` already show their
-/// exclusive locks. If indexes are drawn (`has_lines`), they already show all locks except the predicate locks.
-fn other_locks(database: &Database, keys: &[Key], has_lines: bool) -> Chips {
-    let is_shown =
-        |lock: &Lock| has_lines || matches!(&lock.resource, Resource::Row(key, Mode::Exclusive) if keys.contains(key));
+/// exclusive locks. If indexes are drawn (`has_indexes`), they already show all locks except the predicate locks.
+fn other_locks(database: &Database, keys: &[Key], has_indexes: bool) -> Chips {
+    let is_shown = |lock: &Lock| {
+        has_indexes || matches!(&lock.resource, Resource::Row(key, Mode::Exclusive) if keys.contains(key))
+    };
     let granted = database.locks.granted().into_iter().map(|held| &held.lock).filter(|lock| !is_shown(lock));
     let mut chips: Vec<Chip> =
         granted.map(|lock| Chip::new(lock_text(&database.catalog, lock)).tone(tone(lock.owner)).tinted()).collect();
-    for (txn, member) in database.conflicts.0.iter() {
-        let tables = member.tables.iter().map(|table| database.catalog.tables[*table].name().to_string());
-        let ranges = member.ranges.iter().map(|range| {
+    // `conflicts` has the predicate locks of each serializable transaction.
+    for (txn, predicate_locks) in database.conflicts.0.iter() {
+        let tables = predicate_locks.tables.iter().map(|table| database.catalog.tables[*table].name().to_string());
+        let ranges = predicate_locks.ranges.iter().map(|range| {
             let table = database.catalog.table_of(&range.start);
             let columns = table.names_of(&table.indexes[range.start.index.index].columns, ",");
             if table.is_short { range.to_string() } else { format!("{}({columns}) {range}", table.name()) }

@@ -1,7 +1,7 @@
 //! SWIM's diagram: one probe with its ping, ping-req and ack, and what each node believes about the probe's target.
 //!
 //! The subject is the member that the diagram is about. A hop is one message of a probe. A trail is the arrow of a
-//! message that has arrived or been lost.
+//! message that has arrived or been lost. A helper is a node that pings the target on behalf of the prober.
 
 use super::members::{MemberState, Update};
 use super::node::{Message, MessageKind, MonitorEvent, Timer};
@@ -20,7 +20,7 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The colour of a probe that carries no news.
 const PROBE: Tone = Tone::Epoch(1);
-/// The width, in digits, of two cards side by side.
+/// The narrowest view in which the diagram is legible, in characters. Two cards fit side by side in this width.
 const WIDTH_MIN: u16 = 33;
 /// A member stays the subject for this many protocol periods after a probe of it has failed or its state has changed.
 const RECENT_PERIODS: u64 = 4;
@@ -33,7 +33,7 @@ struct Hop {
     fate: Fate,
     /// The step that sent it.
     cause: StepId,
-    /// The member through which the probe goes, if it is indirect.
+    /// The helper, if the message belongs to an indirect probe.
     via: Option<ProcessId>,
 }
 
@@ -52,6 +52,7 @@ struct Sent {
     end: StepId,
     from: ProcessId,
     to: ProcessId,
+    /// The index of the message's [`MessageKind`].
     kind: u8,
     fate: Fate,
 }
@@ -79,12 +80,13 @@ struct Probe {
 pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     let world = cx.world;
     let history = History::new(cx);
-    let doubted = doubted(world, &history);
+    let doubted = member_in_doubt(world, &history);
     let probe = Probe::latest(world, &history, cx.selected, doubted);
     let subject = probe.as_ref().map(|probe| probe.target).or(doubted).unwrap_or(ProcessId(0));
     let has_stopped = world.node(subject).is_none() || is_paused(world, subject);
     let count = |status| count_believers(world, subject, status);
-    // Once the news that the subject is dead, or a false suspicion, is spreading, further probes would only hide it.
+    // Two kinds of news spread by gossip: that the subject is dead, and a false suspicion of the subject. While such
+    // news spreads, the probe is not drawn, because its arrows would distract from the gossip.
     let is_spreading = count(Status::Dead) > 0 || (!has_stopped && count(Status::Suspect) > 1);
     // If nobody probes the subject during a partition, show any probe, which the partition may obstruct.
     let is_partitioned = !world.network().groups().is_empty();
@@ -92,9 +94,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
         None if is_partitioned => Probe::latest(world, &history, cx.selected, None),
         probe => probe,
     };
+    // A node that replaces a member's state with an older state is misled by gossip, so the probe is hidden then too.
     let has_reverted_state = cx.violation().is_some_and(|violation| violation.property == properties::NEWEST_WINS);
     let is_probe_hidden = is_spreading || has_reverted_state;
     let hops = if is_probe_hidden { Vec::new() } else { probe.as_ref().map(Probe::shown_hops).unwrap_or_default() };
+    // The messages in flight that get an arrow are the probe's hops and any news about the subject. During a partition,
+    // messages to a stopped subject get an arrow too.
     let traffic = Traffic::new(cx, |flight, message| {
         // The state that the receiver believes the subject to have.
         let known = world
@@ -106,32 +111,33 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
         let goes_to_stopped_subject = is_partitioned && has_stopped && flight.to == subject;
         is_hop || goes_to_stopped_subject || message.packet().updates.iter().any(is_news)
     });
-    // Once the subject has refuted a suspicion, the messages before that are not drawn.
+    // Once the subject has refuted a suspicion, the messages sent before the refutation are not drawn.
     let refutation = history.noted(notes::REFUTES).rfind(|note| note.actor() == subject);
-    let is_current = |hop: &&&Hop| refutation.is_none_or(|note| hop.cause >= note.step.id);
+    let is_current = |hop: &Hop| refutation.is_none_or(|note| hop.cause >= note.step.id);
     let is_subject_silent = has_stopped && hops.iter().all(|hop| hop.from != subject);
-    let trails = hops.iter().filter(is_current).filter_map(|hop| {
+    let trails = hops.iter().filter(|hop| is_current(hop)).filter_map(|hop| {
         let is_unanswered = is_subject_silent && hop.to == subject;
         hop.trail(probe.as_ref()?.prober, is_unanswered)
     });
     let mesh = Mesh::new(nodes(world).map(|id| peer(world, id, subject, history.now)), trails.chain(traffic.live));
-    // A hop that a partition has stopped at this very instant already has a trail, so its message needs no arrow.
+    // A partition may have stopped a hop at this very instant. The hop's trail already shows the loss, so the message
+    // itself is drawn only as a small dot ("receding").
     let current_steps = history.steps.iter().rev().take_while(|step| step.record.time >= history.now);
     let losses = current_steps.map(|step| step.record).filter(|record| {
         is_partitioned && record.kind == StepKind::Lose && hops.iter().any(|hop| hop.cause == record.cause)
     });
     let losses = losses.map(|record| MessageId(record.item));
-    let (note, tone) = note(world, &history);
+    let (sentence, tone) = caption(world, &history);
     Diagram::new(mesh.wide())
         .cards(CardDetail::Name)
         .narrowest(WIDTH_MIN)
         .receding(traffic.receding.into_iter().chain(losses))
-        .toned_note(note, tone)
+        .toned_note(sentence, tone)
 }
 
-/// Returns the member whose state is in question: one that is suspected or whose state has just changed, or else one
-/// that has stopped but that some node does not yet consider dead.
-fn doubted(world: &World<Swim>, history: &History<'_>) -> Option<ProcessId> {
+/// Returns a member that is suspected, or whose state has just changed. If there is none, returns a member that has
+/// stopped but that some node does not yet consider dead.
+fn member_in_doubt(world: &World<Swim>, history: &History<'_>) -> Option<ProcessId> {
     let recently = history.now.saturating_sub(RECENT_PERIODS * world.config().period);
     let in_question = alive(world).flat_map(|(_, node)| node.members.iter()).filter(|(_, entry)| match entry.state {
         // The initial state, which has never been in question.
@@ -148,7 +154,7 @@ fn doubted(world: &World<Swim>, history: &History<'_>) -> Option<ProcessId> {
     stopped.find(|id| alive(world).any(|(other, node)| other != *id && status_of(node.state(*id)) != Status::Dead))
 }
 
-/// Draws a node with its opinion of `subject`. A suspicion is drawn as a bar that empties until its timeout.
+/// Draws a node with its opinion of `subject`. A suspicion has a bar that shows the time left until its timeout.
 fn peer(world: &World<Swim>, id: ProcessId, subject: ProcessId, now: Time) -> Peer {
     let Some(node) = world.node(id) else { return Peer::new(id) };
     if id == subject && node.incarnation == 0 {
@@ -161,7 +167,8 @@ fn peer(world: &World<Swim>, id: ProcessId, subject: ProcessId, now: Time) -> Pe
     let state = node.state(subject);
     let (incarnation, status) = state;
     let is_outdated = world.node(subject).is_some_and(|subject_node| subject_node.incarnation > incarnation);
-    let words = match status {
+    // The translation key of the phrases by which a sentence can refer to this node.
+    let mentions_key = match status {
         Status::Alive => "swim.diagram.words.alive",
         Status::Suspect => "swim.diagram.words.suspect",
         Status::Dead => "swim.diagram.words.dead",
@@ -175,11 +182,11 @@ fn peer(world: &World<Swim>, id: ProcessId, subject: ProcessId, now: Time) -> Pe
         _ if state == MemberState::default() => chip.bare(),
         _ => chip.solid(),
     };
-    Peer::new(id).state(chip).named(Text::key(words))
+    Peer::new(id).state(chip).named(Text::key(mentions_key))
 }
 
-/// Describes a member's state. The incarnation number is left out if it is 0, unless the member has since moved on to a
-/// later incarnation (`is_outdated`).
+/// Describes a member's state. `is_outdated` says that the member has since moved on to a later incarnation. The
+/// incarnation number 0 is shown only in that case.
 fn opinion(member: ProcessId, (incarnation, status): MemberState, is_outdated: bool) -> Text {
     let key = match status {
         Status::Alive => "swim.diagram.alive",
@@ -229,16 +236,19 @@ impl Hop {
 }
 
 impl Probe {
-    /// Returns a recent indirect probe, or else a current direct one. If a member is `doubted`, the probe must target
-    /// it. Otherwise, if a node is `selected`, that node must be the prober.
+    /// Returns a recent indirect probe, or else a current direct probe. If a member is `doubted`, only probes of that
+    /// member qualify. Otherwise, if a node is `selected`, only probes sent by that node qualify.
     fn latest(
         world: &World<Swim>,
         history: &History<'_>,
         selected: Option<ProcessId>,
         doubted: Option<ProcessId>,
     ) -> Option<Self> {
-        let is_wanted =
-            |prober, target| if doubted.is_some() { doubted == target } else { selected.is_none_or(|id| id == prober) };
+        let is_wanted = |prober: ProcessId, target: Option<ProcessId>| match doubted {
+            Some(member) => target == Some(member),
+            None => selected.is_none_or(|id| id == prober),
+        };
+        // A prober records the note `ASKS` when it starts an indirect probe. The note's fact "other" is the target.
         let indirect_probes_within = |periods: u64| {
             let recently = history.now.saturating_sub(periods * world.config().period);
             history
@@ -252,21 +262,24 @@ impl Probe {
         }
         if let Some(note) = indirect {
             let mut probe = Self { prober: note.actor(), target: note.process("other")?, hops: Vec::new() };
-            probe.follow(world, history, note.step.record.cause, Some(note.step.id));
+            // The note belongs to the direct ping's timeout, whose timer was set by the step that began the probe.
+            let timeout = note.step;
+            probe.collect_hops(world, history, timeout.record.cause, Some(timeout.id));
             return Some(probe);
         }
         alive(world).find_map(|(prober, node)| {
             let target = node.probe.as_ref().filter(|probe| is_wanted(prober, Some(probe.target)))?.target;
             let period = world.timers(prober).iter().find(|armed| armed.timer == Timer::Period)?;
             let mut probe = Self { prober, target, hops: Vec::new() };
-            probe.follow(world, history, period.cause, None);
+            // The step that set the period's timer also began the probe.
+            probe.collect_hops(world, history, period.cause, None);
             Some(probe)
         })
     }
 
     /// Collects the probe's hops: the messages caused, directly or not, by the step `start` that began the probe or by
     /// the step `timeout` in which the direct ping timed out.
-    fn follow(&mut self, world: &World<Swim>, history: &History<'_>, start: StepId, timeout: Option<StepId>) {
+    fn collect_hops(&mut self, world: &World<Swim>, history: &History<'_>, start: StepId, timeout: Option<StepId>) {
         let ended = history.steps.iter().filter(|step| step.id > start).filter_map(|step| {
             let record = step.record;
             let fate = match record.kind {
@@ -290,11 +303,11 @@ impl Probe {
             let fate = if is_waiting { Fate::Delivered } else { Fate::InFlight };
             Some(Sent { cause: flight.cause, end: StepId::NONE, from: flight.from, to: flight.to, kind, fate })
         });
-        // The steps that belong to the probe, each with the helper through which it was reached.
+        // The steps that belong to the probe. Each step is paired with its helper, or with `None` in the direct probe.
         let mut causes = vec![(start, None)];
         for Sent { cause, end, from, to, kind, fate } in ended.chain(in_flight) {
-            // The step that begins the probe also pings a member that was declared dead. That ping is not part of the
-            // probe.
+            // The step that begins the probe may also ping a second member, which has been declared dead. That ping is
+            // not part of the probe.
             if cause == start && to != self.target {
                 continue;
             }
@@ -323,7 +336,8 @@ impl Probe {
     }
 }
 
-fn note(world: &World<Swim>, history: &History<'_>) -> (Text, Tone) {
+/// Returns the sentence that accompanies the diagram, and the sentence's tone.
+fn caption(world: &World<Swim>, history: &History<'_>) -> (Text, Tone) {
     let entries =
         alive(world).flat_map(|(id, node)| node.members.iter().map(move |(other, entry)| (id, *other, entry)));
     // A mistake is a running member that some node suspects or considers dead.
@@ -340,7 +354,7 @@ fn note(world: &World<Swim>, history: &History<'_>) -> (Text, Tone) {
         return (text.with("count", number(refuting_incarnation)), Tone::Bad);
     }
     let recently = history.now.saturating_sub(RECENT_PERIODS * world.config().period);
-    let note = if let Some(crashed) = nodes(world).find(|id| world.node(*id).is_none()) {
+    let sentence = if let Some(crashed) = nodes(world).find(|id| world.node(*id).is_none()) {
         let suspect = count_believers(world, crashed, Status::Suspect);
         let dead = count_believers(world, crashed, Status::Dead);
         let key = if suspect + dead == 0 { "swim.diagram.note.undetected" } else { "swim.diagram.note.crashed" };
@@ -351,11 +365,11 @@ fn note(world: &World<Swim>, history: &History<'_>) -> (Text, Tone) {
     } else {
         Text::key("swim.diagram.note.calm")
     };
-    (note, Tone::Neutral)
+    (sentence, Tone::Neutral)
 }
 
 /// Returns the update with the worst status that a ping or a response carries.
-fn headline(message: &Message) -> Option<&Update> {
+fn worst_update(message: &Message) -> Option<&Update> {
     if matches!(message, Message::PingReq(..)) {
         return None;
     }
@@ -363,12 +377,12 @@ fn headline(message: &Message) -> Option<&Update> {
 }
 
 pub(super) fn message_tone(message: &Message) -> Tone {
-    headline(message).map_or(PROBE, |update| tone(update.state))
+    worst_update(message).map_or(PROBE, |update| tone(update.state))
 }
 
 pub(super) fn message_label(world: &World<Swim>, message: &Message) -> Text {
     let name = message.look().name;
-    if let Some(update) = headline(message) {
+    if let Some(update) = worst_update(message) {
         let is_outdated = false;
         let news = Arg::Text(Box::new(opinion(update.subject, update.state, is_outdated)));
         return Text::key("swim.diagram.message.news").with("name", Arg::Plain(name.to_owned())).with("news", news);

@@ -1,8 +1,9 @@
 //! The space-time diagram that the protocols of this family share. Their monitors keep a [`Trace`] of recent events and
 //! messages, from which one lane is drawn for each node.
 //!
-//! A row is a position along the lanes. Rows are not a time scale: an event takes the first row that is after its
-//! causes and not before any earlier event, so that a pause takes no room and a burst stays legible.
+//! A row is a position along the lanes. Rows show the order of events, and are not a time scale. An event's row is
+//! always after the rows of its causes. Concurrent events may share a row, but a new event never goes back to an
+//! earlier row. A pause therefore takes no room, and a burst of events stays legible.
 
 use consistory_kernel::{Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, Time, World};
 use consistory_protocol_api::blocks::why::nodes;
@@ -14,7 +15,7 @@ use std::rc::Rc;
 
 /// The number of events, and of messages, that a trace retains.
 const RETAINED_MAX: usize = 96;
-/// A diagram always has room for the rows up to this one, even if its run is shorter.
+/// The lanes always extend at least to this row, even in a short run.
 const LAST_ROW_MIN: u64 = 3;
 
 /// An event at a node.
@@ -52,8 +53,8 @@ pub(super) struct TraceMessage<M> {
 }
 
 impl<M> TraceMessage<M> {
-    /// Returns whether a message in flight was sent at the same time on the same channel.
-    fn is_sent_with(&self, flight: &Flight) -> bool {
+    /// Returns whether `flight` has the same sender, receiver and time of sending as this message.
+    fn matches_flight(&self, flight: &Flight) -> bool {
         (flight.from, flight.to, flight.sent_at) == (self.from, self.to, self.sent_at)
     }
 }
@@ -62,8 +63,8 @@ impl<M> TraceMessage<M> {
 pub(super) struct Trail {
     pub(super) stroke: Stroke,
     pub(super) label: Option<Chip>,
-    /// Whether the message's channel is reliable. A message that is neither in flight nor received is drawn as still
-    /// waiting in a reliable channel, and as lost in any other.
+    /// Whether the message's channel is reliable. This matters for a message that is neither in flight nor received.
+    /// If the channel is reliable, the message is drawn as still on its way. Otherwise it is drawn as lost.
     pub(super) is_reliable: bool,
 }
 
@@ -163,7 +164,8 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         self.push(node, 0, data)
     }
 
-    /// Records that a node's latest event sends a message. If the event has sent it before, only the time is updated.
+    /// Records that a node's latest event sends a message. If that event has already sent the same message, this is a
+    /// retransmission, and only the time of sending is updated.
     pub(super) fn send(&mut self, from: ProcessId, to: ProcessId, data: M) {
         let Some(sent) = self.latest(from).map(|event| event.row) else { return };
         let is_same = |old: &&mut TraceMessage<M>| (old.from, old.sent, old.to, old.data) == (from, sent, to, data);
@@ -178,7 +180,8 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         }
     }
 
-    /// Records the event that receives a message, and returns its row.
+    /// Records the event that receives a message, and returns the event's row. `message` identifies the message, and
+    /// `data` describes the event.
     pub(super) fn receive(&mut self, from: ProcessId, to: ProcessId, message: M, data: E) -> u64 {
         let index = self.messages.iter().rposition(|sent| (sent.from, sent.to, sent.data) == (from, to, message));
         let Some(index) = index else { return self.event(to, data) };
@@ -222,66 +225,76 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         self.events().rfind(|event| (event.node, event.row) == (node, row))
     }
 
-    /// Returns the first row after all events.
+    /// Returns the row that stands for the present: the first row after all events.
     pub(super) fn present(&self) -> u64 {
         self.row + 1
     }
 
-    /// Returns the row in which a message has arrived or will arrive. `end` is the trace at the last known point of the
-    /// run. Looking the arrival up there keeps the arrow of a message in flight from moving.
-    pub(super) fn arrival(&self, end: &Self, message: &TraceMessage<M>) -> u64 {
+    /// Returns the row in which a message has arrived or will arrive.
+    ///
+    /// `final_trace` is the trace at the last known point of the run. A future arrival is looked up in that trace, so
+    /// that the arrow of a message in flight does not move as time passes. An unknown arrival is put in the present.
+    pub(super) fn arrival(&self, final_trace: &Self, message: &TraceMessage<M>) -> u64 {
+        if let Some(row) = message.received {
+            return row;
+        }
         let identity = |message: &TraceMessage<M>| (message.from, message.to, message.sent, message.data);
-        let planned = || end.messages().find(|other| identity(other) == identity(message))?.received;
-        message.received.or_else(|| planned().filter(|row| *row >= self.row)).unwrap_or(self.present())
+        let in_final_trace = final_trace.messages().find(|other| identity(other) == identity(message));
+        match in_final_trace.and_then(|message| message.received) {
+            Some(row) if row >= self.row => row,
+            _ => self.present(),
+        }
     }
 
     /// Draws a lane for each node, with its messages, crashes and restarts. The caller adds the events.
     ///
-    /// `end` is the trace at the last known point of the run, for whose events room is reserved. `traced` are those
-    /// messages in flight whose kinds the trace records. `outage_words` are the translation keys that label a crash and
-    /// a restart.
+    /// - `final_trace` is the trace at the last known point of the run. The lanes reserve room for its events.
+    /// - `traced` lists the messages in flight that the trace records. Other messages in flight are drawn faintly.
+    /// - `outage_keys` are the translation keys of the labels for a crash and for a restart.
     pub(super) fn lanes<P: Protocol>(
         &self,
-        end: &Self,
+        final_trace: &Self,
         cx: &DiagramContext<'_, P>,
         traced: &[MessageId],
-        outage_words: [&'static str; 2],
+        outage_keys: [&'static str; 2],
         style: impl Fn(&TraceMessage<M>) -> Trail,
     ) -> SpaceTime {
         let world = cx.world;
-        let pending = self
-            .messages()
-            .filter(|message| message.received.is_none() && world.flights().any(|flight| message.is_sent_with(flight)));
-        let last_arrival = pending.map(|message| self.arrival(end, message)).max().unwrap_or(0);
-        let last = last_arrival.max(end.row).max(self.row).max(LAST_ROW_MIN);
+        let pending = self.messages().filter(|message| {
+            message.received.is_none() && world.flights().any(|flight| message.matches_flight(flight))
+        });
+        let last_arrival = pending.map(|message| self.arrival(final_trace, message)).max().unwrap_or(0);
+        let last = last_arrival.max(final_trace.row).max(self.row).max(LAST_ROW_MIN);
         let mut lanes = SpaceTime::new(nodes(world), self.row, last);
-        lanes.reserve(end.events().map(|event| (event.node.index(), event.row)));
+        lanes.reserve(final_trace.events().map(|event| (event.node.index(), event.row)));
         let partitions = cx.partitions();
         for partition in &partitions {
-            lanes.partition(self.on_rows(partition));
+            lanes.partition(self.lane_partition(partition));
         }
         let losses = losses(cx, &partitions);
-        let is_between_nodes = |flight: &&Flight| flight.from.0.max(flight.to.0) < world.node_count();
+        // Clients have higher ids than all nodes.
+        let is_node = |id: ProcessId| id.0 < world.node_count();
+        let is_between_nodes = |flight: &&Flight| is_node(flight.from) && is_node(flight.to);
         let mut flights: Vec<&Flight> = world.flights().filter(is_between_nodes).collect();
         flights.sort_by_key(|flight| flight.id);
         for message in self.messages() {
             let Trail { stroke, label, is_reliable } = style(message);
             let arrow =
                 |row, stroke| LaneMessage::new((message.from.index(), message.sent), (message.to.index(), row), stroke);
-            let is_its_flight = |flight: &&Flight| message.is_sent_with(flight) && traced.contains(&flight.id);
+            let is_its_flight = |flight: &&Flight| message.matches_flight(flight) && traced.contains(&flight.id);
             // A reliable channel sends a lost message again, unless a partition still stops it.
             let is_loss_final = || !is_reliable || separates(&sides(world), message.from, message.to);
             let failure = losses.get(&(message.from, message.to, message.sent_at));
             lanes.message(if let Some(row) = message.received {
                 arrow(row, stroke).label(label)
             } else if let Some(index) = flights.iter().position(is_its_flight) {
-                arrow(self.arrival(end, message), stroke).in_flight(flights.remove(index).id)
+                arrow(self.arrival(final_trace, message), stroke).in_flight(flights.remove(index).id)
             } else if let Some((id, loss)) = failure
                 && is_loss_final()
             {
                 arrow(message.sent + 1, stroke).lost_by(*loss, *id).label(label)
             } else if is_reliable {
-                arrow(self.arrival(end, message), stroke.dashed()).label(label)
+                arrow(self.arrival(final_trace, message), stroke.dashed()).label(label)
             } else {
                 // The message was lost so long ago that the step which lost it is no longer available.
                 continue;
@@ -293,9 +306,9 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             let to = (flight.to.index(), self.present().min(last));
             lanes.message(LaneMessage::new((flight.from.index(), sent), to, Stroke::FAINT).in_flight(flight.id));
         }
-        let [crash_word, restart_word] = outage_words;
+        let [crash_key, restart_key] = outage_keys;
         for StatusChange { point, is_up, .. } in &self.outages {
-            let (key, tone) = if *is_up { (restart_word, Tone::Muted) } else { (crash_word, Tone::Bad) };
+            let (key, tone) = if *is_up { (restart_key, Tone::Muted) } else { (crash_key, Tone::Bad) };
             let chip = Chip::new(Text::key(key)).tone(tone);
             lanes.event(LaneEvent::new(event_key(*point), *point, chip));
         }
@@ -311,26 +324,28 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
     }
 
     /// Converts the start and the end of a partition from times to rows.
-    fn on_rows(&self, partition: &PastPartition) -> LanePartition {
-        let (first_step, start) = partition.start;
+    fn lane_partition(&self, partition: &PastPartition) -> LanePartition {
+        let (start_step, start_time) = partition.start;
+        // An event at the very time when the partition starts is drawn before the partition.
+        let start_row = self.row_after(start_time);
+        // The closure is called for the partition's start and, if the partition has healed, for its end.
         partition.on_axis(&|step, time| {
-            // An event that happens at the very time when the partition starts is drawn before the partition. An event
-            // at the very time when it ends is drawn after it.
-            let first_row = self.row_after(start);
-            if step == first_step {
-                return first_row;
-            }
-            let last_instant = time.saturating_sub(1).max(start);
-            // The first event after the partition may receive a message from the other side. So the partition must end
-            // before that event's row, even if an event during the partition has the same row.
-            let next_event_row =
-                self.events().find(|event| event.time > last_instant).map_or(u64::MAX, |event| event.row);
-            self.row_after(last_instant).min(next_event_row).max(first_row)
+            if step == start_step { start_row } else { self.partition_end_row(start_time, time).max(start_row) }
         })
+    }
+
+    /// Returns the row at which a partition ends, given the times of its start and its end.
+    fn partition_end_row(&self, start: Time, end: Time) -> u64 {
+        // An event at the very time when the partition ends is drawn after the partition.
+        let last_instant = end.saturating_sub(1).max(start);
+        // The first event after the partition may receive a message from the other side. So the partition must end
+        // before that event's row, even if an event during the partition has the same row.
+        let next_event_row = self.events().find(|event| event.time > last_instant).map_or(u64::MAX, |event| event.row);
+        self.row_after(last_instant).min(next_event_row)
     }
 }
 
-/// Returns the recent losses, by the sender and the receiver of the message and the time of its send.
+/// Returns the recently lost messages. The map's key is a message's sender, receiver and time of sending.
 fn losses<P: Protocol>(
     cx: &DiagramContext<'_, P>,
     partitions: &[PastPartition],
@@ -338,7 +353,10 @@ fn losses<P: Protocol>(
     let lost = cx.steps().filter_map(|step| {
         let loss = step.loss(partitions)?;
         let sent_at = cx.step(step.record.cause)?.record.time;
-        Some(((step.record.peer, step.record.actor, sent_at), (MessageId(step.record.item), loss)))
+        let sender = step.record.peer;
+        let receiver = step.record.actor;
+        let id = MessageId(step.record.item);
+        Some(((sender, receiver, sent_at), (id, loss)))
     });
     lost.collect()
 }

@@ -2,6 +2,8 @@
 //!
 //! A post is a broadcast message. Its [`PostId`] consists of its sender and its sequence number at that sender. A node
 //! holds a post back if it has received the post but may not deliver it yet.
+//!
+//! Each node has a lane. A row is a position along the lanes, in the direction of time.
 
 use super::history::{Action, History};
 use super::node::{Message, Post, PostId};
@@ -18,9 +20,9 @@ use consistory_scene::diagram::{Alert, CardDetail, Chip, Diagram, Gestures, Lane
 use consistory_scene::{Arg, Text, Tone};
 use std::rc::Rc;
 
-/// The greatest number of nodes whose vectors are shown.
+/// Vector timestamps are shown only in clusters of at most this many nodes.
 const VECTORS_MAX: u16 = 5;
-/// The number of each node's latest deliveries that the note compares.
+/// The search for two nodes that deliver in different orders looks at this many of each node's latest deliveries.
 const COMPARED_MAX: usize = 4;
 
 type Event = TraceEvent<(Rc<Post>, Action)>;
@@ -47,18 +49,20 @@ fn name(world: &World<Broadcast>, post: PostId) -> Arg {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Broadcast>) -> Diagram {
     let world = cx.world;
-    let [trace, end] = [world, cx.end()].map(|world| &history(world).trace);
+    let trace = &history(world).trace;
+    let final_trace = &history(cx.end()).trace;
     let style = |message: &TraceMessage<PostId>| {
         let (sender, _) = message.data;
         Stroke::thin(tone_of(sender)).into()
     };
     let posts = flights_where(world, |message| matches!(message, Message::Post(_)));
-    let mut lanes = trace.lanes(end, cx, &posts, ["broadcast.diagram.crash", "broadcast.diagram.restart"], style);
+    let mut lanes =
+        trace.lanes(final_trace, cx, &posts, ["broadcast.diagram.crash", "broadcast.diagram.restart"], style);
     for event in trace.events() {
         let is_sent_here = |message: &TraceMessage<PostId>| (message.from, message.sent) == (event.node, event.row);
         // An event that resends a post is left out once the trace has forgotten all the messages that the event sent.
         if !matches!(event.action(), Action::Resent) || trace.messages().any(is_sent_here) {
-            lanes.event(drawn(world, event));
+            lanes.event(lane_event(world, event));
         }
     }
     for id in nodes(world) {
@@ -68,11 +72,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Broadcast>) -> Diagram {
         lanes.accept(Gestures::new("broadcast {from}", Text::key("broadcast.diagram.gestures")));
     }
     let note = cx.selected.into_iter().chain(nodes(world)).find_map(|id| waiting_note(world, id));
-    // With total order, a held-back post waits for acknowledgements, so these are then drawn prominently.
+    // Acknowledgements are usually drawn as small dots. With total order, however, a held-back post waits for
+    // acknowledgements, so they are then drawn in full.
     let needs_acks = world.config().order == Order::Total && note.is_some();
-    let acks = flights_where(world, |message| matches!(message, Message::Ack(..)) && !needs_acks);
+    let minor_acks = flights_where(world, |message| matches!(message, Message::Ack(..)) && !needs_acks);
     let note = note.or_else(|| order_note(world)).unwrap_or_else(|| progress_note(world));
-    Diagram::new(lanes).cards(CardDetail::Name).receding(acks).note(note)
+    Diagram::new(lanes).cards(CardDetail::Name).receding(minor_acks).note(note)
 }
 
 /// Formats a post's name and the timestamp by which it is ordered.
@@ -81,6 +86,7 @@ fn stamped(world: &World<Broadcast>, post: &Post) -> String {
     timestamp(world, post).map_or(name.clone(), |timestamp| format!("{name} {timestamp}"))
 }
 
+/// Formats the timestamp that orders a post: its sequence number, its vector, or its Lamport time (such as "L5").
 fn timestamp(world: &World<Broadcast>, post: &Post) -> Option<String> {
     match world.config().order {
         Order::Fifo => Some(format!("#{}", post.number)),
@@ -96,7 +102,7 @@ fn timestamp(world: &World<Broadcast>, post: &Post) -> Option<String> {
 
 /// Draws an event. The post's chip is solid where the post is delivered, so that the solid chips of a lane show that
 /// node's order of delivery.
-fn drawn(world: &World<Broadcast>, event: &Event) -> LaneEvent {
+fn lane_event(world: &World<Broadcast>, event: &Event) -> LaneEvent {
     let (post, action) = &event.data;
     let name = Text::plain(history(world).name(post.id()));
     let chip = Chip::new(name.clone())
@@ -119,7 +125,7 @@ fn own_vector(world: &World<Broadcast>, id: ProcessId, post: &Post) -> Option<Ch
     if !has_vectors {
         return None;
     }
-    let (first_held, _) = awaited(world, id)?;
+    let (first_held, _) = first_held_back(world, id)?;
     if first_held.id() != post.id() {
         return None;
     }
@@ -127,8 +133,7 @@ fn own_vector(world: &World<Broadcast>, id: ProcessId, post: &Post) -> Option<Ch
     Some(Chip::from(node_text("broadcast.diagram.has", id).with("vector", vector)).strong())
 }
 
-/// Adds the intervals in which a node holds back a post, each labelled with what the post waits for. Where intervals
-/// overlap, only the first is drawn.
+/// Draws the intervals in which a node holds back a post. Each interval is labelled with what the post waits for.
 fn add_waits(world: &World<Broadcast>, id: ProcessId, lanes: &mut SpaceTime) {
     let trace = &history(world).trace;
     let order = world.config().order;
@@ -138,7 +143,8 @@ fn add_waits(world: &World<Broadcast>, id: ProcessId, lanes: &mut SpaceTime) {
         let delivered = delivery(world, id, post.id()).map(|delivery| delivery.row);
         let end = delivered.unwrap_or(trace.present()) + 1;
         let overlaps_previous = event.row < first_free_row;
-        // A post that is still held back gets the part of its interval that remains after the previous one.
+        // Intervals must not overlap on the lane. An overlapping interval is left out if its post has been delivered.
+        // If the post is still held back, the interval is shortened to start where the previous interval ends.
         let has_remainder = delivered.is_none() && end > first_free_row;
         if overlaps_previous && !has_remainder {
             continue;
@@ -146,14 +152,17 @@ fn add_waits(world: &World<Broadcast>, id: ProcessId, lanes: &mut SpaceTime) {
         let is_awaited =
             |peer: &ProcessId| *peer != id && world.node(id).is_some_and(|node| node.waits_for(order, post, *peer));
         let peers: Vec<ProcessId> = nodes(world).filter(is_awaited).collect();
+        // The label names what the post waits for, or what it has waited for.
         let missing = match delivered {
+            // Under total order, the post waited for acknowledgements, which the trace does not record.
             Some(_) if order == Order::Total => None,
-            // The post was unblocked by one of its predecessors: the one that this node handled last before the
-            // delivery.
+            // The post waited for its predecessors. Name the predecessor that this node handled last before it
+            // delivered the post.
             Some(row) => trace
                 .events()
                 .rfind(|cause| cause.node == id && cause.row < row && must_precede(order, cause.post(), post))
                 .map(|cause| name(world, cause.post().id())),
+            // The post is still held back. Name the peers that have yet to acknowledge it, or else a missing post.
             None if order == Order::Total => (!peers.is_empty()).then(|| names(world, &peers)),
             None => peers.first().map(|peer| name(world, next_from(world, id, *peer))),
         };
@@ -189,8 +198,8 @@ fn deliveries(world: &World<Broadcast>, node: ProcessId, post: PostId) -> impl I
     events.filter(move |event| event.node == node && event.post().id() == post && is_delivery(event.action()))
 }
 
-/// Returns a running node's first held-back post, and the peers from which it needs a message.
-fn awaited(world: &World<Broadcast>, id: ProcessId) -> Option<(&Post, Vec<ProcessId>)> {
+/// Returns a running node's first held-back post, and the peers whose messages that post waits for.
+fn first_held_back(world: &World<Broadcast>, id: ProcessId) -> Option<(&Post, Vec<ProcessId>)> {
     let node = world.node(id)?;
     let post = node.durable.waiting.values().next()?;
     let peers = nodes(world).filter(|peer| *peer != id && node.waits_for(world.config().order, post, *peer));
@@ -210,7 +219,7 @@ fn last_delivered(world: &World<Broadcast>, id: ProcessId) -> Vec<PostId> {
 
 /// Says why a node holds back a post.
 fn waiting_note(world: &World<Broadcast>, id: ProcessId) -> Option<Text> {
-    let (post, peers) = awaited(world, id)?;
+    let (post, peers) = first_held_back(world, id)?;
     let post_text = |key| node_text(key, id).with("post", name(world, post.id()));
     let missing = name(world, next_from(world, id, *peers.first()?));
     let sender = Arg::Process(post.sender);
@@ -225,7 +234,7 @@ fn waiting_note(world: &World<Broadcast>, id: ProcessId) -> Option<Text> {
     })
 }
 
-/// Returns two posts that `one` has in the returned order, and `other` in the opposite order.
+/// Finds two posts that the two sequences have in opposite orders. The pair is returned in the order of `one`.
 fn inversion(one: &[PostId], other: &[PostId]) -> Option<(PostId, PostId)> {
     let position_in_other = |post: &PostId| other.iter().position(|candidate| candidate == post);
     let shared: Vec<(PostId, usize)> = one.iter().filter_map(|post| Some((*post, position_in_other(post)?))).collect();
@@ -254,6 +263,7 @@ fn order_note(world: &World<Broadcast>) -> Option<Text> {
 /// Names a post that has yet to reach a node, or says that there is none.
 fn progress_note(world: &World<Broadcast>) -> Text {
     let outstanding = alive(world).find_map(|(id, node)| {
+        // A sender counts its own posts as received, so its own count tells which posts exist.
         let was_posted = |&(sender, number): &PostId| {
             world.disk(sender).is_some_and(|disk| disk.received.counts().get(sender) >= number)
         };
@@ -262,7 +272,8 @@ fn progress_note(world: &World<Broadcast>) -> Text {
         let post = next_posts.find(was_posted)?;
         Some(node_text("broadcast.diagram.outstanding", id).with("post", name(world, post)))
     });
-    let is_idle = history(world).count == 0;
+    let post_count = history(world).count;
+    let is_idle = post_count == 0;
     outstanding
         .unwrap_or_else(|| Text::key(if is_idle { "broadcast.diagram.idle" } else { "broadcast.diagram.agreed" }))
 }

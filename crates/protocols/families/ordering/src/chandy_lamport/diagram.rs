@@ -1,5 +1,8 @@
 //! The space-time diagram of the payments and markers between the branches of a bank, with the cut of one snapshot.
-//! Above it is the sum of the balances and channel states that the snapshot has recorded.
+//! Above the diagram is the sum of the balances and channel states that the snapshot has recorded.
+//!
+//! Each branch has a lane. A row is a position along the lanes, in the direction of time. A payment crosses the cut
+//! forward if it is sent before the cut and received after it. The opposite, a backward crossing, is an inconsistency.
 
 use super::ledger::{Crossing, Entry, Ledger, Sent, Snapshot};
 use super::node::{Message, SnapshotId};
@@ -27,7 +30,7 @@ fn ledger(world: &World<ChandyLamport>) -> &Ledger {
 }
 
 /// Returns whether this is the snapshot that the diagram shows.
-fn is_followed(world: &World<ChandyLamport>, id: SnapshotId) -> bool {
+fn is_shown_snapshot(world: &World<ChandyLamport>, id: SnapshotId) -> bool {
     ledger(world).snapshot.as_ref().is_some_and(|snapshot| snapshot.id == id)
 }
 
@@ -48,14 +51,15 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
     let outage_keys = ["chandy-lamport.diagram.crash", "chandy-lamport.diagram.restart"];
     let mut lanes = trace.lanes(&ledger(cx.end()).trace, cx, &traced, outage_keys, |message| trail(world, message));
     for event in trace.events() {
-        lanes.event(drawn(world, event));
+        lanes.event(lane_event(world, event));
     }
     if let Some(snapshot) = snapshot {
         lanes.cut(cut(cx, snapshot));
-        if let Some((payment, _)) = crossing(world, Crossing::Forward)
-            && let Some(rows) = recording(cx, snapshot, payment)
+        if let Some((payment, _)) = latest_crossing(world, Crossing::Forward)
+            && let Some(rows) = recording_rows(cx, snapshot, payment)
         {
             let label = Chip::from(Text::key("chandy-lamport.diagram.recording")).tone(PAYMENT).strong();
+            // Shade the receiver's lane for as long as the receiver records the channel.
             lanes.wait(payment.to.index(), rows, label);
         }
     }
@@ -75,7 +79,7 @@ fn trail(world: &World<ChandyLamport>, message: &TraceMessage<Sent>) -> Trail {
     let emphasised =
         |key, amount, tone| (Stroke::thick(tone), Some(Chip::new(with_amount(key, amount)).tone(tone).solid()));
     let (stroke, label) = match message.data {
-        Sent::Marker(id) if is_followed(world, id) => (Stroke::thin(RECORDED), None),
+        Sent::Marker(id) if is_shown_snapshot(world, id) => (Stroke::thin(RECORDED), None),
         Sent::Marker(_) => (Stroke::FAINT, None),
         Sent::Payment(_, amount) => {
             match ledger(world).snapshot.as_ref().and_then(|snapshot| snapshot.crossing(message)) {
@@ -88,19 +92,20 @@ fn trail(world: &World<ChandyLamport>, message: &TraceMessage<Sent>) -> Trail {
     Trail { stroke, label, is_reliable: true }
 }
 
-fn drawn(world: &World<ChandyLamport>, event: &TraceEvent<Entry>) -> LaneEvent {
+fn lane_event(world: &World<ChandyLamport>, event: &TraceEvent<Entry>) -> LaneEvent {
     let recorded = |balance, tone| Chip::plain(balance).tone(tone).tag(Text::key("chandy-lamport.diagram.recorded"));
     event.drawn(match event.data {
         Entry::Balance(balance) => Chip::plain(balance).tag(Text::key("chandy-lamport.balance")),
-        Entry::Recorded(id, balance) if is_followed(world, id) => recorded(balance, RECORDED).solid(),
+        Entry::Recorded(id, balance) if is_shown_snapshot(world, id) => recorded(balance, RECORDED).solid(),
         Entry::Recorded(_, balance) => recorded(balance, Tone::Muted),
         Entry::Marker => Chip::plain("").tone(RECORDED).solid(),
     })
 }
 
-/// Returns the rows during which the receiver of a payment records the payment's channel: from when it records its own
-/// state until the marker on that channel arrives. Returns `None` if nothing is recorded for that channel.
-fn recording(
+/// Returns the rows during which a payment's channel is recorded. The receiver starts recording the channel when it
+/// records its own state, and stops when the channel's marker arrives. Returns `None` if nothing is recorded for the
+/// channel.
+fn recording_rows(
     cx: &DiagramContext<'_, ChandyLamport>,
     snapshot: &Snapshot,
     payment: &TraceMessage<Sent>,
@@ -111,18 +116,20 @@ fn recording(
     let marker =
         messages.find(|message| (message.from, message.to, message.data) == (from, to, Sent::Marker(snapshot.id)));
     let end = marker.and_then(|marker| marker.received).unwrap_or(ledger(cx.world).trace.present());
+    // `snapshot.channels` is keyed by the receiver and then the sender.
     let is_recorded =
         open_channels(cx.world, snapshot, to).contains(&from) || snapshot.channels.contains_key(&(to, from));
     is_recorded.then_some(*start..end + 1)
 }
 
-/// Returns the cut. Until every branch has recorded its state, the cut is dashed. At a branch that has not recorded
-/// yet, it passes through the row in which the branch's first marker is expected.
+/// Returns the cut, which is dashed until every branch has recorded its state. If a branch has not recorded its state
+/// yet, the cut passes through the row in which the branch's first marker is expected.
 fn cut(cx: &DiagramContext<'_, ChandyLamport>, snapshot: &Snapshot) -> Cut {
-    let [trace, end] = [cx.world, cx.end()].map(|world| &ledger(world).trace);
+    let trace = &ledger(cx.world).trace;
+    let final_trace = &ledger(cx.end()).trace;
     let row = |id| {
         let markers = trace.messages().filter(|message| message.to == id && message.data == Sent::Marker(snapshot.id));
-        let expected = markers.map(|marker| trace.arrival(end, marker)).min().unwrap_or(trace.present());
+        let expected = markers.map(|marker| trace.arrival(final_trace, marker)).min().unwrap_or(trace.present());
         snapshot.records.get(&id).map_or(expected, |(row, _)| *row)
     };
     let line = Stroke::thick(RECORDED);
@@ -177,7 +184,7 @@ fn sum(world: &World<ChandyLamport>, snapshot: Option<&Snapshot>) -> Chips {
 }
 
 /// Returns the latest payment that crosses the cut in a direction, and its amount.
-fn crossing(world: &World<ChandyLamport>, direction: Crossing) -> Option<(&TraceMessage<Sent>, i64)> {
+fn latest_crossing(world: &World<ChandyLamport>, direction: Crossing) -> Option<(&TraceMessage<Sent>, i64)> {
     let Ledger { trace, snapshot, .. } = ledger(world);
     let snapshot = snapshot.as_ref()?;
     let message = trace.messages().rfind(|message| snapshot.crossing(message) == Some(direction))?;
@@ -185,10 +192,10 @@ fn crossing(world: &World<ChandyLamport>, direction: Crossing) -> Option<(&Trace
 }
 
 fn note(world: &World<ChandyLamport>, snapshot: &Snapshot) -> Text {
-    if let Some((message, amount)) = crossing(world, Crossing::Backward) {
+    if let Some((message, amount)) = latest_crossing(world, Crossing::Backward) {
         return channel_text("chandy-lamport.diagram.backward", message.from, message.to, amount);
     }
-    if let Some((message, amount)) = crossing(world, Crossing::Forward) {
+    if let Some((message, amount)) = latest_crossing(world, Crossing::Forward) {
         return channel_text("chandy-lamport.diagram.forward", message.from, message.to, amount);
     }
     if let Some(((to, from), amount)) = snapshot.channels.first_key_value() {
@@ -207,7 +214,10 @@ pub(super) fn message_label(world: &World<ChandyLamport>, message: &Message) -> 
     let name = message.look().name;
     Some(match message {
         Message::Money(_, amount) | Message::Report(.., amount) => named(name, amount),
-        Message::Marker(_, id @ (_, number)) if is_followed(world, *id) => named(name, format_args!("#{number}")),
+        Message::Marker(_, id) if is_shown_snapshot(world, *id) => {
+            let (_initiator, number) = id;
+            named(name, format_args!("#{number}"))
+        }
         Message::Marker(_, (initiator, _)) => node_text("chandy-lamport.diagram.marker_label", *initiator),
         Message::Relay(.., node, amount) => {
             node_text("chandy-lamport.diagram.relay_label", *node).with("amount", Arg::Number(*amount))
@@ -219,32 +229,36 @@ pub(super) fn message_label(world: &World<ChandyLamport>, message: &Message) -> 
 
 pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> Option<Alert> {
     // Returns the keys of a message's send event and receive event.
-    let ends = |message: &TraceMessage<Sent>| {
-        let rows = [(message.from, Some(message.sent)), (message.to, message.received)];
-        rows.map(|(id, row)| ledger(world).trace.event_at(id, row?).map(TraceEvent::key)).into_iter().flatten()
+    let event_keys = |message: &TraceMessage<Sent>| {
+        let trace = &ledger(world).trace;
+        let send = trace.event_at(message.from, message.sent);
+        let receive = message.received.and_then(|row| trace.event_at(message.to, row));
+        send.into_iter().chain(receive).map(TraceEvent::key)
     };
     match violation.property {
         properties::CONSISTENT_CUT => {
-            let (alert, subject) = if let Some((message, amount)) = crossing(world, Crossing::Backward) {
+            let (alert, title_key) = if let Some((message, amount)) = latest_crossing(world, Crossing::Backward) {
                 let sentence = channel_text("chandy-lamport.diagram.backward", message.from, message.to, amount);
-                (Alert::new(sentence).marking(ends(message)), "chandy-lamport.conflict.backward")
+                (Alert::new(sentence).marking(event_keys(message)), "chandy-lamport.conflict.backward")
             } else {
                 let [from, to] = world.monitor().backward.0?.map(Arg::Process);
                 let sentence = Text::key("chandy-lamport.diagram.other_cut").with("from", from).with("to", to);
                 (Alert::new(sentence), "chandy-lamport.conflict.other_cut")
             };
             Some(alert.despite(
-                subject,
+                title_key,
                 worded("chandy-lamport.conflict.sent", "chandy-lamport.conflict.after"),
                 worded("chandy-lamport.conflict.received", "chandy-lamport.conflict.before"),
             ))
         }
         properties::MONEY_KEPT => {
-            let (cut, _, recorded_total, _) = world.monitor().last.0.as_ref()?;
+            let last_snapshot = world.monitor().last.0.as_ref()?;
+            let (cut, _payments, recorded_total, _completed_at) = last_snapshot;
             let deposited = Arg::Number(cut.values().map(|history| history.deposited).sum());
             let sentence =
                 with_amount("chandy-lamport.diagram.wrong_total", *recorded_total).with("deposited", deposited);
-            let missed = crossing(world, Crossing::Forward).into_iter().flat_map(|(message, _)| ends(message));
+            let missed =
+                latest_crossing(world, Crossing::Forward).into_iter().flat_map(|(message, _)| event_keys(message));
             Some(Alert::new(sentence).marking(missed).between(
                 "chandy-lamport.conflict.wrong_total",
                 stated("chandy-lamport.conflict.deposited", "deposited"),

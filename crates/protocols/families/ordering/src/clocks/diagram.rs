@@ -14,7 +14,7 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The id of the optional detail that shows vector timestamps, the causal past and concurrency.
 pub(super) const VECTORS: &str = "vectors";
-/// The greatest number of nodes whose vectors fit into the label of a message.
+/// A message's label includes the vector timestamp only in clusters of at most this many nodes.
 const VECTORS_MAX: u16 = 4;
 /// The number of letters, `a` to `t`, that name events. The rest of the alphabet is reserved for the keys of writes.
 const EVENT_LETTERS: u64 = 20;
@@ -27,6 +27,7 @@ const CONCURRENT: Tone = Tone::Epoch(2);
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
     trace: Trace<Stamped, u64>,
+    /// The number of events so far, including those that the trace has forgotten.
     count: u64,
 }
 
@@ -66,27 +67,30 @@ fn name(event: &Event) -> String {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Clocks>) -> Diagram {
     let world = cx.world;
-    let [trace, end] = [world, cx.end()].map(|world| &world.monitor().history.0.trace);
+    let trace = &world.monitor().history.0.trace;
+    let final_trace = &cx.end().monitor().history.0.trace;
     let focus = cx.selected.and_then(|id| trace.latest(id)).or(trace.events().next_back());
     let has_vectors = !cx.hides(VECTORS);
     // Without vectors there is no causal past to highlight, so all events are drawn as if they were in it.
-    let is_past = |event: &Event| !has_vectors || focus.is_some_and(|focus| knows(focus, event));
-    let message_text =
-        |stamps: &Timestamps| if has_vectors { carried(world, stamps) } else { plain_label(timestamp(world, stamps)) };
+    let is_past = |event: &Event| !has_vectors || focus.is_some_and(|focus| is_in_past_of(event, focus));
+    let message_text = |stamps: &Timestamps| {
+        if has_vectors { timestamps_label(world, stamps) } else { plain_label(timestamp(world, stamps)) }
+    };
     let style = |message: &TraceMessage<u64>| {
-        let is_cause = message.received.is_none_or(|row| trace.event_at(message.to, row).is_some_and(is_past));
+        // A message is highlighted if its receive event is in the causal past, or if it has not been received yet.
+        let is_highlighted = message.received.is_none_or(|row| trace.event_at(message.to, row).is_some_and(is_past));
         // Only the message that the event in focus receives is labelled.
         let is_in_focus = focus.is_some_and(|focus| (message.to, message.received) == (focus.node, Some(focus.row)));
         let send = if is_in_focus { trace.event_at(message.from, message.sent) } else { None };
         let label = send.map(|send| Chip::new(message_text(&send.data.stamps)).tone(PAST));
-        let stroke = Stroke::thin(if is_cause { PAST } else { Tone::Neutral });
+        let stroke = Stroke::thin(if is_highlighted { PAST } else { Tone::Neutral });
         Trail { label, ..Trail::from(stroke) }
     };
     let traced = flights_where(world, |message| matches!(message, Message::Sync(..)));
-    let mut lanes = trace.lanes(end, cx, &traced, ["clocks.diagram.crash", "clocks.diagram.restart"], style);
+    let mut lanes = trace.lanes(final_trace, cx, &traced, ["clocks.diagram.crash", "clocks.diagram.restart"], style);
     if let Some(focus) = focus {
         for event in trace.events() {
-            lanes.event(drawn(world, event, focus, has_vectors));
+            lanes.event(lane_event(world, event, focus, has_vectors));
         }
         if has_vectors {
             let row_after_past = |id| {
@@ -104,22 +108,22 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Clocks>) -> Diagram {
     if !has_vectors {
         return diagram;
     }
-    let pair = compared(world, cx.selected);
+    let pair = compared_events(world, cx.selected);
     let (note, tone) = pair.map_or((Text::key("clocks.diagram.no_pair"), Tone::Neutral), |pair| note(world, pair));
     diagram.toned_note(note, tone)
 }
 
-/// Returns whether `other` is in the causal past of `event`, according to their vector timestamps.
-fn knows(event: &Event, other: &Event) -> bool {
-    event.data.stamps.vector.covers(&other.data.stamps.vector)
+/// Returns whether `event` is in the causal past of `later`, according to their vector timestamps.
+fn is_in_past_of(event: &Event, later: &Event) -> bool {
+    later.data.stamps.vector.covers(&event.data.stamps.vector)
 }
 
-/// Draws an event in the tone of its relation to the one in focus.
-fn drawn(world: &World<Clocks>, event: &Event, focus: &Event, has_vectors: bool) -> LaneEvent {
+/// Draws an event in the tone of its relation to the event in focus: past, future or concurrent.
+fn lane_event(world: &World<Clocks>, event: &Event, focus: &Event, has_vectors: bool) -> LaneEvent {
     let Stamped { index, stamps, kind } = &event.data;
-    let tone = if !has_vectors || knows(focus, event) {
+    let tone = if !has_vectors || is_in_past_of(event, focus) {
         PAST
-    } else if knows(event, focus) {
+    } else if is_in_past_of(focus, event) {
         Tone::Neutral
     } else {
         CONCURRENT
@@ -139,23 +143,27 @@ fn drawn(world: &World<Clocks>, event: &Event, focus: &Event, has_vectors: bool)
         // Once a clock has gone wrong, its vectors no longer tell which events are concurrent.
         (is_latest && tone == CONCURRENT && !is_faulty).then(|| Chip::from(text).tone(CONCURRENT))
     };
-    let detail = if world.config().decides == ClockKind::Hybrid {
+    let clock_that_orders_writes = world.config().decides;
+    let detail = if clock_that_orders_writes == ClockKind::Hybrid {
         Text::key("clocks.diagram.physical").with("number", number(stamps.physical))
     } else {
         Text::plain(stamps.vector.text(world.node_count()))
     };
-    let words = Text::key("clocks.diagram.event").with("event", Arg::Plain(name(event)));
     let scalar = timestamp(world, stamps);
-    let named_detail = if has_vectors { detail.clone() } else { Text::plain(&scalar) };
-    let words = words.with("detail", Arg::Text(Box::new(named_detail)));
+    // The chip reads "a: 3", for example. `mentions` holds the phrases by which a sentence can refer to the chip.
+    let mentioned_detail = if has_vectors { detail.clone() } else { Text::plain(&scalar) };
+    let mentions = Text::key("clocks.diagram.event")
+        .with("event", Arg::Plain(name(event)))
+        .with("detail", Arg::Text(Box::new(mentioned_detail)));
     let chip = Chip::plain(format_args!("{}: {scalar}", name(event))).tone(tone).or_shorter(Text::plain(name(event)));
-    let chip = if has_vectors { chip.named(words).tag(detail) } else { chip.named(words) };
+    let chip = chip.named(mentions);
+    let chip = if has_vectors { chip.tag(detail) } else { chip };
     event.drawn(if *index == focus.data.index { chip.solid() } else { chip }).remark(remark.map(Chip::strong))
 }
 
-/// Returns the two events that the note compares, the earlier first: the event in focus, and the latest at any other
-/// node.
-fn compared(world: &World<Clocks>, selected: Option<ProcessId>) -> Option<[&Event; 2]> {
+/// Returns the two events that the note compares: the event in focus, and the latest event at any other node. The
+/// earlier event comes first.
+fn compared_events(world: &World<Clocks>, selected: Option<ProcessId>) -> Option<[&Event; 2]> {
     let trace = &world.monitor().history.0.trace;
     let mut latest: Vec<&Event> = nodes(world).filter_map(|id| trace.latest(id)).collect();
     // The selected node's event sorts last.
@@ -178,22 +186,24 @@ fn timestamp(world: &World<Clocks>, stamps: &Timestamps) -> String {
 fn note(world: &World<Clocks>, [first, second]: [&Event; 2]) -> (Text, Tone) {
     let pair_text =
         |key| Text::key(key).with("first", Arg::Plain(name(first))).with("second", Arg::Plain(name(second)));
-    let one = &first.data.stamps;
-    let other = &second.data.stamps;
+    let first_stamps = &first.data.stamps;
+    let second_stamps = &second.data.stamps;
     // Finds a node whose vector entry is greater in `stamps` than in `rival`. Returns that node, and a text such as
     // "3 > 2".
     let ahead = |stamps: &Timestamps, rival: &Timestamps| {
         let id = nodes(world).find(|id| stamps.vector.get(*id) > rival.vector.get(*id))?;
         Some((Arg::Process(id), Arg::Plain(format!("{} > {}", stamps.vector.get(id), rival.vector.get(id)))))
     };
-    match (ahead(one, other), ahead(other, one)) {
+    match (ahead(first_stamps, second_stamps), ahead(second_stamps, first_stamps)) {
+        // Each vector is ahead of the other in some entry, so the events are concurrent.
         (Some((node, counts)), Some((peer, peer_counts))) => {
             let text = pair_text("clocks.diagram.concurrent").with("node", node).with("counts", counts);
             (text.with("peer", peer).with("peer_counts", peer_counts), Tone::Neutral)
         }
-        (None, _) if one.physical > other.physical => {
-            let text = pair_text("clocks.diagram.backwards").with("later", number(one.physical));
-            (text.with("earlier", number(other.physical)), Tone::Warning)
+        // The first event happened before the second, yet the first event has the later physical timestamp.
+        (None, _) if first_stamps.physical > second_stamps.physical => {
+            let text = pair_text("clocks.diagram.backwards").with("later", number(first_stamps.physical));
+            (text.with("earlier", number(second_stamps.physical)), Tone::Warning)
         }
         (None, _) => (pair_text("clocks.diagram.ordered"), Tone::Neutral),
         // The earlier event's vector is ahead of the later one's, which happens only if a clock has been reset.
@@ -203,7 +213,7 @@ fn note(world: &World<Clocks>, [first, second]: [&Event; 2]) -> (Text, Tone) {
 
 pub(super) fn message_label(world: &World<Clocks>, message: &Message) -> Option<Text> {
     let Message::Sync(stamps, _) = message else { return None };
-    Some(carried(world, stamps))
+    Some(timestamps_label(world, stamps))
 }
 
 pub(super) fn label_without_vector(world: &World<Clocks>, message: &Message) -> Option<Text> {
@@ -212,7 +222,7 @@ pub(super) fn label_without_vector(world: &World<Clocks>, message: &Message) -> 
 }
 
 /// Formats the timestamps that a message carries.
-fn carried(world: &World<Clocks>, stamps: &Timestamps) -> Text {
+fn timestamps_label(world: &World<Clocks>, stamps: &Timestamps) -> Text {
     let scalar = timestamp(world, stamps);
     let count = world.node_count();
     plain_label(if count <= VECTORS_MAX { format!("{scalar} {}", stamps.vector.text(count)) } else { scalar })
@@ -229,8 +239,8 @@ pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<
             let message =
                 trace.messages().rfind(|message| (message.to, message.received) == (event.node, Some(event.row)));
             let send = message.and_then(|message| trace.event_at(message.from, message.sent));
-            // The direct cause (the send, or the previous event at the node) whose timestamps are not earlier than the
-            // event's.
+            // An event has up to two direct causes: the send of its message, and the previous event at its node. Find
+            // the cause whose timestamps are not earlier than the event's timestamps.
             let cause = send.into_iter().chain(previous).find(|cause| !stamps.follows(&cause.data.stamps))?;
             let earlier = &cause.data.stamps;
             let count = world.node_count();

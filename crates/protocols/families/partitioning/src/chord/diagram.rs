@@ -20,7 +20,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Peer, Ring, Stroke, Tie};
 use consistory_scene::{Arg, Text, Tone};
 
-/// A finger's offset is marked on the circle only if it spans at least this many positions.
+/// A finger's offset, such as "+8", is marked only if the offset is at least this large: 1/64 of the circle.
 const OFFSET_MIN: u32 = u32::MAX / 64;
 /// The most keys that are drawn on the circle.
 const KEYS_MAX: usize = 12;
@@ -29,40 +29,39 @@ const TICK_BITS_MAX: u32 = 6;
 /// The most successors that an alert lists.
 const LISTED_MAX: usize = 4;
 
-/// The key of the label of a lost key.
-const LOST_KEY: &str = "lost-key";
+/// The id of the chip that shows a lost key. An alert points to the chip by this id.
+const LOST_CHIP: &str = "lost-key";
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     let view = View::new(cx.world);
-    let unsettled = view.unsettled();
+    let under_repair = view.node_under_repair();
     let has_wrong_lookup = cx.violation().is_some_and(|violation| violation.property == properties::RIGHT_LOOKUPS);
     // Show a wrong lookup, or else a pending one, or else the ring's repair, or else the last lookup.
     let pending = if has_wrong_lookup { None } else { Trace::pending(cx.world, cx.selected) };
     let is_pending = pending.is_some();
-    let trace = match pending {
-        None if has_wrong_lookup || unsettled.is_none() => Trace::last(cx.world),
-        pending => pending,
-    };
+    let shows_last_lookup = !is_pending && (has_wrong_lookup || under_repair.is_none());
+    let trace = if shows_last_lookup { Trace::last(cx.world) } else { pending };
     let first_member = || nodes(cx.world).find(|id| view.is_member(*id));
-    let default_focus = trace.as_ref().map(Trace::router).or(unsettled).or_else(first_member);
+    let default_focus = trace.as_ref().map(Trace::router).or(under_repair).or_else(first_member);
     // The node whose fingers are drawn.
     let focus = cx.selected.or(default_focus).unwrap_or(ProcessId(0));
     let key = trace.as_ref().and_then(|trace| key_at(cx, trace.position));
+    // The closure selects the messages in flight that get an arrow. The other messages are drawn as small dots.
     let traffic = Traffic::new(cx, |flight, message| match message {
         Message::FindSuccessor { query, .. } | Message::Found { query, .. } => {
-            // Without a traced lookup, feature the lookups of nodes that are joining.
+            // If no lookup is traced, select the lookups of nodes that are joining.
             let origin = query.path[0];
             trace.as_ref().map_or(!view.is_member(origin), |trace| trace.position == query.position)
         }
         Message::GetNeighbours | Message::Neighbours { .. } | Message::Notify => {
-            trace.is_none() && unsettled.is_some_and(|id| id == flight.from || id == flight.to)
+            trace.is_none() && under_repair.is_some_and(|id| id == flight.from || id == flight.to)
         }
         Message::Ack { .. } | Message::Keys(_) => false,
         _ => true,
     });
 
     let mut ring = view.ring(focus, trace.as_ref());
-    let note = match (&trace, unsettled) {
+    let note = match (&trace, under_repair) {
         (Some(trace), _) => {
             view.draw_lookup(&mut ring, trace, key);
             if cx.selected.is_some() || matches!(trace.progress, Progress::Forwarded(_) | Progress::Lost) {
@@ -70,31 +69,34 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
             }
             view.lookup_note(trace, focus)
         }
-        (None, Some(unsettled)) => {
+        (None, Some(under_repair)) => {
             view.draw_successors(&mut ring);
             if cx.violation().is_none() {
                 view.draw_keys(&mut ring, KeySelection::UnderReplicated);
             }
-            view.repair_note(unsettled)
+            view.repair_note(under_repair)
         }
         (None, None) => {
             view.draw_keys(&mut ring, KeySelection::All);
             view.draw_fingers(&mut ring, focus, None);
-            view.draw_range(&mut ring, focus)
+            view.draw_owned_arc(&mut ring, focus);
+            view.ownership_note(focus)
         }
     };
     let is_loss = cx.violation().is_some_and(|violation| violation.property == properties::NO_KEY_LOST);
     if is_loss && let Some(lost) = cx.world.monitor().last_lost.0 {
-        ring.key(dht::key_position(lost), Chip::plain(lost).tone(Tone::Bad).struck().key(LOST_KEY));
+        ring.key(dht::key_position(lost), Chip::plain(lost).tone(Tone::Bad).struck().key(LOST_CHIP));
     }
     ring.ties(traffic.live);
     let root = if cx.clients().next().is_some() { ring.beside(Block::clients()) } else { ring.into() };
     let queries = in_flight(cx.world).filter_map(|(flight, message)| {
         let Message::FindSuccessor { query, .. } = message else { return None };
         let is_traced = trace.as_ref()?.position == query.position;
-        is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", query.shown.0)).tone(TARGET).solid()]))
+        let identifier = query.shown.0;
+        is_traced.then(|| (flight.id, vec![Chip::plain(format!("{identifier}?")).tone(TARGET).solid()]))
     });
     let diagram = Diagram::new(root).payloads(queries).cards(CardDetail::Name).note(note);
+    // Both methods draw messages as small dots. `unrelated` does so even while no other message is in flight.
     if is_pending { diagram.unrelated(traffic.receding) } else { diagram.receding(traffic.receding) }
 }
 
@@ -158,8 +160,10 @@ impl<'a> View<'a> {
     /// Returns the member before a position, and the member that owns it.
     fn predecessor_and_owner(&self, position: u32) -> Option<(ProcessId, ProcessId)> {
         let (before, after) = self.members.split_at(self.members.partition_point(|id| self.position(*id) < position));
-        // At either end of the list, the search wraps around the circle.
-        Some((*before.last().or(after.last())?, *after.first().or(before.first())?))
+        // The circle wraps around: the last member is the predecessor of the first member.
+        let predecessor = before.last().or(self.members.last())?;
+        let owner = after.first().or(self.members.first())?;
+        Some((*predecessor, *owner))
     }
 
     fn next_member(&self, node: ProcessId) -> Option<ProcessId> {
@@ -167,17 +171,18 @@ impl<'a> View<'a> {
     }
 
     /// Returns whether a member's successor is not the next member.
-    fn is_misled(&self, id: ProcessId) -> bool {
+    fn has_wrong_successor(&self, id: ProcessId) -> bool {
         self.member(id).is_some_and(|node| Some(node.successors[0]) != self.next_member(id))
     }
 
     /// Returns a member whose successor is wrong or, if there is none, the member whose neighbours changed last.
     /// Returns `None` if the ring needs no repair.
-    fn unsettled(&self) -> Option<ProcessId> {
-        if let Some(misled) = self.members.iter().find(|id| self.is_misled(**id)) {
-            return Some(*misled);
+    fn node_under_repair(&self) -> Option<ProcessId> {
+        if let Some(id) = self.members.iter().find(|id| self.has_wrong_successor(**id)) {
+            return Some(*id);
         }
-        if self.world.monitor().ideal_since.is_some() {
+        let is_ring_ideal = self.world.monitor().ideal_since.is_some();
+        if is_ring_ideal {
             return None;
         }
         let changed_at = |id: &ProcessId| self.member(*id).map(|node| node.neighbours_changed_at.0);
@@ -197,8 +202,12 @@ impl<'a> View<'a> {
                 _ if id == focus => ROUTE,
                 _ => Tone::Neutral,
             };
-            let words = Text::key("chord.diagram.words.node").with("id", number(self.identifier_of(id)));
-            ring.peer(self.drawn_position(id), Peer::new(id).number(self.identifier_of(id)).filled(tone).named(words));
+            // The phrases by which a sentence can refer to the node.
+            let mentions = Text::key("chord.diagram.words.node").with("id", number(self.identifier_of(id)));
+            ring.peer(
+                self.drawn_position(id),
+                Peer::new(id).number(self.identifier_of(id)).filled(tone).named(mentions),
+            );
         }
         ring
     }
@@ -213,8 +222,10 @@ impl<'a> View<'a> {
             Some(taken) if taken != finger => Tone::Muted,
             Some(_) | None => ROUTE,
         };
-        // The fingers whose offsets are smaller than one identifier are left out.
-        let fingers = &node.fingers[(u32::BITS - space.shown_bits) as usize..];
+        // Finger `i` points 2^i positions ahead. One identifier spans 2^hidden_bits positions, so the first fingers
+        // point less than one identifier ahead. They are left out.
+        let hidden_bits = u32::BITS - space.shown_bits;
+        let fingers = &node.fingers[hidden_bits as usize..];
         let tie = |finger| {
             let is_stopped = taken == Some(finger) && !self.world.network().can_reach(id, finger);
             if is_stopped { Tie::lost(id, finger) } else { Tie::pointer(id, finger, tone(finger)) }
@@ -246,9 +257,11 @@ impl<'a> View<'a> {
             let label = Chip::from(Text::key("chord.diagram.hop").with("count", number(count))).tone(ROUTE).strong();
             ring.ties([Tie::trail(pair[0], pair[1], ROUTE).label(label)]);
         }
-        let word = Text::key("chord.diagram.words.successor");
-        let successor = Chip::new(word.clone()).tone(TARGET).named(word);
+        let successor_text = Text::key("chord.diagram.words.successor");
+        let successor = Chip::new(successor_text.clone()).tone(TARGET).named(successor_text);
         let is_outdated = |owner| self.predecessor_and_owner(trace.position).is_some_and(|(_, actual)| actual != owner);
+        // `Concluded` means that the query is on its way to the presumed owner. `Found` means that this owner has
+        // responded.
         match trace.progress {
             Progress::Concluded(owner) | Progress::Found(owner) if is_outdated(owner) => {
                 let text = node_text("chord.diagram.believed", trace.last_node());
@@ -272,24 +285,40 @@ impl<'a> View<'a> {
     fn draw_successors(&self, ring: &mut Ring) {
         for (id, node) in alive(self.world).filter(|(_, node)| node.is_member()) {
             let successor = node.successors[0];
-            let tone = if self.is_misled(id) { Tone::Bad } else { Tone::Muted };
+            let tone = if self.has_wrong_successor(id) { Tone::Bad } else { Tone::Muted };
             ring.ties([Tie::pointer(id, successor, tone)]);
             let skips_node = || nodes(self.world).any(|other| self.world.config().is_between(id, other, successor));
-            if self.is_misled(id) || skips_node() {
+            if self.has_wrong_successor(id) || skips_node() {
                 ring.tag(id, Chip::new(node_text("chord.diagram.successor", successor)).tone(tone));
             }
         }
     }
 
-    /// Returns the sentence that says which arc of the circle a node owns. If the run has keys, also draws that arc.
-    fn draw_range(&self, ring: &mut Ring, id: ProcessId) -> Text {
-        let neighbours = if self.is_member(id) { self.predecessor_and_owner(self.position(id)) } else { None };
-        let Some((before, _)) = neighbours else { return node_text("chord.diagram.outside", id) };
-        let has_keys = !self.world.monitor().acknowledged.is_empty();
-        if has_keys {
+    /// Returns the member before a node on the circle, or `None` if the node is not a member.
+    fn previous_member(&self, id: ProcessId) -> Option<ProcessId> {
+        if !self.is_member(id) {
+            return None;
+        }
+        self.predecessor_and_owner(self.position(id)).map(|(before, _)| before)
+    }
+
+    fn has_keys(&self) -> bool {
+        !self.world.monitor().acknowledged.is_empty()
+    }
+
+    /// Draws the arc of the circle that a node owns, if the run has keys.
+    fn draw_owned_arc(&self, ring: &mut Ring, id: ProcessId) {
+        if let Some(before) = self.previous_member(id)
+            && self.has_keys()
+        {
             ring.arc(self.drawn_position(before), self.drawn_position(id), Stroke::thin(TARGET));
         }
-        let text = node_text(if has_keys { "chord.diagram.owns_replicated" } else { "chord.diagram.owns" }, id);
+    }
+
+    /// Says which arc of the circle a node owns.
+    fn ownership_note(&self, id: ProcessId) -> Text {
+        let Some(before) = self.previous_member(id) else { return node_text("chord.diagram.outside", id) };
+        let text = node_text(if self.has_keys() { "chord.diagram.owns_replicated" } else { "chord.diagram.owns" }, id);
         text.with("count", number(self.replicas()))
             .with("from", number(self.identifier_of(before)))
             .with("to", number(self.identifier_of(id)))
@@ -307,56 +336,63 @@ impl<'a> View<'a> {
         for key in self.world.monitor().acknowledged.keys().take(KEYS_MAX) {
             let id = self.identifier_at(dht::key_position(*key));
             let count = self.holders(*key).count();
-            let key_text = |word| Text::key(word).with("key", Arg::Plain(key.to_string())).with("count", number(count));
+            let describe =
+                |text_key| Text::key(text_key).with("key", Arg::Plain(key.to_string())).with("count", number(count));
             let chip = if count < wanted {
-                Chip::new(key_text("chord.diagram.scarce").with("wanted", number(wanted))).tone(Tone::Bad).dashed()
+                Chip::new(describe("chord.diagram.scarce").with("wanted", number(wanted))).tone(Tone::Bad).dashed()
             } else if selection == KeySelection::All {
                 Chip::plain(key).tone(TARGET).solid()
             } else {
                 continue;
             };
-            let title = key_text("chord.diagram.replicas").with("id", number(id));
+            let title = describe("chord.diagram.replicas").with("id", number(id));
             ring.key(self.position_of_identifier(id), chip.title(title).mentioned_as(key.to_string()));
         }
     }
 
-    /// Explains the next hop or, once the lookup has ended, the hop from `focus`.
+    /// Explains the lookup's next hop. Once the lookup has ended, explains the hop that left `focus`.
     fn lookup_note(&self, trace: &Trace, focus: ProcessId) -> Text {
         let from = trace.last_node();
         // The hop that leaves `focus`, or else the first hop of the path.
         let hop = trace.path.windows(2).find(|pair| pair[0] == focus).or(trace.path.get(..2));
         let is_finger = |to| self.member(from).is_some_and(|node| node.fingers.contains(&to));
         let owner = self.predecessor_and_owner(trace.position).map(|(_, owner)| owner);
-        let (word, node, next) = match trace.progress {
+        // Each sentence is about two nodes, `node` and `next`. Usually they are the two ends of a hop.
+        let (text_key, node, next) = match trace.progress {
             Progress::Forwarded(to) if is_finger(to) => ("chord.diagram.forwards", from, to),
             Progress::Forwarded(to) => ("chord.diagram.forwards_to_successor", from, to),
             Progress::Concluded(to) => ("chord.diagram.concludes", from, to),
-            Progress::Found(found) if owner == Some(found) => {
-                hop.map_or(("chord.diagram.concludes", from, found), |hop| ("chord.diagram.found", hop[0], hop[1]))
-            }
+            Progress::Found(found) if owner == Some(found) => match hop {
+                Some(&[sender, receiver]) => ("chord.diagram.found", sender, receiver),
+                _ => ("chord.diagram.concludes", from, found),
+            },
+            // The node that has responded is not the key's true owner.
             Progress::Found(found) => ("chord.diagram.outdated", found, owner.unwrap_or(found)),
             Progress::Lost => ("chord.diagram.waits", from, from),
         };
-        let text = Text::key(word).with("node", self.named(node)).with("next", self.named(next));
+        let text = Text::key(text_key).with("node", self.named(node)).with("next", self.named(next));
         text.with("key", number(self.identifier_at(trace.position))).with("owner", self.named(owner.unwrap_or(next)))
     }
 
     fn repair_note(&self, id: ProcessId) -> Text {
         let successor = self.member(id).map_or(id, |node| node.successors[0]);
-        let word = match (self.is_misled(id), self.is_member(successor)) {
+        let text_key = match (self.has_wrong_successor(id), self.is_member(successor)) {
             (true, true) => "chord.diagram.skips",
             (true, false) => "chord.diagram.dead_successor",
             (false, _) => "chord.diagram.repairing",
         };
         let next = self.next_member(id).unwrap_or(id);
-        node_text(word, id).with("successor", Arg::Process(successor)).with("next", Arg::Process(next))
+        node_text(text_key, id).with("successor", Arg::Process(successor)).with("next", Arg::Process(next))
     }
 }
 
 pub(super) fn message_label(world: &World<Chord>, message: &Message) -> Option<Text> {
     let name = message.look().name;
     Some(match message {
-        Message::FindSuccessor { query, .. } => named(name, query.shown.0),
+        Message::FindSuccessor { query, .. } => {
+            let identifier = query.shown.0;
+            named(name, identifier)
+        }
         Message::LookupId(id) => named(name, id),
         Message::Found { successors, .. } => {
             named(name, world.config().space.shown(world.config().position(*successors.first()?)))
@@ -395,7 +431,8 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
         (properties::RIGHT_LOOKUPS, &[id]) => {
             let (position, found) = world.node(id)?.monitor_events.0.iter().find_map(|event| {
                 let MonitorEvent::LookupResult { result, .. } = event else { return None };
-                Some((result.place, result.found?))
+                let position = result.place;
+                Some((position, result.found?))
             })?;
             let (_, owner) = view.predecessor_and_owner(position)?;
             let sentence = Text::key("chord.diagram.wrong_owner").with("key", number(view.identifier_at(position)));
@@ -412,7 +449,7 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             let sentence = node_text("chord.diagram.lost", owner).with("key", Arg::Plain(key.to_string()));
             Some(Alert::new(sentence).marking([owner]).despite(
                 "chord.conflict.lost",
-                stated("conflict.acknowledged", "key").shown_by(LOST_KEY),
+                stated("conflict.acknowledged", "key").shown_by(LOST_CHIP),
                 worded("chord.conflict.stored", "chord.conflict.nobody"),
             ))
         }

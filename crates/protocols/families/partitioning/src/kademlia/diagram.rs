@@ -21,7 +21,7 @@ use consistory_scene::{Arg, Text, Tone};
 const DIGITS_MAX: u32 = 8;
 /// The most nodes that a sentence or a label names.
 const NAMES_MAX: usize = 4;
-/// The distance given to a label that is not about a lookup, and so has no distance of its own.
+/// A leaf draws its distance as a bar with a label. With this distance, the leaf shows only the label.
 const NO_DISTANCE: u32 = 0;
 
 /// A node and the lookup that the diagram explains.
@@ -31,12 +31,13 @@ struct View<'a> {
     /// The node whose buckets and lookup are shown.
     focus: ProcessId,
     lookup: Option<&'a PendingLookup>,
-    /// Whether no lookup is pending, so that `lookup` is the node's last finished one, if any.
+    /// Whether the node has no pending lookup. In that case, `lookup` is the last lookup that the node has finished.
     is_finished: bool,
 }
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
     let view = View::new(cx);
+    // The closure selects the messages in flight that get an arrow. The other messages are drawn as small dots.
     let traffic = Traffic::new(cx, |flight, message| match message {
         _ if cx.selected.is_some_and(|id| id == flight.from || id == flight.to) => true,
         Message::FindNode { .. } | Message::FindValue { .. } => flight.from == view.focus && !view.is_finished,
@@ -45,7 +46,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         _ => flight.from == view.focus || flight.to == view.focus,
     });
     let eviction = cx.violation().filter(|violation| violation.property == properties::KEEPS_THE_LIVING);
-    // The violation names the evicting node first, and the evicted contact second.
+    // The violation names the evicting node first, and the evicted contact second. The contact is labelled as
+    // evicted only until the node adds it again.
     let evicted = eviction.and_then(|violation| violation.nodes.get(1)).filter(|id| !view.contacts().contains(id));
     let leaf = |id| {
         let label = Chip::new(Text::key("kademlia.conflict.gone")).tone(Tone::Bad).strong();
@@ -72,10 +74,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", view.binary(*position))).tone(TARGET).solid()]))
     });
     let diagram = Diagram::new(root).payloads(queries).cards(CardDetail::Name).note(view.note());
+    // Both methods draw messages as small dots. `unrelated` does so even while no other message is in flight.
     if view.is_finished { diagram.receding(traffic.receding) } else { diagram.unrelated(traffic.receding) }
 }
 
-/// Returns a chip that shows a distance and, if there is room, the word that the translation key adds to it.
+/// Returns a chip with the text that `key` translates, which includes a distance. If the text does not fit, the chip
+/// shows only the distance.
 fn distance_chip(key: &'static str, distance: u32) -> Chip {
     Chip::new(Text::key(key).with("distance", number(distance))).or_shorter(Text::plain(distance.to_string()))
 }
@@ -84,13 +88,14 @@ fn key_of(lookup: &PendingLookup) -> Option<Key> {
     if let Purpose::Get(key, _) | Purpose::Put(key, ..) = lookup.purpose { Some(key) } else { None }
 }
 
+/// Returns a pending lookup that a client or a scenario has requested. Lookups for routine maintenance are ignored.
 fn requested_lookup(node: &Node) -> Option<&PendingLookup> {
     node.pending_lookups.values().find(|lookup| lookup.purpose.is_requested())
 }
 
 impl<'a> View<'a> {
-    /// Chooses the node to follow: the selected one, or else that of a violation, or else the one with the oldest
-    /// pending lookup, or else the one that finished a lookup last.
+    /// Chooses the node in focus. The order of preference is: the selected node, the node that caused a violation, the
+    /// node with the oldest pending lookup, and the node that finished a lookup last.
     fn new(cx: &DiagramContext<'a, Kademlia>) -> Self {
         let world = cx.world;
         let violation = if cx.selected.is_none() { cx.violation() } else { None };
@@ -118,8 +123,8 @@ impl<'a> View<'a> {
         self.world.node(self.focus).map_or(&[], |node| &node.contacts)
     }
 
-    /// Returns a node's leaf in the tree. It shows a distance only if the lookup knows the node or is about to learn of
-    /// it.
+    /// Returns a node's leaf in the tree. The leaf shows a distance only if the node is one of the lookup's
+    /// candidates, or is about to become one.
     fn leaf(&self, id: ProcessId) -> Leaf {
         let position = self.config.position(id);
         let mut leaf = Leaf::new(id, position, self.identifier(id));
@@ -136,18 +141,18 @@ impl<'a> View<'a> {
             return if self.contacts().contains(&id) { leaf.distance(NO_DISTANCE, label) } else { leaf };
         };
         let distance = position ^ lookup.position;
-        let shown = self.config.space.shown(distance);
+        let shown_distance = self.config.space.shown(distance);
         match lookup.candidates.get(&distance) {
-            Some(candidate) => leaf.distance(distance, self.distance_label(candidate, shown)),
-            None if self.is_arriving(id) => {
-                leaf.distance(distance, distance_chip("kademlia.diagram.new", shown).tone(ROUTE))
+            Some(candidate) => leaf.distance(distance, self.distance_label(candidate, shown_distance)),
+            None if self.is_named_in_response(id) => {
+                leaf.distance(distance, distance_chip("kademlia.diagram.new", shown_distance).tone(ROUTE))
             }
             None => leaf,
         }
     }
 
-    /// Returns whether a response in flight names a node.
-    fn is_arriving(&self, id: ProcessId) -> bool {
+    /// Returns whether a response on its way to the node in focus names the node `id`.
+    fn is_named_in_response(&self, id: ProcessId) -> bool {
         !self.is_finished
             && in_flight(self.world).any(|(flight, message)| {
                 flight.to == self.focus && matches!(message, Message::Nodes { nodes, .. } if nodes.contains(&id))
@@ -170,7 +175,7 @@ impl<'a> View<'a> {
             chip.tone(ROUTE).tinted().title(Text::key("kademlia.diagram.contact"))
         } else if id == self.focus {
             chip.tone(ROUTE).solid()
-        } else if self.is_arriving(id) || self.closest().any(|other| other.id == id) {
+        } else if self.is_named_in_response(id) || self.closest().any(|other| other.id == id) {
             chip.tone(ROUTE).dashed()
         } else {
             chip.tone(Tone::Muted).bare()
@@ -194,7 +199,9 @@ impl<'a> View<'a> {
     /// Returns whether a query to this node can still be answered: the node is reachable, or a message between the two
     /// is in flight.
     fn can_still_answer(&self, id: ProcessId) -> bool {
-        let is_between = |flight: &Flight| [[self.focus, id], [id, self.focus]].contains(&[flight.from, flight.to]);
+        let is_between = |flight: &Flight| {
+            (flight.from == self.focus && flight.to == id) || (flight.from == id && flight.to == self.focus)
+        };
         let is_reachable = self.world.node(id).is_some() && self.world.network().can_reach(self.focus, id);
         is_reachable || self.world.flights().any(is_between)
     }
@@ -206,7 +213,8 @@ impl<'a> View<'a> {
     }
 
     fn stores_key(&self, id: ProcessId) -> bool {
-        self.lookup.and_then(key_of).zip(self.world.node(id)).is_some_and(|(key, node)| node.stored(key).is_some())
+        let Some(key) = self.lookup.and_then(key_of) else { return false };
+        self.world.node(id).is_some_and(|node| node.stored(key).is_some())
     }
 
     /// Returns a label with a candidate's distance and state. Once queried, the k closest candidates have the target's
@@ -231,18 +239,20 @@ impl<'a> View<'a> {
         let [awaited, unqueried, responded] =
             [QueryState::InFlight, QueryState::Unqueried, QueryState::Responded].map(with_state);
         let Some(node) = self.world.node(self.focus) else { return node_text("kademlia.diagram.down", self.focus) };
-        let (word, nodes) = match self.lookup {
+        let (text_key, nodes) = match self.lookup {
             None => ("kademlia.diagram.idle", Vec::new()),
             Some(_) if self.is_finished && awaited.is_empty() && unqueried.is_empty() => {
                 ("kademlia.diagram.done", responded)
             }
+            // The lookup ended before all candidates had responded, because one candidate returned the value.
             Some(_) if self.is_finished => {
-                ("kademlia.diagram.value", node.last.0.iter().filter_map(|result| result.found).collect())
+                let last_result = &node.last.0;
+                ("kademlia.diagram.value", last_result.iter().filter_map(|result| result.found).collect())
             }
             Some(_) if unqueried.is_empty() => ("kademlia.diagram.awaits", awaited),
             Some(_) => ("kademlia.diagram.continues", unqueried),
         };
-        node_text(word, self.focus).with("nodes", listed(self.world, &nodes)).with("k", number(self.config.k))
+        node_text(text_key, self.focus).with("nodes", listed(self.world, &nodes)).with("k", number(self.config.k))
     }
 }
 
@@ -275,12 +285,13 @@ pub(super) fn violation(world: &World<Kademlia>, violation: &Violation) -> Optio
         (properties::FINDS_CLOSEST, &[id]) => {
             let result = world.node(id)?.last.0.as_deref()?;
             let found = result.found?;
-            let closest = properties::closest(&world.observation(id), result.place)?;
+            let target = result.place;
+            let closest = properties::closest(&world.observation(id), target)?;
             let sentence = node_text("kademlia.diagram.missed", id).with("found", Arg::Process(found));
-            let distance = |heading, id| {
-                let distance = world.config().space.shown(world.config().position(id) ^ result.place);
-                let side = fact(heading, Arg::Process(id)).with("distance", number(distance));
-                side.detail("kademlia.conflict.distance")
+            let distance_fact = |heading, id| {
+                let distance = world.config().space.shown(world.config().position(id) ^ target);
+                let node_fact = fact(heading, Arg::Process(id)).with("distance", number(distance));
+                node_fact.detail("kademlia.conflict.distance")
             };
             Some(
                 Alert::new(sentence.with("closest", Arg::Process(closest)))
@@ -288,8 +299,8 @@ pub(super) fn violation(world: &World<Kademlia>, violation: &Violation) -> Optio
                     .contrasting([closest])
                     .between(
                         "kademlia.conflict.missed",
-                        distance("kademlia.conflict.closest", closest),
-                        distance("kademlia.conflict.found", found),
+                        distance_fact("kademlia.conflict.closest", closest),
+                        distance_fact("kademlia.conflict.found", found),
                     ),
             )
         }

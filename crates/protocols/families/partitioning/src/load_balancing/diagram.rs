@@ -1,5 +1,5 @@
-//! The load balancer's diagram: its last decision, a bar for each server whose length is the server's number of
-//! requests, and the tail latency.
+//! The load balancer's diagram: the last decision, the tail latency, and a row for each server. The bar in a server's
+//! row shows how many requests the server has.
 
 use super::balancer::Balancer;
 use super::breaker::BreakerState;
@@ -18,18 +18,18 @@ use consistory_scene::diagram::{
 };
 use consistory_scene::{Arg, Text, Tone};
 
-/// The greatest number of servers for which each gets a row with its queue.
+/// With more servers than this, the diagram draws the plain cluster instead of a row for each server.
 const SERVER_ROWS_MAX: u16 = 12;
-/// The number of requests that fill a row until the time [`EARLY`]. The scale depends only on the time, so that all
-/// systems of a comparison share it.
+/// The number of requests that a full bar stands for at the start of a run. The scale depends only on the time, not on
+/// the load, so that the runs of a comparison have the same scale.
 const EARLY_SCALE: u32 = 18;
-/// The number of requests that fill a row after that time.
+/// The number of requests that a full bar stands for later in the run.
 const SCALE: u32 = 60;
 /// The time at which the scale changes from [`EARLY_SCALE`] to [`SCALE`].
 const EARLY: Time = 1_000 * MS;
-/// The width of the cards of the users and the balancer, in digits.
+/// The width of the cards of the users and the balancer, in characters.
 const CARD_WIDTH: u16 = 17;
-/// The width of the narrowest view, in digits.
+/// The width of the narrowest view, in characters.
 const WIDTH_MIN: u16 = 29;
 /// The width of the users' card in the narrowest view.
 const TIGHT_WIDTH: u16 = 13;
@@ -56,15 +56,20 @@ pub(super) fn diagram(world: &World<LoadBalancing>) -> Diagram {
     if world.node_count() > FIRST_SERVER + SERVER_ROWS_MAX {
         return Diagram::new(Block::column([Block::cluster(), state.results(CARD_WIDTH)])).toned_note(sentence, tone);
     }
-    let users = |width| Block::of(Frame::card(USERS, state.results(width)));
+    let users_card = |width| Block::of(Frame::card(USERS, state.results(width)));
     // The cards of the users and the balancer go beside the servers' rows or, in a narrow view, above them. In the
     // narrowest view, the balancer's card has no content.
-    let beside = Block::column([users(CARD_WIDTH), Block::space(0, 2), state.balancer()]);
-    let tight = Block::row([Frame::card(BALANCER, Block::space(0, 0)).into(), Block::space(0, 0), users(TIGHT_WIDTH)]);
-    let above = Block::either(Block::row([state.balancer(), Block::space(2, 0), users(CARD_WIDTH)]), tight);
-    let heading = state.quantity().map(|key| Chip::from(Text::key(key)).tone(Tone::Muted));
-    let fan = Fan::new(BALANCER, beside, above, (FIRST_SERVER..world.node_count()).map(|id| state.row(ProcessId(id))));
-    Diagram::new(fan.heading(Chips::new("quantity", heading).heading(Text::plain(""))))
+    // `Block::space` takes a width in characters and a height in lines.
+    let cards_beside = Block::column([users_card(CARD_WIDTH), Block::space(0, 2), state.balancer_card()]);
+    let empty_balancer_card = Frame::card(BALANCER, Block::space(0, 0));
+    let tight_row = Block::row([empty_balancer_card.into(), Block::space(0, 0), users_card(TIGHT_WIDTH)]);
+    let wide_row = Block::row([state.balancer_card(), Block::space(2, 0), users_card(CARD_WIDTH)]);
+    let cards_above = Block::either(wide_row, tight_row);
+    let quantity_name = state.quantity().map(|key| Chip::from(Text::key(key)).tone(Tone::Muted));
+    // A list of chips is aligned to the left if it has a heading, even an empty one.
+    let heading = Chips::new("quantity", quantity_name).heading(Text::plain(""));
+    let rows = (FIRST_SERVER..world.node_count()).map(|id| state.row(ProcessId(id)));
+    Diagram::new(Fan::new(BALANCER, cards_beside, cards_above, rows).heading(heading))
         .narrowest(WIDTH_MIN)
         .cards(CardDetail::Name)
         .without_badges()
@@ -82,7 +87,12 @@ impl State<'_> {
         self.decision.is_some_and(|decision| decision.server == id)
     }
 
-    /// Returns all messages in flight but the request of the last decision.
+    /// Returns whether the balancer's load data is refreshed only periodically, and so may be out of date.
+    fn has_stale_loads(&self) -> bool {
+        self.world.config().stale > 0
+    }
+
+    /// Returns all messages in flight except the request of the last decision.
     fn other_messages(&self) -> Vec<MessageId> {
         let requests = self.world.flights().filter(|flight| {
             let is_request = flight.body.message().is_some_and(|message| matches!(message.get(), Message::Request(_)));
@@ -92,7 +102,7 @@ impl State<'_> {
         self.world.flights().map(|flight| flight.id).filter(|id| Some(*id) != last).collect()
     }
 
-    fn balancer(&self) -> Block {
+    fn balancer_card(&self) -> Block {
         let policy = Label::heading(Text::key(Policy::CHOICES[self.policy as usize].label)).tone(ACCENT);
         Frame::card(BALANCER, Block::of(policy).width(CARD_WIDTH).height(2)).into()
     }
@@ -112,13 +122,13 @@ impl State<'_> {
             Policy::Weighted => Some("load-balancing.diagram.credit"),
             Policy::LeastLatency => Some("load-balancing.diagram.cost"),
             Policy::IdleQueue => Some("load-balancing.diagram.idle_order"),
-            _ if self.world.config().stale > 0 => Some("load-balancing.diagram.reported"),
+            _ if self.has_stale_loads() => Some("load-balancing.diagram.reported"),
             Policy::Choices => Some("load-balancing.diagram.sample"),
             Policy::LeastConnections | Policy::BoundedLoads => None,
         }
     }
 
-    /// Returns a server's [quantity](Self::quantity) in the last decision, or says that it is out of service.
+    /// Returns a server's [quantity](Self::quantity) in the last decision, or says that the server is out of service.
     fn value(&self, id: ProcessId) -> Option<Chip> {
         if !self.balancer?.usable.contains(&id) {
             return Some(Chip::new(Text::key("load-balancing.diagram.out")).tone(Tone::Bad).solid());
@@ -126,6 +136,7 @@ impl State<'_> {
         let title = Text::key(self.quantity()?);
         let (_, value) = self.decision?.compared.iter().find(|(other, _)| *other == id)?;
         let chip = match self.policy {
+            // `PENALTY` is the cost of a busy server whose latency is unknown. Other costs are shown in milliseconds.
             Policy::LeastLatency if value.unsigned_abs() >= PENALTY => Chip::plain("∞"),
             Policy::LeastLatency => Chip::plain(value / i128::from(PICOSECONDS_PER_MICROSECOND * MS)),
             _ => Chip::plain(value),
@@ -157,7 +168,8 @@ impl State<'_> {
                 .number(Chip::plain(count).bare().tone(Tone::Bad));
         }
         let Some(server) = server else { return empty };
-        let (arrived, coming): (Vec<_>, Vec<_>) =
+        // A request whose time of arrival has passed is waiting at a paused server, so it is drawn as queued.
+        let (arrived, travelling): (Vec<_>, Vec<_>) =
             self.requests_in_flight(id).partition(|(_, time)| *time < self.world.time());
         let tone = |job, usual_tone| if self.is_abandoned(job) { Tone::Bad } else { usual_tone };
         let in_service = server.serving.values().map(|running| tone(&running.job, Tone::Neutral));
@@ -165,22 +177,25 @@ impl State<'_> {
         let tones = in_service.chain(waiting.map(|job| tone(job, view::tone(job))));
         let tones: Vec<Tone> = tones.take(scale as usize).collect();
         let count = (server.serving.len() + server.queue.len() + arrived.len()).to_string();
-        let sum = if coming.is_empty() { count.clone() } else { format!("{count} + {}", coming.len()) };
+        // For example, "5 + 2" means five requests at the server and two on their way.
+        let count_with_travelling =
+            if travelling.is_empty() { count.clone() } else { format!("{count} + {}", travelling.len()) };
         let is_overfull = self
             .world
             .violations()
             .iter()
             .any(|violation| violation.property == properties::BOUNDED_QUEUES && violation.nodes.contains(&id));
-        let parts = count_badge("load-balancing.diagram.parts", server.queue.len())
+        let queued_and_in_service = count_badge("load-balancing.diagram.parts", server.queue.len())
             .with("served", number(server.serving.len()));
-        let label = if is_overfull { Chip::new(parts) } else { Chip::plain(sum) };
+        let label = if is_overfull { Chip::new(queued_and_in_service) } else { Chip::plain(count_with_travelling) };
         let mut amount = empty;
-        for run in tones.chunk_by(PartialEq::eq) {
-            amount = amount.solid(saturating_u32(run.len()), run[0]);
+        // Consecutive requests of the same tone form one segment of the bar.
+        for segment in tones.chunk_by(PartialEq::eq) {
+            amount = amount.solid(saturating_u32(segment.len()), segment[0]);
         }
-        let room = scale as usize - tones.len();
+        let free_units = scale as usize - tones.len();
         amount
-            .pending(saturating_u32(coming.len().min(room)), ACCENT)
+            .pending(saturating_u32(travelling.len().min(free_units)), ACCENT)
             .number(label.or_shorter(Text::plain(count)).bare().key(format!("load/{}", id.0)))
     }
 
@@ -206,14 +221,16 @@ impl State<'_> {
         let remark = |text, shorter| Chip::from(text).or_shorter(Text::key(shorter)).strong();
         let speed = percent_text("load-balancing.diagram.speed", server.speed);
         let is_paused = self.world.process(id)?.status == ProcessStatus::Paused;
-        match server.speed {
-            _ if is_paused => Some(Chip::from(Text::key("diagram.paused")).tone(Tone::Bad)),
-            ..NORMAL_SPEED => Some(remark(speed, "load-balancing.diagram.slow").tone(Tone::Bad)),
-            NORMAL_SPEED => {
-                let late = remark(Text::key("load-balancing.diagram.abandoned"), "load-balancing.diagram.late");
-                self.is_abandoned(&server.serving.values().next()?.job).then(|| late.tone(Tone::Bad))
-            }
-            _ => Some(remark(speed, "load-balancing.diagram.fast")),
+        if is_paused {
+            Some(Chip::from(Text::key("diagram.paused")).tone(Tone::Bad))
+        } else if server.speed < NORMAL_SPEED {
+            Some(remark(speed, "load-balancing.diagram.slow").tone(Tone::Bad))
+        } else if server.speed > NORMAL_SPEED {
+            Some(remark(speed, "load-balancing.diagram.fast"))
+        } else {
+            let first_in_service = &server.serving.values().next()?.job;
+            let late = remark(Text::key("load-balancing.diagram.abandoned"), "load-balancing.diagram.late");
+            self.is_abandoned(first_in_service).then(|| late.tone(Tone::Bad))
         }
     }
 
@@ -234,10 +251,10 @@ impl State<'_> {
             (BreakerState::Closed, None) => heading("load-balancing.diagram.no_responses").tone(Tone::Muted),
         };
         let failed = count_badge("load-balancing.diagram.failed", monitor.failed);
+        let retries = monitor.repeated;
         let retried_and_failed =
-            count_badge("load-balancing.diagram.retried", monitor.repeated).with("failed", number(monitor.failed));
-        let second =
-            Label::new(if monitor.repeated > 0 { retried_and_failed } else { failed.clone() }).or_shorter(failed);
+            count_badge("load-balancing.diagram.retried", retries).with("failed", number(monitor.failed));
+        let second = Label::new(if retries > 0 { retried_and_failed } else { failed.clone() }).or_shorter(failed);
         let second = second.key("retried").tone(if monitor.failed > 0 { Tone::Bad } else { Tone::Muted });
         Block::list([first, second]).width(width).weight(0)
     }
@@ -251,11 +268,12 @@ impl State<'_> {
             return (Text::key("load-balancing.diagram.undecided"), Tone::Neutral);
         };
         let key = match self.policy {
+            // The request went to a different server than the one that the policy had selected.
             _ if preferred != server => "load-balancing.diagram.diverted",
             Policy::Random => "load-balancing.diagram.random",
             Policy::RoundRobin => "load-balancing.diagram.turn",
             Policy::Weighted => "load-balancing.diagram.most_credit",
-            Policy::LeastConnections if self.world.config().stale > 0 => "load-balancing.diagram.fewest_stale",
+            Policy::LeastConnections if self.has_stale_loads() => "load-balancing.diagram.fewest_stale",
             // Without cumulative weights, all servers weigh the same.
             Policy::LeastConnections if balancer.cumulative_weights.0.is_empty() => "load-balancing.diagram.fewest",
             Policy::LeastConnections => "load-balancing.diagram.fewest_weighted",
@@ -272,11 +290,15 @@ impl State<'_> {
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
     Some(match message {
-        // From the second attempt on, a request is a retry.
-        Message::Request(Job { attempt: (_, attempt @ 2..), .. }) => {
-            count_badge("load-balancing.diagram.attempt", *attempt)
+        Message::Request(job) => {
+            let (_request, attempt) = job.attempt;
+            let is_retry = attempt >= 2;
+            if is_retry {
+                count_badge("load-balancing.diagram.attempt", attempt)
+            } else {
+                count_badge("load-balancing.diagram.ms", job.work.div_ceil(MS))
+            }
         }
-        Message::Request(job) => count_badge("load-balancing.diagram.ms", job.work.div_ceil(MS)),
         Message::Response { is_success: true, .. } => ok(),
         Message::Response { is_success: false, .. } => Text::key("diagram.rejection"),
         _ => return None,
@@ -292,11 +314,11 @@ pub(super) fn violation(world: &World<LoadBalancing>, violation: &Violation) -> 
             worded("load-balancing.conflict.ended", "conflict.twice"),
         ),
         (properties::WITHIN_BUDGET, _) => {
-            let repeated = world.monitor().repeated;
-            // The first violation is the first retry beyond the budget.
-            Alert::new(count_badge("load-balancing.diagram.over_budget", repeated)).marking(["retried"]).despite(
+            let retries = world.monitor().repeated;
+            // The latest retry is the first that exceeds the budget, so the budget allowed one retry fewer.
+            Alert::new(count_badge("load-balancing.diagram.over_budget", retries)).marking(["retried"]).despite(
                 "load-balancing.conflict.over_budget",
-                fact(ALLOWED, number(repeated.saturating_sub(1))),
+                fact(ALLOWED, number(retries.saturating_sub(1))),
                 stated("load-balancing.conflict.sent", "count"),
             )
         }

@@ -14,7 +14,7 @@ use super::schemes::{Layout, Owners};
 use super::{Config, Placement, Scheme, properties};
 use consistory_kernel::{ChoiceEnum, MessageId, NodeSet, ProcessId, StepId, Violation, World};
 use consistory_protocol_api::blocks::cards::count_badge;
-use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, worded};
+use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
 use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::labels::{named_list, named_text};
 use consistory_protocol_api::blocks::why::{alive, node_text, number};
@@ -26,7 +26,7 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// With more servers than this, the cards are placed below the figure.
 const CARDS_MAX: u16 = 12;
-/// The width, in digits, below which the servers need slim frames to stay in one row.
+/// The width, in characters, below which the servers need slim frames to stay in one row.
 const SLIM_WIDTH: u16 = 64;
 /// With more keys than this, they are counted instead of named.
 const KEYS_MAX: u32 = 24;
@@ -34,13 +34,14 @@ const KEYS_MAX: u32 = 24;
 const NAMED_KEYS_MAX: usize = 3;
 /// The greatest number of rows in a table of servers.
 const ROWS_MAX: u16 = 8;
-/// The width of the table of servers, in digits.
+/// The width of the table of servers, in characters.
 const LOAD_TABLE_WIDTH: u16 = 32;
 
 /// How many keys a node gains and gives up in a view change.
 #[derive(Clone, Copy, Debug, Default)]
 struct KeyTraffic {
     gained: usize,
+    /// The number of keys that the node gives up.
     given: usize,
 }
 
@@ -87,8 +88,8 @@ struct State<'a> {
     change: &'a Change,
     /// The number of keys on each node.
     loads: Vec<u64>,
-    /// The key whose last copy has just been deleted, if that is the violation shown. When only some keys are drawn,
-    /// this key is always among them.
+    /// The key whose last copy has just been deleted, if the diagram shows such a violation. When only some keys are
+    /// drawn, this key is always among them.
     dropped: Option<u32>,
 }
 
@@ -102,6 +103,7 @@ impl State<'_> {
         self.view.layout.members.contains(id)
     }
 
+    /// Returns whether a server has joined or left in the last change.
     fn has_new_members(&self) -> bool {
         self.change.from.members != self.view.layout.members
     }
@@ -144,8 +146,10 @@ impl State<'_> {
         let fullest = self.loads.iter().copied().max().unwrap_or(0);
         let config = self.world.config();
         let fair_share = config.keys * self.view.layout.replicas / u32::from(self.view.layout.members.count());
-        // A full bar stands for twice the fair share, or for the highest load if that is more.
-        let full_bar = fullest.max((2 * fair_share).min(config.keys).into());
+        // A full bar stands for twice the fair share, which cannot exceed the number of keys. If a server has more
+        // keys than that, a full bar stands for that server's load.
+        let twice_fair_share = (2 * fair_share).min(config.keys);
+        let full_bar = fullest.max(twice_fair_share.into());
         Chip::new(Text::key("plain").with("text", number(load))).tone(tone(id)).bar(load, full_bar)
     }
 
@@ -201,8 +205,8 @@ impl State<'_> {
         })
     }
 
-    /// Returns a text that counts the lost keys. If none is lost, it counts the keys that the last change moves, and if
-    /// none moves, all keys.
+    /// Returns a text with the most important count: the lost keys, or else the keys that the last change moves, or
+    /// else all keys.
     fn summary(&self) -> Text {
         let keys = self.world.config().keys;
         match (0..keys).filter(|key| self.is_lost(*key)).count() {
@@ -220,18 +224,18 @@ impl State<'_> {
         if lost > 0 {
             return (count_badge("placement.diagram.lost", lost).with("keys", keys), Tone::Bad);
         }
-        // Describes a server that has joined or left, and that gains or gives up `count` keys. `sole_key` is the
-        // sentence for the case that no other keys move, and `shared_key` for the case that some do.
-        let server_text = |[sole_key, shared_key]: [&'static str; 2], id: ProcessId, count: usize| {
+        // Describes a change in which one server joins or leaves, and gains or gives up `count` keys. The first
+        // sentence is used if no other keys move. The second is used if keys also move between the other servers.
+        let server_text = |[if_only_these_move, if_others_move]: [&'static str; 2], id: ProcessId, count: usize| {
             let moved_here = count.min(*moved);
-            node_text(if moved_here == *moved { sole_key } else { shared_key }, id)
+            node_text(if moved_here == *moved { if_only_these_move } else { if_others_move }, id)
                 .with("own", number(moved_here))
                 .with("others", number(moved - moved_here))
         };
         let joined = (layout.members - from.members).to_vec();
         let gone = (from.members - layout.members).to_vec();
         let sentence = match (&joined[..], &gone[..]) {
-            _ if *from == layout => return (Text::key(rule(layout.scheme)), Tone::Neutral),
+            _ if *from == layout => return (Text::key(explanation_key(layout.scheme)), Tone::Neutral),
             (&[id], []) => {
                 server_text(["placement.diagram.only_to", "placement.diagram.joined"], id, traffic[id.index()].gained)
             }
@@ -245,7 +249,7 @@ impl State<'_> {
 }
 
 /// Returns the translation key of the sentence that explains how a scheme places keys.
-fn rule(scheme: Scheme) -> &'static str {
+fn explanation_key(scheme: Scheme) -> &'static str {
     match scheme {
         Scheme::Modulo => "placement.why.modulo",
         Scheme::Ring => "placement.diagram.clockwise",
@@ -316,16 +320,19 @@ fn dropped_key(world: &World<Placement>, violation: &Violation) -> Option<(Proce
     let id = *violation.nodes.first()?;
     let events = world.node(id).into_iter().flat_map(|node| &node.monitor_events.0);
     let deleted = events.filter_map(|event| if let MonitorEvent::Deleted(key) = event { Some(*key) } else { None });
-    let is_unheld = |key: &u32| world.monitor().keys.get(*key as usize).is_some_and(|copies| copies.holders.is_empty());
-    // Prefer a key that the server has deleted in its latest step.
-    Some((id, deleted.chain(0..world.config().keys).find(is_unheld)?))
+    let has_no_holder =
+        |key: &u32| world.monitor().keys.get(*key as usize).is_some_and(|copies| copies.holders.is_empty());
+    // Prefer a key that the server has deleted in its latest step. Otherwise take any key that nobody holds.
+    let all_keys = 0..world.config().keys;
+    let key = deleted.chain(all_keys).find(has_no_holder)?;
+    Some((id, key))
 }
 
-/// Returns the key whose last copy was deleted in a violation at the time of the latest step.
+/// Returns the key whose last copy a server has just deleted. "Just" means at the same time as the latest step.
 fn just_dropped(cx: &DiagramContext<'_, Placement>) -> Option<u32> {
     let now = cx.steps().next()?.record.time;
     let violation = cx.violation().filter(|violation| violation.time == now)?;
-    // Later steps of the same time may have deleted further keys.
+    // Look at the world directly after the violating step, because later steps at the same time may delete more keys.
     let world = cx.world_before(StepId(violation.step.0 + 1))?;
     let (_, key) = dropped_key(world.typed(), violation)?;
     Some(key)
@@ -335,18 +342,23 @@ pub(super) fn violation(world: &World<Placement>, violation: &Violation) -> Opti
     let (id, key) = dropped_key(world, violation)?;
     let owners = latest_view(world)?.owners.0.get(key as usize)?.all.nodes();
     let sentence = node_text("placement.diagram.dropped", id).with("key", Arg::Plain(world.config().key_name(key)));
+    let old_owner_fact =
+        worded("placement.conflict.old_owner", "placement.conflict.gave_up").shown_by(id).tone(Tone::Bad);
+    // The second fact has a line to the key's chip, and a line to each of the key's new owners.
+    let mut new_owner_fact = worded("placement.conflict.new_owner", "placement.conflict.lacks").shown_by(chip_key(key));
+    for owner in owners {
+        new_owner_fact = new_owner_fact.shown_by(owner);
+    }
     Some(Alert::new(sentence).marking([chip_key(key)]).despite(
         "placement.conflict.dropped",
-        worded("placement.conflict.old_owner", "placement.conflict.gave_up").shown_by(id).tone(Tone::Bad),
-        owners.fold(
-            worded("placement.conflict.new_owner", "placement.conflict.lacks").shown_by(chip_key(key)),
-            Fact::shown_by,
-        ),
+        old_owner_fact,
+        new_owner_fact,
     ))
 }
 
 /// Returns the newest view that a running node has, or else the initial view.
 fn latest_view(world: &World<Placement>) -> Option<&View> {
     let views = alive(world).filter_map(|(_, node)| node.store().view.as_ref());
-    Some(views.max_by_key(|view| view.epoch).or(world.config().first.as_ref())?)
+    let initial_view = world.config().first.as_ref();
+    Some(views.max_by_key(|view| view.epoch).or(initial_view)?)
 }

@@ -1,4 +1,5 @@
-//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. Use the new ones.
+//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. They forward to the
+//! current names, which new code should use.
 
 pub mod primary_backup {
     pub use crate::primary_backup::*;

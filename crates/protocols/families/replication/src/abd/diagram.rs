@@ -44,7 +44,7 @@ const BOTH: Exchange = Exchange {
     requests: &[MessageKind::Query.name(), MessageKind::Update.name()],
     responses: &[MessageKind::QueryReply.name(), MessageKind::UpdateReply.name()],
 };
-/// How many recent update phases are searched for the one whose quorum a query must intersect.
+/// A query is shown together with an earlier update phase. The search for that phase looks at this many updates.
 const UPDATES_MAX: usize = 16;
 
 /// The phases that the diagram shows.
@@ -55,28 +55,29 @@ struct Shown<'a> {
 }
 
 impl<'a> Shown<'a> {
-    /// Finds the phases of the operation that recorded `latest`.
-    fn around(cx: &DiagramContext<'a, Abd>, latest: PastNote<'a>, key: Key) -> Self {
+    /// Chooses the phases to show for the operation that recorded the note `latest`. A write in its update phase is
+    /// shown alone. Any other operation is shown as its query phase, with the update that the query should see.
+    fn for_operation(cx: &DiagramContext<'a, Abd>, latest: PastNote<'a>, key: Key) -> Self {
         if WRITES.contains(&latest.key) {
-            return Self { query: None, update: Some(follow(cx, latest, key)) };
+            return Self { query: None, update: Some(phase_of(cx, latest, key)) };
         }
         let Some(query) = query_of(cx, latest, key) else { return Self::default() };
-        // Show the query with the update that it should find: of those that began before the query ended, the one with
-        // the greatest tag.
+        // The query should see the greatest tag among the updates that began before the query ended.
         let earlier = cx.notes().filter(|note| query.end.is_none_or(|end| note.step.id < end.step.id));
         let updates = earlier.filter(|note| is_update(note) && key_of(note) == Some(key));
         let updates: Vec<_> = updates.filter(|note| version_in(note).value.is_some()).take(UPDATES_MAX).collect();
         let greatest = updates.iter().map(|note| version_in(note).tag).max();
         let candidates = updates.into_iter().filter(|note| Some(version_in(note).tag) == greatest);
-        // Several updates may have that tag. Those that ended before the query began rank first. Among equals, a write
-        // ranks above a read's write-back.
+        // Several updates may have that tag. Prefer an update that ended before the query began. If that leaves a tie,
+        // prefer a write to a read's write-back.
         let mut update = candidates
-            .map(|note| follow(cx, note, key))
+            .map(|note| phase_of(cx, note, key))
             .max_by_key(|update| (update.precedes(&query), WRITES.contains(&update.start.key)));
-        // If that update is unfinished and the latest operation writes the same tag back, show the write-back instead.
+        // The chosen update may not have ended before the query began. If the operation itself writes the same tag
+        // back, show that write-back instead.
         let is_unfinished = update.as_ref().is_some_and(|update| !update.precedes(&query));
         if is_unfinished && is_update(&latest) && Some(version_in(&latest).tag) == greatest {
-            update = Some(follow(cx, latest, key));
+            update = Some(phase_of(cx, latest, key));
         }
         Self { query: Some(query), update }
     }
@@ -92,7 +93,7 @@ fn is_update(note: &PastNote<'_>) -> bool {
 }
 
 /// Returns the phase that a note starts. The coordinator is a member of its own quorum.
-fn follow<'a>(cx: &DiagramContext<'a, Abd>, start: PastNote<'a>, key: Key) -> Phase<'a> {
+fn phase_of<'a>(cx: &DiagramContext<'a, Abd>, start: PastNote<'a>, key: Key) -> Phase<'a> {
     // Only the kind of the response matters, so its fields are placeholders.
     let round = Round { life: 0, number: 0 };
     let (response, ends) = if is_update(&start) {
@@ -109,7 +110,7 @@ fn follow<'a>(cx: &DiagramContext<'a, Abd>, start: PastNote<'a>, key: Key) -> Ph
 fn query_of<'a>(cx: &DiagramContext<'a, Abd>, latest: PastNote<'a>, key: Key) -> Option<Phase<'a>> {
     let operation = |note: &PastNote<'_>| (note.actor(), note.process("client"));
     let start = cx.notes().find(|note| QUERIES.contains(&note.key) && operation(note) == operation(&latest))?;
-    Some(follow(cx, start, key))
+    Some(phase_of(cx, start, key))
 }
 
 /// Returns the version that a note is about. If the note names no writer, the node that recorded it is the writer.
@@ -123,12 +124,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
     let world = cx.world;
     let majority = usize::from(world.node_count() / 2 + 1);
     let needed = if has_mutant(world, Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority };
-    let busy = alive(world).filter(|(_, node)| !node.running.is_empty()).map(|(id, _)| id).collect();
+    let busy_nodes = alive(world).filter(|(_, node)| !node.running.is_empty()).map(|(id, _)| id).collect();
     let is_start = |note: &PastNote<'_>| QUERIES.contains(&note.key) || is_update(note);
-    let starts = quorum_diagram::current_of_one_key(cx, &is_start, violated_key(cx), busy);
+    // The notes that start the current operations on one key. The diagram is mainly about the first of them.
+    let starts = quorum_diagram::current_of_one_key(cx, &is_start, violated_key(cx), busy_nodes);
     let first_stored_key = || nodes(world).find_map(|id| world.disk(id)?.registers.keys().next().copied());
     let key = starts.first().and_then(key_of).or_else(first_stored_key);
-    let shown = starts.first().zip(key).map(|(latest, key)| Shown::around(cx, *latest, key)).unwrap_or_default();
+    let shown = starts.first().zip(key).map(|(latest, key)| Shown::for_operation(cx, *latest, key)).unwrap_or_default();
 
     let update = shown.update.as_ref().map(|update| {
         let name = if WRITES.contains(&update.start.key) { "diagram.quorum.write" } else { "abd.diagram.write_back" };
@@ -150,8 +152,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
         .quorums(update, query)
         .overlap(must_intersect.then(|| quorum_diagram::overlap(world, shown.intersection())));
     let operations: Vec<Operation> = starts.iter().filter_map(|start| operation(cx, *start, needed)).collect();
-    let (sentence, tone) = note(world, &shown);
+    let (sentence, tone) = caption(world, &shown);
     let diagram = quorum_diagram::diagram(replicas, &operations, BOTH, quorum_diagram::messages(cx));
+    // `following` names the operation that is shown, if the user could confuse it with another operation.
     quorum_diagram::following(cx, diagram, &starts)
         .compared_as(comparison_table)
         .toned_note(sentence.with("quorum", number(needed)), tone)
@@ -169,10 +172,12 @@ fn violated_key(cx: &DiagramContext<'_, Abd>) -> Option<Key> {
 }
 
 fn replica(world: &World<Abd>, id: ProcessId, key: Option<Key>) -> Replica {
-    let version = key.zip(world.disk(id)).map_or(Version::INITIAL, |(key, disk)| disk.version(key));
-    let (Some(key), Some(_)) = (key, version.value) else {
-        return Replica::new(id).values([Chip::plain("∅").faint()]);
-    };
+    let empty = || Replica::new(id).values([Chip::plain("∅").faint()]);
+    let Some(key) = key else { return empty() };
+    let version = world.disk(id).map_or(Version::INITIAL, |disk| disk.version(key));
+    if version.value.is_none() {
+        return empty();
+    }
     let value = quorum_diagram::value(key, &value_text(version), tone(version));
     Replica::new(id).values([value.tag(Text::plain(tag_text(version.tag)))])
 }
@@ -182,11 +187,11 @@ fn replica(world: &World<Abd>, id: ProcessId, key: Option<Key>) -> Replica {
 fn operation(cx: &DiagramContext<'_, Abd>, start: PastNote<'_>, needed: usize) -> Option<Operation> {
     let node = start.actor();
     let key = key_of(&start)?;
-    let phase = follow(cx, start, key);
+    let phase = phase_of(cx, start, key);
     // The note that names the operation's version. A query has none until it ends.
     let version_note = if is_update(&start) { Some(start) } else { phase.end };
     let chip = if let Some(version) = version_note.as_ref().map(version_in) {
-        let with_value = |word| node_text(word, node).with("value", Arg::Plain(value_text(version)));
+        let with_value = |text_key| node_text(text_key, node).with("value", Arg::Plain(value_text(version)));
         let highest = Text::key("abd.diagram.highest").with("tag", Arg::Plain(tag_text(version.tag)));
         if WRITES.contains(&start.key) {
             Chip::new(with_value("diagram.quorum.writes")).tone(tone(version)).tag(tag(version.tag))
@@ -205,11 +210,11 @@ fn operation(cx: &DiagramContext<'_, Abd>, start: PastNote<'_>, needed: usize) -
 }
 
 /// Says why the read returns its value, or what the operation is waiting for.
-fn note(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
+fn caption(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
     let value = |note: &PastNote<'_>| Arg::Plain(value_text(version_in(note)));
-    let phase_text = |key, phase: &Phase<'_>| {
+    let phase_text = |text_key, phase: &Phase<'_>| {
         let client = phase.start.process("client").unwrap_or_else(|| phase.start.actor());
-        node_text(key, phase.start.actor()).with("client", Arg::Process(client))
+        node_text(text_key, phase.start.actor()).with("client", Arg::Process(client))
     };
     let Some(query) = &shown.query else {
         let Some(update) = &shown.update else { return (Text::key("abd.diagram.idle"), Tone::Neutral) };
@@ -226,7 +231,9 @@ fn note(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
     };
     let saw_update = version_in(&end).tag >= version_in(&update.start).tag;
     let freshness = Freshness::of(update, query, saw_update);
-    let key = match freshness {
+    // `Lucky` means that the query saw the update although their quorums are disjoint. `Early` means that the query saw
+    // the update although the update had no quorum when the query began.
+    let text_key = match freshness {
         Freshness::Fresh => "abd.diagram.fresh",
         Freshness::Lucky => "abd.diagram.lucky",
         Freshness::Stale => "abd.diagram.stale",
@@ -235,7 +242,7 @@ fn note(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
         Freshness::Early => "abd.diagram.early",
         Freshness::Concurrent => "abd.diagram.concurrent",
     };
-    let text = phase_text(key, query).with("value", value(&end)).with("written", value(&update.start));
+    let text = phase_text(text_key, query).with("value", value(&end)).with("written", value(&update.start));
     (text.with("nodes", names(world, &shown.intersection().to_vec())), freshness.tone())
 }
 
@@ -255,22 +262,23 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
     Some(match violation.property {
         properties::ATOMICITY => {
             let done = world.node(id)?.completed?;
-            // The greatest tag of the operations that had completed when this one began.
-            let floor = world.monitor().floor(done.asked.client)?;
-            let (key, heading) = if done.asked.op.is_write() {
+            let request = &done.asked;
+            // The greatest tag of the operations that had completed when this operation began.
+            let floor = world.monitor().floor(request.client)?;
+            let (text_key, heading) = if request.op.is_write() {
                 ("abd.diagram.old_write", "abd.conflict.wrote")
             } else {
                 ("abd.diagram.old_read", "abd.conflict.read")
             };
-            let sentence = Text::key(key)
-                .with("client", Arg::Process(done.asked.client))
-                .with("key", Arg::Plain(done.asked.op.key().to_string()))
+            let sentence = Text::key(text_key)
+                .with("client", Arg::Process(request.client))
+                .with("key", Arg::Plain(request.op.key().to_string()))
                 .with("value", Arg::Plain(value_text(done.version)))
                 .with("tag", nested(tag(done.version.tag)))
                 .with("floor", nested(tag(floor)));
-            let is_current =
-                |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.version(done.asked.op.key()).tag == floor);
-            Alert::new(sentence).contrasting(nodes(world).filter(is_current).map(Replica::value_key)).between(
+            let has_floor_tag =
+                |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.version(request.op.key()).tag == floor);
+            Alert::new(sentence).contrasting(nodes(world).filter(has_floor_tag).map(Replica::value_key)).between(
                 "abd.conflict.old",
                 stated("abd.conflict.completed", "floor"),
                 stated(heading, "tag"),

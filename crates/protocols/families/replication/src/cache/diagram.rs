@@ -1,5 +1,8 @@
-//! Draws one key along time: its stored and its cached value, how long they differ, and the messages that race to
-//! change them. Each process has a lane, and a trail is the arrow that a past message leaves between two lanes.
+//! The cache's diagram: a timeline of one key. It shows the key's value in the database and in the cache, how long the
+//! two values differ, and the messages that race to change them.
+//!
+//! Each process has a lane. A trail is the arrow that a past message leaves between two lanes. An inline cache is a
+//! cache that accesses the database itself (write-through or write-behind).
 
 use super::message::{Id, Message, Value, value_fact};
 use super::node::{Node, Timer};
@@ -22,12 +25,12 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The length of the period that the figure shows.
 const WINDOW: Time = 400 * MS;
-/// For how long the figure says that a deletion has changed nothing.
+/// An invalidation of a key that is not cached gets a remark. The remark stays visible for this long.
 const REMARK_TIME: Time = 35 * MS;
 /// For how long a trail stays visible.
 const TRAIL_TIME: Time = 160 * MS;
 /// For how long the trail of a message that has changed nothing, such as a lookup, stays visible.
-const LOOKUP_TIME: Time = 50 * MS;
+const MUTED_TRAIL_TIME: Time = 50 * MS;
 /// The number of clients that have a lane.
 const CLIENTS_MAX: usize = 4;
 
@@ -58,14 +61,14 @@ struct Timeline<'a> {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Cache>) -> Diagram {
     let world = cx.world;
-    let key = followed_key(cx);
-    let unused = KeyHistory::default();
-    let changes = statistics(world).keys.get(&key).unwrap_or(&unused);
+    let key = shown_key(cx);
+    let no_changes = KeyHistory::default();
+    let changes = statistics(world).keys.get(&key).unwrap_or(&no_changes);
     let timeline = Timeline { world, history: History::new(cx), key, changes };
     // Minor messages are drawn as small dots: acknowledgements, and replication to a replica that nobody reads.
     let is_minor = |message: &Message| {
         matches!(message, Message::Ack(_) | Message::Replicated(_) | Message::Invalidated(_))
-            || (matches!(message, Message::Replicate { .. }) && world.config().source() != REPLICA)
+            || (matches!(message, Message::Replicate { .. }) && !is_replica_read(world))
     };
     let (note, tone) = why::describe(world, key);
     timeline_diagram(WINDOW, &|length| timeline.lanes(cx, length).into())
@@ -90,24 +93,40 @@ pub(super) fn violation(world: &World<Cache>, violation: &Violation) -> Option<A
         .with("key", key.fact().into())
         .with("cached", value_fact(cached).into())
         .with("stored", value_fact(monitor.primary.value(key)).into());
-    Some(Alert::new(sentence).marking([anchor(CACHE, key)]).contrasting([anchor(PRIMARY, key)]).between(
-        "cache.conflict.stale",
-        stated("cache.conflict.stored", "stored"),
-        stated("cache.conflict.cached", "cached"),
-    ))
+    Some(
+        Alert::new(sentence)
+            .marking([value_element_id(CACHE, key)])
+            .contrasting([value_element_id(PRIMARY, key)])
+            .between(
+                "cache.conflict.stale",
+                stated("cache.conflict.stored", "stored"),
+                stated("cache.conflict.cached", "cached"),
+            ),
+    )
+}
+
+/// Returns whether a cache miss queries the database's replica rather than its primary.
+fn is_replica_read(world: &World<Cache>) -> bool {
+    world.config().source() == REPLICA
 }
 
 /// Returns the key to show. If a client is selected, it is the key of that client's request. Otherwise it is a key
 /// whose cached value is stale or, if there is none, the key of the newest pending request.
-fn followed_key(cx: &DiagramContext<'_, Cache>) -> Key {
+fn shown_key(cx: &DiagramContext<'_, Cache>) -> Key {
     let selected = cx.selected_client().and_then(|id| cx.operations().find(|operation| operation.client == id));
+    if let Some(operation) = selected {
+        return operation.op.key();
+    }
     let has_stale_key = statistics(cx.world).keys.values().any(|history| history.stale.current().is_some());
-    let waiting = || if has_stale_key { None } else { cx.operations().find(|operation| operation.ended_at.is_none()) };
-    selected.or_else(waiting).map_or_else(|| why::focus(cx.world), |operation| operation.op.key())
+    if !has_stale_key && let Some(pending) = cx.operations().find(|operation| operation.ended_at.is_none()) {
+        return pending.op.key();
+    }
+    // This is a stale key if there is one, and otherwise the key that changed last.
+    why::focus(cx.world)
 }
 
-/// Returns the key of the diagram element that shows a node's current value.
-fn anchor(node: ProcessId, key: Key) -> String {
+/// Returns the id of the diagram element that shows a node's current value.
+fn value_element_id(node: ProcessId, key: Key) -> String {
     format!("entry/{node}/{key}")
 }
 
@@ -137,7 +156,7 @@ impl Timeline<'_> {
         let tone = |step: &PastStep<'_>| {
             let age = self.history.now.saturating_sub(step.record.time);
             let tone = self.trail_tone(step)?;
-            let lifetime = if tone == Tone::Muted { LOOKUP_TIME } else { TRAIL_TIME };
+            let lifetime = if tone == Tone::Muted { MUTED_TRAIL_TIME } else { TRAIL_TIME };
             (age < lifetime || step.record.kind == StepKind::Lose).then_some(tone)
         };
         axis.add_trails(&self.history, &|step| tone(step).map(Stroke::thin));
@@ -148,13 +167,12 @@ impl Timeline<'_> {
     /// Lists the lanes from the top. The first server is above the database and the cache, and the other servers are
     /// below, so that racing messages come from opposite sides.
     fn lane_order(&self, cx: &DiagramContext<'_, Cache>) -> Vec<Lane> {
-        let is_replica_read = self.world.config().source() == REPLICA;
         let mut clients = cx.clients().take(CLIENTS_MAX).map(Lane::close);
         let mut order = Vec::from_iter(clients.next());
         order.extend([
             Lane::close(FIRST_SERVER),
             Lane::spaced(PRIMARY),
-            Lane { id: REPLICA, is_close: !is_replica_read },
+            Lane { id: REPLICA, is_close: !is_replica_read(self.world) },
             Lane::spaced(CACHE),
         ]);
         for (index, server) in nodes(self.world).filter(|id| *id > FIRST_SERVER).enumerate() {
@@ -175,12 +193,14 @@ impl Timeline<'_> {
         if operation.op.is_write() {
             return Access::Write;
         }
+        // Find when the database last stopped storing the value that the read returned. If the database still stores
+        // the value, this time is `Time::MAX`.
         let stored = self.changes.values[PRIMARY.index()].periods(Time::MAX);
         let replaced_at = stored
             .filter(|(_, value)| operation.reply == Some(&Reply::Read(*value)))
             .map(|(during, _)| during.end)
             .max();
-        // With an inline cache, writes go through the cache, so the database is not the reference.
+        // With an inline cache, writes go through the cache, so a read cannot be judged by the database's value.
         let is_comparable = *operation.op == Op::Read(self.key) && !self.world.config().strategy.is_inline();
         if is_comparable && replaced_at.is_some_and(|time| time < operation.invoked_at) {
             Access::StaleRead
@@ -196,8 +216,9 @@ impl Timeline<'_> {
     fn draw_values(&self, axis: &mut TimeAxis, lane: usize, id: ProcessId) {
         let now = self.history.now;
         let is_dirty = self.world.node(id).and_then(Node::cache).is_some_and(|cache| cache.is_dirty(self.key));
-        if id == REPLICA && self.world.config().source() != REPLICA {
-            return axis.lanes.state((lane, 0), Chip::from(Text::key("cache.diagram.unread")).tone(Tone::Muted));
+        let lane_start = (lane, 0);
+        if id == REPLICA && !is_replica_read(self.world) {
+            return axis.lanes.state(lane_start, Chip::from(Text::key("cache.diagram.unread")).tone(Tone::Muted));
         }
         let values = &self.changes.values[id.index()];
         if id == CACHE
@@ -205,7 +226,7 @@ impl Timeline<'_> {
             && values.periods(now).all(|(during, _)| during.end < axis.window.start)
         {
             let text = Text::key("cache.diagram.uncached").with("key", self.key.fact().into());
-            axis.lanes.state((lane, 0), Chip::from(text).tone(Tone::Muted));
+            axis.lanes.state(lane_start, Chip::from(text).tone(Tone::Muted));
         }
         for (during, value) in values.periods(now) {
             let chip = self.value_chip(value);
@@ -213,7 +234,7 @@ impl Timeline<'_> {
                 axis.lanes.span(lane, during, chip.pale());
             } else {
                 let chip = if is_dirty { chip.dashed() } else { chip.solid() };
-                axis.lanes.labelled_span(lane, during, chip.key(anchor(id, self.key)));
+                axis.lanes.labelled_span(lane, during, chip.key(value_element_id(id, self.key)));
             }
         }
     }
@@ -248,7 +269,8 @@ impl Timeline<'_> {
                 _ if !self.is_about_key(note) => {}
                 notes::GRANTS => {
                     let chip = Chip::new(Text::key("cache.diagram.lease")).dashed();
-                    axis.span(lane, time..end.min(time + self.world.config().lease), chip);
+                    let expires_at = time + self.world.config().lease;
+                    axis.span(lane, time..end.min(expires_at), chip);
                     end = time;
                 }
                 notes::REVOKES | notes::STORES => end = time,
@@ -289,12 +311,14 @@ impl Timeline<'_> {
     /// message's key, so this returns `None` if the run has several keys.
     fn value_read(&self, step: &PastStep<'_>) -> Option<Value> {
         let request = self.history.cause_of(step)?;
-        // Only the kinds of the messages are compared, so their fields are placeholders.
+        // The step has read a value if it delivered a cache hit, or the response to a database query. Only the kinds of
+        // the messages are compared, so their fields are placeholders.
         let is_read = request.delivered() == Some(Message::Query(Id::default(), self.key).kind())
             || step.delivered() == Some(Message::Hit(Id::default(), None).kind());
         if !is_read || statistics(self.world).keys.len() > 1 {
             return None;
         }
+        // The response has the value that the responding node had when the request arrived.
         let mut periods = self.changes.values.get(request.record.actor.index())?.periods(Time::MAX);
         periods.find(|(during, _)| during.contains(&request.record.time)).map(|(_, value)| value)
     }
@@ -302,10 +326,10 @@ impl Timeline<'_> {
     /// Returns the tone of a past message: the tone of its value, or muted if it has changed nothing. Returns `None`
     /// for a message that gets no trail, such as an acknowledgement.
     fn trail_tone(&self, step: &PastStep<'_>) -> Option<Tone> {
-        if [step.record.actor, step.record.peer].contains(&REPLICA) && self.world.config().source() != REPLICA {
+        if [step.record.actor, step.record.peer].contains(&REPLICA) && !is_replica_read(self.world) {
             return None;
         }
-        // Only messages between nodes have a name.
+        // A message without a name goes to or from a client.
         if message_name::<Message>(step).is_none() {
             return Some(Tone::Client);
         }
@@ -316,11 +340,14 @@ impl Timeline<'_> {
                 _ => note.number("value").map_or(Tone::Neutral, |value| view::tone(Some(value))),
             });
         }
+        if let Some(value) = self.value_read(step) {
+            return Some(view::tone(value));
+        }
+        // Of the remaining messages, only lookups, messages to the cache and lost messages get a trail.
         let id = Id::default();
         let lookups = [Message::Get(id, self.key), Message::Miss(id, None), Message::Query(id, self.key)];
         let is_lookup = lookups.iter().any(|message| step.delivered() == Some(message.kind()));
         let is_shown = is_lookup || step.record.actor == CACHE || step.record.kind == StepKind::Lose;
-        let fallback = is_shown.then_some(Tone::Muted);
-        self.value_read(step).map(view::tone).or(fallback)
+        is_shown.then_some(Tone::Muted)
     }
 }

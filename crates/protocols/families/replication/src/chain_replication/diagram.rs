@@ -1,7 +1,9 @@
 //! The diagram of chain replication: the servers' histories from head to tail. An update is dashed while it is in its
 //! server's `Sent` list, which holds the updates that the server has passed on but that the tail has not acknowledged.
 //!
-//! Servers keep their places when the master reorders the chain, so the arrows show its order.
+//! Servers keep their places when the master reorders the chain, so the arrows show the chain's order.
+//!
+//! A chain's `links` are its servers, from head to tail. An update's index counts from 1, and its position from 0.
 
 use super::node::{Chain, History, Message, Node, Update, digest};
 use super::server::Server;
@@ -27,7 +29,10 @@ const SUCCESSOR: isize = 1;
 const SOURCE: LogSource<ChainReplication> = LogSource {
     index_word: "chain-replication.diagram.position",
     epoch_word: "diagram.log.epoch",
-    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| saturating_u32(disk.history.len())),
+    indices: |world, id| {
+        let length = world.disk(id).map_or(0, |disk| saturating_u32(disk.history.len()));
+        1..length + 1
+    },
     entry: |world, id, index| {
         let (update, _) = world.disk(id)?.history.get(index as usize - 1)?;
         Some(entry(world, index, update).committed(server(world, id).is_some_and(|server| index <= server.acked)))
@@ -40,7 +45,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     let mut logs = SOURCE.logs(cx, servers(cx.world.node_count()));
     logs.has_facts = true;
     for log in &mut logs.logs {
-        log.facts = view.facts(log.id);
+        log.facts = view.remarks(log.id);
         for entry in &mut log.entries {
             if let Some(lost) = view.lost_entry(log.id, entry.index) {
                 *entry = lost;
@@ -49,7 +54,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     }
     logs.chain = Some(view.chain.links.clone());
     let boundary = |tail| Boundary::new(tail, view.length(tail) + 1, Text::key("figure.committed"));
-    if let Some(tail) = settled_links(&view.chain).last() {
+    if let Some(tail) = joined_servers(&view.chain).last() {
         logs.boundaries.push(boundary(*tail).mentioned_as(Text::key("diagram.log.commit_words")));
     }
     let (note, tone) = view.note();
@@ -88,20 +93,20 @@ fn server(world: &World<ChainReplication>, id: ProcessId) -> Option<&Server> {
     world.node(id).and_then(Node::server)
 }
 
-/// Returns the servers of a chain, without one that is still joining.
-fn settled_links(chain: &Chain) -> &[ProcessId] {
+/// Returns the servers of a chain, except a new tail that is still joining.
+fn joined_servers(chain: &Chain) -> &[ProcessId] {
     if chain.is_growing { &chain.links[..chain.links.len() - 1] } else { &chain.links }
 }
 
 /// Finds a server that must resend its `Sent` list to a new successor, or is resending it. Returns that server and the
 /// successor.
 fn find_resend(cx: &DiagramContext<'_, ChainReplication>, chain: &Chain) -> Option<(ProcessId, ProcessId)> {
-    let settled = settled_links(chain);
-    let running: Vec<_> = settled.iter().filter_map(|id| Some((*id, server(cx.world, *id)?))).collect();
+    let joined = joined_servers(chain);
+    let running: Vec<_> = joined.iter().filter_map(|id| Some((*id, server(cx.world, *id)?))).collect();
     for pair in running.windows(2) {
         let (id, sender) = pair[0];
         let (next, _) = pair[1];
-        // The master has given the server a new successor, of which the server has not heard yet.
+        // The master has given the server a new successor, but the server does not know that yet.
         let has_new_successor =
             chain.neighbour(id, SUCCESSOR) == Some(next) && sender.chain.neighbour(id, SUCCESSOR) != Some(next);
         if has_new_successor && sender.acked < sender.length() {
@@ -119,7 +124,7 @@ fn find_resend(cx: &DiagramContext<'_, ChainReplication>, chain: &Chain) -> Opti
 }
 
 /// Formats a range of zero-based positions as the one-based numbers of its updates, such as "3–5".
-fn span(updates: &Range<u32>) -> String {
+fn format_updates(updates: &Range<u32>) -> String {
     match updates.len() {
         0 => "–".to_owned(),
         1 => updates.end.to_string(),
@@ -149,12 +154,17 @@ impl View<'_> {
         server(self.world, id).map_or(0..0, |server| server.acked..server.length())
     }
 
-    /// Returns an entry that is marked as lost, if server `id` has been removed from the chain and the head lacks its
-    /// update at `index`. No server will propagate such an update. The entry has no epoch, because its index may now
-    /// belong to an update of a later epoch.
+    /// Returns the entry to draw for a server's update if that update is lost. An update is lost if its server has been
+    /// removed from the chain and the head lacks the update, because no server will then propagate it.
+    ///
+    /// The entry has no epoch, because its index may now belong to an update of a later epoch.
     fn lost_entry(&self, id: ProcessId, index: u32) -> Option<Entry> {
-        let prefix = |id| digest(self.history(id)?, index as usize);
-        if self.chain.links.contains(&id) || prefix(*self.chain.links.first()?) == prefix(id) {
+        if self.chain.links.contains(&id) {
+            return None;
+        }
+        let head = *self.chain.links.first()?;
+        let digest_up_to_index = |id| digest(self.history(id)?, index as usize);
+        if digest_up_to_index(head) == digest_up_to_index(id) {
             return None;
         }
         let (update, _) = self.history(id)?.get(index as usize - 1)?;
@@ -165,13 +175,13 @@ impl View<'_> {
 
     /// Returns the remarks on a server's card. The first says which client requests it serves, or that it has been
     /// removed from the chain. The second is its `Sent` list.
-    fn facts(&self, id: ProcessId) -> Vec<Remark> {
+    fn remarks(&self, id: ProcessId) -> Vec<Remark> {
         let serves = |key| detail(Text::key(key));
         // A server acts on the chain that it knows, which may be older than the master's.
         let known = server(self.world, id).map(|server| &server.chain);
         let is_head = known.is_some_and(|chain| chain.links.first() == Some(&id));
         let is_tail = known.is_some_and(|chain| chain.tail() == Some(id));
-        let mut facts = match (is_head, is_tail) {
+        let mut remarks = match (is_head, is_tail) {
             _ if !self.chain.links.contains(&id) => {
                 vec![Remark::new(Text::key("chain-replication.diagram.removed"), Tone::Neutral)]
             }
@@ -184,18 +194,18 @@ impl View<'_> {
         if !sent.is_empty() {
             let is_resent = self.resend.is_some_and(|(from, _)| from == id);
             let key = if is_resent { "chain-replication.diagram.resend" } else { "chain-replication.diagram.sent" };
-            facts.push(detail(Text::key(key).with("updates", Arg::Plain(span(&sent)))).about("sent"));
+            remarks.push(detail(Text::key(key).with("updates", Arg::Plain(format_updates(&sent)))).about("sent"));
         }
-        facts
+        remarks
     }
 
-    /// Says what the failure of a server that is still in the chain will require.
+    /// If a server has crashed but is still in the chain, says how the chain will be repaired.
     fn failure_note(&self) -> Option<Text> {
-        let links = settled_links(&self.chain);
-        let is_up = |id: &&ProcessId| self.world.node(**id).is_some();
-        let failed_index = links.iter().position(|id| !is_up(&id))?;
+        let links = joined_servers(&self.chain);
+        let is_up = |id: ProcessId| self.world.node(id).is_some();
+        let failed_index = links.iter().position(|id| !is_up(*id))?;
         let before = links[..failed_index].last().copied();
-        let after = links[failed_index..].iter().find(is_up).copied();
+        let after = links[failed_index..].iter().copied().find(|id| is_up(*id));
         let failure_text = |key, other| pair_text(key, links[failed_index], other);
         Some(match (before, after) {
             (None, None) => Text::key("chain-replication.diagram.all_down"),
@@ -208,7 +218,7 @@ impl View<'_> {
     }
 
     fn note(&self) -> (Text, Tone) {
-        let with_updates = |text: Text, updates: Range<u32>| text.with("updates", Arg::Plain(span(&updates)));
+        let with_updates = |text: Text, updates: Range<u32>| text.with("updates", Arg::Plain(format_updates(&updates)));
         let links = &self.chain.links[..];
         let (Some(&head), Some(&tail)) = (links.first(), links.last()) else {
             return (Text::key("chain-replication.diagram.all_down"), Tone::Warning);
@@ -230,6 +240,7 @@ impl View<'_> {
         // An update is committed once the tail has it.
         let received = self.length(head);
         let committed = self.length(tail);
+        // A removed server may have updates that the head lacks. Those updates are lost.
         let mut removed = servers(self.world.node_count()).filter(|id| !links.contains(id));
         if let Some(id) = removed.find(|id| self.length(*id) > received) {
             return (
@@ -253,11 +264,12 @@ impl View<'_> {
 pub(super) fn message_label(world: &World<ChainReplication>, message: &Message) -> Text {
     match message {
         Message::Updates { after, updates, .. } => {
-            Text::plain(format!("Update {}", span(&(*after..after + saturating_u32(updates.len())))))
+            let positions = *after..after + saturating_u32(updates.len());
+            Text::plain(format!("Update {}", format_updates(&positions)))
         }
         Message::Ack { length, .. } => Text::plain(format!("Ack {length}")),
         Message::Transfer { history, .. } => {
-            Text::plain(format!("History {}", span(&(0..saturating_u32(history.len())))))
+            Text::plain(format!("History {}", format_updates(&(0..saturating_u32(history.len())))))
         }
         Message::Beat { .. } => Text::key("chain-replication.diagram.heartbeat"),
         Message::Links { chain, .. } => {
@@ -278,16 +290,19 @@ pub(super) fn violation(world: &World<ChainReplication>, violation: &Violation) 
             SOURCE.differing(world, "chain-replication.diagram.diverged", [id, previous], index)
         }
         (properties::STRONG_CONSISTENCY, &[id]) => {
-            let Some(index) = first_missing(world.monitor().longest_reply(), history(id)?) else {
+            // The longest history on which a reply to a client has been based.
+            let replied_history = world.monitor().longest_reply();
+            let Some(index) = first_missing(replied_history, history(id)?) else {
+                // The server now has all of that history, so there is no missing update to point to.
                 return Some(Alert::new(node_text("chain-replication.diagram.forked", id)).between(
                     "chain-replication.conflict.forked",
                     worded("chain-replication.conflict.earlier", "chain-replication.conflict.history"),
                     worded("chain-replication.conflict.now", "chain-replication.conflict.other_history"),
                 ));
             };
-            let replied = digest(world.monitor().longest_reply(), index as usize);
+            let replied_digest = digest(replied_history, index as usize);
             let has_update =
-                |id: &ProcessId| history(*id).is_some_and(|updates| digest(updates, index as usize) == replied);
+                |id: &ProcessId| history(*id).is_some_and(|updates| digest(updates, index as usize) == replied_digest);
             let holders: Vec<ProcessId> = servers(world.node_count()).filter(has_update).collect();
             let sentence = Text::key("chain-replication.diagram.stale");
             SOURCE.lacking(world, sentence, "chain-replication.conflict.reflected", (id, index), &holders)

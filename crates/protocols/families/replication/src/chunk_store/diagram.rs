@@ -12,11 +12,10 @@ use consistory_protocol_api::blocks::why::{node_text, number};
 use consistory_protocol_api::internal::overlay_diagram::flight_of;
 use consistory_scene::diagram::{Alert, Arrow, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Label, Stroke};
 use consistory_scene::{Arg, Text, Tone};
-use core::ops::RangeInclusive;
 
 /// The greatest number of chunks that have a column. If there are more, those with the fewest replicas are shown.
 const COLUMNS_MAX: usize = 48;
-/// The width of the master's card, in digits.
+/// The width of the master's card, in characters.
 const MASTER_WIDTH: u16 = 11;
 /// The tone of an original replica.
 const ORIGINAL: Tone = Tone::Epoch(1);
@@ -42,12 +41,13 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
 
     let config = world.config();
     let mut chunks: Vec<u32> = (0..config.chunks).collect();
+    // Keep the chunks that lack the most replicas, and then restore their numerical order.
     chunks.sort_by_key(|chunk| state.available(*chunk).min(state.target));
     chunks.truncate(COLUMNS_MAX);
     chunks.sort_unstable();
     let mut members: Vec<ProcessId> = servers(world.node_count()).collect();
     members.sort_by_key(|id| racks::rack(config, *id));
-    let role = if chunks.len() < config.chunks as usize {
+    let master_text = if chunks.len() < config.chunks as usize {
         count_badge("chunk-store.diagram.some", chunks.len())
     } else {
         Text::key("chunk-store.role.master")
@@ -58,9 +58,10 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
         [id] => node_text("chunk-store.diagram.dead", id),
         _ => count_badge("chunk-store.diagram.several_dead", dead.len()),
     };
-    let lines = Block::list([Label::new(role), Label::heading(dead_text).tone(Tone::Bad)]);
+    let lines = Block::list([Label::new(master_text), Label::heading(dead_text).tone(Tone::Bad)]);
     // The master's card is beside the servers' rows or, in a narrow view, above them.
     let beside = Block::of(Frame::card(MASTER, lines.width(MASTER_WIDTH).weight(0)));
+    // Above the rows, an empty block takes all the spare width, so that the card keeps its size.
     let above = Block::row([beside.clone().weight(0), Block::space(0, 0).weight(1)]);
     let fan = Fan::new(MASTER, beside, above, members.into_iter().map(|id| state.row(id, &chunks)))
         .heading(Block::across(chunks.iter().map(|chunk| Block::cell(state.column_heading(*chunk)))));
@@ -96,7 +97,8 @@ fn chunk_key(chunk: u32) -> String {
 }
 
 impl State<'_> {
-    /// Returns how many disks store a chunk, and how many of those belong to running servers.
+    /// Returns how many disks store a chunk, and how many of those disks belong to running servers. If the monitor has
+    /// no counts for the chunk, the chunk is taken to be fully replicated.
     fn counts(&self, chunk: u32) -> [u32; 2] {
         self.world.monitor().counts.get(chunk as usize).copied().unwrap_or([self.target; 2])
     }
@@ -107,9 +109,9 @@ impl State<'_> {
         available
     }
 
-    /// Returns the chunks whose number of available replicas is in a range.
-    fn with_replicas(&self, range: RangeInclusive<u32>) -> Vec<u32> {
-        (0..self.world.config().chunks).filter(|chunk| range.contains(&self.available(*chunk))).collect()
+    /// Returns the chunks that have exactly `count` available replicas.
+    fn with_replicas(&self, count: u32) -> Vec<u32> {
+        (0..self.world.config().chunks).filter(|chunk| self.available(*chunk) == count).collect()
     }
 
     fn is_declared_dead(&self, id: ProcessId) -> bool {
@@ -137,20 +139,21 @@ impl State<'_> {
 
     fn row(&self, id: ProcessId, chunks: &[u32]) -> FanRow {
         let tiles = chunks.iter().map(|chunk| Some(self.replica(id, *chunk)?.key(replica_key(id, *chunk))));
-        let has_order = self.world.flights().any(|flight| flight.from == MASTER && flight.to == id);
+        let has_command_in_flight = self.world.flights().any(|flight| flight.from == MASTER && flight.to == id);
         FanRow::new(id, Block::across(tiles.map(Block::cell)))
-            .arrow(has_order.then_some(Stroke::thin(Tone::Neutral)))
+            .arrow(has_command_in_flight.then_some(Stroke::thin(Tone::Neutral)))
             .group(count_badge("chunk-store.rack", racks::rack(self.world.config(), id)))
     }
 
-    /// Returns the chip of a server's replica of a chunk. There is one if the server has the replica, is about to get
-    /// it, or had it originally and has lost its disk.
+    /// Returns the chip for a server's replica of a chunk. A chip is drawn if the server has the replica or is about to
+    /// get it. A crashed server that has lost an original replica gets a chip that is struck through.
     fn replica(&self, id: ProcessId, chunk: u32) -> Option<Chip> {
         let labelled = |key| Chip::new(count_badge(key, chunk + 1)).or_shorter(Text::plain((chunk + 1).to_string()));
         let chip = labelled("chunk-store.diagram.name");
         let is_original = self.world.config().initial_chunks[id.index()].contains(&chunk);
         let [stored, _] = self.counts(chunk);
         let Some(running) = self.world.node(id).and_then(Node::server) else {
+            // The server is down.
             if self.world.disk(id)?.contains(&chunk) {
                 return Some(chip.faint());
             }
@@ -168,8 +171,8 @@ impl State<'_> {
     /// Returns the number of chunks whose available replicas are all in one rack.
     fn count_in_one_rack(&self) -> usize {
         let config = self.world.config();
-        // The lowest and the highest rack that has each chunk. The initial bounds differ, so a chunk without replicas
-        // is not counted.
+        // Find the lowest and the highest rack number among each chunk's replicas. The two numbers are equal if all
+        // replicas are in one rack. A chunk without replicas keeps the unequal initial pair, so it is not counted.
         let mut rack_ranges = vec![(u32::MAX, 0); config.chunks as usize];
         for id in servers(self.world.node_count()) {
             let rack = racks::rack(config, id);
@@ -184,8 +187,8 @@ impl State<'_> {
 
     fn note(&self) -> (Text, Tone) {
         let monitor = self.world.monitor();
-        let with_one_replica = self.with_replicas(1..=1);
-        let unavailable = self.with_replicas(0..=0);
+        let with_one_replica = self.with_replicas(1);
+        let unavailable = self.with_replicas(0);
         let holder = |chunk: u32| servers(self.world.node_count()).find(|id| self.held(*id).any(|held| held == chunk));
         if monitor.lost > 0 {
             let sentence =
@@ -199,11 +202,13 @@ impl State<'_> {
         } else if monitor.under_replicated > 0 {
             let sentence = count_badge("chunk-store.diagram.short", monitor.under_replicated);
             (sentence.with("copies", number(self.transfers.len())), Tone::Warning)
-        } else if let confined @ 1.. = self.count_in_one_rack() {
+        } else {
+            let confined = self.count_in_one_rack();
+            if confined == 0 {
+                return (count_badge("chunk-store.diagram.safe", self.target), Tone::Neutral);
+            }
             let chunks = number(self.world.config().chunks);
             (count_badge("chunk-store.diagram.one_rack", confined).with("chunks", chunks), Tone::Warning)
-        } else {
-            (count_badge("chunk-store.diagram.safe", self.target), Tone::Neutral)
         }
     }
 }
@@ -233,13 +238,13 @@ pub(super) fn violation(world: &World<ChunkStore>, violation: &Violation) -> Opt
     let target = world.config().target_replicas();
     let disk = world.disk(id)?;
     let stored_counts = (0_u32..).zip(&world.monitor().counts).map(|(chunk, [stored, _])| (chunk, *stored));
-    let under_replicated = stored_counts.filter(|(chunk, stored)| *stored < target && !disk.contains(chunk));
+    let mut under_replicated = stored_counts.filter(|(chunk, stored)| *stored < target && !disk.contains(chunk));
     // Prefer a chunk that the master still lists at this server. The master has not had the server's report yet, so
     // that chunk is the one just deleted.
     let master = world.node(MASTER).and_then(Node::master);
     let is_listed = |chunk: u32| master.is_some_and(|master| master.holders[chunk as usize].contains(&id));
-    // `false` sorts first, so this returns the first listed chunk, or else the first chunk.
-    let (chunk, stored) = under_replicated.min_by_key(|(chunk, _)| !is_listed(*chunk))?;
+    let listed = under_replicated.clone().find(|(chunk, _)| is_listed(*chunk));
+    let (chunk, stored) = listed.or_else(|| under_replicated.next())?;
     let sentence = node_text("chunk-store.diagram.deleted", id).with("chunk", number(chunk + 1));
     let replicas = servers(world.node_count()).map(|server| replica_key(server, chunk));
     let sentence = sentence.with("count", number(stored)).with("target", number(target));

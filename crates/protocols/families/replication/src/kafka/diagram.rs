@@ -1,5 +1,5 @@
-//! Kafka's diagram: the aligned logs with the high watermark and the in-sync replicas (ISR), and the evidence of
-//! violations.
+//! Kafka's diagram: the brokers' logs, aligned by offset, with the high watermark and the in-sync replicas (ISR). This
+//! module also builds the alerts that explain violations.
 
 use super::log::Record;
 use super::message::{Fetched, Message};
@@ -32,7 +32,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
     let isr = world.monitor().metadata.isr;
     let mut logs = SOURCE.logs(cx, servers(world.node_count()));
     for log in &mut logs.logs {
-        log.facts.extend(if isr.contains(log.id) { lag(cx, log.id) } else { Some(out_of_sync(world, log.id)) });
+        if !isr.contains(log.id) {
+            log.facts.push(remark_outside_isr(world, log.id));
+        } else if let Some(remark) = lag_remark(cx, log.id) {
+            log.facts.push(remark);
+        }
     }
     let bracket = Bracket::new(isr.nodes(), Text::key("kafka.diagram.isr"), Tone::Neutral);
     logs.brackets.push(bracket.mentioned_as(Text::key("kafka.diagram.isr_words")));
@@ -46,7 +50,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
 
 /// Returns the remark for a broker outside the ISR. It says the first of these that applies: the broker may still be
 /// elected; it is the last known leader; it has caught up with the leader; it is out of sync.
-fn out_of_sync(world: &World<Kafka>, id: ProcessId) -> Remark {
+fn remark_outside_isr(world: &World<Kafka>, id: ProcessId) -> Remark {
     let log_tail = |id| {
         let log = &world.disk(id)?.log;
         let last_record = log.get(log.end().saturating_sub(1));
@@ -65,16 +69,18 @@ fn out_of_sync(world: &World<Kafka>, id: ProcessId) -> Remark {
     }
 }
 
-/// For a follower in the ISR that lags behind the leader, says how much time it has left to catch up, or that this time
-/// has run out.
-fn lag(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
+/// Returns the remark for a follower that is in the ISR but lags behind the leader. The remark says how much time the
+/// follower has left to catch up, or that this time has run out.
+fn lag_remark(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
     let world = cx.world;
     let milliseconds = |time: Time| Arg::Plain((time / MS).to_string());
     let remark = |keys: [&'static str; 2], time: Time, tone| {
         let [full, shorter] = keys.map(|key| Text::key(key).with("time", milliseconds(time)));
         Remark::new(full, tone).or_shorter(shorter)
     };
-    if let Some(timer) = view::timer(world, id) {
+    // This is the leader's lag timer for the follower, if the follower is behind and is receiving nothing.
+    let lag_timer = view::timer(world, id);
+    if let Some(timer) = lag_timer {
         return Some(remark(
             ["kafka.diagram.time_left", "kafka.diagram.time_left_briefly"],
             timer.fires_at.saturating_sub(cx.now()),
@@ -98,7 +104,7 @@ fn entry(offset: u32, record: Record) -> Entry {
     log_diagram::entry(offset, Some(record_text(record)), record.epoch, EPOCH)
 }
 
-pub(super) fn log_content(world: &World<Kafka>, [_, to]: [ProcessId; 2], message: &Message) -> Option<LogContent> {
+pub(super) fn log_content(world: &World<Kafka>, [_from, to]: [ProcessId; 2], message: &Message) -> Option<LogContent> {
     match message {
         Message::Fetch(fetch) => Some(LogContent::at(fetch.offset)),
         // A response has no offsets. The follower fetched from the end of its log, and appends the records there.
@@ -125,7 +131,8 @@ pub(super) fn violation(world: &World<Kafka>, violation: &Violation) -> Option<A
     };
     let has_record = |id| world.disk(id).is_some_and(|disk| disk.log.get(offset) == Some(record));
     // If the broker lacks the record, the brokers that have it are shown for contrast.
-    let holders = servers(world.node_count()).filter(|other| has_record(*other) && !has_record(id));
+    let broker_lacks_record = !has_record(id);
+    let holders = servers(world.node_count()).filter(|other| broker_lacks_record && has_record(*other));
     // The text names the epoch, because a retried write may be at the same offset in two logs, with different epochs.
     let text = Text::key("kafka.violation.record")
         .with("record", Arg::Text(Box::new(record_text(record))))

@@ -1,8 +1,9 @@
 //! Eligible leader replicas (ELR): the brokers outside the set of in-sync replicas (ISR) that still have every
 //! committed record.
 //!
-//! This is part 1 of KIP-966, as in Kafka's `PartitionChangeBuilder.java`. The high watermark stops while the ISR is
-//! below its minimum size, so a replica that leaves the ISR during that time misses nothing that is committed.
+//! This is part 1 of KIP-966, as in Kafka's `PartitionChangeBuilder.java`. The high watermark does not advance while
+//! the ISR is below its minimum size. A replica that leaves the ISR during that time therefore misses no committed
+//! record.
 
 use super::Cx;
 use consistory_kernel::{NodeSet, ProcessId};
@@ -11,10 +12,11 @@ use core::hash::{Hash, Hasher};
 /// What KIP-966 adds to the metadata.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Eligibility {
-    /// The size of the ISR below which the high watermark stops, or 0 if KIP-966 is disabled.
+    /// The size of the ISR below which the high watermark does not advance, or 0 if KIP-966 is disabled.
     ///
-    /// The leader reads this from the metadata, not from its own parameters. When the minimum is lowered, the
-    /// controller must empty the ELR first, and this way the leader learns of the new minimum only afterwards.
+    /// The leader reads the minimum from the metadata, not from its own parameters. A lower minimum lets the high
+    /// watermark advance, so the ELR could then miss committed records. The controller therefore empties the ELR in the
+    /// same metadata change that tells the leader the new minimum.
     pub(super) min_isr: u32,
     /// The ELR.
     pub(super) replicas: NodeSet,

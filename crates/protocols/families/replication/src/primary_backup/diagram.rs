@@ -1,7 +1,8 @@
-//! The diagram: the aligned logs with each node's state, and what the primary or a candidate waits for.
+//! The diagram of primary-backup replication: the nodes' logs, aligned by index, with each node's state. The diagram
+//! also shows what the primary or a candidate waits for.
 //!
-//! [`Seats`] draw a quorum as a row of places that fill as nodes respond. A node's `facts` are the short remarks on its
-//! card. A candidate fences a node by making it reject the messages of earlier epochs.
+//! A quorum is drawn as a row of [`Seats`], which fill as nodes respond. A node's `facts` are the short remarks on its
+//! card. A candidate fences a node by making the node reject the messages of earlier epochs.
 
 use super::log::{self, Command, Position};
 use super::message::{FenceAnswer, Message, Outcome};
@@ -27,7 +28,10 @@ pub(super) const LEASES: &str = "leases";
 const SOURCE: LogSource<PrimaryBackup> = LogSource {
     index_word: "diagram.log.index",
     epoch_word: "diagram.log.epoch",
-    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
+    indices: |world, id| {
+        let last_index = world.disk(id).map_or(0, |disk| disk.log.last_index());
+        1..last_index + 1
+    },
     entry: |world, id, index| {
         let stored = world.disk(id)?.log.entry(index)?;
         Some(entry(index, stored).committed(world.node(id).is_some_and(|node| index <= node.acknowledged)))
@@ -43,10 +47,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
         if has_read && let Some(node) = world.node(id) {
             facts.extend(log_diagram::store_summary(&node.store).map(detail));
         }
-        if let Some(fence) = fence(world, id) {
-            facts.push(fence);
+        if let Some(remark) = fencing_remark(world, id) {
+            facts.push(remark);
         } else if !cx.hides(LEASES) {
-            facts.extend(lease(world, id));
+            facts.extend(lease_remark(world, id));
         }
         facts
     };
@@ -54,7 +58,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
     let mut primaries: Vec<_> = alive(world).filter(|(_, node)| node.is_primary()).collect();
     primaries.sort_by_key(|(_, node)| core::cmp::Reverse(node.epoch()));
     let mut acknowledged_up_to: Vec<_> = primaries.into_iter().map(|(id, node)| (id, node.acknowledged)).collect();
-    // Without a primary, no running node may know what was acknowledged, so the monitor's record is shown.
+    // Without a primary, it is possible that no running node knows which entries were acknowledged. The diagram then
+    // takes the acknowledged entries from the monitor, and lists them as forgotten by the nodes.
     if acknowledged_up_to.is_empty()
         && let Some((holder, last)) = last_acknowledged(world)
     {
@@ -66,7 +71,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
         let boundary = Boundary::new(id, last + 1, Text::key("primary-backup.diagram.boundary"));
         logs.boundaries.push(boundary.mentioned_as(Text::key("primary-backup.diagram.boundary_words")));
     }
-    logs.status = Some(vec![detail(mode(world))]);
+    logs.status = Some(vec![detail(replication_mode(world))]);
     let (note, tone) = note(world);
     Diagram::new(logs).toned_note(note, tone)
 }
@@ -79,8 +84,9 @@ fn last_acknowledged(world: &World<PrimaryBackup>) -> Option<(ProcessId, u32)> {
 }
 
 /// Says that a backup has been fenced by a node that is still a candidate.
-fn fence(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark> {
+fn fencing_remark(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark> {
     let epoch = world.node(id)?.epoch();
+    // An epoch consists of a round and the node that claims the round.
     let candidate = world.node(epoch.node)?;
     let is_fenced = epoch.node != id && matches!(candidate.role, Role::Candidate { .. }) && candidate.epoch() == epoch;
     if !is_fenced {
@@ -99,7 +105,7 @@ fn entry(index: u32, stored: log::Entry) -> Entry {
 }
 
 /// Says for how many backups a write waits.
-fn mode(world: &World<PrimaryBackup>) -> Text {
+fn replication_mode(world: &World<PrimaryBackup>) -> Text {
     let count = world.node_count();
     let acks = world.config().acks_needed(count);
     let key = match acks {
@@ -111,8 +117,8 @@ fn mode(world: &World<PrimaryBackup>) -> Text {
     Text::key(key).with("count", number(acks)).with("total", number(count - 1))
 }
 
-/// Returns the nodes that a candidate has fenced, or the backups that have confirmed the entry that a primary waits
-/// for.
+/// Returns the quorum that a node is collecting. A candidate collects the nodes that it has fenced. A primary collects
+/// the backups that have confirmed its pending entry.
 fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
     let node = world.node(id)?;
@@ -133,7 +139,9 @@ fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> 
         }
         Role::Primary { peers, .. } => {
             let needed = usize::from(world.config().acks_needed(world.node_count()));
-            let entry = log_diagram::awaited(logs, log, |index| node.durable.log.epoch(index) == Some(node.epoch()))?;
+            // Show the first unacknowledged entry of the primary's own epoch, or else the primary's last entry.
+            let is_of_own_epoch = |index| node.durable.log.epoch(index) == Some(node.epoch());
+            let entry = log_diagram::awaited(logs, log, is_of_own_epoch)?;
             let confirmed = nodes(world).zip(peers).filter(|(other, peer)| *other != id && peer.stored >= entry.index);
             let key = match (entry.is_committed, needed) {
                 (true, _) => "primary-backup.diagram.is_acknowledged",
@@ -146,9 +154,9 @@ fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> 
     }
 }
 
-/// Returns a remark with a primary's lease. For a backup, while there is no primary, the remark says that the backup's
-/// promise to the previous primary has not expired yet.
-fn lease(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark> {
+/// Returns a remark that shows a primary's lease. A backup gets a remark only while there is no primary. That remark
+/// says that the backup's promise to the previous primary has not expired yet.
+fn lease_remark(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Remark> {
     let node = world.node(id)?;
     let config = world.config();
     let now = local_time(world, id);
@@ -271,7 +279,8 @@ pub(super) fn violation(world: &World<PrimaryBackup>, violation: &Violation) -> 
             SOURCE.differing(world, "primary-backup.diagram.logs_differ", [one, other], index)
         }
         (properties::FRESH_READS, &[id]) => {
-            log_evidence::stale_read(world, id, world.node(id)?.applied, world.monitor().missed.0?)
+            let missed_write_index = world.monitor().missed.0?;
+            log_evidence::stale_read(world, id, world.node(id)?.applied, missed_write_index)
         }
         _ => return None,
     })

@@ -1,7 +1,7 @@
 //! The versions of a key as the diagram shows them on the nodes' cards.
 //!
 //! The terms are Dynamo's. A key's owners form its preference list. Siblings are concurrent versions. A hint is a copy
-//! that a fallback node keeps for an owner that it stands in for.
+//! that a fallback node keeps on behalf of an unreachable owner.
 
 use super::{Shown, value_in};
 use crate::quorum_store::op::{content, contents};
@@ -29,8 +29,8 @@ pub(super) fn replica(world: &World<QuorumStore>, shown: &Shown<'_>, id: Process
     let shown_rank = if are_all_nodes_owners { None } else { rank };
     let card = Replica::new(id).badge(shown_rank.map(|index| Text::plain(format!("#{}", index + 1))), Tone::Muted);
     let Some((key, versions)) = shown.key.and_then(|key| Some((key, stored(world, id, key)?))) else {
-        let is_spare = shown.key.is_some() && rank.is_none();
-        let empty = if is_spare {
+        let is_outside_preference_list = shown.key.is_some() && rank.is_none();
+        let empty = if is_outside_preference_list {
             quorum_diagram::no_value(Text::key("quorum-store.diagram.spare"))
         } else {
             Chip::plain("∅").faint()
@@ -38,25 +38,26 @@ pub(super) fn replica(world: &World<QuorumStore>, shown: &Shown<'_>, id: Process
         return card.values([empty]).line(Label::new(Text::plain("")));
     };
     let chips = chips(key, versions);
-    let owners: Vec<ProcessId> = hints(world, id, key).map(|(owner, _)| owner).collect();
-    if !owners.is_empty() {
+    let hinted_owners: Vec<ProcessId> = hints(world, id, key).map(|(owner, _)| owner).collect();
+    if !hinted_owners.is_empty() {
         let [full, short] = ["quorum-store.diagram.hint_for", "quorum-store.diagram.hint"]
-            .map(|word| Text::key(word).with("node", names(world, &owners)));
+            .map(|text_key| Text::key(text_key).with("node", names(world, &hinted_owners)));
         return card
             .values(chips.into_iter().map(Chip::dashed))
             .line(Label::new(full).tone(Tone::Neutral).or_shorter(short));
     }
-    let label = if versions.is_deleted() { Text::key("quorum-store.tombstone") } else { stamp(world, versions) };
+    let label =
+        if versions.is_deleted() { Text::key("quorum-store.tombstone") } else { ordering_metadata(world, versions) };
     let short = if versions.versions.len() > 1 { Text::key("quorum-store.diagram.siblings") } else { Text::plain("") };
     card.values(chips).line(Label::new(label).or_shorter(short))
 }
 
 /// Returns a chip for each version. If there are too many siblings, returns the first and a count of the others.
 fn chips(key: Key, held: &VersionSet) -> Vec<Chip> {
-    if let [(only, _)] = &held.versions[..] {
+    if let [(only, _context)] = &held.versions[..] {
         return vec![quorum_diagram::value(key, &content(only), tone(only))];
     }
-    let sibling = |(version, _): &(Version, _)| Chip::plain(content(version)).tone(tone(version)).solid();
+    let sibling = |(version, _context): &(Version, _)| Chip::plain(content(version)).tone(tone(version)).solid();
     let count = held.versions.len();
     let shown = if count > SIBLINGS_MAX { 1 } else { count };
     let mut chips: Vec<Chip> = held.versions.iter().take(shown).map(sibling).collect();
@@ -76,8 +77,9 @@ pub(super) fn entry(world: &World<QuorumStore>, id: ProcessId, key: Key, slot: u
 
 /// Returns a node's hints for a key, each with the owner that it is meant for.
 fn hints(world: &World<QuorumStore>, id: ProcessId, key: Key) -> impl Iterator<Item = (ProcessId, &VersionSet)> {
-    let all = world.disk(id).into_iter().flat_map(|disk| &disk.hints);
-    all.filter(move |((hinted, _), _)| *hinted == key).map(|((_, owner), hint)| (*owner, &**hint))
+    let all_hints = world.disk(id).into_iter().flat_map(|disk| &disk.hints);
+    all_hints
+        .filter_map(move |(&(hinted_key, owner), versions)| (hinted_key == key).then_some((owner, versions.as_ref())))
 }
 
 /// Returns a node's first hint for a key, or else its replica of the key.
@@ -90,16 +92,19 @@ fn stored(world: &World<QuorumStore>, id: ProcessId, key: Key) -> Option<&Versio
 
 /// Returns the metadata that orders a replica's versions: the timestamp, each sibling's dot (its writer and that
 /// writer's counter), or the version vector.
-fn stamp(world: &World<QuorumStore>, held: &VersionSet) -> Text {
-    let dot = |(Version { dot, .. }, _): &(Version, _)| {
+fn ordering_metadata(world: &World<QuorumStore>, held: &VersionSet) -> Text {
+    let format_dot = |version: &Version| {
+        let dot = &version.dot;
         format!("{}:{}", process_name(world.node_count(), dot.actor.process), dot.number)
     };
     match world.config().versions {
         Versioning::LastWriterWins => Text::key("quorum-store.diagram.timestamp")
             .with("time", Arg::Time(held.newest().map_or(0, |newest| newest.at))),
         Versioning::Dotted if held.versions.len() > 1 => {
+            // Three or more dots are joined without spaces, to save room.
             let separator = if held.versions.len() > 2 { "|" } else { " | " };
-            Text::plain(held.versions.iter().map(dot).collect::<Vec<_>>().join(separator))
+            let dots: Vec<String> = held.versions.iter().map(|(version, _context)| format_dot(version)).collect();
+            Text::plain(dots.join(separator))
         }
         Versioning::Server | Versioning::Client | Versioning::Dotted => {
             Text::plain(format!("[{}]", vector_entries(world, held).join(" ")))

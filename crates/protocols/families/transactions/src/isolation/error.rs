@@ -1,11 +1,11 @@
-//! Why a statement fails, and what `psql` and `mysql` print for that.
+//! Why a statement fails, and the error messages that `psql` and `mysql` print.
 
 use super::Engine;
 use super::language::{ColumnType, Interruption, Kind, Misfit, Mode, Name, Statement, TimeForm};
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
-/// The column that an error is about.
+/// Where an error has occurred: a column, and one of the statement's rows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Place {
     pub(super) table: Name,
@@ -36,12 +36,13 @@ pub(crate) enum Error {
     Disconnected,
     /// The transaction has been open for more statements than the simulator allows.
     TooOld,
-    /// The level of the transaction can no longer be set.
+    /// The transaction's isolation level can no longer be set.
     LateLevel,
     TableExists(Name),
     /// A column cannot store a value.
     Unfit {
         place: Rc<Place>,
+        /// Why the value does not fit.
         misfit: Misfit,
         value: Rc<str>,
     },
@@ -55,6 +56,7 @@ pub(crate) enum Error {
         /// Whether the statement gives no value for the column, rather than an explicit `NULL`.
         is_omitted: bool,
     },
+    /// A row violates the `CHECK` constraint called `name`.
     Check {
         table: Name,
         name: Name,
@@ -66,7 +68,7 @@ pub(crate) enum Error {
     AffectedTwice,
     UnknownTable(Name),
     UnknownColumn(Name),
-    /// This part of the statement is invalid, or not simulated.
+    /// A part of the statement is invalid, or not simulated. The text quotes that part.
     Refused(Rc<str>),
     /// A wait for a lock has timed out or has been cancelled.
     Interrupted(Interruption),

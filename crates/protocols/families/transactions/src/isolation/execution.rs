@@ -11,10 +11,11 @@ use super::store::{Row, Version};
 use super::writes::Write;
 use super::{Level, TxnId};
 use consistory_kernel::Map;
+use core::cmp::Ordering;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// A new version of a row, and the one that it follows.
+/// A new version of a row, with the row's previous version.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Change {
     pub(super) key: Key,
@@ -64,7 +65,8 @@ pub(super) struct Found {
     pub(super) key: Key,
     /// The version whose values are used for sorting.
     pub(super) version: Version,
-    /// Whether `PostgreSQL` has recorded the read of this row for serializable snapshot isolation.
+    /// Whether `PostgreSQL` has recorded the read of this row for serializable snapshot isolation. `InnoDB` has nothing
+    /// to record, and always sets this to `true`.
     pub(super) is_recorded: bool,
 }
 
@@ -127,22 +129,23 @@ impl Execution {
         }
     }
 
+    /// Returns whether the isolation level is at least repeatable read.
     pub(super) fn is_repeatable(&self) -> bool {
         self.level >= Level::RepeatableRead
     }
 
     /// Returns whether `count` rows exhaust the statement's `LIMIT` and `OFFSET`.
-    pub(super) fn is_limit(&self, count: usize) -> bool {
+    pub(super) fn reaches_limit(&self, count: usize) -> bool {
         self.prepared.limit.is_some_and(|limit| count >= limit.saturating_add(self.prepared.offset))
     }
 
     /// Returns whether the statement may have left out matching rows.
     pub(super) fn is_partial(&self) -> bool {
-        self.has_skipped || self.is_limit(self.rows.len())
+        self.has_skipped || self.reaches_limit(self.rows.len())
     }
 
-    /// Decides what to do about a locked row. Returns `true` to wait for it, `false` to skip it for `SKIP LOCKED`, or
-    /// an error for `NOWAIT`.
+    /// Decides what to do about a locked row. Returns `true` if the statement waits for the row. With `SKIP LOCKED`,
+    /// notes that a row was skipped and returns `false`. With `NOWAIT`, returns an error.
     pub(super) fn may_wait(&mut self) -> Result<bool, Error> {
         let Action::Lock(locking) = self.prepared.action else { return Ok(true) };
         match locking.contention {
@@ -161,7 +164,9 @@ impl Execution {
         self.found.make_contiguous().sort_by(|one, other| match (&one.version.row, &other.version.row) {
             (Some(one), Some(other)) => prepared.compare(one, other),
             // Deleted rows, which have no values, sort first.
-            (one, other) => one.is_some().cmp(&other.is_some()),
+            (None, Some(_)) => Ordering::Less,
+            (Some(_), None) => Ordering::Greater,
+            (None, None) => Ordering::Equal,
         });
     }
 }

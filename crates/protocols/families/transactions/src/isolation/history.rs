@@ -41,9 +41,9 @@ struct Client {
     /// The last invocation, with the index of its event.
     invoked: Option<(usize, Statement)>,
     open: Option<OpenTransaction>,
-    /// If the open transaction's last statement has timed out, the number of actions that the transaction had before
-    /// that statement.
-    timed_out: Option<usize>,
+    /// `Some` if the open transaction's last statement has timed out. The number says how many actions the transaction
+    /// had before that statement.
+    actions_before_timeout: Option<usize>,
 }
 
 pub(super) fn transactions(events: &[&OperationEvent]) -> Vec<ObservedTransaction> {
@@ -64,12 +64,13 @@ pub(super) fn transactions(events: &[&OperationEvent]) -> Vec<ObservedTransactio
         }
     }
     // Add the transactions that were still open when the history ended.
-    for Client { invoked, mut open, timed_out } in clients.into_values() {
-        // After a timeout, a later invocation is not known to belong to the open transaction, so that is closed first.
-        if timed_out.is_some()
-            && let Some(unknown) = open.take()
+    for Client { invoked, mut open, actions_before_timeout } in clients.into_values() {
+        // After a timeout, the open transaction may have ended without the client's knowledge. It is therefore closed
+        // here, and a later invocation counts as a new transaction.
+        if actions_before_timeout.is_some()
+            && let Some(undecided) = open.take()
         {
-            finished.push(unknown.observed);
+            finished.push(undecided.observed);
         }
         let mut transaction = open.unwrap_or_default().observed;
         if let Some((index, statement)) = invoked {
@@ -93,8 +94,8 @@ impl Client {
         keys: &Set<language::Value>,
         finished: &mut Vec<ObservedTransaction>,
     ) {
-        let Some((invoked, statement)) = self.invoked.take() else { return };
-        if let Some(actions_before) = self.timed_out.take() {
+        let Some((invocation_index, statement)) = self.invoked.take() else { return };
+        if let Some(actions_before) = self.actions_before_timeout.take() {
             match (&mut self.open, outcome) {
                 // The reply shows that the transaction is still open, so the statement that timed out must have failed.
                 // Its actions are removed.
@@ -107,7 +108,7 @@ impl Client {
         if let Outcome::Ok(reply) = outcome
             && let Some(mut aborted) = self.open.take_if(|open| open.txn != reply.txn)
         {
-            // The reply belongs to another transaction, so the open one must have been aborted.
+            // The reply belongs to another transaction, so the open transaction must have been aborted.
             aborted.observed.outcome = Some(Outcome::Failed);
             finished.push(aborted.observed);
         }
@@ -116,7 +117,7 @@ impl Client {
             return;
         }
         let OpenTransaction { txn, observed: transaction } = self.open.get_or_insert_default();
-        transaction.events.extend([invoked, index]);
+        transaction.events.extend([invocation_index, index]);
         transaction.outcome = match outcome {
             _ if statement == Statement::Rollback => Some(Outcome::Failed),
             Outcome::Ok(reply) => {
@@ -130,12 +131,13 @@ impl Client {
                 ends_transaction.then_some(Outcome::Failed)
             }
             Outcome::Unknown => {
-                self.timed_out = Some(transaction.actions.len());
+                self.actions_before_timeout = Some(transaction.actions.len());
                 add_unanswered(transaction, &statement);
                 Some(Outcome::Unknown)
             }
         };
-        if transaction.outcome.is_some() && self.timed_out.is_none() {
+        // After a timeout, the transaction stays open, because the next reply may show that it is still running.
+        if transaction.outcome.is_some() && self.actions_before_timeout.is_none() {
             self.close(finished);
         }
     }
@@ -154,14 +156,15 @@ pub(super) fn value(value: &language::Value) -> Value {
 /// Converts a row to pairs of the checkers' keys and values, with one pair for each column in the bit set `columns`. A
 /// deleted row has nil in each column.
 ///
-/// If the run's first table consists only of a key and a value, each of its rows becomes the single pair of those two.
+/// For example, the column `balance` of row 1 in the table `accounts` gets the key `accounts[1].balance`. There is one
+/// exception: if the run's first table has only a key column and a value column, the row's own key is used.
 pub(super) fn cells(catalog: &Catalog, key: &Key, row: Option<&Row>, columns: u128) -> Vec<(Value, Value)> {
     let table = catalog.table_of(key);
     let content = |column: usize| row.map_or(Value::Nil, |row| value(&row[column]));
     if key.index.table == 0
-        && let Some([_, column]) = table.pair()
+        && let Some([_key_column, value_column]) = table.pair()
     {
-        return vec![(value(&key.values[0]), content(column))];
+        return vec![(value(&key.values[0]), content(value_column))];
     }
     let chosen = table.columns().iter().enumerate().filter(|(column, _)| has_bit(columns, *column));
     let name = |column: &str| Value::text(&format!("{}[{key}].{column}", table.name()));
@@ -183,7 +186,7 @@ pub(super) fn accesses(execution: &Execution, catalog: &Catalog) -> Vec<Access> 
     };
     if prepared.action.is_read() {
         for (key, row) in &execution.rows {
-            // A statement that uses no column, such as `count(*)`, counts as reading the first.
+            // A statement that uses no column, such as `count(*)`, counts as reading the first column.
             let first_column_bit = 1;
             let columns = if prepared.fields() == 0 { first_column_bit } else { prepared.fields() };
             add(key, Some(row), columns, READ);
@@ -193,23 +196,32 @@ pub(super) fn accesses(execution: &Execution, catalog: &Catalog) -> Vec<Access> 
     let assigned = prepared.action.settings().iter().fold(0, |columns, setting| columns | (1 << setting.column));
     for change in &execution.changes {
         let new = change.new.row.as_ref();
-        // Only an update has both an old and a new row.
-        let old = if new.is_some() { change.old_row() } else { None };
+        let (Some(old_row), Some(new_row)) = (change.old_row(), new) else {
+            // An insertion or a deletion writes all columns.
+            let all_columns = u128::MAX;
+            add(&change.key, new, all_columns, WRITE);
+            continue;
+        };
         // An assignment such as `n = n + 1` also reads its column.
         let read_columns = assigned & !prepared.overwritten();
-        if old.is_some() && read_columns != 0 {
-            add(&change.key, old, read_columns, READ);
+        if read_columns != 0 {
+            add(&change.key, Some(old_row), read_columns, READ);
         }
-        // An update writes the assigned columns and any others that have changed. An insertion or a deletion writes all
-        // columns.
-        let differs = |column: &u32| old.zip(new).is_none_or(|(old, new)| !old.agrees_with(new, 1 << column));
-        let changed = (0..u128::BITS).filter(differs).fold(assigned, |columns, column| columns | (1 << column));
-        add(&change.key, new, changed, WRITE);
+        // An update writes the assigned columns, and any other column whose value has changed.
+        let mut written_columns = assigned;
+        for column in 0..u128::BITS {
+            let column_bit = 1 << column;
+            if !old_row.agrees_with(new_row, column_bit) {
+                written_columns |= column_bit;
+            }
+        }
+        add(&change.key, new, written_columns, WRITE);
     }
     accesses
 }
 
-/// Returns the key of a short statement that names exactly one, as its range or in a condition `key = constant`.
+/// Returns the only key that a short statement can select, if there is such a key. Either the statement's range is a
+/// single key, or its condition has a term `key = constant`.
 pub(super) fn single_key(scan: &Scan) -> Option<language::Value> {
     let mut terms = scan.condition.iter().flat_map(Expression::conjuncts);
     let in_condition = terms.find_map(|term| match term {
@@ -219,10 +231,16 @@ pub(super) fn single_key(scan: &Scan) -> Option<language::Value> {
     scan.keys.single().cloned().or(in_condition)
 }
 
-/// Adds the effect that a statement has if it succeeds, as far as that is known without its result.
-fn add_unanswered(transaction: &mut ObservedTransaction, statement: &Statement) {
+/// Adds a write for each row that a short statement inserts.
+fn add_inserts(transaction: &mut ObservedTransaction, statement: &Statement) {
     let write = |insert: &Insert| checks::Action::Write(value(&insert.key), Value::Number(insert.value));
     transaction.actions.extend(statement.inserts().iter().map(write));
+}
+
+/// Adds the writes that a statement without a reply may have made. Only a short statement's writes to named keys are
+/// known without a reply.
+fn add_unanswered(transaction: &mut ObservedTransaction, statement: &Statement) {
+    add_inserts(transaction, statement);
     let Some(scan) = statement.scan() else { return };
     let Some(key) = single_key(scan).as_ref().map(value) else { return };
     transaction.actions.push(match scan.action {
@@ -240,6 +258,7 @@ fn add_answered(
     reply: &Reply,
     keys: &Set<language::Value>,
 ) {
+    // The reply to an SQL statement lists the reads and writes itself.
     for Access { key, value, is_write } in reply.query.0.iter().flat_map(|query| query.accesses.iter().cloned()) {
         if is_write {
             transaction.actions.push(checks::Action::Write(key, value));
@@ -249,19 +268,20 @@ fn add_answered(
         }
     }
     let Some(Scan { action, keys: range, condition, .. }) = statement.scan() else {
-        return add_unanswered(transaction, statement);
+        return add_inserts(transaction, statement);
     };
     let rows: Map<language::Value, i64> = reply.rows.iter().cloned().collect();
     // Whether a row with this key would be selected regardless of its value.
     let is_always_selected = |key: &language::Value| {
         let Some(condition) = condition else { return true };
-        // `fields` is the bit set of the columns in the condition, and the key column is bit 0.
-        let uses_only_key = condition.fields() <= 1;
+        // `fields` is the bit set of the columns in the condition.
+        let key_column_bit = 1;
+        let uses_only_key = (condition.fields() & !key_column_bit) == 0;
         uses_only_key && condition.holds(core::slice::from_ref(key))
     };
     let known_keys: Set<&language::Value> = keys.iter().chain(rows.keys()).collect();
     for key in known_keys.into_iter().filter(|key| (&range.low..=&range.high).contains(key)) {
-        // The reply has each row's value after the statement or, for a deletion, before it.
+        // The reply has each row's new value. For a deleted row, the reply has the old value.
         let (read, written) = match (rows.get(key).copied(), action) {
             (None, _) => (is_always_selected(key).then_some(Value::Nil), None),
             (Some(value), Action::Read | Action::Lock(_)) => (Some(Value::Number(value)), None),

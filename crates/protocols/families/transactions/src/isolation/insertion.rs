@@ -16,10 +16,10 @@ use super::writes::Write;
 use super::{Cx, Engine};
 use consistory_kernel::trace;
 
-/// How far an `INSERT` is with its current row.
+/// The progress of an `INSERT` with its current row.
 #[derive(Clone, Debug, Hash)]
 pub(super) enum Stage {
-    /// The statement takes its next row, once the writes of the previous one are done.
+    /// The statement takes its next row, once the previous row's writes are done.
     Next,
     /// The row has been computed, and is about to be inserted.
     Proposed(Row),
@@ -30,23 +30,28 @@ pub(super) enum Stage {
 }
 
 impl Database {
-    pub(super) fn insert(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, new: &NewRows) -> Result<(), Stop> {
+    pub(super) fn insert(
+        &mut self,
+        cx: &mut Cx<'_>,
+        execution: &mut Execution,
+        new_rows: &NewRows,
+    ) -> Result<(), Stop> {
         loop {
-            // Finish the writes of an upsert's update or deletion. The stage `Writing` finishes its own below, because
-            // it must handle a duplicate.
+            // Finish the writes of an upsert's update or deletion. The writes of the stage `Writing` are finished
+            // below instead, because they may find a duplicate.
             if !matches!(execution.stage, Stage::Writing { .. }) {
                 self.finish_writes(cx, execution)?;
             }
             execution.stage = match execution.stage.clone() {
                 Stage::Next => {
-                    let Some(values) = new.rows.get(execution.inserted) else { return Ok(()) };
+                    let Some(values) = new_rows.rows.get(execution.inserted) else { return Ok(()) };
                     execution.inserted += 1;
-                    match self.new_row(cx, execution, new, values)? {
+                    match self.new_row(cx, execution, new_rows, values)? {
                         Some(row) => Stage::Proposed(row),
                         None => Stage::Next,
                     }
                 }
-                Stage::Proposed(row) => self.propose(cx, execution, new, row)?,
+                Stage::Proposed(row) => self.propose(cx, execution, new_rows, row)?,
                 Stage::Writing { key, row, first_write } => match self.finish_writes(cx, execution) {
                     Ok(()) => {
                         self.skip_past_id(cx, &execution.prepared.table, id_of(&execution.prepared.table, &row));
@@ -55,7 +60,7 @@ impl Database {
                         execution.affected += 1;
                         Stage::Next
                     }
-                    Err(Stop::Duplicate { existing, .. }) if new.arbiters.contains(&existing.index.index) => {
+                    Err(Stop::Duplicate { existing, .. }) if new_rows.arbiters.contains(&existing.index.index) => {
                         // Take back the parts of the new row that have been written.
                         execution.writes.clear();
                         execution.changes.retain(|change| change.new.number < first_write);
@@ -64,39 +69,41 @@ impl Database {
                     }
                     Err(stop) => return Err(stop),
                 },
-                Stage::Conflict { row, existing } => self.resolve(cx, execution, new, row, &existing)?,
+                Stage::Conflict { row, existing } => self.resolve(cx, execution, new_rows, row, &existing)?,
             };
         }
     }
 
-    /// Returns the next row, or `None` if `INSERT IGNORE` skips it.
+    /// Computes a row from the expressions that the statement gives for its columns. Returns `None` if `INSERT IGNORE`
+    /// skips the row.
     fn new_row(
         &mut self,
         cx: &mut Cx<'_>,
         execution: &mut Execution,
-        new: &NewRows,
+        new_rows: &NewRows,
         given: &[Option<Expression>],
     ) -> Result<Option<Row>, Error> {
         let table = execution.prepared.table.clone();
-        let is_ignoring = new.resolution == Resolution::Ignore;
+        let is_ignoring = new_rows.resolution == Resolution::Ignore;
         // A real `INSERT IGNORE` would store the nearest value that fits the column, which is not simulated.
         let refuse_if_ignoring =
             |error| if is_ignoring { Error::refused("INSERT IGNORE of a value that does not fit") } else { error };
         let mut values = Vec::new();
         for (column, value) in given.iter().enumerate() {
             let value = value.as_ref().map_or(Ok(Value::Null), |value| value.evaluate(&[]))?;
+            // Convert the value to the column's type.
             values.push(table.store(column, &value, execution.inserted).map_err(refuse_if_ignoring)?);
         }
         let is_mysql = cx.config().engine == Engine::MySql;
-        // An id is generated if the row gives none. `MySQL` also generates one in place of `NULL` or 0.
+        // An id is generated if the row gives none. `MySQL` also generates an id in place of `NULL` or 0.
         let asks_for_id = |value: &Value| is_mysql && (value.is_null() || *value == Value::Integer(0));
         if let Some(column) = generated_column(&table)
             && (given[column].is_none() || asks_for_id(&values[column]))
         {
-            // `MySQL` tests the constraints with 0 as the id, and takes a real id only if they hold.
+            // `MySQL` tests the constraints with 0 as the id, and takes a real id only if the constraints hold.
             values[column] = Value::Integer(0);
             if !is_mysql || table.checked_row(values.clone()).is_ok() {
-                let id = Value::Integer(self.next_id(cx, execution, new.rows.len()));
+                let id = Value::Integer(self.next_id(cx, execution, new_rows.rows.len()));
                 values[column] = table.store(column, &id, execution.inserted)?;
             }
         }
@@ -107,15 +114,16 @@ impl Database {
     }
 
     /// Returns the next generated id. A rollback does not free it. `MySQL` reserves ids for all the statement's
-    /// remaining rows at once.
-    fn next_id(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, rows: usize) -> i64 {
+    /// remaining rows at once. `row_count` is the total number of the statement's rows.
+    fn next_id(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, row_count: usize) -> i64 {
         let table = execution.prepared.table.clone();
         if cx.config().engine == Engine::Postgres || execution.ids.is_empty() {
+            // `ids` is `0..0` until the statement has reserved ids.
             let is_first_reservation = execution.ids.end == 0;
             let count = match cx.config().engine {
-                Engine::MySql if is_first_reservation => rows,
-                // The current row and those after it. `inserted` already counts the current one.
-                Engine::MySql => rows + 1 - execution.inserted,
+                Engine::MySql if is_first_reservation => row_count,
+                // Reserve ids for the current row and all later rows. `inserted` already counts the current row.
+                Engine::MySql => row_count + 1 - execution.inserted,
                 Engine::Postgres => 1,
             };
             let first = self.first_free_id(&table);
@@ -125,10 +133,10 @@ impl Database {
         execution.ids.start
     }
 
-    /// Discards the reserved ids up to and including that of an inserted row.
+    /// Discards the reserved ids up to and including the id of an inserted row.
     fn discard_used_ids(execution: &mut Execution, row: &Row) {
-        let id = id_of(&execution.prepared.table, row);
-        execution.ids.start = execution.ids.start.max(id.unwrap_or(0).saturating_add(1));
+        let used_id = id_of(&execution.prepared.table, row).unwrap_or(0);
+        execution.ids.start = execution.ids.start.max(used_id.saturating_add(1));
     }
 
     /// Records the id of a row that is being written.
@@ -139,14 +147,14 @@ impl Database {
         }
     }
 
-    /// Handles an update that may change a generated id. In `MySQL`, later ids then exceed every id that has been
-    /// written, even by an insertion that was undone.
+    /// Advances `MySQL`'s id counter if an update has changed a row's id. The counter moves past the new id, and past
+    /// every id that has ever been written. That includes the ids of insertions that were undone.
     pub(super) fn pass_updated_id(&mut self, cx: &mut Cx<'_>, table: &Table, old: &Row, new: &Row) {
         let id = id_of(table, new);
         if id != id_of(table, old) {
             let greatest_written = self.written_ids.get(&table.key().id.table).copied();
-            // An id that is `None` loses against any other.
-            self.skip_past_id(cx, table, id.max(greatest_written));
+            let greatest_id = [id, greatest_written].into_iter().flatten().max();
+            self.skip_past_id(cx, table, greatest_id);
         }
     }
 
@@ -169,14 +177,22 @@ impl Database {
         cx.persist(Record::Ids(table.key().id.table, id));
     }
 
-    /// Starts to write a row, unless `PostgreSQL` finds its duplicate first.
-    fn propose(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, new: &NewRows, row: Row) -> Result<Stage, Stop> {
+    /// Starts to write a row, or returns `Stage::Conflict`. Only `PostgreSQL` looks for a duplicate in the arbiters
+    /// before it writes.
+    fn propose(
+        &mut self,
+        cx: &mut Cx<'_>,
+        execution: &mut Execution,
+        new_rows: &NewRows,
+        row: Row,
+    ) -> Result<Stage, Stop> {
         let table = execution.prepared.table.clone();
+        // The row's key consists of its values in the key columns. A table without key columns numbers its rows.
         let key =
             if table.key().columns.is_empty() { self.next_row_number(&table) } else { table.key().beginning(&row) };
         if cx.config().engine == Engine::Postgres {
             trace!(cx, "pg-insert", key.fact());
-            for index in &new.arbiters {
+            for index in &new_rows.arbiters {
                 let entry = table.indexes[*index].entry(&key, &row);
                 if let Some(existing) = self.find_duplicate(execution, &entry)? {
                     trace!(cx, "pg-exists");
@@ -188,42 +204,43 @@ impl Database {
             trace!(cx, "my-insert", key.fact());
         }
         for index in &table.indexes {
+            // An entry of a secondary index has no content besides its key.
             let content = if index.id.holds_rows() { row.clone() } else { Row::default() };
             execution.writes.push_back(Write::Insert(index.entry(&key, &row), content));
         }
         Ok(Stage::Writing { key, row, first_write: self.store.writes + 1 })
     }
 
-    /// Numbers a row of a table without a key. An insertion that waits keeps its number.
+    /// Returns the next row number, which serves as the key in a table without key columns. The number is used up at
+    /// once, so no other row can take it while the insertion waits for a lock.
     fn next_row_number(&mut self, table: &Table) -> Key {
         let id = table.key().id;
-        let stored = self.store.keys(&Range::all(id)).next_back().and_then(Key::integer);
-        let last = self.row_numbers.entry(id.table).or_insert(stored.unwrap_or(0));
+        let greatest_stored = self.store.keys(&Range::all(id)).next_back().and_then(Key::integer);
+        let last = self.row_numbers.entry(id.table).or_insert(greatest_stored.unwrap_or(0));
         *last += 1;
         Key::new(id, [Value::Integer(*last)])
     }
 
     /// Resolves the conflict of a new row with an `existing` index entry: skips the new row, or updates or replaces the
-    /// existing one.
+    /// existing row.
     fn resolve(
         &mut self,
         cx: &mut Cx<'_>,
         execution: &mut Execution,
-        new: &NewRows,
+        new_rows: &NewRows,
         row: Row,
         existing: &Key,
     ) -> Result<Stage, Stop> {
         let table = execution.prepared.table.clone();
         let key = table.row_key(existing);
-        let is_skipped = matches!(new.resolution, Resolution::Fail | Resolution::Skip | Resolution::Ignore);
+        let writes_existing_row = matches!(new_rows.resolution, Resolution::Update { .. } | Resolution::Replace);
         let is_mysql = cx.config().engine == Engine::MySql;
-        if is_mysql && !is_skipped {
+        if is_mysql && writes_existing_row {
             self.lock_duplicate_row(cx, execution.txn, &key)?;
         } else if !is_mysql {
-            // After a wait, `PostgreSQL` starts again with the row.
+            // If `accept_duplicate` has to wait, `PostgreSQL` afterwards tries to insert the row again.
             execution.stage = Stage::Proposed(row.clone());
-            let is_write = !is_skipped;
-            self.accept_duplicate(cx, execution, &key, is_write)?;
+            self.accept_duplicate(cx, execution, &key, writes_existing_row)?;
         }
         let old = self.store.latest(&key).and_then(|version| version.row.clone());
         let old = match old {
@@ -231,9 +248,9 @@ impl Database {
             // The duplicate has disappeared during a wait.
             _ => return Ok(Stage::Proposed(row)),
         };
-        let updated = match &new.resolution {
+        let updated = match &new_rows.resolution {
             Resolution::Update { settings, condition } => {
-                // The statement's expressions see the existing row's columns, followed by those of the proposed row.
+                // The statement's expressions see the existing row's columns, followed by the proposed row's columns.
                 let values = [&old[..], &row[..]].concat();
                 if let Some(condition) = condition
                     && condition.evaluate(&values)?.truth() != Some(true)
@@ -242,13 +259,14 @@ impl Database {
                 }
                 self.updated(cx, execution, settings, &values)?
             }
-            // Unless this is the last unique index, the row may have further duplicates, so delete this one and try
-            // again.
-            Resolution::Replace if new.arbiters.last() != Some(&existing.index.index) => {
+            // The new row may have further duplicates in later unique indexes. So `REPLACE` deletes the existing row,
+            // and tries the insertion again.
+            Resolution::Replace if new_rows.arbiters.last() != Some(&existing.index.index) => {
                 self.delete(cx, execution, &key, &old)?;
                 execution.affected += 1;
                 return Ok(Stage::Proposed(row));
             }
+            // A duplicate in the last unique index is overwritten with the new row.
             Resolution::Replace => {
                 Self::discard_used_ids(execution, &row);
                 row
@@ -256,10 +274,11 @@ impl Database {
             _ => return Ok(Stage::Next),
         };
         let is_changed = self.update(cx, execution, &key, &old, updated)?;
-        // `MySQL` reports two affected rows for a changed row, and one for a `REPLACE` that changes nothing.
+        // A real `MySQL` server counts a changed row as two affected rows, which is modelled only with the setting
+        // `server_details`. A `REPLACE` that changes nothing counts as one row.
         if is_changed {
             execution.affected += if cx.config().has_innodb_details() { 2 } else { 1 };
-        } else if new.resolution == Resolution::Replace {
+        } else if new_rows.resolution == Resolution::Replace {
             execution.affected += 1;
         }
         Ok(Stage::Next)

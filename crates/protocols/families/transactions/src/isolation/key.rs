@@ -6,8 +6,8 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Identifies an index by the position of its table in the catalog and its own position in the table. A table's first
-/// index holds its rows.
+/// Identifies an index. `table` is the table's position in the catalog, and `index` is the position among that table's
+/// indexes. A table's first index holds the table's rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct IndexId {
     pub(super) table: usize,
@@ -27,7 +27,7 @@ impl IndexId {
     }
 }
 
-/// The key of a row or of an entry in a secondary index, or a place between such keys.
+/// The key of a row or of an entry in a secondary index, or a position between two keys.
 ///
 /// Keys are ordered lexicographically. A prefix therefore comes before all keys that begin with it, and the same prefix
 /// followed by [`Value::Greatest`] comes after them.
@@ -47,12 +47,12 @@ impl Key {
         Self::new(IndexId::FIRST, [value])
     }
 
-    /// Appends values.
+    /// Returns a copy of the key with `values` appended.
     pub(super) fn extended(&self, values: &[Value]) -> Self {
         Self::new(self.index, self.values.iter().chain(values).cloned())
     }
 
-    /// Returns the place after all keys that begin with this one.
+    /// Returns the position after all keys that begin with this one.
     pub(super) fn after(&self) -> Self {
         self.extended(&[Value::Greatest])
     }
@@ -62,7 +62,7 @@ impl Key {
         Self::new(self.index, self.values.iter().take(length).cloned())
     }
 
-    /// Returns whether this is the place after an index's last key.
+    /// Returns whether this is the position after an index's last key.
     pub(super) fn is_end(&self) -> bool {
         matches!(self.values[..], [Value::Greatest])
     }
@@ -72,8 +72,8 @@ impl Key {
         if let [only] = &self.values[..] { only.integer() } else { None }
     }
 
-    /// Returns the key as an argument of a journal note: a number, or else its first eight characters, with `?` for
-    /// those that are not ASCII.
+    /// Converts the key to a [`Fact`], the small value that a note or a `trace!` can carry. An integer key becomes a
+    /// number. Any other key is cut to eight characters, and each non-ASCII character is replaced by `?`.
     pub(super) fn fact(&self) -> Fact {
         let mut name = [0; 8];
         for (byte, character) in name.iter_mut().zip(self.to_string().chars()) {
@@ -144,7 +144,8 @@ impl Range {
         }
     }
 
-    /// Returns the prefix if the range consists of exactly the keys with one prefix, as it does for an equality search.
+    /// If the range is an equality search, returns the key or prefix that is searched for. The range then consists of
+    /// exactly the keys that begin with this prefix.
     pub(super) fn point(&self) -> Option<&Key> {
         (self.last().as_ref() == Some(&self.start)).then_some(&self.start)
     }
@@ -198,9 +199,9 @@ impl fmt::Display for Range {
             return point.fmt(formatter);
         }
         match &self.start.values[..] {
-            [before @ .., Value::Greatest] => write!(formatter, "{}<..", self.start.beginning(before.len())),
-            _ => write!(formatter, "{}..", self.start),
-        }?;
+            [bound @ .., Value::Greatest] => write!(formatter, "{}<..", self.start.beginning(bound.len()))?,
+            _ => write!(formatter, "{}..", self.start)?,
+        }
         match self.last() {
             Some(last) => last.fmt(formatter),
             None if self.end.is_end() => self.end.fmt(formatter),

@@ -1,6 +1,9 @@
 //! The lock queue, and the cycles among the transactions that wait in it.
 //!
 //! A [`Lock`] is either granted, or a "request" that waits.
+//!
+//! In `InnoDB`, a next-key lock covers an index entry and the gap before it. Here it is stored as two locks: one on the
+//! entry, and one on the gap.
 
 use super::TxnId;
 use super::key::{IndexId, Key, Range};
@@ -13,11 +16,13 @@ use std::collections::VecDeque;
 pub(super) enum Resource {
     /// A row, or an entry of a secondary index.
     Row(Key, Mode),
-    /// The keys strictly between two entries or ends of an index. It only blocks insertions.
+    /// The keys strictly between two bounds. Each bound is an entry, or the start or end of the index. A lock on a gap
+    /// blocks only insertions.
     Gap(Key, Key),
     /// The permission to insert a key into its gap. It is only ever requested, never held.
     Insertion(Key),
-    /// The end of the transaction that holds a row. `PostgreSQL` waits for this, and then looks at the row again.
+    /// The commit or abort of a transaction that has locked a row. `PostgreSQL` waits for that transaction to end, and
+    /// then looks at the row again.
     End(TxnId, Key),
 }
 
@@ -58,11 +63,11 @@ impl Lock {
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Held {
     pub(super) lock: Lock,
-    /// For an implicit lock of `InnoDB`, the number of the version that represents it. An implicit lock is not yet in
-    /// the lock table.
+    /// `Some` for an implicit lock. A real `InnoDB` does not enter an implicit lock into its lock table: the writer's
+    /// uncommitted version serves as the lock. The number identifies that version.
     pub(super) implicit: Option<u32>,
-    /// Whether this is the gap part of a next-key lock whose entry part is still waiting. Such a gap blocks only the
-    /// requests that have joined the queue after that entry part.
+    /// Whether this gap lock is part of a next-key request that is still waiting for its entry. A pending gap lock
+    /// takes its turn in the queue: it blocks later requests, but not earlier requests.
     is_pending: bool,
     /// The position of this lock among all grants.
     order: Unhashed<u64>,
@@ -73,7 +78,7 @@ pub(super) struct Held {
 /// What a lock of `InnoDB` covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Kind {
-    /// An intention lock, which blocks no statement here.
+    /// An intention lock on a table. In the simulator, it never blocks a statement.
     Table,
     Record,
     Gap,
@@ -141,10 +146,11 @@ impl Locks {
     pub(super) fn obstacles(&self, request: &Lock) -> Vec<&Held> {
         let key = request.resource.key();
         // A gap is stored under its upper end, so a gap that blocks an insertion can be at any later key of the index.
-        let last =
+        let last_key =
             if matches!(request.resource, Resource::Insertion(_)) { Range::all(key.index).end } else { key.clone() };
-        let candidates = self.granted.range(key.clone()..=last).flat_map(|(_, held)| held);
+        let candidates = self.granted.range(key.clone()..=last_key).flat_map(|(_, held)| held);
         let blocks = |held: &&Held| {
+            // A pending gap lock does not block a request that joined the queue first.
             let is_behind_request = held.is_pending && self.is_queued_after(held.lock.owner, request);
             held.lock.owner != request.owner && !is_behind_request && request.resource.conflicts_with(&held.lock)
         };
@@ -156,14 +162,15 @@ impl Locks {
         self.waiting.iter().skip_while(|waiting| *waiting != request).any(|waiting| waiting.owner == txn)
     }
 
-    /// Returns the transactions that hold a conflicting lock, or have requested one earlier.
+    /// Returns the transactions that hold a conflicting lock, or have requested a conflicting lock earlier.
     pub(super) fn blockers(&self, request: &Lock) -> Vec<TxnId> {
         let is_upgrade = match &request.resource {
             Resource::Row(key, Mode::Exclusive) => self.holds(&Lock::row(request.owner, key, Mode::Shared)),
             _ => false,
         };
         let blocks = |other: &&Lock| {
-            // An upgrade from shared to exclusive overtakes the exclusive requests that wait for its shared lock.
+            // The requester may hold a shared lock and now want an exclusive lock. Other exclusive requests for the row
+            // are waiting for that shared lock, so the requester overtakes them.
             let is_overtaken = is_upgrade && other.resource == request.resource;
             !is_overtaken && other.owner != request.owner && request.resource.conflicts_with(other)
         };
@@ -180,26 +187,31 @@ impl Locks {
         self.grant_with(lock, None);
     }
 
-    /// Grants a lock. For an implicit lock, `implicit` is the number of the version that represents it.
-    pub(super) fn grant_with(&mut self, lock: Lock, implicit: Option<u32>) {
+    /// Grants an implicit lock. `version_number` identifies the uncommitted version that serves as the lock.
+    pub(super) fn grant_implicit(&mut self, lock: Lock, version_number: u32) {
+        self.grant_with(lock, Some(version_number));
+    }
+
+    fn grant_with(&mut self, lock: Lock, implicit: Option<u32>) {
         if !self.holds(&lock) {
             self.grants.0 += 1;
             self.restore(Held { lock, implicit, is_pending: false, order: self.grants, statement: self.statement });
         }
     }
 
-    /// Marks a transaction's latest lock on the gap before `key` as pending: its request for `key` itself has to wait.
+    /// Marks a transaction's latest lock on the gap before `key` as pending. This is called when the transaction's
+    /// request for `key` itself has to wait.
     pub(super) fn mark_pending(&mut self, owner: TxnId, key: &Key) {
-        let mut held = self.granted.get_mut(key).into_iter().flatten();
+        let mut locks_at_key = self.granted.get_mut(key).into_iter().flatten();
         if let Some(gap) =
-            held.rfind(|held| held.lock.owner == owner && matches!(held.lock.resource, Resource::Gap(..)))
+            locks_at_key.rfind(|held| held.lock.owner == owner && matches!(held.lock.resource, Resource::Gap(..)))
         {
             gap.is_pending = true;
         }
     }
 
-    /// Adds a lock without changing its order. This puts back a lock from [`Self::take_if`], whose resource may have
-    /// been changed.
+    /// Puts back a lock that [`Self::take_if`] has taken out. The lock keeps its original position among all grants,
+    /// even if the caller has changed its resource.
     pub(super) fn restore(&mut self, held: Held) {
         if !self.holds(&held.lock) {
             self.granted.entry(held.lock.resource.key().clone()).or_default().push(held);
@@ -209,17 +221,17 @@ impl Locks {
     /// Takes out the granted locks that pass a test.
     pub(super) fn take_if(&mut self, test: &dyn Fn(&Held) -> bool) -> Vec<Held> {
         let mut taken = Vec::new();
-        self.granted.retain(|_, held| {
-            taken.extend(held.extract_if(.., |held| test(held)));
-            !held.is_empty()
+        self.granted.retain(|_, locks_at_key| {
+            taken.extend(locks_at_key.extract_if(.., |held| test(held)));
+            !locks_at_key.is_empty()
         });
         taken
     }
 
-    /// Enters the implicit lock on a key into the lock table, as `InnoDB` does before it locks that key.
+    /// Turns any implicit lock on a key into an ordinary lock. `InnoDB` does this before it locks that key.
     pub(super) fn make_explicit(&mut self, key: &Key) {
-        let mut held = self.granted.get_mut(key).into_iter().flatten();
-        if let Some(held) = held.find(|held| held.implicit.is_some()) {
+        let mut locks_at_key = self.granted.get_mut(key).into_iter().flatten();
+        if let Some(held) = locks_at_key.find(|held| held.implicit.is_some()) {
             held.implicit = None;
             let owner = held.lock.owner;
             self.add_group(Group { owner, index: key.index, kind: Kind::Record, mode: Mode::Exclusive });
@@ -243,8 +255,8 @@ impl Locks {
     /// Removes a transaction's request from the queue. The gap part of a next-key request stays as an ordinary lock.
     pub(super) fn stop_waiting(&mut self, txn: TxnId) {
         for request in self.waiting.extract_if(.., |request| request.owner == txn) {
-            let held = self.granted.get_mut(request.resource.key()).into_iter().flatten();
-            for held in held.filter(|held| held.lock.owner == txn) {
+            let locks_at_key = self.granted.get_mut(request.resource.key()).into_iter().flatten();
+            for held in locks_at_key.filter(|held| held.lock.owner == txn) {
                 held.is_pending = false;
             }
         }
@@ -267,12 +279,12 @@ impl Locks {
         self.waiting.iter().find(|request| !self.must_wait(request)).map(|request| request.owner)
     }
 
-    /// Returns a deadlock that includes a transaction.
+    /// Returns a cycle of waiting transactions that includes `txn`, if there is one.
     pub(super) fn deadlock(&self, txn: TxnId) -> Option<Vec<TxnId>> {
         shortest_cycle(txn, &|txn| self.awaited_by(txn).map(|request| self.blockers(request)).unwrap_or_default())
     }
 
-    /// Returns the waiting requests of a cycle, in its order.
+    /// Returns the waiting request of each transaction in a cycle.
     pub(super) fn requests_of(&self, cycle: &[TxnId]) -> Vec<Lock> {
         cycle.iter().filter_map(|txn| self.awaited_by(*txn)).cloned().collect()
     }
@@ -284,13 +296,14 @@ fn oldest_first<'a>(held: impl Iterator<Item = &'a Held>) -> Vec<&'a Held> {
     held
 }
 
-/// Returns the transactions of a shortest cycle through `start`, beginning with it.
+/// Returns the transactions of a shortest cycle through `start`, beginning with `start`. The search is breadth-first.
 pub(super) fn shortest_cycle(start: TxnId, successors: &dyn Fn(TxnId) -> Vec<TxnId>) -> Option<Vec<TxnId>> {
     let mut parents = Map::new();
     let mut queue = VecDeque::from([start]);
     while let Some(txn) = queue.pop_front() {
         for next in successors(txn) {
             if next == start {
+                // Follow the parents back to `start`.
                 let mut cycle: Vec<_> = core::iter::successors(Some(txn), |txn| parents.get(txn).copied()).collect();
                 cycle.reverse();
                 return Some(cycle);

@@ -23,8 +23,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
     pub(super) statement: Statement,
-    /// The serial number of the last reply that the client has received. From it, the server can tell that a reply was
-    /// lost, which a real server would learn from a broken connection.
+    /// The serial number of the last reply that the client has received. The server uses this number to detect a lost
+    /// reply. A real server would notice a broken connection instead.
     pub(super) received: u32,
 }
 
@@ -54,6 +54,7 @@ pub(super) struct QueryResult {
 }
 
 impl Reply {
+    /// Creates a reply without rows. Its result is a single nil value rather than an empty list.
     pub(super) fn empty(txn: Option<TxnId>) -> Self {
         Self { serial: 0, txn, is_committed: false, is_single: true, rows: Vec::new(), query: Appended(None) }
     }
@@ -62,8 +63,8 @@ impl Reply {
         let prepared = &execution.prepared;
         let mut reply = Self { is_single: prepared.is_single(), ..Self::empty(Some(execution.txn)) };
         let is_short = !matches!(execution.statement, Statement::Query(_));
-        if is_short && let Some([key, value]) = prepared.table.pair() {
-            let pair = |row: &[language::Value]| (row[key].clone(), row[value].integer().unwrap_or(0));
+        if is_short && let Some([key_column, value_column]) = prepared.table.pair() {
+            let pair = |row: &[language::Value]| (row[key_column].clone(), row[value_column].integer().unwrap_or(0));
             reply.rows = execution.rows.iter().map(|(_, row)| pair(row)).collect();
         } else {
             let rows = (!prepared.outputs.is_empty()).then(|| results::rows(execution, engine));
@@ -73,12 +74,12 @@ impl Reply {
         reply
     }
 
-    /// Formats the rows as `x=1 y=2`, or as `∅`. For an SQL change without `RETURNING`, gives the number of affected
-    /// rows.
+    /// Formats the rows as `x=1 y=2`, or as `∅` if there are none. For an SQL statement that returns no columns,
+    /// formats the number of affected rows instead.
     fn text(&self) -> String {
         let rows: Vec<String> = match self.query.0.as_deref() {
             Some(QueryResult { rows: Some(rows), .. }) => rows.iter().map(ResultRow::text).collect(),
-            Some(change) => vec![change.affected.to_string()],
+            Some(QueryResult { affected, .. }) => vec![affected.to_string()],
             None => self.rows.iter().map(|(key, value)| format!("{key}={value}")).collect(),
         };
         if rows.is_empty() { "∅".to_owned() } else { rows.join(" ") }
@@ -93,7 +94,7 @@ impl fmt::Debug for Reply {
         fields.field("serial", serial).field("txn", txn).field("is_committed", is_committed);
         match query.0.as_deref() {
             Some(QueryResult { rows: Some(_), .. }) => fields.field("rows", &format_args!("{}", self.text())),
-            Some(change) => fields.field("affected", &change.affected),
+            Some(QueryResult { affected, .. }) => fields.field("affected", affected),
             None => fields.field("is_single", is_single).field("rows", rows),
         };
         fields.finish()
@@ -217,7 +218,8 @@ impl ClientOp for Op {
             let mut values = reply.rows.iter().map(|(_, value)| Value::Number(*value));
             return Some(if reply.is_single { values.next_back().unwrap_or_default() } else { Value::list(values) });
         };
-        let values: Vec<Value> = query.rows.iter().flatten().flat_map(|row| &row.values).map(history::value).collect();
+        let rows = query.rows.as_deref().unwrap_or_default();
+        let values: Vec<Value> = rows.iter().flat_map(|row| &row.values).map(history::value).collect();
         let is_scalar = values.len() <= 1;
         Some(if is_scalar { values.into_iter().next().unwrap_or_default() } else { Value::list(values) })
     }

@@ -1,11 +1,12 @@
 //! Statements in `InnoDB`: a plain read uses a read view, and every other statement locks and reads the latest rows.
 //!
-//! The model follows the `MySQL` manual's "`InnoDB` Locking and Transaction Model", and the source of `MySQL` 8 where
-//! the manual has no rule. The module `scan` takes the locks of a search, `unique` takes those of an insertion, and
-//! `removal` moves the locks of an entry that leaves its index.
+//! The model follows the `MySQL` manual's "`InnoDB` Locking and Transaction Model". Where the manual has no rule, it
+//! follows the source of `MySQL` 8. The module `scan` takes the locks of a search, and `unique` takes the locks of an
+//! insertion. `removal` moves the locks of an entry that leaves its index.
 //!
-//! A lock [`Group`] has a transaction's locks of one kind and mode in one index. The setting `server_details` makes the
-//! model follow a real server more closely, for example in how it counts those groups.
+//! A lock [`Group`] stands for all of a transaction's locks that have the same kind, mode and index. The number of
+//! groups helps to choose the victim of a deadlock. The setting `server_details` makes the model follow a real server
+//! more closely, for example in how it counts the groups.
 
 mod removal;
 mod scan;
@@ -47,7 +48,7 @@ impl Database {
             return self.insert(cx, execution, new);
         }
         trace!(cx, "my-scan");
-        let has_limit_zero = execution.is_limit(0);
+        let has_limit_zero = execution.reaches_limit(0);
         if prepared.plan.ranges.is_empty() || has_limit_zero {
             // The optimizer already knows that no row matches, so `InnoDB` does not even take a snapshot.
             return Ok(());
@@ -67,8 +68,8 @@ impl Database {
         self.open[&txn].level == Level::Serializable && !self.open[&txn].is_autocommit
     }
 
-    /// Returns the victim of a deadlock: the first transaction with the least weight. The weight is the number of its
-    /// row changes plus the number of its lock groups.
+    /// Returns the victim of a deadlock: the first transaction with the least weight. A transaction's weight is the
+    /// number of its row changes plus the number of its lock groups.
     pub(super) fn lightest(&self, cycle: &[TxnId]) -> TxnId {
         let weight = |txn: &TxnId| {
             let versions = self.store.rows().flat_map(|(_, chain)| chain);
@@ -110,8 +111,8 @@ impl Database {
 
     /// Returns the version that a dirty read finds through a secondary index.
     ///
-    /// A writer that waits for a lock may have changed the row but not yet that index. A covering read, which needs
-    /// only the index, then returns the old version. Any other read misses the row.
+    /// A writer may have changed the row, and then have to wait for a lock before it can update the index. In that
+    /// case, a covering read (which needs only the index) returns the old version. Any other read misses the row.
     fn indexed_version(&self, prepared: &Prepared, key: &Key) -> Option<&Version> {
         let index = &prepared.table.indexes[prepared.plan.index.index];
         let has_entry =
@@ -129,7 +130,7 @@ impl Database {
     /// Applies a statement to the rows that it has found, up to its limit.
     fn apply_found(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
         self.finish_writes(cx, execution)?;
-        while !execution.is_limit(execution.rows.len())
+        while !execution.reaches_limit(execution.rows.len())
             && let Some(Found { key, version, .. }) = execution.found.pop_front()
         {
             self.apply(cx, execution, &key, &version.row.unwrap_or_default())?;
@@ -138,7 +139,7 @@ impl Database {
         Ok(())
     }
 
-    /// Records an intention lock on a table, unless the transaction already has an exclusive one.
+    /// Records an intention lock on a table, unless the transaction already has an exclusive intention lock there.
     fn lock_table(&mut self, owner: TxnId, index: IndexId, mode: Mode) {
         let group = Group { owner, index: IndexId::rows_of(index.table), kind: Kind::Table, mode };
         if !self.locks.groups.contains(&Group { mode: Mode::Exclusive, ..group }) {
@@ -146,32 +147,37 @@ impl Database {
         }
     }
 
-    /// Returns `Stop::Wait` if a request has to wait. In `InnoDB`, a waiting request forms a lock group of its own.
+    /// Returns `Stop::Wait` if a request has to wait.
     fn wait_for(&mut self, cx: &Cx<'_>, lock: Lock, group: Group) -> Result<(), Stop> {
         if !self.locks.must_wait(&lock) {
             return Ok(());
         }
         if cx.config().server_details {
+            // A waiting request forms a lock group of its own, even if the transaction already has an equal group.
             self.locks.groups.push(group);
         }
         Err(Stop::Wait(lock))
     }
 
-    /// Locks an entry and, for a next-key request, the gap before it. The lock on the entry is kept only if
-    /// `keeps_lock` is set or the statement has waited for it.
+    /// Locks an entry. A next-key request also locks the gap before the entry.
+    ///
+    /// If `keeps_lock` is `false`, the lock on the entry is released at once, unless the statement had to wait for it.
     fn lock_entry(&mut self, cx: &Cx<'_>, request: Request<'_>, keeps_lock: bool) -> Result<(), Stop> {
         let lock = request.lock();
         self.locks.make_explicit(request.key);
-        let is_new_gap = request.kind == Kind::NextKey && self.grant_gap(cx, request.owner, request.key);
-        let tracks_new_gap = is_new_gap && cx.config().server_details;
-        if tracks_new_gap && self.locks.must_wait(&lock) {
+        // A gap lock never has to wait, so the gap is locked first.
+        let is_new_gap =
+            if request.kind == Kind::NextKey { self.grant_gap(cx, request.owner, request.key) } else { false };
+        let has_details = cx.config().server_details;
+        if has_details && is_new_gap && self.locks.must_wait(&lock) {
+            // In a real server, the gap and the entry form one request, so the gap lock waits with the entry's lock.
             self.locks.mark_pending(request.owner, request.key);
         }
         self.wait_for(cx, lock.clone(), request.group())?;
         if !self.locks.holds(&lock) {
             self.locks.add_group(request.group());
-        } else if tracks_new_gap {
-            // The transaction already has the entry, so only the gap is added.
+        } else if has_details && is_new_gap {
+            // The transaction has already locked the entry, so the request counts only as a gap lock.
             self.locks.add_group(Group { kind: Kind::Gap, ..request.group() });
         }
         if keeps_lock || self.locks.is_awaited(&lock) {
@@ -184,6 +190,7 @@ impl Database {
     fn lock_gap(&mut self, cx: &Cx<'_>, request: Request<'_>) {
         self.locks.make_explicit(request.key);
         let is_new_gap = self.grant_gap(cx, request.owner, request.key);
+        // A real server adds no lock group if the transaction has already locked this gap.
         if is_new_gap || !cx.config().server_details {
             // `InnoDB` stores a lock on the end of an index as a next-key lock.
             let kind = if request.key.is_end() { Kind::NextKey } else { Kind::Gap };
@@ -191,8 +198,8 @@ impl Database {
         }
     }
 
-    /// Locks the gap before a key, or the gap that contains the key if it is not in its index. Returns whether the lock
-    /// is new to the transaction.
+    /// Locks the gap before a key. If the key is not in the index, locks the gap into which the key would fall. Returns
+    /// `true` if the transaction did not hold this lock before.
     fn grant_gap(&mut self, cx: &Cx<'_>, owner: TxnId, key: &Key) -> bool {
         let lock = Lock { owner, resource: Resource::Gap(self.entry_before(key), self.entry_from(key)) };
         let is_new = !self.locks.holds(&lock);
@@ -202,15 +209,15 @@ impl Database {
         is_new
     }
 
-    /// Returns the last entry before a place in an index, or the start of the index.
-    fn entry_before(&self, place: &Key) -> Key {
-        let before = Range { end: place.clone(), ..Range::all(place.index) };
+    /// Returns the last entry before `position`, or the start of the index if there is no such entry.
+    fn entry_before(&self, position: &Key) -> Key {
+        let before = Range { end: position.clone(), ..Range::all(position.index) };
         self.store.records(&before).next_back().cloned().unwrap_or(before.start)
     }
 
-    /// Returns the first entry at or after a place in an index, or the end of the index.
-    fn entry_from(&self, place: &Key) -> Key {
-        let from = Range { start: place.clone(), ..Range::all(place.index) };
+    /// Returns the first entry at or after `position`, or the end of the index if there is no such entry.
+    fn entry_from(&self, position: &Key) -> Key {
+        let from = Range { start: position.clone(), ..Range::all(position.index) };
         self.store.records(&from).next().cloned().unwrap_or(from.end)
     }
 }

@@ -1,7 +1,7 @@
 //! What becomes of the locks on an entry that a rollback or the purge removes from its index.
 //!
-//! The purge removes entries that are marked as deleted. An implicit lock is not in the lock table: an uncommitted
-//! version represents it. The "simplified model" is the one without the setting `server_details`.
+//! The purge removes entries that are marked as deleted. An "implicit lock" is the lock that a writer has
+//! merely by having written an uncommitted version. Without the setting `server_details`, a "simplified model" is used.
 
 use crate::isolation::database::Database;
 use crate::isolation::key::Key;
@@ -17,8 +17,8 @@ impl Database {
         if !cx.config().has_innodb_details() {
             return;
         }
-        // From repeatable read on, the lock of an undone insertion stays. All other implicit locks end with their
-        // versions.
+        // An implicit lock normally ends when its version is undone. At repeatable read and above, however, the
+        // transaction keeps its lock on a key whose insertion is undone. That lock is therefore made explicit.
         if self.open[&txn].level >= Level::RepeatableRead {
             for key in undone.iter().filter(|key| !self.store.is_live(key)) {
                 self.locks.make_explicit(key);
@@ -52,8 +52,9 @@ impl Database {
 
     /// Removes the deleted entries that no snapshot needs.
     pub(in crate::isolation) fn purge(&mut self, cx: &mut Cx<'_>) {
-        // Both `oldest` and `purged` are numbers of commits.
+        // Commits are numbered in order. Every snapshot sees the commits up to number `oldest`.
         let oldest = self.oldest_snapshot();
+        // Deletions up to commit number `purged` are already purged. `None` means that the run has no separate purge.
         let Some(purged) = self.store.purged else { return };
         if purged >= oldest {
             return;
@@ -66,8 +67,8 @@ impl Database {
         self.move_locks(cx, deleted.map(|(key, _)| key.clone()).collect());
     }
 
-    /// Handles those of `keys` that have left their index. Each lock on such a key, or on a gap next to it, becomes a
-    /// lock on the merged gap.
+    /// Moves the locks of the `keys` that have left their index. When a key is removed, the gaps on its two sides
+    /// merge. Each lock on the key or on one of these gaps becomes a lock on the merged gap.
     fn move_locks(&mut self, cx: &mut Cx<'_>, keys: Vec<Key>) {
         let removed: Set<Key> = keys.into_iter().filter(|key| !self.store.has_record(key)).collect();
         let is_affected = |held: &Held| match &held.lock.resource {
@@ -80,7 +81,9 @@ impl Database {
                 Resource::Gap(low, high) => (low, high),
                 other => (other.key(), other.key()),
             };
-            if removed.contains(high) && !self.inherit(cx, &held.lock) {
+            // A lock belongs to the entry at its upper end. If that entry is gone, the next entry must inherit the
+            // lock, or else the lock is dropped.
+            if removed.contains(high) && !self.try_inherit(cx, &held.lock) {
                 continue;
             }
             // Extend the lock to the remaining entries on both sides.
@@ -92,15 +95,17 @@ impl Database {
         // A transaction that waits for a removed key also gets the merged gap.
         for request in self.locks.waiting.clone() {
             let awaits_removed_key = matches!(&request.resource, Resource::Row(key, _) if removed.contains(key));
-            if awaits_removed_key && self.inherit(cx, &request) {
+            if awaits_removed_key && self.try_inherit(cx, &request) {
                 self.grant_gap(cx, request.owner, request.resource.key());
             }
         }
     }
 
-    /// Returns whether a lock on a removed entry passes to the next entry as a gap lock, and if so records its lock
-    /// group. Below repeatable read, a lock is inherited only during a statement that has looked for a duplicate.
-    fn inherit(&mut self, cx: &mut Cx<'_>, Lock { owner, resource }: &Lock) -> bool {
+    /// Decides whether the next entry inherits a removed entry's lock as a gap lock. If so, records the lock group of
+    /// the inherited lock and returns `true`.
+    ///
+    /// Below repeatable read, a lock is inherited only if its owner's current statement has looked for a duplicate.
+    fn try_inherit(&mut self, cx: &mut Cx<'_>, Lock { owner, resource }: &Lock) -> bool {
         let transaction = &self.open[owner];
         let locks_gaps = transaction.level >= Level::RepeatableRead || transaction.checks_duplicates;
         if !locks_gaps || cx.has_mutant(Mutant::NoGapLocks) {

@@ -37,12 +37,13 @@ impl RangeScan<'_> {
         self.prepared.plan.is_descending && !self.is_unique()
     }
 
-    /// Returns whether the scan is a semi-consistent read, which passes over a locked row whose committed version does
-    /// not match.
+    /// Returns whether the scan is a semi-consistent read. A semi-consistent read first tests a row's last committed
+    /// version. If that version does not match, the scan skips the row without waiting for its lock.
     fn is_semi_consistent(self) -> bool {
         let is_update = matches!(self.prepared.action, Action::Update(_));
         let is_scan_of_rows = self.index.id.holds_rows() && !self.is_unique();
-        !self.is_repeatable && is_update && is_scan_of_rows && self.prepared.plan.is_ordered
+        let needs_sort = !self.prepared.plan.is_ordered;
+        !self.is_repeatable && is_update && is_scan_of_rows && !needs_sort
     }
 
     /// Returns whether the scan uses a secondary index and locks the row of each entry too.
@@ -57,15 +58,16 @@ impl RangeScan<'_> {
         self.locks_rows() && self.prepared.action.is_read() && !plan.is_covering && !plan.is_descending
     }
 
-    /// Returns whether a row survives index condition pushdown, which tests the terms of the condition that use only
-    /// the index's columns.
+    /// Returns whether a row passes index condition pushdown. Pushdown tests only the terms of the condition that can
+    /// be evaluated from the index's columns.
     fn passes_pushdown(self, row: &Row) -> bool {
         if !self.has_pushdown() || self.is_unique() {
             return true;
         }
+        // Sets of columns are bit masks.
         let indexed = bits(&self.prepared.table.order_of(self.index));
         let terms = self.prepared.filter.condition.iter().flat_map(|condition| condition.conjuncts());
-        let uses_only_indexed_columns = |term: &&Expression| term.fields() & !indexed == 0;
+        let uses_only_indexed_columns = |term: &&Expression| (term.fields() & !indexed) == 0;
         terms.filter(uses_only_indexed_columns).all(|term| term.holds(row))
     }
 }
@@ -78,16 +80,17 @@ impl Database {
         self.lock_table(execution.txn, index.id, mode);
         let assigned: Vec<usize> = prepared.action.settings().iter().map(|setting| setting.column).collect();
         let needs_sort = !prepared.plan.is_ordered;
-        let updates_scanned_index = bits(&assigned) & bits(&table.order_of(index)) != 0;
+        let indexed = table.order_of(index);
+        let updates_scanned_index = (bits(&assigned) & bits(&indexed)) != 0;
         let is_ordered_update = !assigned.is_empty() && !prepared.order.is_empty();
-        // A buffered statement finds all its rows before it is applied to any of them.
+        // A buffered statement first finds all its rows, and only then returns or changes them.
         let is_buffered = needs_sort || updates_scanned_index || is_ordered_update;
         while !execution.cursor.has_ended {
             if !is_buffered {
                 self.apply_found(cx, execution)?;
             }
             let has_enough_rows =
-                prepared.plan.is_ordered && execution.is_limit(execution.rows.len() + execution.found.len());
+                prepared.plan.is_ordered && execution.reaches_limit(execution.rows.len() + execution.found.len());
             if !has_enough_rows && let Some(range) = prepared.plan.ranges.get(execution.cursor.ranges_done) {
                 let is_repeatable = execution.is_repeatable();
                 self.advance(cx, execution, RangeScan { prepared: &prepared, index, range, mode, is_repeatable })?;
@@ -101,8 +104,8 @@ impl Database {
         Ok(())
     }
 
-    /// Records the non-matching rows that a scan of a secondary index has not visited, since the monitor counts them as
-    /// read.
+    /// Adds the non-matching rows to `execution.seen` after a scan of a secondary index. The scan may not have visited
+    /// these rows, but the property checks count them as read.
     fn see_unscanned_rows(&self, execution: &mut Execution) {
         if execution.prepared.plan.index.holds_rows() {
             return;
@@ -121,30 +124,30 @@ impl Database {
     /// range.
     fn advance(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, scan: RangeScan<'_>) -> Result<(), Stop> {
         let Cursor { done, waited_at, .. } = &execution.cursor;
-        // Narrow the range to what is left: the keys after the last processed one. After a wait, the scan resumes at
+        // Narrow the range to what is left: the keys after the last processed key. After a wait, the scan resumes at
         // the key for which it has waited.
-        let mut rest = scan.range.clone();
+        let mut remaining = scan.range.clone();
         let next = if scan.is_descending() {
             // A descending scan starts by locking the gap above its range.
             if done.is_none() && scan.is_repeatable {
-                let above = self.entry_from(&rest.end);
+                let above = self.entry_from(&remaining.end);
                 self.lock_gap(cx, Request { owner: execution.txn, key: &above, kind: Kind::Gap, mode: scan.mode });
             }
             if let Some(done) = done {
-                rest.end = rest.end.min(done.clone());
+                remaining.end = remaining.end.min(done.clone());
             }
             if let Some(waited_at) = waited_at {
-                rest.end = rest.end.min(waited_at.after());
+                remaining.end = remaining.end.min(waited_at.after());
             }
-            self.store.keys(&rest).next_back()
+            self.store.keys(&remaining).next_back()
         } else {
             if let Some(done) = done {
-                rest.start = rest.start.max(done.after());
+                remaining.start = remaining.start.max(done.after());
             }
             if let Some(waited_at) = waited_at {
-                rest.start = rest.start.max(waited_at.clone());
+                remaining.start = remaining.start.max(waited_at.clone());
             }
-            self.store.keys(&rest).next()
+            self.store.keys(&remaining).next()
         };
         if let Some(key) = next.cloned() {
             let result = self.visit_entry(cx, execution, scan, &key);
@@ -163,7 +166,8 @@ impl Database {
         Ok(())
     }
 
-    /// Locks an entry and its row, and keeps the row if it matches. Returns whether a unique search has ended.
+    /// Locks an entry and its row, and adds the row to `execution.found` if it matches. Returns `true` if the scan is a
+    /// unique search and has found its entry, so that the rest of the range can be skipped.
     fn visit_entry(
         &mut self,
         cx: &mut Cx<'_>,
@@ -174,10 +178,11 @@ impl Database {
         let RangeScan { prepared, index, mode, is_repeatable, .. } = scan;
         let owner = execution.txn;
         let key = prepared.table.row_key(entry);
-        // Unless the statement has to wait for the row, this is its latest version.
+        // Take the row's last version that is committed or was written by this transaction. If another transaction has
+        // written a newer version, that transaction holds the row's lock.
         let version = self.store.current(&key, owner).cloned();
         let row = version.as_ref().and_then(|version| version.row.clone());
-        // Ignore the row if an update has given it another entry in this index.
+        // Ignore the row if an update has moved the row to another entry of this index.
         let row = row.filter(|row| index.entry(&key, row) == *entry);
         // A secondary entry is stale if the row's current version has another entry.
         let is_current_entry = row.is_some() || index.id.holds_rows();
@@ -186,7 +191,8 @@ impl Database {
         if is_record {
             trace!(cx, "my-row", entry.fact());
             trace!(cx, "my-version");
-            // No gap lock is needed before a row that starts the range, or before the live match of a unique search.
+            // The gap before the entry needs no lock if no matching key can be inserted there. That is so if the entry
+            // is exactly the range's lower bound, or if a unique search has found an entry that is not deleted.
             let is_start = index.id.holds_rows() && *entry == scan.range.start && !scan.is_descending();
             let is_gap_irrelevant = is_start || (scan.is_unique() && self.store.is_live(entry));
             let kind = if is_repeatable && !is_gap_irrelevant { Kind::NextKey } else { Kind::Record };
@@ -197,6 +203,7 @@ impl Database {
             let has_waited_here = execution.cursor.waited_at.as_ref() == Some(entry);
             if scan.is_semi_consistent() && !is_match && !has_waited_here {
                 trace!(cx, "my-skip");
+                // The row is not locked, but the attempt still makes a writer's implicit lock explicit.
                 self.locks.make_explicit(entry);
             } else {
                 trace!(cx, "my-lock");
@@ -206,7 +213,7 @@ impl Database {
                 // read of a single unique key, which the optimizer performs in advance.
                 let is_single_lookup = scan.is_unique() && prepared.plan.ranges.len() == 1 && prepared.action.is_read();
                 let keeps_lock = is_repeatable || is_match || (is_single_lookup && is_current_entry);
-                // The entry also stays locked while the statement waits for its row.
+                // The entry also stays locked while the statement waits for the lock on the row.
                 let keeps_entry_lock = keeps_lock || (locks_row && self.locks.must_wait(&row_request.lock()));
                 if !self.lock_or_skip(cx, execution, Request { key: entry, kind, ..row_request }, keeps_entry_lock)? {
                     return Ok(false);
@@ -251,8 +258,8 @@ impl Database {
         let RangeScan { range, index, mode, is_repeatable, .. } = scan;
         let waited_at = execution.cursor.waited_at.as_ref();
         if scan.is_descending() {
-            let is_equality_read =
-                range.point().is_some() && scan.prepared.action.is_read() && !scan.prepared.is_extreme();
+            let is_min_or_max = scan.prepared.is_extreme();
+            let is_equality_read = range.point().is_some() && scan.prepared.action.is_read() && !is_min_or_max;
             if is_equality_read && self.store.records(range).next().is_none() {
                 // A read by equality that finds nothing locks only the gap before the entry at which it stops.
                 let before = self.entry_before(&range.start);
@@ -262,20 +269,20 @@ impl Database {
                 }
                 return Ok(());
             }
-            // Continue below the range, or at the entry below it for which the statement has waited.
+            // Continue below the range. If the statement has waited for an entry there, resume at that entry.
             let end = match waited_at {
                 Some(key) => key.after().min(range.start.clone()),
                 None => range.start.clone(),
             };
             return self.lock_beyond(cx, execution, scan, &Range { end, ..Range::all(index.id) });
         }
-        // Continue above the range, or at the entry above it for which the statement has waited.
+        // Continue above the range. If the statement has waited for an entry there, resume at that entry.
         let start = waited_at.map_or(&range.end, |key| key.max(&range.end)).clone();
         let next = self.entry_from(&start);
-        // `InnoDB` itself recognises the end of an equality search and, from repeatable read on, the end of a range of
-        // the primary index. Otherwise it must return an entry beyond the range to the server.
-        let knows_end = range.point().is_some() || (index.id.holds_rows() && is_repeatable);
-        if !knows_end {
+        // `InnoDB` itself recognises where an equality search ends. At repeatable read and above, it also recognises
+        // where a range of the primary index ends. In all other cases, the server must see an entry beyond the range.
+        let innodb_detects_end = range.point().is_some() || (index.id.holds_rows() && is_repeatable);
+        if !innodb_detects_end {
             return if scan.is_semi_consistent() {
                 Ok(())
             } else {
@@ -293,8 +300,8 @@ impl Database {
         Ok(())
     }
 
-    /// Locks the entries beyond a range, up to the first one that is not deleted. The server needs to see that entry to
-    /// know that the range has ended.
+    /// Locks the entries beyond a range, up to the first entry that is not deleted. The server needs to see that
+    /// entry to know that the range has ended.
     fn lock_beyond(
         &mut self,
         cx: &mut Cx<'_>,
@@ -305,12 +312,12 @@ impl Database {
         let RangeScan { prepared, mode, is_repeatable, .. } = scan;
         let owner = execution.txn;
         let kind = if is_repeatable { Kind::NextKey } else { Kind::Record };
-        let mut rest = beyond.clone();
+        let mut remaining = beyond.clone();
         loop {
             let next = if scan.is_descending() {
-                self.store.records(&rest).next_back()
+                self.store.records(&remaining).next_back()
             } else {
-                self.store.records(&rest).next()
+                self.store.records(&remaining).next()
             };
             let Some(entry) = next.cloned() else { break };
             trace!(cx, "my-next-row", entry.fact());
@@ -318,27 +325,28 @@ impl Database {
             let key = prepared.table.row_key(&entry);
             let row_request = Request { owner, key: &key, kind: Kind::Record, mode };
             let locks_row = scan.locks_rows() && !scan.has_pushdown() && !is_deleted;
-            // The lock is released again only by an ascending scan below repeatable read.
+            // Only an ascending scan below repeatable read releases the lock again.
             let keeps_lock = is_repeatable || scan.is_descending();
             let keeps_entry_lock = keeps_lock || (locks_row && self.locks.must_wait(&row_request.lock()));
-            // If a lock has to wait, `?` returns early and the cursor remembers this entry. Otherwise the cursor is
-            // restored.
-            let waited_at = execution.cursor.waited_at.replace(entry.clone());
+            // Store this entry in the cursor in advance, so that the scan resumes here if one of the next two locks has
+            // to wait. If neither waits, the cursor gets its previous value back.
+            let previous_waited_at = execution.cursor.waited_at.replace(entry.clone());
             let entry_request = Request { key: &entry, kind, ..row_request };
             let mut is_locked = self.lock_or_skip(cx, execution, entry_request, keeps_entry_lock)?;
             if is_locked && locks_row {
                 is_locked = self.lock_or_skip(cx, execution, row_request, keeps_lock)?;
             }
-            execution.cursor.waited_at = waited_at;
+            execution.cursor.waited_at = previous_waited_at;
             if is_locked && !is_deleted {
                 return Ok(());
             }
             if scan.is_descending() {
-                rest.end = entry;
+                remaining.end = entry;
             } else {
-                rest.start = entry.after();
+                remaining.start = entry.after();
             }
         }
+        // The scan has run out of entries. An ascending scan then locks the gap at the end of the index.
         if is_repeatable && !scan.is_descending() {
             trace!(cx, "my-last-gap");
             self.lock_gap(cx, Request { owner, key: &beyond.end, kind: Kind::Gap, mode });

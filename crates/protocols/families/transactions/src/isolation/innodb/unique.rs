@@ -24,11 +24,11 @@ impl Database {
     ) -> Result<(), Stop> {
         let owner = execution.txn;
         self.lock_table(owner, key.index, Mode::Exclusive);
-        let writes_duplicate = matches!(
+        let overwrites_duplicate = matches!(
             execution.prepared.action,
             Action::Insert(NewRows { resolution: Resolution::Update { .. } | Resolution::Replace, .. })
         );
-        let mode = if writes_duplicate { Mode::Exclusive } else { Mode::Shared };
+        let mode = if overwrites_duplicate { Mode::Exclusive } else { Mode::Shared };
         trace!(cx, "my-is-duplicate");
         if key.index.holds_rows() {
             self.check_row_key(cx, execution, Request { owner, key, kind: Kind::Record, mode })?;
@@ -41,7 +41,7 @@ impl Database {
             let group = Group { owner, index: key.index, kind: Kind::InsertIntention, mode: Mode::Exclusive };
             let intention = Lock { owner, resource: Resource::Insertion(key.clone()) };
             if cx.config().server_details && self.locks.is_awaited(&intention) {
-                // After a wait, the insertion starts again, behind the requests that have come since.
+                // After a wait, the insertion starts again, so it queues behind any requests that arrived meanwhile.
                 self.locks.stop_waiting(owner);
             }
             self.wait_for(cx, intention, group)?;
@@ -54,10 +54,11 @@ impl Database {
 
     /// Checks for a duplicate in the index that holds the rows.
     fn check_row_key(&mut self, cx: &mut Cx<'_>, execution: &Execution, request: Request<'_>) -> Result<(), Stop> {
-        // Without `server_details`, a shared lock is granted even if its row was removed during the wait.
-        let was_awaited =
+        // A key that is not in the index normally needs no lock. But the statement may have waited for a shared lock
+        // on a row that was removed during the wait. Without `server_details`, the statement still gets that lock.
+        let completes_wait =
             !cx.config().server_details && request.mode == Mode::Shared && self.locks.is_awaited(&request.lock());
-        if !self.store.has_record(request.key) && !was_awaited {
+        if !self.store.has_record(request.key) && !completes_wait {
             return Ok(());
         }
         trace!(cx, "my-duplicate");
@@ -69,8 +70,8 @@ impl Database {
         Ok(())
     }
 
-    /// Checks for a duplicate in a secondary index. At every isolation level, this locks the entries that have the same
-    /// unique values as the new one, the gaps before them, and the gap after them.
+    /// Checks for a duplicate in a secondary index. The check locks every entry that has the same unique values as the
+    /// new entry. It also locks the gaps before and after these entries, at every isolation level.
     fn check_unique_entry(&mut self, cx: &mut Cx<'_>, execution: &Execution, request: Request<'_>) -> Result<(), Stop> {
         let table = &execution.prepared.table;
         let Some(unique) = table.indexes[request.key.index.index].unique_part(request.key) else { return Ok(()) };
@@ -106,8 +107,8 @@ impl Database {
         self.lock_and_keep(cx, Request { owner, key, kind: Kind::Record, mode: Mode::Exclusive })
     }
 
-    /// Locks an entry that is about to be written. If there is no wait, the lock is implicit: the new version stands
-    /// for it.
+    /// Locks an entry that is about to be written. With `server_details`, an uncontended lock is implicit: the new
+    /// version itself serves as the lock.
     pub(in crate::isolation) fn lock_for_write(&mut self, cx: &Cx<'_>, owner: TxnId, key: &Key) -> Result<(), Stop> {
         let request = Request { owner, key, kind: Kind::Record, mode: Mode::Exclusive };
         let lock = request.lock();
@@ -116,7 +117,7 @@ impl Database {
             return self.lock_and_keep(cx, request);
         }
         let next_version_number = self.store.writes + 1;
-        self.locks.grant_with(lock, Some(next_version_number));
+        self.locks.grant_implicit(lock, next_version_number);
         Ok(())
     }
 

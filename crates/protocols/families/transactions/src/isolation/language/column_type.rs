@@ -17,7 +17,8 @@ const PLAIN: [(&str, Kind); 5] = [
     ("date", Kind::Time { form: TimeForm::Date, digits: 0 }),
 ];
 
-/// A type of SQL. It displays as one word, such as `int`, `int-unsigned`, `varchar(8)`, `decimal(9,2)` or `timestamp(0)`.
+/// A type of SQL. It displays as one word, such as `int`, `int-unsigned`, `varchar(8)`, `decimal(9,2)` or
+/// `timestamp(0)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ColumnType(pub(crate) Kind);
 
@@ -62,9 +63,12 @@ impl ColumnType {
 
     /// Parses the word that `Display` writes.
     pub fn parse(word: &str) -> Option<Self> {
-        let signed_name = word.strip_suffix("-unsigned");
-        if let Some(&(_, bits)) = INTEGERS.iter().find(|(name, _)| *name == signed_name.unwrap_or(word)) {
-            return Some(Self(Kind::Integer { bits, is_unsigned: signed_name.is_some() }));
+        let (base_name, is_unsigned) = match word.strip_suffix("-unsigned") {
+            Some(base_name) => (base_name, true),
+            None => (word, false),
+        };
+        if let Some(&(_, bits)) = INTEGERS.iter().find(|(name, _)| *name == base_name) {
+            return Some(Self(Kind::Integer { bits, is_unsigned }));
         }
         if let Some(&(_, kind)) = PLAIN.iter().find(|(name, _)| *name == word) {
             return Some(Self(kind));
@@ -102,15 +106,16 @@ impl ColumnType {
         if self.holds(&stored) { Ok(stored) } else { Err(Misfit::TooLarge) }
     }
 
-    /// Returns whether a value of this type is within its limits.
+    /// Returns whether a value is within this type's limits. The value must already have this type.
     pub(crate) fn holds(self, value: &Value) -> bool {
         match (self.0, value) {
             (Kind::Integer { bits, is_unsigned }, Value::Integer(number)) => {
-                let count = 1_i128 << bits;
-                let least = if is_unsigned { 0 } else { -count / 2 };
-                (least..least + count).contains(&(*number).into())
+                let value_count = 1_i128 << bits;
+                let least = if is_unsigned { 0 } else { -value_count / 2 };
+                (least..least + value_count).contains(&(*number).into())
             }
             (Kind::Decimal { digits, .. }, Value::Decimal(number)) => {
+                // The mantissa is the number without its decimal point. Zero has no logarithm, and uses no digits.
                 let used_digits = number.mantissa().unsigned_abs().checked_ilog10().map_or(0, |exponent| exponent + 1);
                 used_digits <= digits.into()
             }
@@ -149,7 +154,9 @@ pub(super) fn rounded(number: Decimal, scale: u32) -> Decimal {
     let mut rounded = number.round_dp_with_strategy(scale, RoundingStrategy::MidpointAwayFromZero);
     rounded.rescale(scale);
     // Avoid a negative zero.
-    rounded.set_sign_negative(rounded.is_sign_negative() && !rounded.is_zero());
+    if rounded.is_zero() {
+        rounded.set_sign_negative(false);
+    }
     rounded
 }
 

@@ -15,8 +15,10 @@ pub struct TableDefinition {
     pub checks: Vec<CheckDefinition>,
     /// The first generated id.
     pub first_id: i64,
-    /// The number of sessions in an imported script, each of which becomes a client. The first transaction of client
-    /// `n` is named T`n`, as in the script. T0 is the transaction that sets up the data.
+    /// The number of sessions in the imported script that this table comes from. Each session becomes a client.
+    ///
+    /// The database uses this number to name transactions as the script does. T0 sets up the data, T1 is the first
+    /// transaction of client 1, T2 is the first transaction of client 2, and so on.
     pub sessions: u8,
 }
 

@@ -8,8 +8,8 @@ use rust_decimal::Decimal;
 
 /// The number of decimal digits that `MySQL` adds in a division: its `div_precision_increment`.
 const MYSQL_EXTRA_SCALE: u32 = 4;
-/// The least number of digits after the point in a decimal quotient. `PostgreSQL` uses this many if the quotient's
-/// value is between 1 and 9,999.
+/// A division of decimal numbers gives at least this many digits after the point. A real `PostgreSQL` server varies
+/// the number of digits, and uses 16 for results between 1 and 9,999.
 const POSTGRES_DIVISION_SCALE: u32 = 16;
 
 impl Expression {
@@ -27,6 +27,7 @@ impl Expression {
             }
             Self::Binary(left, operator, right) => apply(&evaluate(left)?, *operator, &evaluate(right)?),
             Self::In(operand, list) => {
+                // An item whose evaluation fails is ignored.
                 Ok(is_in(&evaluate(operand)?, list.iter().filter_map(|item| evaluate(item).ok())))
             }
             Self::Call(function, arguments) => {
@@ -55,7 +56,8 @@ fn truth_value(holds: Option<bool>) -> Value {
 /// Applies `AND` or `OR`. A division by zero on the right is ignored if the left operand already decides the result, as
 /// in `n <> 0 AND 1 / n > 0`.
 fn apply_logical(left: &Value, operator: Operator, right: Result<Value, Error>) -> Result<Value, Error> {
-    // One true operand decides an `OR`, and one false operand decides an `AND`.
+    // The truth value that decides the result on its own: `true` for `OR`, and `false` for `AND`. A truth value of
+    // `None` means `NULL`.
     let decisive = Some(operator == Operator::Or);
     if left.truth() == decisive && right == Err(Error::DivisionByZero) {
         return Ok(truth_value(decisive));
@@ -145,6 +147,7 @@ fn call(function: Function, arguments: &[Value]) -> Result<Value, Error> {
         (Function::Number, [text]) => leading_number(&text.to_string()),
         (Function::Quotient, [_, divisor]) if *divisor == Value::Integer(0) => return Err(Error::DivisionByZero),
         (Function::Quotient, [dividend, divisor]) => quotient(dividend, divisor).ok_or(Error::OutOfRange)?,
+        // The arguments do not suit the function.
         _ => return Err(Error::OutOfRange),
     })
 }
@@ -159,12 +162,14 @@ fn quotient(dividend: &Value, divisor: &Value) -> Option<Value> {
 /// Returns the number at the start of a text, or 0 if there is none.
 fn leading_number(text: &str) -> Value {
     let text = text.trim_start();
-    let rest = text.strip_prefix(['+', '-']).unwrap_or(text);
-    let rest = rest.trim_start_matches(|next: char| next.is_ascii_digit() || next == '.');
-    Value::number(&text[..text.len() - rest.len()]).unwrap_or(Value::Integer(0))
+    let after_sign = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let after_number = after_sign.trim_start_matches(|next: char| next.is_ascii_digit() || next == '.');
+    let number_length = text.len() - after_number.len();
+    Value::number(&text[..number_length]).unwrap_or(Value::Integer(0))
 }
 
-/// Matches a text against a pattern, in which `%` is any text, `_` any character, and a backslash escapes either.
+/// Matches a text against a `LIKE` pattern. In the pattern, `%` matches any text and `_` matches any one character. A
+/// backslash makes the next character literal.
 fn is_like(text: &Value, pattern: &Value) -> bool {
     let is_caseless = matches!(text, Value::Caseless(_));
     let text: Vec<char> = text.to_string().chars().collect();

@@ -29,9 +29,10 @@ pub enum Operator {
     Remainder,
 }
 
-/// How tightly an operator binds, from the loosest.
+/// How tightly an operator binds. The variants are ordered from loosest to tightest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Precedence {
+    /// Looser than every operator.
     None,
     Or,
     And,
@@ -104,8 +105,8 @@ pub enum Function {
     Quotient,
     /// The number at the start of a text, which `MySQL` uses when it compares the text with a number.
     Number,
-    /// Returns its argument, but fails if that is negative. It wraps arithmetic that `MySQL` performs on unsigned
-    /// integers.
+    /// Returns its argument, but fails if the argument is negative. This function wraps arithmetic that `MySQL`
+    /// performs on unsigned integers.
     Unsigned,
 }
 
@@ -129,7 +130,7 @@ pub enum Expression {
     /// A column of the row that an upsert has tried to insert.
     Proposed(Name),
     /// A column by its position, once names are resolved. In an upsert, the columns of the proposed row are numbered
-    /// after those of the existing row.
+    /// after the existing row's columns.
     Field(usize),
     /// A constant.
     Literal(Value),
@@ -200,7 +201,8 @@ impl Expression {
         [left.conjuncts(), right.conjuncts()].concat()
     }
 
-    /// Returns the operator and the number of a short statement's expression such as `value > 5` or `value + 1`.
+    /// If the expression applies an operator to the column `value` and an integer, returns the operator and the
+    /// integer. For example, `value > 5` gives `(Greater, 5)`.
     pub(crate) fn on_value(&self) -> Option<(Operator, i64)> {
         let Self::Binary(left, operator, right) = self else { return None };
         let Self::Literal(Value::Integer(number)) = **right else { return None };
@@ -217,8 +219,8 @@ impl Expression {
     }
 }
 
-/// To keep the digests of released runs, an expression such as `value > 5` is hashed as its operator's symbol and its
-/// number. Any other expression is hashed as its text.
+/// The digests of released runs must not change. An expression such as `value > 5` is therefore hashed as the pair
+/// `(">", 5)`. Any other expression is hashed as its text.
 impl Hash for Expression {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self.on_value() {

@@ -1,7 +1,8 @@
 //! Reads the SQL that `print` writes.
 //!
-//! Every method returns `None` for a syntax error. [`Reader::skip`] consumes its words if they match, so a `find` with
-//! `skip` consumes the first alternative that matches.
+//! Every method returns `None` for a syntax error. [`Reader::skip`] takes a list of tokens separated by spaces, as in
+//! `count ( * )`, and consumes them only if they all come next. Calling `skip` inside `find` therefore consumes the
+//! first alternative that matches.
 
 use super::reader::Reader;
 use super::{
@@ -22,7 +23,7 @@ pub(super) fn statement(text: &str) -> Option<Statement> {
     } else if reader.skip("select") {
         Statement::Query(reader.select()?.into())
     } else {
-        Statement::Query(reader.change()?.into())
+        Statement::Query(reader.modification()?.into())
     };
     reader.is_at_end().then_some(statement)
 }
@@ -40,7 +41,7 @@ impl Reader<'_> {
     }
 
     /// Reads an `UPDATE`, a `DELETE`, an `INSERT` or a `REPLACE`.
-    fn change(&mut self) -> Option<Query> {
+    fn modification(&mut self) -> Option<Query> {
         let starts = ["update", "delete from", "insert into", "insert ignore into", "replace into"];
         let start = starts.into_iter().find(|start| self.skip(start))?;
         let table = self.name()?;
@@ -72,12 +73,13 @@ impl Reader<'_> {
             // `count(*)` is represented as `count(1)`.
             return Some(Output::Aggregate(Aggregate::Count, Expression::Literal(Value::Integer(1))));
         }
-        match Aggregate::NAMES.into_iter().find(|(name, _)| self.is_before_call(name) && self.skip(name)) {
+        match Aggregate::NAMES.into_iter().find(|(name, _)| self.skip_function_name(name)) {
             Some((_, aggregate)) => Some(Output::Aggregate(aggregate, self.enclosed_expression()?)),
             None => self.expression().map(Output::Value),
         }
     }
 
+    /// Reads an expression in parentheses.
     fn enclosed_expression(&mut self) -> Option<Expression> {
         self.expect("(")?;
         let expression = self.expression()?;
@@ -125,11 +127,11 @@ impl Reader<'_> {
 
     /// Reads names in parentheses, if there are any.
     fn names(&mut self) -> Option<Vec<Name>> {
-        if self.is_before('(') { self.enclosed(Self::name) } else { Some(Vec::new()) }
+        if self.is_next('(') { self.enclosed(Self::name) } else { Some(Vec::new()) }
     }
 
-    /// Reads what follows the table's name in an insertion. `implied` is the conflict handling that the verb implies,
-    /// as `REPLACE` does.
+    /// Reads what follows the table's name in an insertion. `REPLACE` and `INSERT IGNORE` already say how a conflict
+    /// is handled, and pass that as `implied`. With `None`, a conflict clause may follow the values.
     fn insertion(&mut self, implied: Option<OnConflict>) -> Option<Insertion> {
         let columns = self.names()?;
         self.expect("values")?;
@@ -170,7 +172,7 @@ impl Reader<'_> {
         let kinds = [("primary key", IndexKind::Primary), ("unique", IndexKind::Unique), ("key", IndexKind::Plain)];
         if let Some((_, kind)) = kinds.into_iter().find(|(words, _)| self.skip(words)) {
             // The index's name may also follow the keyword, as in `KEY name (column)`.
-            if !self.is_before('(') {
+            if !self.is_next('(') {
                 name = Some(self.name()?);
             }
             table.indexes.push(IndexDefinition { name, kind, columns: self.enclosed(Self::name)? });

@@ -2,7 +2,7 @@
 //!
 //! A "scenario" is a text that scripts a run. A "short statement" is the simulator's own notation, such as `read x`.
 
-use super::reader::is_in_name;
+use super::reader::is_name_character;
 use super::{
     Aggregate, Assignment, ColumnDefinition, Contention, Expression, Function, Generation, IndexKind, Insertion, Mode,
     Name, OnConflict, Operator, Output, Query, Selection, TableDefinition, Value, Verb,
@@ -37,7 +37,8 @@ pub(crate) enum Spelling {
     Short,
     /// As SQL for people to read.
     Sql,
-    /// As SQL in a scenario, which splits its lines at spaces and commas, and has its own quotes and comments.
+    /// As SQL in a scenario. More characters must be escaped there, because the scenario parser splits lines at spaces
+    /// and commas, and has its own quotes and comments.
     Scenario,
 }
 
@@ -46,7 +47,8 @@ pub(crate) fn listed<T>(items: &[T], separator: &str, text: impl Fn(&T) -> Strin
     items.iter().map(text).collect::<Vec<_>>().join(separator)
 }
 
-/// Returns whether the scenario parser would replace a character by an ASCII one, as it does with full-width forms.
+/// Returns whether the scenario parser would replace a character by an ASCII character. The parser does that for
+/// full-width forms, for the micro sign and for the Greek letter mu.
 fn is_respelled(letter: char) -> bool {
     matches!(letter, '！'..='～' | 'µ' | 'μ')
 }
@@ -60,16 +62,16 @@ fn clause(keyword: &str, content: Option<String>) -> String {
 }
 
 impl Spelling {
-    /// Quotes a text. A quote inside it is doubled, and a character that is not allowed is escaped by its hexadecimal
-    /// code, as in `\23\`.
+    /// Quotes a text. A quote inside the text is doubled. A character that is not allowed is written as its hexadecimal
+    /// code between backslashes, so `#` becomes `\23\` in a scenario.
     fn quoted(self, text: &str, quote: char) -> String {
         let mut quoted = String::from(quote);
         for (offset, character) in text.char_indices() {
-            // A scenario preserves a comma only if a space follows, and collapses consecutive spaces.
+            // The scenario parser keeps a comma only if a space follows, and collapses consecutive spaces.
             let is_kept_separator = text[offset..].starts_with(", ") || (character == ' ' && !quoted.ends_with(' '));
             let is_kept_letter = character.is_alphanumeric() && !is_respelled(character);
-            let is_plain = is_kept_letter || is_kept_separator || PLAIN_IN_SCENARIO.contains(character);
-            let needs_no_escape = is_plain || (self != Self::Scenario && !character.is_control());
+            let is_safe_in_scenario = is_kept_letter || is_kept_separator || PLAIN_IN_SCENARIO.contains(character);
+            let needs_no_escape = is_safe_in_scenario || (self != Self::Scenario && !character.is_control());
             if character == quote {
                 quoted.extend([quote, quote]);
             } else if needs_no_escape {
@@ -85,7 +87,7 @@ impl Spelling {
     /// Writes a name, in backticks if it needs them.
     pub(crate) fn name(self, name: &str) -> String {
         let is_word = name.starts_with(|first: char| first.is_alphabetic() || first == '_')
-            && name.chars().all(|character| is_in_name(character) && !is_respelled(character));
+            && name.chars().all(|character| is_name_character(character) && !is_respelled(character));
         let is_keyword = self == Self::Scenario && KEYWORDS.iter().any(|keyword| name.eq_ignore_ascii_case(keyword));
         if is_word && !is_keyword { name.to_owned() } else { self.quoted(name, '`') }
     }
@@ -124,10 +126,10 @@ impl Expression {
     pub(crate) fn text(&self, spelling: Spelling) -> String {
         let is_short = spelling == Spelling::Short;
         let keyword = |word: &str| if is_short { word.to_owned() } else { word.to_ascii_uppercase() };
-        let enclosed = |operand: &Self, is_needed: bool| {
-            if is_needed { format!("({})", operand.text(spelling)) } else { operand.text(spelling) }
+        let operand_text = |operand: &Self, needs_parentheses: bool| {
+            if needs_parentheses { format!("({})", operand.text(spelling)) } else { operand.text(spelling) }
         };
-        let left_operand = |operand: &Self| enclosed(operand, operand.precedence() < self.precedence());
+        let left_operand = |operand: &Self| operand_text(operand, operand.precedence() < self.precedence());
         let list = |items: &[Self]| listed(items, ", ", |item| item.text(spelling));
         match self {
             Self::Column(name) => spelling.name(name),
@@ -143,9 +145,10 @@ impl Expression {
             Self::IsNull(operand) => format!("{} IS NULL", left_operand(operand)),
             Self::Binary(left, operator, right) => {
                 // Operators associate to the left, so a right operand of the same precedence needs parentheses.
-                let right = enclosed(right, right.precedence() <= self.precedence());
+                let right = operand_text(right, right.precedence() <= self.precedence());
                 let is_symbol = !matches!(operator, Operator::Or | Operator::And | Operator::Like);
-                // SQL has no spaces around a symbol, except before a minus sign, since `--` would start a comment.
+                // SQL is printed without spaces around a symbol, as in `a+1`. But `a - -1` keeps its spaces, since `--`
+                // would start a comment.
                 let is_compact = !is_short && is_symbol && !right.starts_with('-');
                 [left_operand(left), keyword(operator.symbol()), right].join(if is_compact { "" } else { " " })
             }

@@ -13,13 +13,13 @@ pub struct Query {
     pub selection: Selection,
     /// The select list, or the `RETURNING` list of a statement that changes rows.
     pub outputs: Vec<Output>,
-    /// The event that interrupts the statement as soon as it has to wait for a lock. With `None`, the statement waits
-    /// until it has the lock.
+    /// How a wait for a lock ends. With `Some`, a timeout or a cancellation makes the statement fail as soon as it has
+    /// to wait. With `None`, the statement waits until it has the lock.
     pub until: Option<Interruption>,
 }
 
 /// An event that ends a lock wait with an error. Transcripts of real sessions show such events, but SQL has no clause
-/// for them, so scenarios use `UNTIL`.
+/// for them, so scenarios use the simulator's own clause `UNTIL`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Interruption {
     /// The server's lock timeout.
@@ -52,10 +52,10 @@ pub enum Verb {
     Delete,
 }
 
-/// Which rows a statement is about, and in which order.
+/// Which rows a statement selects, and in which order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Selection {
-    /// The index of `FORCE INDEX`.
+    /// The index that `FORCE INDEX` names.
     pub index: Option<Name>,
     /// `WHERE`.
     pub condition: Option<Expression>,
@@ -70,7 +70,7 @@ pub struct Selection {
 /// A term of `ORDER BY`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Order {
-    /// What rows are compared by.
+    /// The expression by which rows are sorted.
     pub value: Expression,
     /// `DESC`.
     pub is_descending: bool,
@@ -167,7 +167,7 @@ pub enum OnConflict {
         /// The columns of the unique index.
         target: Vec<Name>,
     },
-    /// `ON CONFLICT DO UPDATE`, or without a target `ON DUPLICATE KEY UPDATE`.
+    /// `ON CONFLICT DO UPDATE`. With an empty `target`, this is `ON DUPLICATE KEY UPDATE`.
     Update {
         /// The columns of the unique index.
         target: Vec<Name>,

@@ -9,7 +9,7 @@ use consistory_protocol_api::blocks::kv;
 /// The greatest number of operands in an expression. It also bounds the recursion.
 const OPERANDS_MAX: usize = 256;
 
-pub(super) fn is_in_name(character: char) -> bool {
+pub(super) fn is_name_character(character: char) -> bool {
     character.is_alphanumeric() || character == '_' || character == '$'
 }
 
@@ -43,7 +43,7 @@ impl<'a> Reader<'a> {
     /// Consumes `tokens`, a list of symbols and keywords separated by spaces, and returns `true` if they all come next.
     /// Otherwise consumes nothing.
     pub(super) fn skip(&mut self, tokens: &str) -> bool {
-        // Most attempts fail at the first character.
+        // A fast path: most attempts fail at the first character.
         let first_byte = |text: &str| text.bytes().next().map(|byte| byte.to_ascii_lowercase());
         if first_byte(self.rest.trim_start()) != first_byte(tokens) {
             return false;
@@ -52,7 +52,7 @@ impl<'a> Reader<'a> {
         for token in tokens.split(' ') {
             let Some((next, after)) = rest.trim_start().split_at_checked(token.len()) else { return false };
             // A keyword must not match the beginning of a longer name.
-            let ends_inside_name = next.ends_with(char::is_alphabetic) && after.starts_with(is_in_name);
+            let ends_inside_name = next.ends_with(char::is_alphabetic) && after.starts_with(is_name_character);
             if !next.eq_ignore_ascii_case(token) || ends_inside_name {
                 return false;
             }
@@ -62,6 +62,7 @@ impl<'a> Reader<'a> {
         true
     }
 
+    /// Consumes `tokens`, or returns `None` if they do not come next.
     pub(super) fn expect(&mut self, tokens: &str) -> Option<()> {
         self.skip(tokens).then_some(())
     }
@@ -97,7 +98,8 @@ impl<'a> Reader<'a> {
         Some(items)
     }
 
-    pub(super) fn is_before(&self, symbol: char) -> bool {
+    /// Returns whether `symbol` comes next, without consuming it.
+    pub(super) fn is_next(&self, symbol: char) -> bool {
         self.rest.trim_start().starts_with(symbol)
     }
 
@@ -109,7 +111,7 @@ impl<'a> Reader<'a> {
     }
 
     pub(super) fn name(&mut self) -> Option<Name> {
-        let name = if self.skip("`") { self.quoted('`')? } else { self.take(is_in_name).to_owned() };
+        let name = if self.skip("`") { self.quoted('`')? } else { self.take(is_name_character).to_owned() };
         (!name.is_empty()).then(|| name.into())
     }
 
@@ -119,8 +121,8 @@ impl<'a> Reader<'a> {
 
     fn number_text(&mut self) -> &'a str {
         let start = self.rest.trim_start();
-        let digits = start.trim_start_matches(['+', '-']);
-        self.rest = digits.trim_start_matches(|next: char| next.is_ascii_digit() || next == '.');
+        let after_sign = start.trim_start_matches(['+', '-']);
+        self.rest = after_sign.trim_start_matches(|next: char| next.is_ascii_digit() || next == '.');
         &start[..start.len() - self.rest.len()]
     }
 
@@ -129,11 +131,12 @@ impl<'a> Reader<'a> {
     fn quoted(&mut self, quote: char) -> Option<String> {
         let mut text = String::new();
         loop {
-            let special_position = self.rest.find([quote, '\\'])?;
-            let (plain, from_special) = self.rest.split_at(special_position);
+            // Copy the text up to the next quote or backslash. Both delimiters are one byte long.
+            let delimiter_position = self.rest.find([quote, '\\'])?;
+            let (plain, from_delimiter) = self.rest.split_at(delimiter_position);
             text.push_str(plain);
-            self.rest = &from_special[1..];
-            if from_special.starts_with('\\') {
+            self.rest = &from_delimiter[1..];
+            if from_delimiter.starts_with('\\') {
                 let (code, rest) = self.rest.split_once('\\')?;
                 text.push(char::from_u32(u32::from_str_radix(code, 16).ok()?)?);
                 self.rest = rest;
@@ -215,8 +218,7 @@ impl<'a> Reader<'a> {
         let constants = [("null", Value::Null), ("true", Value::Boolean(true)), ("false", Value::Boolean(false))];
         if let Some((_, value)) = constants.into_iter().find(|(word, _)| self.skip(word)) {
             Some(Expression::Literal(value))
-        } else if let Some((_, function)) =
-            Function::NAMES.into_iter().find(|(name, _)| self.is_before_call(name) && self.skip(name))
+        } else if let Some((_, function)) = Function::NAMES.into_iter().find(|(name, _)| self.skip_function_name(name))
         {
             Some(Expression::Call(function, self.arguments()?))
         } else if self.skip("default") {
@@ -234,9 +236,11 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Returns whether a name and an opening parenthesis come next.
-    pub(super) fn is_before_call(&self, name: &str) -> bool {
-        let mut ahead = Self::new(self.rest);
-        ahead.skip(name) && ahead.is_before('(')
+    /// Consumes `name` and returns `true` if the name comes next and is followed by `(`. The parenthesis is not
+    /// consumed.
+    pub(super) fn skip_function_name(&mut self, name: &str) -> bool {
+        let mut lookahead = Self::new(self.rest);
+        let is_call = lookahead.skip(name) && lookahead.is_next('(');
+        is_call && self.skip(name)
     }
 }

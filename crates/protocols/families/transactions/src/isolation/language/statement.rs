@@ -13,12 +13,12 @@ use std::rc::Rc;
 pub enum Scope {
     /// The current transaction in `PostgreSQL`, and the next one in `MySQL`.
     Transaction,
-    /// The client's later transactions. Inside a transaction of `PostgreSQL`, it sets the level of that transaction
-    /// instead.
+    /// The client's later transactions. In `PostgreSQL`, if a transaction is open, the level applies to that
+    /// transaction instead.
     Session,
     /// `SET SESSION TRANSACTION`: the session in `MySQL`, but only the current transaction in `PostgreSQL`.
     SessionTransaction,
-    /// `SET SESSION CHARACTERISTICS`: the client's later transactions, unless the current one aborts.
+    /// `SET SESSION CHARACTERISTICS`: the client's later transactions, unless the current transaction aborts.
     Characteristics,
 }
 
@@ -56,10 +56,10 @@ pub enum Statement {
 }
 
 impl Statement {
-    /// Parses a short statement. A key that starts with `+` or `-` is an integer. `unsigned` is the type that a key
-    /// without such a sign gets.
-    pub fn parse_short(text: &str, unsigned: KeyType) -> Option<Self> {
-        short::parse(text, unsigned)
+    /// Parses a short statement. A key that starts with `+` or `-` is an integer. Any other key gets the type
+    /// `default_key_type`.
+    pub fn parse_short(text: &str, default_key_type: KeyType) -> Option<Self> {
+        short::parse(text, default_key_type)
     }
 
     /// Parses a statement of a scenario.
@@ -79,7 +79,8 @@ impl Statement {
         }
     }
 
-    /// Returns whether the statement survives being written to a scenario and parsed again. A very long one does not.
+    /// Returns whether the statement survives being written to a scenario and parsed again. A very long statement
+    /// may fail this test.
     pub fn fits_in_scenario(&self) -> bool {
         Self::parse(&self.to_string()).as_ref() == Some(self)
     }
@@ -125,8 +126,8 @@ impl Statement {
         }
     }
 
-    /// Returns whether the statement presumably comes from an SQL script, and is therefore best shown as SQL. That is
-    /// not assumed of `BEGIN`, `COMMIT`, `ROLLBACK` and the simplest short statements.
+    /// Returns whether the statement presumably comes from an SQL script, and is therefore best shown as SQL. Returns
+    /// `false` for `BEGIN`, `COMMIT`, `ROLLBACK` and the simplest short statements.
     pub(crate) fn is_sql(&self) -> bool {
         match self {
             Self::Begin(_) | Self::Commit | Self::Rollback | Self::Insert(_) => false,

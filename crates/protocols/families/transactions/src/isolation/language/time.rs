@@ -6,7 +6,7 @@ use core::fmt;
 /// The day on which the database's clock starts.
 const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2030, 1, 1).expect("it is a date");
 
-/// The greatest number of decimal digits in the seconds of a time.
+/// The greatest number of digits in the fraction of a second.
 const DIGITS_MAX: u8 = 6;
 
 /// Which parts of an instant a value has.
@@ -20,7 +20,7 @@ pub(crate) enum TimeForm {
 /// A date, a time of day, or both.
 #[derive(Clone, Copy, Debug)]
 pub struct Time {
-    /// A date is stored with the time midnight, and a time of day with the date [`FIRST_DAY`].
+    /// A date is stored as midnight of that day. A time of day is stored as that time on [`FIRST_DAY`].
     pub(super) instant: NaiveDateTime,
     pub(crate) form: TimeForm,
 }
@@ -42,17 +42,20 @@ impl Time {
         };
         let (time, zone) = rest.split_at(rest.find(['+', '-', 'Z']).unwrap_or(rest.len()));
         let local = NaiveDateTime::new(date.parse().ok()?, time.trim().parse().ok()?);
-        Self { instant: local, form: TimeForm::Timestamp }.plus(-offset_seconds(zone)?)
+        // Convert the local time to UTC.
+        let offset = offset_seconds(zone)?;
+        Self { instant: local, form: TimeForm::Timestamp }.plus(-offset)
     }
 
     /// Adds seconds, which turns a date into a timestamp. Returns `None` after an overflow.
     pub(super) fn plus(self, seconds: i64) -> Option<Self> {
         let instant = self.instant.checked_add_signed(TimeDelta::try_seconds(seconds)?)?;
         let form = if self.form == TimeForm::Date { TimeForm::Timestamp } else { self.form };
+        // `as_form` moves a time of day back to `FIRST_DAY` if the addition has crossed midnight.
         Some(Self { instant, form }.as_form(form, DIGITS_MAX))
     }
 
-    /// Drops the parts that a form lacks, and rounds the seconds to a number of decimal digits.
+    /// Converts the value to a date, a time of day or a timestamp. The fraction of a second is rounded to `digits`.
     pub(crate) fn as_form(self, form: TimeForm, digits: u8) -> Self {
         // Rounding up could overflow on the last representable day.
         let is_last_day = self.instant.date() == NaiveDate::MAX;

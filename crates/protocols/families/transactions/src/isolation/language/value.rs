@@ -9,7 +9,7 @@ use core::hash::{Hash, Hasher};
 use rust_decimal::Decimal;
 use std::rc::Rc;
 
-/// A value. Its order is that of an index of `InnoDB`, in which `NULL` comes first.
+/// A value. Values are ordered as in an `InnoDB` index, so `NULL` comes first.
 #[derive(Clone)]
 #[non_exhaustive]
 pub enum Value {
@@ -83,7 +83,7 @@ impl Value {
 }
 
 /// Returns the sort key of a text when case is ignored. As in Unicode's collation, punctuation precedes digits and
-/// letters.
+/// letters. The `bool` achieves that: it is `false` for punctuation, and `false` sorts first.
 fn caseless_sort_key(text: &str) -> impl Iterator<Item = (bool, char)> {
     text.chars().map(|character| (character.is_alphanumeric(), character.to_ascii_lowercase()))
 }
@@ -118,9 +118,10 @@ impl PartialEq for Value {
 
 impl Eq for Value {}
 
-/// This hash is only used for the digest of a run, so equal values may hash differently. Digests must not change
-/// between releases, so the hashes are those of an earlier key type: a short text is hashed as the eight bytes of a
-/// [`kv::Key`], and `Null` and `Greatest` as the least and the greatest eight bytes.
+/// This hash is only used for the digest of a run, so equal values may hash differently.
+///
+/// Digests must not change between releases, and released runs have eight-byte keys. A short text is therefore hashed
+/// as a [`kv::Key`]. `Null` is hashed as the least eight-byte key, and `Greatest` as the greatest.
 impl Hash for Value {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {

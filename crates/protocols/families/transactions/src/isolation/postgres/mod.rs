@@ -1,6 +1,7 @@
 //! Statements in `PostgreSQL`: every statement finds its rows in a snapshot, and the first updater of a row wins.
 //!
-//! It follows the manual's §13.2, "Transaction Isolation". `scan` finds and locks rows, and `unique` checks new keys.
+//! The model follows §13.2 of the `PostgreSQL` manual, "Transaction Isolation". The module `scan` finds and locks rows,
+//! and `unique` checks new keys.
 
 mod scan;
 mod unique;
@@ -33,15 +34,15 @@ impl Database {
         snapshot
     }
 
-    /// Decides whether the statement may continue with a version that is newer than its snapshot. It may at read
-    /// committed. From repeatable read on, this returns a serialization error.
+    /// Decides whether the statement may continue with a version that is newer than its snapshot. Read committed allows
+    /// that. At repeatable read and above, the result is a serialization error.
     fn allow_newer(cx: &Cx<'_>, execution: &Execution) -> Result<(), Error> {
         let is_allowed = !execution.is_repeatable() || cx.has_mutant(Mutant::LastUpdaterWins);
         if is_allowed { Ok(()) } else { Err(Error::ConcurrentUpdate) }
     }
 
-    /// Returns `Stop::Wait` if other transactions hold a row in a conflicting mode. The wait is for the end of the
-    /// first of them.
+    /// Returns `Stop::Wait` if other transactions hold a row in a conflicting mode. The statement then waits
+    /// until the first of these transactions ends.
     fn wait_for_row(&self, owner: TxnId, key: &Key, mode: Mode) -> Result<(), Stop> {
         match self.locks.blockers(&Lock::row(owner, key, mode)).first() {
             Some(holder) => Err(Stop::Wait(Lock { owner, resource: Resource::End(*holder, key.clone()) })),

@@ -1,8 +1,9 @@
 //! Finds the rows of a statement in its snapshot, and locks their latest versions.
 //!
-//! In this file, a `row` of type `[Version]` is the history of one row, from its insertion to its deletion, the oldest
-//! version first. "Recording" a read means noting it for the conflict detection of serializable snapshot isolation.
-//! The setting `server_details` makes the model follow a real server more closely.
+//! A row's "history" is the list of its versions from its insertion to its deletion, oldest first. "Recording" a read
+//! means noting it for the conflict detection of serializable snapshot isolation. A scan "meets" a version if it comes
+//! across the version, even if the snapshot cannot see it. The setting `server_details` makes the model follow a real
+//! server more closely.
 
 use crate::isolation::Cx;
 use crate::isolation::catalog::bits;
@@ -16,8 +17,8 @@ use crate::isolation::store::{Snapshot, Version};
 use crate::isolation::writes::Write;
 use consistory_kernel::trace;
 
-/// Splits the versions of a key into rows: a key that is inserted again after a deletion is another row.
-fn rows_in(chain: &[Version]) -> impl Iterator<Item = &[Version]> {
+/// Splits the versions of a key into the histories of rows. If a key is deleted and inserted again, it gets a new row.
+fn histories_in(chain: &[Version]) -> impl Iterator<Item = &[Version]> {
     chain.split_inclusive(|version| version.row.is_none())
 }
 
@@ -33,9 +34,10 @@ impl Database {
     pub(super) fn scan(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, snapshot: Snapshot) -> Result<(), Stop> {
         let prepared = execution.prepared.clone();
         trace!(cx, "pg-scan");
-        self.conflicts.lock_plan(cx, execution.txn, &prepared, self.received.0);
+        let statement_number = self.received.0;
+        self.conflicts.lock_plan(cx, execution.txn, &prepared, statement_number);
         let assigned: Vec<usize> = prepared.action.settings().iter().map(|setting| setting.column).collect();
-        let updates_key = bits(&assigned) & bits(&prepared.table.key().columns) != 0;
+        let updates_key = (bits(&assigned) & bits(&prepared.table.key().columns)) != 0;
         // A scan in key order visits one key at a time. Any other scan first finds all its rows.
         let is_in_key_order = !cx.config().server_details
             && prepared.plan.index.holds_rows()
@@ -43,7 +45,7 @@ impl Database {
             && !updates_key;
         loop {
             self.finish_writes(cx, execution)?;
-            if execution.is_limit(execution.rows.len()) {
+            if execution.reaches_limit(execution.rows.len()) {
                 return Ok(());
             }
             if let Some(found) = execution.found.front().cloned() {
@@ -61,45 +63,46 @@ impl Database {
 
     /// Advances the cursor to the next key of the scanned ranges, and queues that key's rows.
     fn find_next_key(&self, execution: &mut Execution) {
-        let after = execution.cursor.done.as_ref().map(Key::after);
+        let after_last_key = execution.cursor.done.as_ref().map(Key::after);
         let next = execution.prepared.plan.ranges.iter().find_map(|range| {
-            let start = after.as_ref().map_or(&range.start, |after| after.max(&range.start));
+            let start = after_last_key.as_ref().map_or(&range.start, |after| after.max(&range.start));
             self.store.keys(&Range { start: start.clone(), end: range.end.clone() }).next()
         });
         execution.cursor.has_ended = next.is_none();
         execution.cursor.done = next.cloned();
         if let Some(key) = next {
-            let found = |row: &[Version]| Found { key: key.clone(), version: row[0].clone(), is_recorded: false };
-            execution.found.extend(rows_in(self.store.chain(key)).map(found));
+            let found =
+                |history: &[Version]| Found { key: key.clone(), version: history[0].clone(), is_recorded: false };
+            execution.found.extend(histories_in(self.store.chain(key)).map(found));
         }
     }
 
-    /// Finds all rows before any is locked. With `server_details`, they are in storage order, in which an updated row
-    /// moves to the end.
+    /// Finds all rows before any is locked. With `server_details`, the rows are found in storage order. An update
+    /// stores a new version, and so moves the row to the end of that order.
     fn find_all(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, snapshot: Snapshot) -> Result<(), Error> {
         let prepared = execution.prepared.clone();
-        // An index that provides the order is read only as far as the limit, so its rows are filtered and recorded as
-        // read only when they are visited.
+        // If the index provides the order for `ORDER BY`, a real server stops reading at the `LIMIT`. To model that, a
+        // lazy scan only queues the rows here. `visit` later filters each row and records its read.
         let is_lazy = prepared.limit.is_some() && prepared.plan.is_ordered && !prepared.order.is_empty();
         let all = [Range::all(prepared.table.key().id)];
         let ranges = if prepared.plan.index.holds_rows() { &prepared.plan.ranges[..] } else { &all };
         let keys: Vec<Key> = ranges.iter().flat_map(|range| self.store.keys(range)).cloned().collect();
         for key in keys {
             let chain = self.store.chain(&key).to_vec();
-            for row in rows_in(&chain) {
-                let visible = row.iter().rposition(|version| snapshot.sees(version));
-                // If the snapshot sees no version, the row's first one represents it.
-                let version = &row[visible.unwrap_or(0)];
+            for history in histories_in(&chain) {
+                let visible = history.iter().rposition(|version| snapshot.sees(version));
+                // If the snapshot sees no version, the first version stands in for the row.
+                let version = &history[visible.unwrap_or(0)];
                 if visible.is_some() {
                     execution.seen.insert(key.clone(), version.clone());
                 }
                 if !is_lazy {
-                    self.record_read(cx, execution, &key, row, visible)?;
+                    self.record_read(cx, execution, &key, history, visible)?;
                 }
                 let is_found = if version.row.is_none() {
                     false
                 } else if is_lazy {
-                    row.iter().any(|version| is_scanned(&prepared, &key, version))
+                    history.iter().any(|version| is_scanned(&prepared, &key, version))
                 } else {
                     visible.is_some() && Self::is_selected(cx, execution, version.row.as_ref())?
                 };
@@ -143,33 +146,44 @@ impl Database {
         Ok(())
     }
 
-    /// Records the read of a row for serializable snapshot isolation. `visible` is the position in `row` of the version
-    /// that the snapshot sees.
+    /// Records the read of a row for serializable snapshot isolation. `visible` is the position in `history` of the
+    /// version that the snapshot sees.
     fn record_read(
         &mut self,
         cx: &mut Cx<'_>,
         execution: &Execution,
         key: &Key,
-        row: &[Version],
+        history: &[Version],
         visible: Option<usize>,
     ) -> Result<(), Error> {
         let prepared = &execution.prepared;
         let is_sequential = cx.config().server_details && !prepared.plan.uses_index(prepared);
-        let read = visible.map(|position| &row[position]).filter(|read| is_scanned(prepared, key, read));
-        let later = &row[visible.map_or(0, |position| position + 1)..];
-        // Decide which of the later versions the scan meets. If it has read the visible version, an index search meets
-        // only the next one, and a sequential scan meets all but deletions. Otherwise the scan meets the versions that
-        // lie in its ranges.
-        let is_met = |(position, version): &(usize, &Version)| match read {
-            Some(_) => *position == 0 || (is_sequential && version.row.is_some()),
-            None => version.row.is_some() && is_scanned(prepared, key, version),
-        };
-        let writers: Vec<_> = later.iter().enumerate().filter(is_met).map(|(_, version)| version.writer).collect();
-        let has_met_nothing = read.is_none() && writers.is_empty();
+        // The scan reads the visible version only if that version lies in the scanned ranges.
+        let read_version =
+            visible.map(|position| &history[position]).filter(|version| is_scanned(prepared, key, version));
+        let later_versions = &history[visible.map_or(0, |position| position + 1)..];
+        // The snapshot cannot see the later versions. Collect the writer of each later version that the scan meets.
+        let mut writers = Vec::new();
+        for (position, version) in later_versions.iter().enumerate() {
+            let is_deletion = version.row.is_none();
+            let is_met = if read_version.is_some() {
+                // Every scan meets the direct successor of the version that it has read. A sequential scan also meets
+                // the versions after the successor, except for a deletion.
+                let is_successor = position == 0;
+                is_successor || (is_sequential && !is_deletion)
+            } else {
+                !is_deletion && is_scanned(prepared, key, version)
+            };
+            if is_met {
+                writers.push(version.writer);
+            }
+        }
+        // A scan of a secondary index never reaches a row that has no version in the scanned ranges.
+        let has_met_nothing = read_version.is_none() && writers.is_empty();
         if has_met_nothing && !prepared.plan.index.holds_rows() {
             return Ok(());
         }
-        self.check_read(cx, execution.txn, key, read, &writers)
+        self.check_read(cx, execution.txn, key, read_version, &writers)
     }
 
     /// Applies the statement to a found row if the row matches, after taking any lock that the statement needs.
@@ -180,26 +194,29 @@ impl Database {
         snapshot: Snapshot,
         found: &Found,
     ) -> Result<(), Stop> {
-        // Of the key's rows, take the one that contains the found version: the first that does not end before it.
-        let contains_found = |row: &&[Version]| row.last().is_some_and(|last| last.number >= found.version.number);
-        let mut row = rows_in(self.store.chain(&found.key)).find(contains_found).unwrap_or_default().to_vec();
+        // The key may have had several rows. Look up the history that contains the found version. Version numbers only
+        // grow, so this is the first history that reaches the found version's number.
+        let contains_found =
+            |history: &&[Version]| history.last().is_some_and(|last| last.number >= found.version.number);
+        let mut history = histories_in(self.store.chain(&found.key)).find(contains_found).unwrap_or_default().to_vec();
         // A statement does not see its own writes.
-        row.retain(|version| version.writer != execution.txn || version.number < execution.first_write);
-        let visible = row.iter().rposition(|version| snapshot.sees(version));
+        history.retain(|version| version.writer != execution.txn || version.number < execution.first_write);
+        let visible = history.iter().rposition(|version| snapshot.sees(version));
         if !found.is_recorded {
-            self.record_read(cx, execution, &found.key, &row, visible)?;
+            self.record_read(cx, execution, &found.key, &history, visible)?;
         }
         let Some(visible) = visible else { return Ok(()) };
         let mut key = found.key.clone();
-        let mut version = row[visible].clone();
+        let mut version = history[visible].clone();
         trace!(cx, "pg-row", key.fact());
         trace!(cx, "pg-locks");
         if let Some(mode) = execution.prepared.action.mode()
             && Self::is_selected(cx, execution, version.row.as_ref())?
         {
-            let locked = self.lock_latest(cx, execution, &key, mode, &row[visible..]);
+            let locked = self.lock_latest(cx, execution, &key, mode, &history[visible..]);
             if locked.is_err() {
-                // The row is visited again after the wait, and its read must not be recorded twice.
+                // The statement has to wait, or has failed. After a wait, the row is visited again, and its read must
+                // not be recorded twice.
                 for queued in execution.found.iter_mut().take_while(|queued| queued.key == found.key) {
                     queued.is_recorded = true;
                 }
@@ -244,16 +261,19 @@ impl Database {
         let mut key = key.clone();
         let mut version = newer.unwrap_or(visible).clone();
         // If updates have changed the row's key, follow the row to its current key.
-        while let Some(next) = version.moved_to.0.take() {
+        while let Some(new_key) = version.moved_to.0.take() {
             execution.seen.insert(key, version.clone());
-            let later =
-                self.store.chain(&next).iter().filter(|later| later.number > version.number && later.commit.is_some());
+            let later = self
+                .store
+                .chain(&new_key)
+                .iter()
+                .filter(|later| later.number > version.number && later.commit.is_some());
             let later: Vec<Version> = later.cloned().collect();
-            // The first row among those versions is the moved one. Continue with its last version.
-            if let Some([.., last]) = rows_in(&later).next() {
+            // The first history among these versions belongs to the moved row. Continue with that row's last version.
+            if let Some([.., last]) = histories_in(&later).next() {
                 version = last.clone();
             }
-            key = next;
+            key = new_key;
         }
         if version.row.is_some() {
             trace!(cx, "pg-lock");

@@ -23,8 +23,8 @@ impl Database {
         trace!(cx, "pg-exists");
         if let Some(existing) = existing {
             trace!(cx, "pg-duplicate");
-            // Report a serialization failure rather than the duplicate, because the transaction might not attempt this
-            // insertion if it were retried.
+            // If the insertion also causes a serialization failure, report that failure instead of the duplicate. A
+            // retry of the transaction might not attempt this insertion at all.
             self.check_insertion(cx, execution.txn, key)?;
             return Err(Self::duplicate(&execution.prepared.table, key, &existing));
         }
@@ -32,8 +32,8 @@ impl Database {
         Ok(())
     }
 
-    /// Returns the live entry that has the same unique values as `new`, if any. It waits only for uncommitted writes: a
-    /// committed duplicate is found at once, even if its row is locked.
+    /// Returns the live entry that has the same unique values as `new`, if any. The check waits only for
+    /// uncommitted writes. A committed duplicate is found at once, even if its row is locked.
     pub(in crate::isolation) fn find_duplicate(&self, execution: &Execution, new: &Key) -> Result<Option<Key>, Stop> {
         let table = &execution.prepared.table;
         let Some(unique) = table.indexes[new.index.index].unique_part(new) else { return Ok(None) };
@@ -62,7 +62,7 @@ impl Database {
         }
         trace!(cx, "pg-upsert");
         let Some(existing) = self.store.latest(key) else { return Ok(()) };
-        // An SQL upsert must not change a row twice. The simulator's own statement `write` may.
+        // An SQL upsert must not change a row twice. This rule does not apply to the simulator's own `write`.
         let is_sql = matches!(execution.statement, Statement::Query(_));
         let is_from_this_statement = existing.writer == execution.txn && existing.number >= execution.first_write;
         if is_write && is_sql && is_from_this_statement {

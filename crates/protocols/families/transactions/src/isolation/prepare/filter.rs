@@ -7,7 +7,8 @@ use crate::isolation::language::{Expression, Operator, Value};
 use crate::isolation::store::Row;
 use consistory_kernel::Map;
 
-/// The greatest number of ranges in a scan. An index's second or later column is not used if it would exceed this.
+/// Limits the number of ranges when a scan searches by several columns of an index. If a further column would lead to
+/// more ranges than this, the scan does not use that column.
 const RANGES_MAX: usize = 256;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -44,15 +45,15 @@ impl Filter {
         if engine == Engine::MySql && is_impossible(table, condition) {
             return Vec::new();
         }
-        // `InnoDB` also searches by the row's key, which follows the columns of an index that is not unique.
+        // In a non-unique index, each entry ends with the row's key. `InnoDB` can search by those key columns too.
         let columns =
             if index.is_unique || engine == Engine::Postgres { index.columns.clone() } else { table.order_of(index) };
-        // Narrow the ranges column by column. A further column helps only while all earlier ones are fixed by equalities.
+        // Narrow the ranges column by column. A column helps only if equalities fix all earlier columns.
         let mut ranges = vec![Range::all(index.id)];
-        for (position, column) in columns.into_iter().enumerate() {
+        for (position_in_index, column) in columns.into_iter().enumerate() {
             let allowed = Column { table, position: column, index: index.id, engine }.ranges_satisfying(condition);
-            let follows_equalities = position == 0 || ranges.iter().all(|range| range.point().is_some());
-            let is_too_many = position > 0 && ranges.len() * allowed.len() > RANGES_MAX;
+            let follows_equalities = position_in_index == 0 || ranges.iter().all(|range| range.point().is_some());
+            let is_too_many = position_in_index > 0 && ranges.len() * allowed.len() > RANGES_MAX;
             if !follows_equalities || is_too_many || allowed.iter().any(Range::is_all) {
                 break;
             }
@@ -74,8 +75,8 @@ impl Filter {
         matches!(&ranges[..], [only] if only.point().is_some())
     }
 
-    /// Returns whether the condition equates a column with two different constants, for which `PostgreSQL` plans no
-    /// scan.
+    /// Returns whether the condition equates a column with two different constants, as in `a = 1 AND a = 2`.
+    /// `PostgreSQL` then scans nothing.
     pub(super) fn has_conflicting_equalities(&self) -> bool {
         let terms = self.condition.iter().flat_map(Expression::conjuncts).filter_map(comparison);
         let mut constants = Map::new();
@@ -88,8 +89,8 @@ impl Filter {
         false
     }
 
-    /// Returns whether the condition consists only of bounds, that is, of comparisons of the columns in `fields` with
-    /// constants.
+    /// Returns whether the condition consists only of bounds such as `a >= 5`. Each bound must compare a constant with
+    /// one of the columns in the bit set `fields`.
     pub(super) fn only_bounds(&self, fields: u128) -> bool {
         let is_bound = |(column, operator, _): (usize, Operator, Value)| {
             has_bit(fields, column) && !matches!(operator, Operator::Unequal | Operator::Like)
@@ -114,13 +115,13 @@ impl Filter {
     /// Returns whether a row in the range is selected because of its key alone, regardless of its other columns.
     pub(crate) fn always_selects(&self, row: &[Value]) -> bool {
         let Some(condition) = &self.condition else { return true };
-        let uses_only_key = condition.fields() & !self.key_fields == 0;
+        let uses_only_key = (condition.fields() & !self.key_fields) == 0;
         uses_only_key && condition.holds(row)
     }
 }
 
-/// Returns whether `MySQL` can tell that a condition never holds, such as `a = 1 AND a > 2`. It substitutes the
-/// constants of the equalities into the other terms, except those with `LIKE`.
+/// Returns whether `MySQL` can tell that a condition never holds, such as `a = 1 AND a > 2`. `MySQL` substitutes 1
+/// for `a` in the other terms, and finds that `1 > 2` is false. Terms with `LIKE` are not tested.
 fn is_impossible(table: &Table, condition: &Expression) -> bool {
     let terms = condition.conjuncts();
     let mut row = vec![Value::Null; table.columns().len()];
@@ -133,11 +134,12 @@ fn is_impossible(table: &Table, condition: &Expression) -> bool {
         }
     }
     let is_pattern = |term: &Expression| matches!(term, Expression::Binary(_, Operator::Like, _));
-    let uses_only_known = |term: &Expression| term.fields() & !known == 0;
+    let uses_only_known = |term: &Expression| (term.fields() & !known) == 0;
     terms.iter().any(|term| uses_only_known(term) && !is_pattern(term) && !term.holds(&row))
 }
 
-/// Returns the parts of a comparison of a column with a constant, as if the column came first.
+/// Splits a comparison of a column with a constant into the column, the operator and the constant. A comparison that
+/// starts with the constant is mirrored, so `5 < a` is treated as `a > 5`.
 fn comparison(term: &Expression) -> Option<(usize, Operator, Value)> {
     let Expression::Binary(left, operator, right) = term else { return None };
     let mirrored = match operator {
@@ -156,7 +158,8 @@ fn comparison(term: &Expression) -> Option<(usize, Operator, Value)> {
     }
 }
 
-/// A column whose values a condition may restrict. Its methods return ranges of an index that has only this column.
+/// A column whose values a condition may restrict. The methods describe sets of values as ranges of keys, as if the
+/// index had only this one column.
 #[derive(Clone, Copy)]
 struct Column<'a> {
     table: &'a Table,
@@ -171,6 +174,7 @@ impl Column<'_> {
         let outcome = true;
         self.ranges_where(condition, outcome)
     }
+
     /// Returns ranges that contain every value of the column for which `condition` can evaluate to `outcome`.
     ///
     /// An index scan of `PostgreSQL` takes only a conjunction of comparisons and lists: no `OR`, `<>` or `NOT IN`.
@@ -193,13 +197,14 @@ impl Column<'_> {
             };
         }
         let is_pattern = matches!(condition, Expression::Binary(_, Operator::Like, _));
-        // The range of a pattern also contains values that do not match, so its complement would miss them.
+        // `NOT LIKE` cannot narrow the scan. The range for `LIKE 'a%z'` contains all texts that begin with `a`, so the
+        // complement of that range would miss `ab`.
         if is_pattern && !outcome {
             return all;
         }
         let Some(accepted) = self.accepted(condition) else { return all };
         let ranges = if outcome { accepted } else { complement(&accepted, &self.non_null()) };
-        // `<>` and `NOT IN` give several ranges which, unlike those of `IN`, are not single values.
+        // Recognise `<>` and `NOT IN` by their result: several ranges that are not single values.
         let is_exclusion = ranges.len() > 1 && ranges[0].point().is_none();
         if self.engine == Engine::Postgres && (is_exclusion || is_pattern) { all } else { ranges }
     }
@@ -218,7 +223,8 @@ impl Column<'_> {
         }
     }
 
-    /// Returns the values for which a condition holds, if it compares the column with constants.
+    /// Returns the ranges of values for which a condition holds. Returns `None` if the condition does not compare this
+    /// column with constants.
     fn accepted(self, condition: &Expression) -> Option<Vec<Range>> {
         let this_column = Expression::Field(self.position);
         let point = |value: &Value| Range::beginning_with(self.key(value));
@@ -252,7 +258,7 @@ impl Column<'_> {
             Operator::Greater => vec![above],
             Operator::AtLeast => vec![equal, above],
             _ => {
-                /// A letter that follows the characters of any ordinary text, whether or not case is ignored.
+                /// A letter that sorts after the characters of any ordinary text, whether or not case is ignored.
                 const LAST_LETTER: char = '\u{3134A}';
                 // `LIKE` can only match texts that begin with the part of the pattern before its first wildcard.
                 let prefix = value.text()?.split(['%', '_', '\\']).next().filter(|prefix| !prefix.is_empty())?;

@@ -22,7 +22,7 @@ use super::{Config, Engine};
 use core::cmp::Ordering;
 use std::rc::Rc;
 
-/// The new value of a column.
+/// An assignment `column = value`, with the column's name resolved to its position.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Setting {
     pub(super) column: usize,
@@ -45,7 +45,7 @@ pub(super) enum Resolution {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct NewRows {
-    /// The value of each column, or `None` for a generated id.
+    /// For each row, the value of each column. `None` stands for a generated id.
     pub(super) rows: Vec<Vec<Option<Expression>>>,
     pub(super) resolution: Resolution,
     /// The positions of the unique indexes in which a duplicate is handled by `resolution`.
@@ -135,11 +135,12 @@ impl Prepared {
             return None;
         };
         let is_descending = function == Aggregate::Max;
-        let is_bounded = has_bit(self.fields_of_condition(), column);
+        let is_in_condition = has_bit(self.fields_of_condition(), column);
         // An ascending scan without a bound would meet the `NULL`s first, which `min` ignores.
-        let starts_with_null = !is_descending && !is_bounded && !self.table.columns()[column].is_required;
-        let is_locking = config.has_innodb_details() && matches!(self.action, Action::Lock(_));
-        if !is_locking || starts_with_null || self.filter.is_fixed(&self.table, column) {
+        let starts_with_null = !is_descending && !is_in_condition && !self.table.columns()[column].is_required;
+        let is_locking = matches!(self.action, Action::Lock(_));
+        if !config.has_innodb_details() || !is_locking || starts_with_null || self.filter.is_fixed(&self.table, column)
+        {
             return None;
         }
         let order = vec![Order { value: Expression::Field(column), is_descending }];
@@ -147,7 +148,8 @@ impl Prepared {
         extreme.plan = Plan::choose(&extreme, hint, config).ok()?;
         let columns = &self.table.indexes[extreme.plan.index.index].columns;
         let position = columns.iter().position(|indexed| *indexed == column)?;
-        // The first entry is the result only if the condition merely bounds the index's columns up to this one.
+        // The first scanned entry is the result only if the condition cannot reject that entry. So the condition may
+        // contain only bounds, on the aggregated column or on the columns before it in the index.
         let has_only_bounds = || self.filter.only_bounds(bits(&columns[..=position]));
         (extreme.plan.is_ordered && has_only_bounds()).then_some(extreme)
     }
@@ -189,11 +191,11 @@ impl Prepared {
         all.fold(0, |fields, expression| fields | expression.fields())
     }
 
-    /// Returns the columns that the statement overwrites blindly, that is, with a value that does not depend on the
-    /// column's old one. The result is a set of bits.
+    /// Returns the columns that the statement overwrites blindly, as a set of bits. An assignment is blind if it does
+    /// not use the column's old value: `n = 5` is blind, and `n = n + 1` is not.
     pub(super) fn overwritten(&self) -> u128 {
         let blind = self.action.settings().iter().filter(|setting| !has_bit(setting.value.fields(), setting.column));
-        blind.fold(0, |columns, setting| columns | 1 << setting.column)
+        blind.fold(0, |columns, setting| columns | (1 << setting.column))
     }
 
     /// Returns whether the statement has assignments, and all of them overwrite their columns blindly.

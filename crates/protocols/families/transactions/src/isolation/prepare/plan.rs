@@ -35,8 +35,10 @@ struct Merit {
     is_empty: bool,
     /// The scan is a "unique search": equalities fix all columns of a unique index.
     is_unique_search: bool,
-    /// The number of leading columns that equalities fix. Unique searches are not ranked by their columns: this is 1 if
-    /// they look up a single key, and 0 if they look up several.
+    /// The scan is a unique search for a single key, rather than for a list of keys.
+    is_single_lookup: bool,
+    /// The number of leading columns that equalities fix. It is 0 for a unique search, because unique searches are not
+    /// ranked by their columns.
     equalities: usize,
     /// The condition limits the scan to a part of the index.
     is_search: bool,
@@ -80,7 +82,8 @@ impl Plan {
             return Err(Error::refused(format!("FORCE INDEX ({name})")));
         }
         let useful_count = candidates.iter().filter(|(merit, _)| merit.is_search || merit.saves_sort).count();
-        // Of several equally good indexes, this takes the first.
+        // Take the index with the greatest merit. In a tie, the first index wins, whereas `max_by_key` would take the
+        // last.
         let best = candidates.into_iter().min_by_key(|(merit, _)| Reverse(*merit));
         // If no index has any merit, scan the rows themselves.
         let Some((merit, plan)) = best.filter(|(merit, _)| *merit != Merit::default()) else {
@@ -110,13 +113,15 @@ impl Plan {
         if config.has_postgres_details() && prepared.filter.has_conflicting_equalities() {
             ranges.clear();
         }
-        // An update or a deletion that scans the whole index without a limit sorts its rows instead of using the
-        // index's order.
+        // An update or a deletion does not use the index's order if it scans the whole index without a limit. The
+        // statement then sorts its rows.
         let ignores_index_order =
             !prepared.action.is_read() && prepared.limit.is_none() && ranges.iter().any(Range::is_all);
-        let direction = direction(prepared, if ignores_index_order { &[] } else { &columns });
+        let ordering_columns: &[usize] = if ignores_index_order { &[] } else { &columns };
+        let direction = direction(prepared, ordering_columns);
         let is_descending = direction == Some(Direction::Descending);
-        let has_all_used_columns = || prepared.fields() & !bits(&columns) == 0;
+        // Sets of columns are bit masks.
+        let has_all_used_columns = || (prepared.fields() & !bits(&columns)) == 0;
         if is_descending {
             ranges.reverse();
         }
@@ -150,11 +155,8 @@ impl Plan {
         Merit {
             is_empty: self.ranges.is_empty(),
             is_unique_search,
-            equalities: match (is_unique_search, self.ranges.len()) {
-                (true, 1) => 1,
-                (true, _) => 0,
-                (false, _) => equalities.min(index.columns.len()),
-            },
+            is_single_lookup: is_unique_search && self.ranges.len() == 1,
+            equalities: if is_unique_search { 0 } else { equalities.min(index.columns.len()) },
             is_search,
             saves_sort: !is_unique_search && prefers_index_order && self.is_ordered && !prepared.order.is_empty(),
             saves_rows: !is_search && self.is_covering,
@@ -168,8 +170,10 @@ enum Direction {
     Descending,
 }
 
-/// Returns the direction in which a scan of an index with these columns yields the order of `ORDER BY`, or `None` if
-/// neither direction does. Columns that the condition fixes to one value do not affect the order.
+/// Returns the direction in which an index must be scanned to yield the order of `ORDER BY`. `columns` are the index's
+/// columns. Returns `None` if neither direction yields that order.
+///
+/// A column is "free" unless the condition fixes it to one value. Only free columns affect the order.
 fn direction(prepared: &Prepared, columns: &[usize]) -> Option<Direction> {
     let is_free = |column: &usize| !prepared.filter.is_fixed(&prepared.table, *column);
     let mut remaining = columns.iter().copied().filter(is_free);
@@ -180,6 +184,7 @@ fn direction(prepared: &Prepared, columns: &[usize]) -> Option<Direction> {
             continue;
         }
         let term_direction = if term.is_descending { Direction::Descending } else { Direction::Ascending };
+        // The terms must follow the index's columns, and must all have the direction of the first term.
         let first_direction = *direction.get_or_insert(term_direction);
         if remaining.next() != Some(column) || term_direction != first_direction {
             return None;

@@ -4,9 +4,9 @@ use super::{ABANDON_TICKS, Config};
 use consistory_kernel::{Map, ProcessId};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 
-/// The longest timeout, as a multiple of the lease's duration. This is always enough: a request takes two round trips,
-/// and a shard can only work if its lease is longer than one.
-const LEASES_MAX: u64 = 4;
+/// The longest timeout, as a multiple of the lease's duration. A shard only works if its lease is longer than a round
+/// trip, and a request takes two round trips. This timeout is therefore always long enough.
+const TIMEOUT_LEASES_MAX: u64 = 4;
 
 /// How often a server has doubled each of its timeouts.
 #[derive(Clone, Debug, Default, Hash)]
@@ -55,12 +55,13 @@ impl Backoff {
     }
 }
 
-/// Returns a timeout in heartbeat intervals: the initial [`ABANDON_TICKS`], doubled as often as given, up to a limit.
+/// Returns a timeout in heartbeat intervals. It starts at [`ABANDON_TICKS`], and is doubled `doublings` times, up to
+/// the limit [`TIMEOUT_LEASES_MAX`].
 fn timeout_ticks(config: &Config, doublings: u8) -> u32 {
     if !config.backoff {
         return ABANDON_TICKS;
     }
     let doubled = ABANDON_TICKS.saturating_mul(2_u32.saturating_pow(doublings.into()));
-    let longest = saturating_u32((LEASES_MAX * config.lease).div_ceil(config.heartbeat));
+    let longest = saturating_u32((TIMEOUT_LEASES_MAX * config.lease).div_ceil(config.heartbeat));
     doubled.min(longest).max(ABANDON_TICKS)
 }

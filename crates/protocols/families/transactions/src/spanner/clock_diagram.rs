@@ -23,7 +23,8 @@ const SERVER: ProcessId = ProcessId(1);
 
 /// The least time that the figure of an exchange shows.
 const WINDOW_MIN: Time = 45 * MS;
-/// The least interval between exchanges at which the figure shows the sawtooth instead of the last exchange.
+/// If exchanges are at least this far apart, the figure shows the sawtooth instead of the last exchange. The sawtooth's
+/// time axis is also at least this long.
 const LONG_POLL: Time = 10_000 * MS;
 /// The least uncertainty that the sawtooth's vertical axis has room for.
 const UNCERTAINTY_SHOWN_MIN: Time = 8 * MS;
@@ -40,7 +41,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
         Block::column([Block::processes([SERVER, MASTER]), sawtooth(world, now, &exchanges).into()])
     };
     let note = note(world, now, exchanges.last());
-    // No kind of this protocol's messages counts as minor here.
+    // Minor messages shrink to dots. In this figure, no message is minor just because of its kind.
     let is_minor = |_: &Message| false;
     Diagram::new(figure).cards(CardDetail::Name).receding(minor_messages(cx, &is_minor)).note(note)
 }
@@ -51,13 +52,13 @@ fn note(world: &World<Spanner>, now: Time, last: Option<&Synchronisation>) -> Te
     };
     let exchange = last.clock.exchange;
     let estimate = interval.earliest.midpoint(interval.latest);
-    let time = |time| Arg::Text(Box::new(rounded(time)));
+    let time_arg = |time| Arg::Text(Box::new(rounded(time)));
     Text::key("spanner.diagram.exchange")
-        .with("delay", time(exchange.delay()))
+        .with("delay", time_arg(exchange.delay()))
         .with("sign", Arg::Plain(if exchange.offset() < 0 { "−" } else { "" }.to_owned()))
-        .with("offset", time(exchange.offset().unsigned_abs()))
-        .with("epsilon", time(interval.uncertainty()))
-        .with("error", time(estimate.abs_diff(now)))
+        .with("offset", time_arg(exchange.offset().unsigned_abs()))
+        .with("epsilon", time_arg(interval.uncertainty()))
+        .with("error", time_arg(estimate.abs_diff(now)))
 }
 
 /// Returns the timestamps that an unfinished exchange has so far.
@@ -70,7 +71,8 @@ fn pending_timestamps(world: &World<Spanner>) -> Option<Vec<Time>> {
     in_flight.or_else(|| Some(world.node(MASTER)?.time_requests.get(&SERVER)?.to_vec()))
 }
 
-/// Draws the exchange that is under way, or else the last one with the interval that it gave.
+/// Draws the exchange that is under way. If there is none, draws the last exchange and the uncertainty interval that
+/// the server computed from it.
 fn exchange_lanes(world: &World<Spanner>, history: &History<'_>, last: Option<&Synchronisation>) -> Lanes {
     let pending = pending_timestamps(world);
     let finished = if pending.is_some() { None } else { last };
@@ -84,14 +86,18 @@ fn exchange_lanes(world: &World<Spanner>, history: &History<'_>, last: Option<&S
         }
         None => reading(world.config(), SERVER, local_time(world, SERVER)),
     };
-    // Convert t1 from the server's clock to true time. This ignores the drift during the exchange.
+    // The exchange started at t1 on the server's clock. Adding the clock's offset, `end - local_end`, converts t1 to
+    // true time. This ignores the drift during the exchange.
     let start = match readings.first() {
-        Some(t1) => (end + t1).saturating_sub(local_end).min(end),
+        Some(t1) => {
+            let true_t1 = (end + t1).saturating_sub(local_end);
+            true_t1.min(end)
+        }
         None => end.saturating_sub(WINDOW_MIN / 2),
     };
     // The exchange fills at most half of the axis, which leaves room for the uncertainty interval after it.
     let duration_shown = (2 * (end - start)).max(WINDOW_MIN);
-    // The lanes are headed by cards, so labels need no room.
+    // Each lane starts with a process's card instead of a text heading, so no width is reserved for headings.
     let heading_width = 0;
     let mut axis = TimeAxis::new("exchange", start..start + duration_shown, heading_width);
     let [master, server] = [MASTER, SERVER].map(|id| axis.lanes.card_lane(id));
@@ -123,8 +129,9 @@ fn exchange_lanes(world: &World<Spanner>, history: &History<'_>, last: Option<&S
 
 /// Formats a time to the nearest tenth of a millisecond.
 fn rounded(time: Time) -> Text {
-    // `duration` truncates to tenths of a millisecond, so add half of one.
-    duration(time + MS / 20)
+    // `duration` rounds down to its resolution. Adding half of the resolution makes it round to the nearest value.
+    let resolution = MS / 10;
+    duration(time + resolution / 2)
 }
 
 fn seconds(time: Time) -> Text {
@@ -145,6 +152,7 @@ fn sawtooth(world: &World<Spanner>, now: Time, exchanges: &[Synchronisation]) ->
     }
     let highest = points.iter().map(|(_, uncertainty)| *uncertainty).fold(UNCERTAINTY_SHOWN_MIN, Time::max);
     let headroom = highest / 5;
+    // Both axes end at a round number.
     let time_end = axes::end(now.max(LONG_POLL));
     let uncertainty_end = axes::end(highest + headroom);
     let ends = (time_end, uncertainty_end);

@@ -20,18 +20,19 @@ use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
-/// The time that the figure shows. It does not depend on the clocks, so that the runs of a comparison have the same scale.
+/// The time that the figure shows. It does not depend on the clocks, so that the runs of a comparison have the same
+/// scale.
 const WINDOW: Time = 200 * MS;
 /// The least part of the window that lies in the future.
 const FUTURE: Time = 50 * MS;
 /// The time that the window shows before the first visible operation.
 const MARGIN: Time = 15 * MS;
-/// The least uncertainty at which the names of an interval's ends fit side by side.
+/// The labels of an interval's two ends only fit side by side if the uncertainty is at least this large.
 const NAMED_UNCERTAINTY_MIN: Time = 20 * MS;
 /// The number of clients that have a lane.
 const CLIENTS_MAX: usize = 3;
 /// With more nodes than this, only the first replica of each shard has its clock drawn below its lane.
-const ROOMY_NODES_MAX: u16 = 6;
+const ALL_CLOCKS_NODES_MAX: u16 = 6;
 /// The number of nodes in a run with two servers and the time master. Such a run has room for the clients' messages.
 const SMALL_RUN_NODES: u16 = 3;
 /// The tone of an uncertainty interval.
@@ -52,7 +53,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
 }
 
 pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option<Alert> {
-    // `first` and `second` are the two conflicting times. `stated` below refers to them by these names.
+    // The two conflicting times become the arguments "first" and "second" of the alert's sentence. Below, `stated`
+    // creates a fact whose value is one of those arguments.
     let (subject, [first, second]) = *world.monitor().evidence.0.get(&violation.property)?;
     let alert = |key| {
         let sentence = Text::key(key).with("subject", subject.into());
@@ -88,8 +90,8 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
     })
 }
 
-/// Returns the bound of a clock's interval that the true `time` lies beyond. If the difference is too small to show in
-/// a formatted time, it says "earlier" or "later" instead.
+/// The true `time` is outside a clock's interval. Returns the end of the interval that is nearer to `time`. If the
+/// difference is too small to show in a formatted time, the fact says "earlier" or "later" instead.
 fn missed_bound(time: Time, interval: Range<Time>) -> Fact {
     let (heading, bound, direction_key) = if time < interval.start {
         ("spanner.conflict.earliest", interval.start, "spanner.conflict.later")
@@ -104,32 +106,33 @@ fn missed_bound(time: Time, interval: Range<Time>) -> Fact {
 fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
     let world = cx.world;
     let layout = world.config().layout;
-    // The lanes are headed by cards, so labels need no room.
+    // Each lane starts with a process's card instead of a text heading, so no width is reserved for headings.
     let heading_width = 0;
     let mut axis = TimeAxis::new("time", window(cx, history.now), heading_width);
     let servers = || nodes(world).filter(|id| *id != MASTER);
     let shows_clock = |id| {
         let is_first_replica = || layout.first(layout.shard_of(id)) == id;
-        servers().any(|server| server == id) && (world.node_count() <= ROOMY_NODES_MAX || is_first_replica())
+        servers().any(|server| server == id) && (world.node_count() <= ALL_CLOCKS_NODES_MAX || is_first_replica())
     };
-    let mut above = None;
-    let upper = [MASTER].into_iter().chain(cx.clients().take(1));
-    let lower = cx.clients().take(CLIENTS_MAX).skip(1);
-    for id in upper.chain(servers()).chain(lower) {
+    let mut process_above = None;
+    let above_servers = [MASTER].into_iter().chain(cx.clients().take(1));
+    let below_servers = cx.clients().take(CLIENTS_MAX).skip(1);
+    for id in above_servers.chain(servers()).chain(below_servers) {
         let lane = axis.lanes.card_lane(id);
         let is_first_client = cx.clients().next() == Some(id);
-        // Keep the space above a lane only if a clock is drawn there, or for the messages of a small run.
-        let is_below_clock = above.is_some_and(shows_clock);
+        // A lane needs space above it for the clock of the process above, or for the messages of a small run. Otherwise
+        // `close_up` removes that space.
+        let is_below_clock = process_above.is_some_and(shows_clock);
         let has_message_room = world.node_count() <= SMALL_RUN_NODES && !is_first_client;
         if !is_below_clock && !has_message_room {
             axis.lanes.close_up(lane);
         }
-        above = Some(id);
+        process_above = Some(id);
     }
-    let overlap = cx.violation().filter(|violation| violation.property == properties::DISJOINT_LEASES);
+    let lease_violation = cx.violation().filter(|violation| violation.property == properties::DISJOINT_LEASES);
     for id in servers() {
         let Some((lane, node)) = axis.lanes.lane_of(id).zip(world.node(id)) else { continue };
-        if let Some(violation) = overlap.filter(|violation| violation.nodes.contains(&id)) {
+        if let Some(violation) = lease_violation.filter(|violation| violation.nodes.contains(&id)) {
             draw_overlap(&mut axis, world, lane, violation.time);
             continue;
         }
@@ -156,14 +159,15 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
     }
     axis.add_operations(cx, &|operation| access(world, operation));
     axis.add_trails(history, &|step| trail_stroke(world, step));
-    // The names of a read's two messages would cover its timestamp.
+    // The two messages of a read get no labels, because the labels would cover the read's timestamp.
     let is_read = |step: &PastStep<'_>| {
         let is_message = message_name::<Message>(step).is_some();
         let kind = MessageKind::from_index(step.record.detail);
         is_message && matches!(kind, Some(MessageKind::ReadAt | MessageKind::Snapshot))
     };
-    let tone = |step: &PastStep<'_>| (trail_stroke(world, step).is_some() && !is_read(step)).then_some(Tone::Muted);
-    axis.name_trails::<Message>(history, &tone);
+    let label_tone =
+        |step: &PastStep<'_>| (trail_stroke(world, step).is_some() && !is_read(step)).then_some(Tone::Muted);
+    axis.name_trails::<Message>(history, &label_tone);
     let mut lanes = axis.finish(history, world);
     lanes.follow(history.now, Text::key("spanner.diagram.true_time"));
     lanes
@@ -172,13 +176,16 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
 /// Returns a window that starts shortly before the latest burst of operations. The window stays fixed until the present
 /// nears its end, so that the clocks move across the figure while the timestamps stay in place.
 fn window(cx: &DiagramContext<'_, Spanner>, now: Time) -> Range<Time> {
-    let earliest = (now + FUTURE).saturating_sub(WINDOW);
+    let earliest_start = (now + FUTURE).saturating_sub(WINDOW);
     let invocations = cx.operations().map(|operation| operation.invoked_at);
-    // The latest operation is listed first. The burst includes each earlier one that is close enough to the burst's
-    // start to share a window with it.
-    let past_length = WINDOW - FUTURE;
-    let first = invocations.reduce(|first, earlier| if first < earlier + past_length { earlier } else { first });
-    let start = first.unwrap_or(0).saturating_sub(MARGIN).max(earliest);
+    // The operations are listed from the latest to the earliest. Going back in time, extend the burst to each operation
+    // that was invoked less than `gap_max` before the burst's start.
+    let gap_max = WINDOW - FUTURE;
+    let burst_start = invocations.reduce(|burst_start, invoked_at| {
+        let is_in_burst = burst_start < invoked_at + gap_max;
+        if is_in_burst { invoked_at } else { burst_start }
+    });
+    let start = burst_start.unwrap_or(0).saturating_sub(MARGIN).max(earliest_start);
     start..start + WINDOW
 }
 
@@ -188,16 +195,21 @@ fn window(cx: &DiagramContext<'_, Spanner>, now: Time) -> Range<Time> {
 /// - messages between servers that go to another shard, were lost, or caused a note in the journal;
 /// - the time master's messages, until the first transaction, if there is room.
 fn trail_stroke(world: &World<Spanner>, step: &PastStep<'_>) -> Option<Stroke> {
-    // Only requests and replies are not of the type `Message`.
+    // A client's request or reply is not a `Message`, so it has no name.
     if message_name::<Message>(step).is_none() {
         return Some(Stroke::thin(Tone::Client));
     }
     let ends = [step.record.peer, step.record.actor];
     let [from, to] = ends.map(|id| world.config().layout.shard_of(id));
     let is_notable = from != to || step.record.has_notes() || step.record.kind == StepKind::Lose;
-    let is_idle = world.monitor().statistics.0.phases.is_empty()
+    // No transaction has begun, and any violation so far concerns only the clocks.
+    let is_only_about_clocks = world.monitor().statistics.0.phases.is_empty()
         && world.violations().iter().all(|violation| violation.property == properties::TRUE_TIME);
-    let is_shown = if ends.contains(&MASTER) { is_idle && world.node_count() <= ROOMY_NODES_MAX } else { is_notable };
+    let is_shown = if ends.contains(&MASTER) {
+        is_only_about_clocks && world.node_count() <= ALL_CLOCKS_NODES_MAX
+    } else {
+        is_notable
+    };
     is_shown.then_some(Stroke::FAINT)
 }
 
@@ -216,7 +228,7 @@ fn access(world: &World<Spanner>, operation: &PastOperation<'_, Spanner>) -> Acc
     }
 }
 
-/// Returns whether a phase is that of a read whose timestamp violates external consistency.
+/// Returns whether `phase` is a snapshot read at a timestamp that violates external consistency.
 fn is_misordered(world: &World<Spanner>, phase: Phase) -> bool {
     let evidence = world.monitor().evidence.0.get(&properties::EXTERNAL_CONSISTENCY);
     matches!(phase, Phase::Snapshot(time) if evidence.is_some_and(|(_, times)| times.contains(&time)))
@@ -258,7 +270,9 @@ fn delay_chip(world: &World<Spanner>, node: &Node) -> Option<Chip> {
 
 /// Draws two overlapping leases of a shard: the new one, which begins at `time`, and the rest of the old one.
 fn draw_overlap(axis: &mut TimeAxis, world: &World<Spanner>, lane: usize, time: Time) {
-    let Some((_, [_, old_end])) = world.monitor().evidence.0.get(&properties::DISJOINT_LEASES) else { return };
+    let Some((_shard, [_new_start, old_end])) = world.monitor().evidence.0.get(&properties::DISJOINT_LEASES) else {
+        return;
+    };
     let chip = |key, tone| Chip::new(Text::key(key)).tone(tone).solid().key(key);
     axis.lanes.state((lane, time), chip(NEW_LEASE, Tone::Bad));
     axis.lanes.bar(lane, time..time.max(*old_end), chip(OLD_LEASE, Tone::Good));
@@ -269,8 +283,10 @@ fn draw_overlap(axis: &mut TimeAxis, world: &World<Spanner>, lane: usize, time: 
 fn draw_versions(axis: &mut TimeAxis, lane: usize, node: &Node) {
     let versions = &node.store.versions;
     let Some(&key) = versions.0.keys().max_by_key(|key| versions.latest(**key).timestamp) else { return };
-    // The newest version is solid, and the one before it is pale.
-    for (version, fill) in versions.newest_first(key).zip([Chip::solid, Chip::pale]) {
+    // The newest version is solid, and the previous version is pale. Having two fills also limits the loop to two
+    // versions.
+    let fills = [Chip::solid, Chip::pale];
+    for (version, fill) in versions.newest_first(key).zip(fills) {
         let arrow = if version.timestamp < axis.window.start { "← " } else { "" };
         let chip = Chip::plain(format!("{arrow}{}", version_text(key, version))).tone(Tone::Good);
         axis.lanes.state((lane, version.timestamp), fill(chip).key(format!("version/{lane}/{}", version.timestamp)));
@@ -328,8 +344,9 @@ fn draw_timestamp(axis: &mut TimeAxis, world: &World<Spanner>, client: ProcessId
             Phase::Snapshot(time) => (time, "spanner.diagram.read_at", Tone::Client),
             Phase::Reading | Phase::Preparing | Phase::Replicating | Phase::Ended => continue,
         };
-        let last = nodes(world).last().and_then(|server| axis.lanes.lane_of(server)).unwrap_or(0);
-        return axis.lanes.deadline(0..=last, time, Chip::new(stamped(key, time)).tone(tone).solid());
+        let last_server_lane = nodes(world).last().and_then(|server| axis.lanes.lane_of(server)).unwrap_or(0);
+        axis.lanes.deadline(0..=last_server_lane, time, Chip::new(stamped(key, time)).tone(tone).solid());
+        return;
     }
 }
 

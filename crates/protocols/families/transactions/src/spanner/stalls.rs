@@ -1,4 +1,5 @@
-//! Recognises a run that makes no progress because its timeouts are too short, which backoff would correct.
+//! Recognises a run that makes no progress because its timeouts are too short. Backoff would get such a run going
+//! again.
 //!
 //! A timeout alone proves nothing, since faults cause timeouts too. A timeout is known to be "premature" when the
 //! awaited response arrives after it.
@@ -36,7 +37,7 @@ pub(super) enum Subject {
 #[derive(Clone, Debug, Default)]
 struct Timeouts {
     /// The term of a shard's last lease, or the serial number of a client's last successful transaction.
-    succeeded: u32,
+    last_success: u32,
     /// The timeouts since that success which have had no response yet, each with its server.
     unanswered: VecDeque<(ProcessId, Wait)>,
     /// The number of timeouts since that success whose response has arrived late.
@@ -47,8 +48,8 @@ struct Timeouts {
 pub(super) struct Stalls(Map<Subject, Timeouts>);
 
 impl Wait {
-    /// Returns who stalls if this wait keeps timing out, and the wait's term or serial number. `shard` is that of the
-    /// waiting server.
+    /// Returns who stalls if this wait keeps timing out, and the wait's term or serial number. `shard` is the waiting
+    /// server's shard.
     fn subject_and_number(self, shard: Shard) -> (Subject, u32) {
         match self {
             Self::Attempt(TxnId { client, serial, .. }) | Self::Read(ReadId { client, serial, .. }) => {
@@ -62,14 +63,16 @@ impl Wait {
 impl Stalls {
     pub(super) fn observe(&mut self, observation: &Observation<'_, Spanner>) {
         let Some(node) = observation.node() else { return };
+        let server = observation.changed;
         if node.has_lease() {
             self.succeed(Subject::Shard(node.shard), node.durable.term);
         }
         for report in &node.reports.0 {
             if let Report::TimedOut(wait) = *report {
-                self.time_out(observation.changed, node.shard, wait);
+                self.time_out(server, node.shard, wait);
             } else if let Report::Unawaited(wait) = *report {
-                self.record_late_response(observation.changed, node.shard, wait);
+                // A response has arrived that the server no longer waits for.
+                self.record_late_response(server, node.shard, wait);
             } else if let Report::Succeeded { client, serial } = *report {
                 self.succeed(Subject::Client(client), serial);
             }
@@ -85,7 +88,7 @@ impl Stalls {
         let (subject, number) = wait.subject_and_number(shard);
         let timeouts = self.0.entry(subject).or_default();
         // Ignore the timeout of a term or a transaction that is no later than the last success.
-        if number <= timeouts.succeeded {
+        if number <= timeouts.last_success {
             return;
         }
         if timeouts.unanswered.len() == UNANSWERED_MAX {
@@ -106,8 +109,8 @@ impl Stalls {
 
     fn succeed(&mut self, subject: Subject, number: u32) {
         let timeouts = self.0.entry(subject).or_default();
-        if number > timeouts.succeeded {
-            *timeouts = Timeouts { succeeded: number, ..Timeouts::default() };
+        if number > timeouts.last_success {
+            *timeouts = Timeouts { last_success: number, ..Timeouts::default() };
         }
     }
 }

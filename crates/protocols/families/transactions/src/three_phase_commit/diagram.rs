@@ -4,7 +4,8 @@
 //! in every UP set may have failed last, and the others must wait for them to recover.
 //!
 //! A [`Focus`] is the transaction that the diagram shows, and a node's "part" is its state in that transaction. A
-//! [`Doubt`] says why a participant does not know the decision, and an "informant" is a reachable node that does.
+//! [`Doubt`] says why a participant does not know the decision, and an "informant" is a reachable node that knows it.
+//! A doubt is "passing" if it will end even if no fault is repaired.
 
 use super::ThreePhaseCommit;
 use super::message::{Message, MessageKind};
@@ -93,16 +94,17 @@ impl CommitDiagram for ThreePhaseCommit {
 
     fn doubt(focus: &Focus<'_, Self>) -> Option<Doubt> {
         let waiting: Vec<_> = focus.in_doubt().into_iter().filter_map(|id| Some((id, focus.part(id)?))).collect();
-        // Describe one participant: preferably one that has not failed, and then one that reaches no informed node.
+        // The diagram describes only one of the waiting participants. Participants that have not failed come first.
+        // Among equals, a participant without an informant comes first. In the key, `false` sorts before `true`.
         let &(waiter, part) = waiting.iter().min_by_key(|(id, part)| {
             let has_informant = focus.informant(*id).is_some();
-            // `false` is less than `true`.
             (part.has_failed, has_informant)
         })?;
         let reachable: NodeSet = nodes(focus.world).filter(|id| focus.reaches(waiter, *id)).collect();
+        // A node's `lead` is its state as a coordinator. If several coordinators are reachable, describe the last.
         let coordinators = reachable.nodes().filter_map(|id| Some((id, focus.part(id)?.lead.as_ref()?)));
-        if let Some((id, lead)) = coordinators.last() {
-            let (key, missing) = match lead {
+        if let Some((id, coordinator_state)) = coordinators.last() {
+            let (key, missing) = match coordinator_state {
                 CoordinatorState::Votes(yes) => ("transaction.diagram.missing_votes", focus.members - *yes),
                 CoordinatorState::Acks { waiting } => ("three-phase-commit.diagram.missing_acks", *waiting),
                 CoordinatorState::States { waiting, .. } => ("three-phase-commit.diagram.missing_states", *waiting),
@@ -125,19 +127,22 @@ impl CommitDiagram for ThreePhaseCommit {
         Some(Doubt { cause, is_blocked: true })
     }
 
+    /// Returns the chips on a coordinator's card: one for each participant's acknowledgement of the pre-commit. `None`
+    /// keeps the card's usual content.
     fn held(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Vec<Chip>> {
         let CoordinatorState::Acks { waiting } = focus.part(id)?.lead.as_ref()? else { return None };
-        let ack = |member| {
+        let ack_chip = |member| {
             if waiting.contains(member) {
                 seat(member, "?").faint()
             } else {
                 seat(member, "✓").tone(Phase::PreCommit.tone()).solid()
             }
         };
-        // The card keeps showing the votes until the first acknowledgement arrives.
+        // A coordinator that is also a participant keeps showing its stored value.
         let is_participant = focus.placement.has(id);
+        // The card keeps showing the votes until the first acknowledgement arrives.
         let has_any_ack = *waiting != focus.members;
-        (!is_participant && has_any_ack).then(|| focus.members.nodes().map(ack).collect())
+        (!is_participant && has_any_ack).then(|| focus.members.nodes().map(ack_chip).collect())
     }
 
     fn vote_noted(_: &World<Self>, note: &PastNote<'_>) -> Option<(ProcessId, Vote)> {
@@ -150,7 +155,8 @@ impl CommitDiagram for ThreePhaseCommit {
     }
 }
 
-/// Returns the processes out of reach of `id` that may have failed last: those that are in every UP set.
+/// Returns the processes that may have failed last, and that `id` cannot reach. A process may have failed last if it is
+/// in the UP set of every node that `id` can reach.
 fn last_to_fail(focus: &Focus<'_, ThreePhaseCommit>, id: ProcessId) -> Option<NodeSet> {
     let reachable: NodeSet = nodes(focus.world).filter(|other| focus.reaches(id, *other)).collect();
     let up_sets = reachable.nodes().filter_map(|other| focus.part(other)).map(|part| part.up);

@@ -14,8 +14,10 @@ impl CommitProtocol for ThreePhaseCommit {
     type Part = SiteTxn;
     type Ended = Outcome;
 
+    // Defines the members of this trait that are the same for all commit protocols.
     execution_members!();
 
+    /// Returns the settings of the execution phase.
     fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
         ExecutionConfig {
             placement: placement(nodes),
@@ -27,7 +29,8 @@ impl CommitProtocol for ThreePhaseCommit {
 
     fn begin_commit(node: &mut Node, cx: &mut Cx<'_, Self>, txn: TxnId, members: Vec<Member>, reads: Vec<Option<i64>>) {
         // The manager is itself a participant only in a single-node cluster, which needs no vote.
-        if node.site.parts.contains_key(&txn) {
+        let is_participant = node.site.parts.contains_key(&txn);
+        if is_participant {
             node.commit_alone(cx, txn, reads);
         } else {
             node.coordinate(cx, txn, &members, reads);

@@ -1,8 +1,8 @@
 //! The diagram: the two phases between the lanes of the coordinator and the participants.
 //!
 //! A [`Focus`] is the transaction that the diagram shows. A [`Doubt`] says why a participant does not know the
-//! decision, and an "informant" is a reachable node that does. A "note" is an entry that a node adds to the run's
-//! journal.
+//! decision, and an "informant" is a reachable node that knows it. A doubt is "passing" if it will end even if no
+//! fault is repaired. A "note" is an entry that a node adds to the run's journal.
 
 use super::message::{Message, MessageKind};
 use super::notes;
@@ -80,7 +80,8 @@ impl CommitDiagram for TwoPhaseCommit {
                 None => "two-phase-commit.diagram.down",
                 Some(_) => "two-phase-commit.diagram.cut_off",
             };
-            return help_from_peer(focus, *cut_off).or(Some(Doubt { cause: coordinator_text(key), is_blocked: true }));
+            let blocked = Doubt { cause: coordinator_text(key), is_blocked: true };
+            return Some(help_from_peer(focus, *cut_off).unwrap_or(blocked));
         }
         if waiting.is_empty() {
             return None;
@@ -99,11 +100,11 @@ impl CommitDiagram for TwoPhaseCommit {
     }
 
     fn vote_noted(world: &World<Self>, note: &PastNote<'_>) -> Option<(ProcessId, Vote)> {
-        let is_cast = |vote: &Vote| note.fact("vote") == Some(Fact::Word(vote.word()));
+        let is_noted_vote = |vote: &Vote| note.fact("vote") == Some(Fact::Word(vote.word()));
         match note.key {
             notes::VOTED => {
                 let participant = note.process("participant")?;
-                let vote = [Vote::Yes, Vote::No, Vote::ReadOnly].into_iter().find(is_cast)?;
+                let vote = [Vote::Yes, Vote::No, Vote::ReadOnly].into_iter().find(is_noted_vote)?;
                 Some((participant, vote))
             }
             // A participant that starts the commit sends its own yes vote in `BeginCommit`, except under presumed
@@ -126,6 +127,7 @@ fn help_from_peer(focus: &Focus<'_, TwoPhaseCommit>, id: ProcessId) -> Option<Do
         return Some(Doubt::uninformed(informant));
     }
     let waiting = focus.in_doubt();
+    // A peer that knows the transaction and is not in doubt has not voted yet.
     let can_abort =
         |peer: &ProcessId| focus.reaches(id, *peer) && focus.part(*peer).is_some() && !waiting.contains(peer);
     let peer = focus.members.nodes().find(can_abort)?;
@@ -141,7 +143,7 @@ pub(super) fn message_label(world: &World<TwoPhaseCommit>, message: &Message) ->
             named_text(name, Text::key(vote.word()))
         }
         Message::Decision { outcome, .. } => decision_label(*outcome),
-        Message::Hello { life } => count_badge("transaction.diagram.incarnation", *life),
+        Message::Hello { life: incarnation } => count_badge("transaction.diagram.incarnation", *incarnation),
         Message::BeginCommit { vote: None, .. }
         | Message::VoteReq { .. }
         | Message::Ack { .. }

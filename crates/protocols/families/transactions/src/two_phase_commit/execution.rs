@@ -15,12 +15,14 @@ impl CommitProtocol for TwoPhaseCommit {
     type Part = ParticipantTxn;
     type Ended = Ended;
 
+    // Defines the members of this trait that are the same for all commit protocols.
     execution_members!();
 
     fn accepts_late_work(cx: &Cx<'_, Self>) -> bool {
         cx.has_mutant_id(Mutant::ACCEPT_LATE_WORK)
     }
 
+    /// Returns the settings of the execution phase.
     fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
         ExecutionConfig {
             placement: config.placement(nodes),
@@ -32,7 +34,8 @@ impl CommitProtocol for TwoPhaseCommit {
 
     fn begin_commit(node: &mut Node, cx: &mut Cx<'_, Self>, txn: TxnId, members: Vec<Member>, reads: Vec<Option<i64>>) {
         if cx.me() == COORDINATOR {
-            node.coordinate(cx, txn, members, reads, None);
+            let initiator_vote = None;
+            node.coordinate(cx, txn, members, reads, initiator_vote);
         } else {
             node.request_commit(cx, txn, members, reads);
         }

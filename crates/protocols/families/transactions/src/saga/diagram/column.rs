@@ -1,8 +1,8 @@
-//! Draws a participant's column: its value, its step, the compensation of that step, and what another transaction saw
-//! there.
+//! Draws a participant's column: a stored value, the participant's step, and the compensation of that step. A line from
+//! the column shows what another transaction saw at this participant.
 //!
-//! The value is also drawn as a bar of "units". Solid units are the current value, and dashed ones are those that the
-//! step has taken, will add, or lacked.
+//! The value is also drawn as a bar of small boxes, called "units". Solid units are the current value. Dashed units are
+//! the difference that the step makes. For example, a debit of 3 from 10 leaves 7 solid units and 3 dashed units.
 
 use super::{STEP_TONE, UNDO_TONE, step_key, undo_key};
 use crate::atomic_commit::op::{Action, Reply, Transaction};
@@ -20,9 +20,9 @@ use consistory_scene::diagram::{Amount, Arrow, Block, Chip, Frame, Stroke};
 use consistory_scene::figure::Font;
 use consistory_scene::{Arg, Text, Tone};
 
-/// The number of characters of a step that a narrow column has room for.
+/// The greatest length of a step's description in a narrow column, in characters.
 const BRIEF_LENGTH: usize = 8;
-/// The number of characters of a step that a wide column has room for.
+/// The greatest length of a step's description in a wide column, in characters.
 const FULL_LENGTH: usize = 20;
 /// The font size of a large chip.
 const LARGE_FONT_SIZE: f64 = 15.0;
@@ -49,43 +49,60 @@ pub(super) fn participant(
     size: Size,
     scale: u32,
 ) -> Block {
-    // The participant's step, with its number in the transaction.
-    let step = trace.and_then(|trace| (1..).zip(&trace.steps).find(|(_, step)| step.node == id));
-    let blank = || Chip::plain("").bare();
-    let [forward, ending] = match (step, trace, StepName::of(world, id)) {
-        (Some((index, step)), ..) if world.config().style == Style::Saga => saga_step(world, index, step),
-        (Some((_, step)), Some(trace), _) => tcc_step(world, step, trace.phase),
-        // Before the first transaction, show the step's configured name.
-        (_, None, Some(name)) => [Chip::plain(&name.step).faint(), blank()],
-        _ => [Chip::from(Text::key("saga.diagram.no_step")).tone(Tone::Muted), blank()],
-    };
-    // A rejected step has had no effect, so it needs no compensation.
-    let is_rejected =
-        step.is_some_and(|(_, step)| step.forward == Progress::Failed && step.undo == Progress::Unreached);
-    let ending = if is_rejected { blank() } else { ending };
-    let sized = |chip: Chip| {
-        let full = if size.is_large { chip.clone().large().into() } else { Block::cell(chip.clone()).height(1) };
-        full.or_slim(chip)
+    let [forward, ending] = step_chips(world, trace, id);
+    // A slim diagram always uses the plain chip.
+    let chip_block = |chip: Chip| {
+        let regular = if size.is_large { chip.clone().large().into() } else { Block::cell(chip.clone()).height(1) };
+        regular.or_slim(chip)
     };
     let account = Account::of(world, trace, id);
     let value = balance(world, id, account).key(format!("value/{}", id.0));
-    let state = Block::list([Block::of(value.clone().large()), units(id, account, scale).into()]).or_abridged(value);
+    let value_and_bar = Block::list([Block::of(value.clone().large()), units(id, account, scale).into()]);
+    let card_content = value_and_bar.or_abridged(value).width(size.width - CARD_PADDING).weight(0);
     let column = Block::column([
-        Frame::card(id, state.width(size.width - CARD_PADDING).weight(0)).into(),
-        sized(forward.key(step_key(id))),
+        Frame::card(id, card_content).into(),
+        chip_block(forward.key(step_key(id))),
         // An empty cell leaves room for the arrows.
         Block::cell(None),
-        sized(ending.key(undo_key(id))),
+        chip_block(ending.key(undo_key(id))),
     ]);
     column.width(names_width(world, size).max(size.width))
+}
+
+/// Returns two chips: the participant's step, and the compensation or confirmation that follows the step.
+fn step_chips(world: &World<Saga>, trace: Option<&Trace<'_>>, id: ProcessId) -> [Chip; 2] {
+    let blank = || Chip::plain("").bare();
+    let no_step = || Chip::from(Text::key("saga.diagram.no_step")).tone(Tone::Muted);
+    let Some(trace) = trace else {
+        // Before the first transaction, show the step's configured name.
+        return match StepName::of(world, id) {
+            Some(name) => [Chip::plain(&name.step).faint(), blank()],
+            None => [no_step(), blank()],
+        };
+    };
+    let Some((step_number, step)) = (1..).zip(&trace.steps).find(|(_, step)| step.node == id) else {
+        return [no_step(), blank()];
+    };
+    let [forward, ending] = match world.config().style {
+        Style::Saga => saga_step(world, step_number, step),
+        Style::Tcc => tcc_step(world, step, trace.phase),
+    };
+    // A rejected step has had no effect, so it needs no compensation.
+    let is_rejected = step.forward == Progress::Failed && step.undo == Progress::Unreached;
+    [forward, if is_rejected { blank() } else { ending }]
 }
 
 /// Returns the width, in digits, of the widest chip that shows a user-defined name of a step or a compensation.
 fn names_width(world: &World<Saga>, size: Size) -> u16 {
     let font = Font::bold(if size.is_large { LARGE_FONT_SIZE } else { REGULAR_FONT_SIZE });
     let names = world.config().steps.iter().flat_map(|name| [Some(&name.step), name.compensation.as_ref()]).flatten();
-    let digits = |name| font.width(&format!(" {name} ✓ ")) / Font::REGULAR.advance('0');
-    names.map(|name| u16::try_from(round_to_u64(digits(name).ceil())).unwrap_or(u16::MAX)).max().unwrap_or(0)
+    let width_in_digits = |name| {
+        // Measure the name with the chip's padding and the mark of a finished step.
+        let pixels = font.width(&format!(" {name} ✓ "));
+        let digits = pixels / Font::REGULAR.advance('0');
+        u16::try_from(round_to_u64(digits.ceil())).unwrap_or(u16::MAX)
+    };
+    names.map(width_in_digits).max().unwrap_or(0)
 }
 
 /// Draws a step, a confirmation or an undo, with a mark for its progress.
@@ -109,8 +126,8 @@ fn progress_chip(full: Text, brief: Text, progress: Progress, tone: Tone) -> Chi
     }
 }
 
-/// Draws a step. `template` is the chip's text, whose argument `actions` is set to the step's user-defined name or, if
-/// it has none, to a list of its actions.
+/// Draws a step. The chip's text is `template`, with the argument `actions` filled in. That argument is the step's
+/// user-defined name. An unnamed step lists its actions instead.
 fn forward_chip(world: &World<Saga>, template: Text, step: &Step) -> Chip {
     let name = StepName::of_actions(world, &step.actions);
     let actions = |length| match name {
@@ -122,7 +139,7 @@ fn forward_chip(world: &World<Saga>, template: Text, step: &Step) -> Chip {
     let is_undone = step.forward == Progress::Done && step.undo == Progress::Done;
     let chip = if is_undone { chip.tinted() } else { chip };
     match Transaction::new(&step.actions) {
-        Some(part) => chip.title(part.label()),
+        Some(local_transaction) => chip.title(local_transaction.label()),
         None => chip,
     }
 }
@@ -130,18 +147,20 @@ fn forward_chip(world: &World<Saga>, template: Text, step: &Step) -> Chip {
 /// Draws a step and its compensation.
 fn saga_step(world: &World<Saga>, index: u32, step: &Step) -> [Chip; 2] {
     let numbered = |key| Text::key(key).with("index", number(index));
-    let name = StepName::of_actions(world, &step.actions).and_then(|name| name.compensation.as_ref());
-    let undo = |actions| numbered("saga.diagram.undo").with("actions", actions);
-    let brief = numbered("saga.diagram.undo_brief");
+    let compensation_name = StepName::of_actions(world, &step.actions).and_then(|name| name.compensation.as_ref());
+    let undo_text = |actions| numbered("saga.diagram.undo").with("actions", actions);
+    let generic_text = numbered("saga.diagram.undo_brief");
     let has_nothing_to_undo = step.forward == Progress::Failed && step.undo == Progress::Done;
-    let [full, brief] = match (name, &step.actions[..]) {
-        _ if has_nothing_to_undo => [numbered("saga.diagram.undo_nothing"), brief],
-        (Some(name), _) => [undo(Arg::Plain(name.clone())), Text::plain(name)],
-        (None, [Action::Add(key, by)]) => {
-            let inverse = |length| actions_text(&[Action::Add(*key, by.wrapping_neg())], length);
-            [undo(inverse(FULL_LENGTH)), Text::key("plain").with("text", inverse(BRIEF_LENGTH))]
-        }
-        (None, _) => [brief.clone(), brief],
+    let [full, brief] = if has_nothing_to_undo {
+        [numbered("saga.diagram.undo_nothing"), generic_text]
+    } else if let Some(name) = compensation_name {
+        [undo_text(Arg::Plain(name.clone())), Text::plain(name)]
+    } else if let [Action::Add(key, by)] = &step.actions[..] {
+        // The compensation of `x + 3` is shown as `x − 3`.
+        let inverse = |length| actions_text(&[Action::Add(*key, by.wrapping_neg())], length);
+        [undo_text(inverse(FULL_LENGTH)), Text::key("plain").with("text", inverse(BRIEF_LENGTH))]
+    } else {
+        [generic_text.clone(), generic_text]
     };
     [forward_chip(world, numbered("saga.diagram.step"), step), progress_chip(full, brief, step.undo, UNDO_TONE)]
 }
@@ -157,17 +176,17 @@ fn tcc_step(world: &World<Saga>, step: &Step, phase: Phase) -> [Chip; 2] {
     [forward_chip(world, Text::key("saga.diagram.try"), step), ending]
 }
 
-/// The key whose value a participant's card shows: the one that its step uses, or else its first key.
+/// The key and the value that a participant's card shows.
 #[derive(Clone, Copy)]
 pub(super) struct Account {
     key: Key,
     value: i64,
-    /// The number of dashed units: the amount that the step has taken, has yet to add, or lacked when it failed.
-    missing: u32,
+    dashed_units: u32,
     has_failed: bool,
 }
 
 impl Account {
+    /// Chooses the key that the participant's step uses. Without a step, the participant's first key is chosen.
     pub(super) fn of(world: &World<Saga>, trace: Option<&Trace<'_>>, id: ProcessId) -> Option<Self> {
         let stored = &world.disk(id)?.participant.values;
         let step = trace.and_then(|trace| trace.steps.iter().find(|step| step.node == id));
@@ -176,37 +195,40 @@ impl Account {
             step.and_then(|step| step.actions.iter().find(|action| action.changes()).or(step.actions.first()));
         let key = main_action.map(|action| action.key()).or_else(|| stored.keys().next().copied())?;
         let value = stored.get(&key).copied().unwrap_or(0);
-        let is_applied = step.is_some_and(|step| match world.config().style {
-            Style::Saga => step.forward == Progress::Done && step.undo != Progress::Done,
-            Style::Tcc => step.confirm == Progress::Done,
-        });
         let has_failed = step.is_some_and(|step| step.forward == Progress::Failed);
-        let is_open = trace.is_some_and(|trace| !trace.has_ended);
-        let is_undone = step.is_some_and(|step| step.undo == Progress::Done);
-        let missing = match main_action {
-            Some(Action::Add(_, change)) if !is_undone => {
-                let is_debit = change.is_negative();
-                let is_taken = is_debit && is_applied;
-                let is_still_to_add = !is_debit && !is_applied;
-                if has_failed && is_open {
-                    // Show the amount by which a rejected debit would have overdrawn the account.
-                    let would_be = value.max(0).saturating_add(*change);
-                    if would_be < 0 { magnitude(would_be) } else { 0 }
-                } else if value >= 0 && (is_taken || is_still_to_add) {
-                    magnitude(*change)
-                } else {
-                    0
-                }
+        let dashed_units = match (trace, step, main_action) {
+            (Some(trace), Some(step), Some(Action::Add(_, change))) => {
+                count_dashed_units(world.config().style, trace, step, value, *change)
             }
             _ => 0,
         };
-        Some(Self { key, value, missing, has_failed })
+        Some(Self { key, value, dashed_units, has_failed })
     }
 
     /// Returns the total number of solid and dashed units.
     pub(super) fn extent(self) -> u32 {
-        magnitude(self.value).saturating_add(self.missing)
+        magnitude(self.value).saturating_add(self.dashed_units)
     }
+}
+
+/// Returns the number of dashed units for a step that adds `change` to an account. `value` is the account's current
+/// value. A negative change is a debit, and any other change is a credit.
+fn count_dashed_units(style: Style, trace: &Trace<'_>, step: &Step, value: i64, change: i64) -> u32 {
+    if step.undo == Progress::Done {
+        return 0;
+    }
+    if step.forward == Progress::Failed && !trace.has_ended {
+        // Show the amount by which a rejected debit would have overdrawn the account.
+        let value_if_accepted = value.max(0).saturating_add(change);
+        return if value_if_accepted < 0 { magnitude(value_if_accepted) } else { 0 };
+    }
+    let is_applied = match style {
+        Style::Saga => step.forward == Progress::Done,
+        Style::Tcc => step.confirm == Progress::Done,
+    };
+    // A debit is dashed after it has been applied, and a credit is dashed until it is applied.
+    let is_dashed = if change.is_negative() { is_applied } else { !is_applied };
+    if is_dashed && value >= 0 { magnitude(change) } else { 0 }
 }
 
 /// Returns the absolute value, which is the number of units that represent `value`.
@@ -220,7 +242,7 @@ fn units(id: ProcessId, account: Option<Account>, scale: u32) -> Amount {
     let tone = if account.is_some_and(|account| account.has_failed) { Tone::Bad } else { Tone::Muted };
     Amount::new(format!("units/{}", id.0), Text::plain(signed(value)), scale)
         .solid(magnitude(value), if value < 0 { Tone::Bad } else { STEP_TONE })
-        .pending(account.map_or(0, |account| account.missing), tone)
+        .pending(account.map_or(0, |account| account.dashed_units), tone)
 }
 
 /// Shows a key's value and its reservations.
@@ -239,14 +261,14 @@ fn balance(world: &World<Saga>, id: ProcessId, account: Option<Account>) -> Chip
     chip.bare().strong().tone(if current < 0 { Tone::Bad } else { Tone::Neutral })
 }
 
-/// Formats the change to a key that all transactions together have reserved: a sum such as `−3`, or `←5` if one of them
-/// overwrites the key. Returns `None` without a reservation.
+/// Formats the total change that transactions have reserved for a key, such as `−3`. If a transaction will overwrite
+/// the key, the text is the new value instead, such as `←5`. Returns `None` if the key has no reservation.
 fn reserved(world: &World<Saga>, id: ProcessId, key: Key) -> Option<String> {
     let records = world.disk(id)?.participant.records.values().filter(|record| record.status == StepStatus::Reserved);
-    let mut sum = None;
+    let mut sum: Option<i64> = None;
     for action in records.flat_map(|record| &record.actions).filter(|action| action.key() == key) {
         match *action {
-            Action::Add(_, by) => sum = Some(by.wrapping_add(sum.unwrap_or(0))),
+            Action::Add(_, by) => sum = Some(sum.unwrap_or(0).wrapping_add(by)),
             Action::Write(_, value) => return Some(format!("←{}", signed(value))),
             Action::Read(_) => {}
         }
@@ -254,17 +276,18 @@ fn reserved(world: &World<Saga>, id: ProcessId, key: Key) -> Option<String> {
     sum.map(|sum| format!("{sum:+}").replace('-', "−"))
 }
 
-/// Returns a line from a step's participant to another client that used the same key while the transaction was open.
-/// The line is red if that client saw the effect of a step that has since been undone.
+/// Returns a line from a step's participant to a bystander. A bystander is another client that used the step's key
+/// while the transaction was open. The line is red if the bystander saw the effect of a step that has since been
+/// undone.
 pub(super) fn bystander_line(world: &World<Saga>, trace: &Trace<'_>, step: &Step) -> Option<Arrow> {
     let id = step.node;
-    // `is_dirty` means that the other client saw the transaction only partly applied, or a step that was later undone.
+    // `is_dirty` means that the bystander saw the transaction only partly applied, or a step that was later undone.
     let Bystander { request, is_dirty } = trace.bystander(id)?;
-    let is_here = |action: &Action| placement(world.node_count()).holder(action.key()) == id;
-    let actions: Vec<Action> = request.op.actions().iter().copied().filter(is_here).collect();
+    let is_at_participant = |action: &Action| placement(world.node_count()).holder(action.key()) == id;
+    let actions: Vec<Action> = request.op.actions().iter().copied().filter(is_at_participant).collect();
     let reads = request.op.actions().iter().filter(|action| !action.changes());
-    let (key, detail) = match request.reply? {
-        Reply::Committed(values) => match reads.zip(values).find(|(action, _)| is_here(action)) {
+    let (text_key, detail) = match request.reply? {
+        Reply::Committed(values) => match reads.zip(values).find(|(action, _)| is_at_participant(action)) {
             Some((action, value)) => (
                 "saga.diagram.read",
                 Arg::Plain(format!("{} = {}", action.key(), value.map_or("∅".to_owned(), signed))),
@@ -274,7 +297,7 @@ pub(super) fn bystander_line(world: &World<Saga>, trace: &Trace<'_>, step: &Step
         Reply::Aborted => ("saga.diagram.refused", actions_text(&actions, BRIEF_LENGTH)),
     };
     let tone = if is_dirty && step.undo == Progress::Done { Tone::Bad } else { Tone::Muted };
-    let text = Text::key(key).with("client", Arg::Process(request.client)).with("actions", detail);
+    let text = Text::key(text_key).with("client", Arg::Process(request.client)).with("actions", detail);
     let label = Chip::new(text).tone(tone).key(format!("seen/{}", id.0));
     let label = if tone == Tone::Bad { label.solid() } else { label };
     let label = if is_dirty { label.title(Text::key("saga.diagram.dirty")) } else { label };

@@ -27,10 +27,10 @@ use consistory_scene::{Arg, Text, Tone, separates};
 const CHAINED_MAX: usize = 6;
 /// The greatest number of clients that are placed beside the coordinator.
 const CLIENTS_BESIDE_MAX: usize = 4;
-/// The width of a client, in digits.
+/// The width of a client's box, as a multiple of a digit's width.
 const CLIENT_WIDTH: u16 = 22;
-/// The least number of units that the bar of a participant's value has room for. Without it, the units of a small value
-/// would change their size with every step.
+/// A participant's value is drawn as a bar of small boxes, called units. Every bar has room for at least this many
+/// units. Otherwise the units of a small value would change their size with every step.
 const SCALE_MIN: u32 = 5;
 /// The number of characters that a message's label has for a step's actions.
 const ACTIONS_LENGTH: usize = 17;
@@ -50,26 +50,27 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let world = cx.world;
     let trace = Trace::new(cx);
     let trace = trace.as_ref();
-    // Order the columns like the steps of the run's longest transaction, so that they never move.
+    // Order the columns like the steps of the run's longest transaction, so that the columns never move.
     let order = &cx.end().monitor().longest_chain.0;
-    let mut holders: Vec<ProcessId> = placement(world.node_count()).holders().collect();
-    holders.sort_by_key(|id| order.iter().position(|other| other == id).unwrap_or(usize::MAX));
-    // All bars have room for the longest, so that their units are equally large.
-    let scale =
-        holders.iter().filter_map(|id| Account::of(world, trace, *id)).map(Account::extent).fold(SCALE_MIN, u32::max);
+    let mut participants: Vec<ProcessId> = placement(world.node_count()).holders().collect();
+    participants.sort_by_key(|id| order.iter().position(|other| other == id).unwrap_or(usize::MAX));
+    // Every bar gets room for as many units as the longest bar has, so that all units are equally large.
+    let accounts = participants.iter().filter_map(|id| Account::of(world, trace, *id));
+    let scale = accounts.map(Account::extent).fold(SCALE_MIN, u32::max);
     let row = |size: Size| {
         let columns =
-            holders.iter().flat_map(|id| [Block::space(size.gap, 0), participant(world, trace, *id, size, scale)]);
+            participants.iter().flat_map(|id| [Block::space(size.gap, 0), participant(world, trace, *id, size, scale)]);
         // Leave out the gap before the first column.
         Block::row(columns.skip(1))
     };
     let summary = Block::of(summary(trace)).width(MEDIUM.width);
-    let coordinator = if holders.contains(&COORDINATOR) {
+    let coordinator = if participants.contains(&COORDINATOR) {
         Frame::titled("coordinator", Text::key("saga.role.coordinator"), summary)
     } else {
         Frame::card(COORDINATOR, summary)
     };
-    // List the clients from the last. That one usually observes the first step, whose column is at the left.
+    // The last client usually reads the key of the first step, and that step's column is at the left. Reversing the
+    // clients puts the last client at the left too.
     let mut clients: Vec<ProcessId> = cx.clients().collect();
     clients.reverse();
     let root = Block::column([
@@ -79,9 +80,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     ]);
     let diagram = Diagram::new(root).cards(CardDetail::Name).without_badges();
     let Some(trace) = trace else { return diagram.note(Text::key("saga.diagram.note.empty")) };
-    let arrows = if holders.len() <= CHAINED_MAX { chain(trace, &holders, world.config().style) } else { Vec::new() };
+    let arrows =
+        if participants.len() <= CHAINED_MAX { chain(trace, &participants, world.config().style) } else { Vec::new() };
     let line_to_bystander = trace.steps.iter().find_map(|step| bystander_line(world, trace, step));
-    let followed =
+    let client_operation =
         cx.operations().find(|operation| Some(operation.client) == trace.client() && operation.op == trace.op);
     // The messages of other transactions.
     let unrelated = in_flight(world).filter_map(|(flight, message)| {
@@ -92,23 +94,23 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
         | Message::Settled(id, _)) = message;
         (*id != trace.id).then_some(flight.id)
     });
-    cx.following(diagram.unrelated(unrelated), followed, &[])
+    cx.following(diagram.unrelated(unrelated), client_operation, &[])
         .arrows(arrows)
         .arrows(line_to_bystander)
         .arrows(blocked_request(world, trace))
         .note(note(world, trace))
 }
 
-/// Returns an arrow for a request that a partition has stopped. There is none while a retry is in flight.
+/// Returns an arrow for a request that a partition has stopped. Returns `None` while a retry is in flight.
 fn blocked_request(world: &World<Saga>, trace: &Trace<'_>) -> Option<Arrow> {
     if world.node(COORDINATOR).is_none() || world.network().groups().is_empty() {
         return None;
     }
     let step =
         trace.steps.iter().find(|step| [step.forward, step.confirm, step.undo].contains(&Progress::Requested))?;
-    // `sides` has the groups of nodes that the partition separates.
+    let partition_sides = sides(world);
     let is_stopped =
-        separates(&sides(world), COORDINATOR, step.node) && world.flights().all(|flight| flight.to != step.node);
+        separates(&partition_sides, COORDINATOR, step.node) && world.flights().all(|flight| flight.to != step.node);
     let label = Chip::from(Text::key("saga.diagram.unanswered")).tone(Tone::Bad);
     is_stopped.then(|| Arrow::new(COORDINATOR, step.node, Stroke::thin(Tone::Bad)).label(label))
 }
@@ -141,20 +143,20 @@ fn undo_key(id: ProcessId) -> String {
 /// Draws the coordinator's entry for the transaction.
 fn summary(trace: Option<&Trace<'_>>) -> Chip {
     let Some(trace) = trace else { return Chip::from(Text::key("saga.diagram.no_txn")).tone(Tone::Muted) };
-    let (key, tone) = match (trace.phase, trace.has_ended) {
+    let (status_key, tone) = match (trace.phase, trace.has_ended) {
         (Phase::Forward, _) => ("saga.diagram.running", STEP_TONE),
         (Phase::Confirming, false) => ("saga.diagram.confirming", Tone::Good),
         (Phase::Confirming, true) => ("saga.diagram.complete", Tone::Good),
         (Phase::Backward, false) => ("saga.diagram.rolling_back", UNDO_TONE),
         (Phase::Backward, true) => ("saga.void", UNDO_TONE),
     };
-    let of_client = |id| Text::key("saga.diagram.txn").with("client", Arg::Process(id)).with("actions", Arg::Word(key));
-    Chip::from(trace.client().map_or(Text::key(key), of_client))
-        .or_shorter(Text::key(key))
-        .strong()
-        .tone(tone)
-        .title(trace.op.label())
-        .key("txn")
+    let text = match trace.client() {
+        Some(client) => {
+            Text::key("saga.diagram.txn").with("client", Arg::Process(client)).with("actions", Arg::Word(status_key))
+        }
+        None => Text::key(status_key),
+    };
+    Chip::from(text).or_shorter(Text::key(status_key)).strong().tone(tone).title(trace.op.label()).key("txn")
 }
 
 fn stroke(progress: Progress, tone: Tone) -> Stroke {
@@ -165,11 +167,13 @@ fn stroke(progress: Progress, tone: Tone) -> Stroke {
     }
 }
 
-/// Connects the steps in their order, and a saga's compensations in the reverse order.
+/// Connects the steps in their order, and a saga's compensations in the reverse order. The steps form one row of the
+/// diagram, and the compensations form a second row below them.
 fn chain(trace: &Trace<'_>, columns: &[ProcessId], style: Style) -> Vec<Arrow> {
     let column = |step: &Step| columns.iter().position(|id| *id == step.node).unwrap_or(0);
-    // An arrow that skips a participant curves into the space between the two rows.
-    let bend = |from: &Step, to: &Step| {
+    // An arrow that skips a column curves downward, around that column's chip. A positive bend curves to the left
+    // of the arrow's direction, so the sign depends on the direction.
+    let downward_bend = |from: &Step, to: &Step| {
         if column(from).abs_diff(column(to)) <= 1 {
             0
         } else if column(from) < column(to) {
@@ -181,16 +185,16 @@ fn chain(trace: &Trace<'_>, columns: &[ProcessId], style: Style) -> Vec<Arrow> {
     let mut arrows = Vec::new();
     for (earlier, later) in trace.steps.iter().zip(trace.steps.iter().skip(1)) {
         let forward = Arrow::new(step_key(earlier.node), step_key(later.node), stroke(later.forward, Tone::Good));
-        arrows.push(forward.bent(bend(earlier, later)));
+        arrows.push(forward.bent(downward_bend(earlier, later)));
         if style == Style::Saga {
-            // The chain turns back at a rejected step, which has no compensation of its own.
-            let turns_back = later.forward == Progress::Failed && later.undo == Progress::Unreached;
-            let from = if turns_back { step_key(later.node) } else { undo_key(later.node) };
-            let is_undo_reached = turns_back || later.undo != Progress::Unreached;
+            // A rejected step has no compensation, so the backward arrow starts at the step itself.
+            let is_rejected = later.forward == Progress::Failed && later.undo == Progress::Unreached;
+            let from = if is_rejected { step_key(later.node) } else { undo_key(later.node) };
+            let is_undo_reached = is_rejected || later.undo != Progress::Unreached;
             let progress = if is_undo_reached { earlier.undo } else { Progress::Unreached };
             let backward = Arrow::new(from, undo_key(earlier.node), stroke(progress, UNDO_TONE));
-            // The compensations are the lower row, so their arrows curve to the opposite side.
-            arrows.push(if turns_back { backward } else { backward.bent(-bend(later, earlier)) });
+            // The compensations are the lower row, so their arrows curve upward, into the space between the rows.
+            arrows.push(if is_rejected { backward } else { backward.bent(-downward_bend(later, earlier)) });
         }
     }
     if style == Style::Tcc {
@@ -204,9 +208,9 @@ fn chain(trace: &Trace<'_>, columns: &[ProcessId], style: Style) -> Vec<Arrow> {
         }
     }
     // After a timeout, the unanswered step is the first to be undone.
-    let last = trace.steps.iter().rfind(|step| step.forward != Progress::Unreached);
+    let last_started = trace.steps.iter().rfind(|step| step.forward != Progress::Unreached);
     if style == Style::Saga
-        && let Some(step) = last
+        && let Some(step) = last_started
         && step.undo != Progress::Unreached
     {
         arrows.push(Arrow::new(step_key(step.node), undo_key(step.node), stroke(step.undo, UNDO_TONE)));
@@ -216,11 +220,11 @@ fn chain(trace: &Trace<'_>, columns: &[ProcessId], style: Style) -> Vec<Arrow> {
 
 /// Returns the sentence below the diagram, which names the participants whose steps are in effect or have been undone.
 fn note(world: &World<Saga>, trace: &Trace<'_>) -> Text {
-    let holders = |is_wanted: fn(&Step) -> bool| -> Vec<ProcessId> {
+    let participants_where = |is_wanted: fn(&Step) -> bool| -> Vec<ProcessId> {
         trace.steps.iter().filter(|step| is_wanted(step)).map(|step| step.node).collect()
     };
-    let in_effect = holders(|step| step.forward == Progress::Done && step.undo != Progress::Done);
-    let undone = holders(|step| step.forward == Progress::Done && step.undo == Progress::Done);
+    let in_effect = participants_where(|step| step.forward == Progress::Done && step.undo != Progress::Done);
+    let undone = participants_where(|step| step.forward == Progress::Done && step.undo == Progress::Done);
     let is_saga = world.config().style == Style::Saga;
     let (key, nodes) = match trace.phase {
         Phase::Forward if in_effect.is_empty() => ("saga.diagram.note.starting", in_effect),
@@ -248,6 +252,8 @@ pub(super) fn message_label(world: &World<Saga>, message: &Message) -> Text {
         }
         Message::Undo(_) => Text::plain(if is_saga { "Undo" } else { "Cancel" }),
         Message::Confirm(_) => Text::plain("Confirm"),
+        // `Done` has the values that a step read, or `None` if the step was rejected. `Settled` says whether an undo or
+        // a confirmation succeeded.
         Message::Done(_, Some(reads)) if !reads.is_empty() => {
             named_list("read", reads.iter().map(|read| values_text(&[*read])))
         }
@@ -264,12 +270,13 @@ pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Al
         let sentence = Text::key(key).with("node", Arg::Process(node));
         Alert::new(sentence).marking([step_key(node)])
     };
-    // `whole` and `step` are the translation keys of the transaction's state and of the step's conflicting state.
-    let mismatch = |key, node, [whole, step]: [&'static str; 2]| {
+    // Builds an alert that contrasts the state of the transaction with the state of one step. Both states are given as
+    // translation keys.
+    let mismatch = |key, node, [transaction_state, step_state]: [&'static str; 2]| {
         alert(key, node).despite(
             "saga.conflict.partial",
-            worded("saga.conflict.txn", whole).shown_by("txn"),
-            worded("saga.conflict.step", step),
+            worded("saga.conflict.txn", transaction_state).shown_by("txn"),
+            worded("saga.conflict.step", step_state),
         )
     };
     Some(match (violation.property, event) {

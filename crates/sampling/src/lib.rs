@@ -36,12 +36,13 @@ pub fn of<T>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     in_turn(0, items)
 }
 
-/// Like [`of`], but each `turn` shifts the sample by one item. An inner loop that passes the index of its outer loop
-/// thus covers different items each time.
+/// Like [`of`], but shifts the sample by `turn` items. In nested loops, pass the index of the outer loop as `turn`. The
+/// inner loop then covers different items each time.
 pub fn in_turn<T>(turn: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
     SHARE.select(turn, items.into_iter().collect())
 }
 
+/// The share of a loop's cases that run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Share {
     percent: u64,
@@ -65,9 +66,12 @@ impl Share {
         let is_selected = |index: u64| {
             // `index - turn`, wrapped around into `0..length`.
             let shifted = (index + length - turn as u64 % length) % length;
-            // Select an index whenever `shifted * count` reaches another multiple of `length`. That happens `count`
-            // times, at even distances.
-            shifted * count % length < count
+            // Each item adds `count` to a running total. An item is selected if the total has just reached or passed a
+            // multiple of `length`. For 3 of 10 items, the totals are 0, 3, 6, 9, 12 and so on. The totals 0, 12 and 21
+            // select the items 0, 4 and 7.
+            let total = shifted * count;
+            let excess_over_multiple = total % length;
+            excess_over_multiple < count
         };
         (0..).zip(items).filter(|(index, _)| is_selected(*index)).map(|(_, item)| item).collect()
     }

@@ -2,11 +2,13 @@
 
 use consistory_protocols::{AnySpec, ConsensusProperty, SPECS};
 
-/// Returns the requirements of consensus, such as agreement, that a protocol's properties check, sorted.
+/// Returns the requirements of consensus that a protocol checks, such as agreement. The list is sorted.
 fn checked_requirements(spec: &AnySpec) -> Vec<ConsensusProperty> {
-    let mut parts: Vec<ConsensusProperty> = spec.properties.iter().filter_map(|property| property.part).collect();
-    parts.sort();
-    parts
+    // A property's `part` is the requirement that the property stands for.
+    let mut requirements: Vec<ConsensusProperty> =
+        spec.properties.iter().filter_map(|property| property.part).collect();
+    requirements.sort();
+    requirements
 }
 
 #[test]

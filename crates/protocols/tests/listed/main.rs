@@ -1,4 +1,6 @@
-//! Tests that need the list of all protocols, and the template that `cargo xtask new-protocol` copies.
+//! Tests that need the list of all protocols.
+//!
+//! The module `newcomer` is the template that `cargo xtask new-protocol` copies. It is included so that it is compiled.
 
 mod consensus;
 mod folders;

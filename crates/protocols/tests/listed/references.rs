@@ -12,9 +12,12 @@ const CITATION_LENGTH_LIMIT: usize = 80;
 
 /// Returns whether a word of the text is a year, as in `Lamport 2001, §2.2`.
 fn has_year(text: &str) -> bool {
-    // The first word is an author. A year may be followed by punctuation.
-    let mut numbers = text.split(' ').skip(1).filter_map(|word| word.split(|ch: char| !ch.is_ascii_digit()).next());
-    numbers.any(|number| matches!(number.parse::<u32>(), Ok(1900..2100)))
+    // Skip the first word, which is an author.
+    text.split(' ').skip(1).any(|word| {
+        // A year may be followed by punctuation.
+        let leading_digits = word.split(|ch: char| !ch.is_ascii_digit()).next().unwrap_or_default();
+        matches!(leading_digits.parse::<u32>(), Ok(1900..2100))
+    })
 }
 
 #[test]
@@ -73,7 +76,7 @@ fn a_venue_selects_among_works_of_one_year() {
 
 /// Returns the citations in a folder's source files: short string literals that contain a year.
 fn citations_in(folder: &Path) -> Vec<String> {
-    let mut sources = Vec::new();
+    let mut citations = Vec::new();
     for entry in std::fs::read_dir(folder).expect("a protocol's folder") {
         let path = entry.expect("a readable folder").path();
         if path.extension().is_some_and(|extension| extension == "rs") {
@@ -81,14 +84,15 @@ fn citations_in(folder: &Path) -> Vec<String> {
             // Splitting at quotes also yields the code between literals, which the filters below reject.
             let literals = text
                 .split('"')
-                .filter(|text| text.starts_with(char::is_alphabetic) && text.len() < CITATION_LENGTH_LIMIT);
-            sources.extend(literals.filter(|text| has_year(text) && !text.contains('\n')).map(str::to_owned));
+                .filter(|piece| piece.starts_with(char::is_alphabetic) && piece.len() < CITATION_LENGTH_LIMIT);
+            citations
+                .extend(literals.filter(|literal| has_year(literal) && !literal.contains('\n')).map(str::to_owned));
         }
     }
-    sources
+    citations
 }
 
-/// Checks the sources of each protocol's properties, and the citations in the string literals of its code.
+/// A protocol cites papers in two places: in the `source` of each property, and in the string literals of its code.
 #[test]
 fn every_citation_resolves() {
     for id in IDS {

@@ -17,6 +17,7 @@ fn assert_names_agree<P: Spec>() {
 
 #[test]
 fn released_names_have_the_values_of_the_current_ones() {
+    // `check!(compute: map_reduce)` checks the protocol in the module `compute::map_reduce`.
     macro_rules! check {
         ($family:ident: $($folder:ident)+) => { $(assert_names_agree::<$family::$folder::Registered>();)+ };
     }

@@ -11,18 +11,18 @@ impl Scene {
     /// Returns a line for each side of the partition, and one for the clients that are on no side.
     pub(crate) fn describe_sides(&self) -> Vec<Text> {
         let sides = self.sides();
-        let names = |ids: &[ProcessId]| {
+        let name_list = |ids: &[ProcessId]| {
             let names: Vec<&str> = ids.iter().filter_map(|id| self.name(*id).map(String::as_str)).collect();
             Arg::Plain(names.join(", "))
         };
         let side = |(number, ids): (i64, &Vec<ProcessId>)| {
-            Text::key("figure.side").with("number", Arg::Number(number)).with("members", names(ids))
+            Text::key("figure.side").with("number", Arg::Number(number)).with("members", name_list(ids))
         };
         let mut lines: Vec<Text> = (1..).zip(&sides).map(side).collect();
         let clients = self.clients.iter().map(|client| client.id);
         let on_no_side: Vec<ProcessId> = clients.filter(|id| sides.iter().all(|side| !side.contains(id))).collect();
         if !sides.is_empty() && !on_no_side.is_empty() {
-            lines.push(Text::key("figure.no-side").with("members", names(&on_no_side)));
+            lines.push(Text::key("figure.no-side").with("members", name_list(&on_no_side)));
         }
         lines
     }
@@ -33,6 +33,7 @@ impl Message {
     /// many, routine messages are left out first, and a final line says how many were left out.
     pub fn describe_all(messages: &[Self]) -> Vec<Text> {
         let mut pending: Vec<&Self> = messages.iter().filter(|message| message.delivery == Delivery::Pending).collect();
+        // Move the routine messages to the end.
         pending.sort_by_key(|message| message.is_routine);
         let mut lines: Vec<Text> = pending.iter().take(LISTED_MAX).map(|message| message.describe()).collect();
         if pending.len() > LISTED_MAX {

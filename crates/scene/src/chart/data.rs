@@ -54,18 +54,19 @@ pub enum Style {
     Markers,
 }
 
-/// Marks that are drawn alike.
+/// A group of marks with the same style and colour.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Series<T> {
     pub(super) name: String,
     pub(super) style: Style,
-    /// The index of its colour and its marker.
+    /// Selects the series' colour and marker shape. It is less than [`SERIES_MAX`].
     pub(super) look: usize,
     pub(super) marks: Vec<Mark<T>>,
 }
 
 impl<T> Series<T> {
-    /// Creates a series. `look` is the index of its colour and its marker, which repeat after [`SERIES_MAX`].
+    /// Creates a series. `look` selects a colour and a marker shape. There are [`SERIES_MAX`] looks, and a greater
+    /// index wraps around.
     pub fn new(style: Style, look: usize, marks: Vec<Mark<T>>) -> Self {
         Self { name: String::new(), style, look: look % SERIES_MAX, marks }
     }
@@ -90,7 +91,9 @@ impl<T> Series<T> {
 /// A point or a rectangle, in the units of the axes. `T` is what a click on it opens.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark<T> {
+    /// The values at the left and the right edge. They are equal for a point.
     pub(super) x: [f64; 2],
+    /// The values at the other two edges.
     pub(super) y: [f64; 2],
     pub(super) label: String,
     /// What a click opens, and the mark's value in words.

@@ -35,7 +35,7 @@ const X_LABEL_WIDTH_MIN: f64 = 24.0;
 const ROW_HEIGHT_MIN: f64 = 34.0;
 /// The greatest height of a category on the vertical axis, unless a name needs more.
 const ROW_HEIGHT_MAX: f64 = 60.0;
-/// The greatest width that a name on the horizontal axis can claim. A longer name may wrap.
+/// The greatest width that is reserved for a category's name on the horizontal axis. A longer name may wrap.
 const COLUMN_NAME_WIDTH_MAX: f64 = 52.0;
 /// The greatest number of lines in a category's name.
 const NAME_LINES_MAX: usize = 4;
@@ -74,6 +74,7 @@ impl Layout {
         self.height += 2.0 * GAP;
         let top = self.height;
         let usual_height = (self.width * ASPECT_RATIO).clamp(PLANE_HEIGHT_MIN, PLANE_HEIGHT_MAX);
+        // Both branches add the plane's height to `self.height`, and yield the width of the labels at the plane's left.
         let left = if y_axis.is_numeric() {
             self.height += usual_height;
             widest(y_ticks.iter().map(|(_, label)| label)).max(Y_LABEL_WIDTH_MIN) + 2.0 * GAP
@@ -101,7 +102,8 @@ impl Layout {
         plane
     }
 
-    /// Adds the names of the series, which wrap like words. Returns each named series with the centre of its symbol.
+    /// Adds the names of the series side by side, and starts a new line when one is full. Returns each named series
+    /// with the centre of its symbol.
     pub(super) fn add_legend<'a, T>(&mut self, series: &'a [Series<T>]) -> Vec<(&'a Series<T>, Point)> {
         let mut symbols = Vec::new();
         // Starting at the right edge makes the first name begin a new line.
@@ -138,10 +140,12 @@ impl Layout {
     fn add_rows(&mut self, names: &[String], usual_height: f64) -> f64 {
         let rows: Vec<_> = names.iter().map(|name| wrap_name(name, self.width * ROW_NAMES_FRACTION)).collect();
         let right = GAP + widest(rows.iter().flatten());
-        let tallest = as_length(rows.iter().map(Vec::len).max().unwrap_or(0)) * LINE + GAP;
-        let spacing = (usual_height / as_length(rows.len())).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX).max(tallest);
+        let line_count_max = rows.iter().map(Vec::len).max().unwrap_or(0);
+        let tallest_name = as_length(line_count_max) * LINE + GAP;
+        let spacing = (usual_height / as_length(rows.len())).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX).max(tallest_name);
         for row in rows {
             let top = self.height;
+            // Centre the name vertically in its row.
             self.height += (spacing - as_length(row.len()) * LINE) / 2.0;
             self.add_lines(row, right, Align::End);
             self.height = top + spacing;
@@ -158,7 +162,8 @@ impl Layout {
         // The number of columns from one written name to the next.
         let stride = (1..names.len()).find(|stride| as_length(*stride) * spacing >= needed).unwrap_or(1);
         let mut bottom = top + LINE;
-        // A name is `stride` columns wide, so one in the last columns would stick out on the right.
+        // A name is centred on its column, and may be `stride` columns wide. In the last `stride / 2` columns, a name
+        // would stick out on the right.
         let usable_columns = names.len() - stride / 2;
         for (index, name) in names.iter().enumerate().take(usable_columns).step_by(stride) {
             self.height = top;
@@ -171,11 +176,12 @@ impl Layout {
 
     /// Adds as many numbers below the plane as fit, each with a grid line.
     fn add_x_ticks(&mut self, plane: &Plane) {
-        let x = |(value, _): &(f64, String)| plane.at((*value, 0.0)).x;
+        let tick_x = |(value, _): &(f64, String)| plane.at((*value, 0.0)).x;
         let are_apart = |ticks: &Vec<(f64, String)>| {
             let needed = widest(ticks.iter().map(|(_, label)| label)).max(X_LABEL_WIDTH_MIN) + 2.0 * GAP;
-            ticks.windows(2).all(|pair| x(&pair[1]) - x(&pair[0]) >= needed)
+            ticks.windows(2).all(|pair| tick_x(&pair[1]) - tick_x(&pair[0]) >= needed)
         };
+        // Try fewer and fewer ticks, until their labels do not collide.
         let ticks = (1..=X_TICKS_MAX).rev().map(|count_max| plane.x.ticks(count_max)).find(are_apart);
         for (value, label) in ticks.unwrap_or_default() {
             let [bottom, top] = [plane.y.start, plane.y.end].map(|y| plane.at((value, y)));

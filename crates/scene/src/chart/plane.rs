@@ -36,7 +36,7 @@ impl Plane {
         Rect::around_points(&[self.at((x[0], y[0])), self.at((x[1], y[1]))])
     }
 
-    /// Returns the line along the left and the bottom edge.
+    /// Returns the corners of the L that the two axes form: top left, bottom left and bottom right.
     pub(crate) fn axes(&self) -> [Point; 3] {
         let Self { x, y, .. } = self;
         [(x.start, y.end), (x.start, y.start), (x.end, y.start)].map(|corner| self.at(corner))
@@ -45,7 +45,9 @@ impl Plane {
     /// Draws a grid line across the plane, with its label on the left. The line at zero is stronger.
     pub(crate) fn draw_y_tick(&self, item: &mut Item, value: f64, label: String) {
         let [start, end] = [self.x.start, self.x.end].map(|x| self.at((x, value)));
-        item.shapes.push(Shape::line(&[start, end], if value == 0.0 { Ink::Faint } else { Ink::Line }, line::THIN));
+        // `Ink::Faint` is the colour of the axes, which is stronger than the grid's `Ink::Line`.
+        let ink = if value == 0.0 { Ink::Faint } else { Ink::Line };
+        item.shapes.push(Shape::line(&[start, end], ink, line::THIN));
         item.write(label, Point { x: start.x - space::S, ..start }, FONT, Align::End, Ink::Faint);
     }
 

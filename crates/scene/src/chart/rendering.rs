@@ -98,7 +98,7 @@ impl Rendering {
         let ink = Ink::Tone(TONES[look]);
         let points: Vec<Point> = areas.iter().map(|area| area.centre).collect();
         let markers = points.iter().map(|point| marker(look, *point));
-        let bars = |opacity| areas.iter().map(move |area| Bar { rect: visible(*area), ink, opacity });
+        let bars = |opacity| areas.iter().map(move |area| Bar { rect: enlarged_if_tiny(*area), ink, opacity });
         let shapes = &mut self.marks.shapes;
         match style {
             Style::Heading | Style::Note => {}
@@ -117,13 +117,14 @@ impl Rendering {
             }
             Style::Steps => {
                 shapes.push(Shape::steps(&points).stroked(ink, line::THICK));
+                // Draw only every `stride`-th marker, so that there are at most `STEP_MARKERS_MAX`.
                 let stride = points.len() / STEP_MARKERS_MAX + 1;
                 shapes.extend(markers.step_by(stride));
             }
         }
     }
 
-    /// Draws a label after its mark, or inside its cell if it fits.
+    /// Draws a label to the right of its mark. A cell's label is drawn inside the cell, and only if it fits.
     fn draw_label(&mut self, style: Style, label: &str, area: Rect) {
         if !matches!(style, Style::Cells(_)) {
             let after = Point { x: area.right() + GAP, ..area.centre };
@@ -156,7 +157,7 @@ fn marker(look: usize, centre: Point) -> Shape {
 }
 
 /// Enlarges a bar that is too small to see, since a rare value must not vanish.
-fn visible(bar: Rect) -> Rect {
+fn enlarged_if_tiny(bar: Rect) -> Rect {
     let height = bar.height.max(BAR_HEIGHT_MIN);
     Rect::from_top_left(bar.left(), bar.bottom() - height, bar.width.max(BAR_WIDTH_MIN), height)
 }

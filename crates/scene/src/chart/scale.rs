@@ -17,15 +17,16 @@ pub(super) struct Scale {
 }
 
 impl Scale {
-    /// Creates a scale with a margin around `values`. The lower margin stops at zero, and there is none if a value is
-    /// negative.
+    /// Creates a scale that contains `values`, with a margin at both ends.
     pub(super) fn covering(values: impl Iterator<Item = f64>) -> Self {
         let mut finite = values.filter(|value| value.is_finite());
         let first = finite.next().unwrap_or_default();
         let (min, max) = finite.fold((first, first), |(min, max), value| (min.min(value), max.max(value)));
+        // If all values are equal, a fixed margin keeps the scale from being empty.
         let margin = if min < max { MARGIN * (max - min) } else { 1.0 };
-        let lowest_start = min.min(0.0);
-        Self { start: (min - margin).max(lowest_start), end: max + margin }
+        // The lower margin never extends below zero. A scale with negative values therefore starts exactly at `min`.
+        let start_limit = min.min(0.0);
+        Self { start: (min - margin).max(start_limit), end: max + margin }
     }
 
     /// Creates a scale of `count` equal bands, whose centres are at 0, 1 and so on.
@@ -64,6 +65,7 @@ impl Scale {
 /// Returns 1, 2, 5, 10, 20, 50 and so on up to 5 × 10²¹: the steps between ticks, and the widths of a histogram's bins.
 pub fn round_numbers() -> impl Iterator<Item = f64> {
     let powers = core::iter::successors(Some(1.0), |power| Some(power * 10.0));
+    // The powers from 10⁰ to 10²¹.
     let power_count = 22;
     powers.take(power_count).flat_map(|power| [power, 2.0 * power, 5.0 * power])
 }

@@ -5,7 +5,7 @@ use super::{Axis, Mark, Rendering, SERIES_MAX, Series, Sparkline, Style};
 
 fn render(style: Style, marks: Vec<Mark<()>>, width: f64) -> Rendering {
     let axis = Axis::numbers("Title".to_owned());
-    // This index of a colour is out of range, and must wrap around.
+    // `look` selects the series' colour. This value is out of range, which tests that it wraps around.
     let look = SERIES_MAX;
     Rendering::new(&axis, &axis, &[Series::new(style, look, marks)], width)
 }
@@ -31,9 +31,14 @@ fn long_tick_labels_do_not_overlap_or_leave_the_chart() {
         for width in [200.0, 350.0, 860.0] {
             let chart = render(Style::Line, vec![Mark::point(from, from), Mark::point(to, to)], width);
             let mut placed = Vec::new();
+            let gap_min = 0.0;
             for line in &chart.axes.texts {
                 let bounds = line.bounds();
-                assert!(chart.bounds.encloses(bounds) && bounds.is_clear_of(&placed, 0.0), "{} at {width}", line.text);
+                assert!(
+                    chart.bounds.encloses(bounds) && bounds.is_clear_of(&placed, gap_min),
+                    "{} at {width}",
+                    line.text
+                );
                 placed.push(bounds);
             }
         }
@@ -47,6 +52,7 @@ fn a_bar_of_any_value_is_visible() {
         let marks = [1.0, value].map(|value| Mark::area([0.0, value], [0.0, value]));
         let chart = render(Style::Bars, marks.into(), 400.0);
         let bar = chart.bars[1].rect;
+        // The least size of a bar is 1 by 2 pixels.
         assert!(bar.width >= 1.0 && bar.height >= 2.0, "{value}");
         assert!(bar.left() > 0.0 && chart.bounds.encloses(bar), "{value}");
     }

@@ -11,15 +11,15 @@ use crate::graphics::{Align, Fill, Font, Ink, Item, Shape};
 use crate::{Rect, Text, Tone};
 
 /// The greatest pitch in a row.
-const PITCH_MAX: f64 = 24.0;
+const ROW_PITCH_MAX: f64 = 24.0;
 /// The least pitch at which units are drawn one by one.
 const SEPARATE_PITCH_MIN: f64 = 4.0;
 /// The least pitch at which dashed units in a stack can be told apart.
 const DASHED_PITCH_MIN: f64 = 12.0;
 /// The greatest width of a stack.
-const COLUMN_WIDTH_MAX: f64 = 88.0;
+const STACK_WIDTH_MAX: f64 = 88.0;
 /// The greatest pitch in a stack.
-const COLUMN_PITCH_MAX: f64 = height::TALL;
+const STACK_PITCH_MAX: f64 = height::TALL;
 /// The room that a row reserves for its number.
 const NUMBER_WIDTH: f64 = 38.0;
 /// The gap between the last unit and the number.
@@ -27,11 +27,11 @@ const NUMBER_GAP: f64 = 5.0;
 /// The greatest height of a row with a number.
 const NUMBERED_HEIGHT_MAX: f64 = height::TWO_LINES;
 /// The preferred width of a stack.
-const COLUMN_WIDTH: f64 = CHARACTER * 4.0;
+const STACK_WIDTH: f64 = CHARACTER * 4.0;
 /// The preferred width of a row.
 const ROW_WIDTH: f64 = CHARACTER * 16.0;
 /// The least height of a stack.
-const COLUMN_HEIGHT_MIN: f64 = CHIP_HEIGHT * 2.0;
+const STACK_HEIGHT_MIN: f64 = CHIP_HEIGHT * 2.0;
 
 /// A row or a stack of units, which merge into a bar if there are too many. Two amounts have the same scale if they
 /// have the same capacity and are given the same space.
@@ -80,7 +80,7 @@ impl Amount {
         self
     }
 
-    /// Appends dashed units, which wait or are about to be added.
+    /// Appends dashed units. They stand for things that are waiting, or that are about to be added.
     #[must_use]
     pub fn pending(mut self, count: u32, tone: Tone) -> Self {
         self.parts.push(Part { count, tone, fill: Fill::Pending });
@@ -95,10 +95,11 @@ impl Amount {
         Self { missing: (count > 0).then_some(word), ..self }
     }
 
-    /// Returns the box of a piece that starts at the distance `start` from the bottom of a stack, or the left of a row.
+    /// Returns the box of a piece, which is one unit or a bar of merged units. `start` is measured from the bottom of a
+    /// stack, or from the left of a row.
     fn piece(&self, rect: Rect, start: f64, length: f64) -> Rect {
         if self.is_upright {
-            let width = rect.width.min(COLUMN_WIDTH_MAX);
+            let width = rect.width.min(STACK_WIDTH_MAX);
             Rect::from_top_left(rect.centre.x - width / 2.0, rect.bottom() - start - length, width, length)
         } else {
             let height = if self.number.is_some() { rect.height.min(NUMBERED_HEIGHT_MAX) } else { CHIP_HEIGHT };
@@ -109,11 +110,11 @@ impl Amount {
 
 impl Element for Amount {
     fn width(&self, _: &Sizing<'_>) -> f64 {
-        if self.is_upright { COLUMN_WIDTH } else { ROW_WIDTH }
+        if self.is_upright { STACK_WIDTH } else { ROW_WIDTH }
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
-        if self.is_upright { COLUMN_HEIGHT_MIN } else { CHIP_HEIGHT }
+        if self.is_upright { STACK_HEIGHT_MIN } else { CHIP_HEIGHT }
     }
 
     fn is_flexible(&self) -> bool {
@@ -128,14 +129,15 @@ impl Element for Amount {
         let total: f64 = self.parts.iter().map(|part| f64::from(part.count)).sum();
         let reserved = if self.number.is_some() { NUMBER_WIDTH } else { 0.0 };
         let room = if self.is_upright { rect.height } else { rect.width - reserved };
-        let pitch_max = if self.is_upright { COLUMN_PITCH_MAX } else { PITCH_MAX };
+        let pitch_max = if self.is_upright { STACK_PITCH_MAX } else { ROW_PITCH_MAX };
         let pitch = (room / total.max(self.capacity.into())).min(pitch_max);
+        // The gap takes at most a quarter of the pitch, so that small units remain visible.
         let gap = (pitch / 4.0).min(space::XXS);
         let mut item = Item::new(&self.key, self.piece(rect, 0.0, total * pitch));
         let mut start = 0.0;
         for part in self.parts.iter().filter(|part| part.count > 0) {
-            let is_dense = self.is_upright && part.fill == Fill::Pending && pitch < DASHED_PITCH_MIN;
-            let is_one_bar = is_dense || part.fill == Fill::Empty || pitch < SEPARATE_PITCH_MIN;
+            let are_dashes_too_close = self.is_upright && part.fill == Fill::Pending && pitch < DASHED_PITCH_MIN;
+            let is_one_bar = are_dashes_too_close || part.fill == Fill::Empty || pitch < SEPARATE_PITCH_MIN;
             let pieces = if is_one_bar { 1 } else { part.count };
             let units_per_piece = if is_one_bar { part.count } else { 1 };
             let length = pitch * f64::from(units_per_piece);
@@ -150,7 +152,7 @@ impl Element for Amount {
                 && let Some(word) = &self.missing
             {
                 let word = canvas.translate(word);
-                // `start` has already moved past the outline.
+                // The missing units are a single piece, and `start` is now at the end of that piece.
                 let place = self.piece(rect, start - length, length - gap);
                 canvas.describe(format!("{word}: {}", part.count));
                 if Font::REGULAR.fits(&word, place.width - space::S) && place.height >= height::TEXT {

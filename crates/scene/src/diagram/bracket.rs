@@ -2,6 +2,8 @@
 //!
 //! A bracket's "depth" is its extent away from the cards, including its label. Its "spine" is its long line, parallel
 //! to the cards. A "run" is a sequence of adjacent cards that are all members.
+//!
+//! Several brackets can be stacked beside the same cards. The bracket at "level" 0 is nearest to the cards.
 
 use super::canvas::{Canvas, Layer};
 use crate::graphics::scale::{dashes, font_size, line, space};
@@ -33,8 +35,8 @@ struct Look {
     is_upright: bool,
     depth: f64,
     font: Font,
-    /// Whether the label is moved to the bracket's end that is nearer to an end of the row. That keeps it away from the
-    /// middle, where two quorums overlap.
+    /// Whether the label is moved outward along the bracket, toward the nearer end of the row of cards. Two quorums
+    /// overlap in the middle of the row, so a label there could belong to either of them.
     is_outward: bool,
 }
 
@@ -44,25 +46,26 @@ impl Bracket {
         Self { members: members.into_iter().collect(), label, tone, mention: None }
     }
 
-    /// Sets the words, separated by `|`, by which captions refer to the bracket besides its label.
+    /// Sets other names for the bracket, separated by `|`. A caption can refer to the bracket by these names or by its
+    /// label.
     #[must_use]
     pub fn mentioned_as(self, words: Text) -> Self {
         Self { mention: Some(words), ..self }
     }
 
-    /// Draws the bracket outside of `level` other brackets, each `depth` deep. `neighbours` are all nodes in the row or
+    /// Draws the bracket at `level`. `depth` is the depth of every level. `neighbours` are all nodes in the row or
     /// column of cards, including the members.
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, neighbours: &[ProcessId], level: usize, depth: f64) {
         let cards: Vec<(ProcessId, Rect)> =
             neighbours.iter().filter_map(|id| Some((*id, canvas.find(&(*id).into())?))).collect();
-        let is_aligned =
-            |(_, one): (ProcessId, Rect), (_, other): (ProcessId, Rect)| (one.centre.x - other.centre.x).abs() < 1.0;
-        let is_upright = cards.windows(2).all(|pair| is_aligned(pair[0], pair[1]));
+        // The cards form a column if their centres are at the same x, to within a pixel.
+        let is_aligned = |one: Rect, other: Rect| (one.centre.x - other.centre.x).abs() < 1.0;
+        let is_upright = cards.iter().zip(cards.iter().skip(1)).all(|((_, card), (_, next))| is_aligned(*card, *next));
         let font = Font::sized(if depth < DEPTH { font_size::SMALL } else { font_size::BODY });
         self.draw(canvas, cards, level, Look { is_upright, depth, font, is_outward: false });
     }
 
-    /// Draws the bracket with a bold label below a row of cards, and below `level` other brackets.
+    /// Draws the bracket at `level` below a row of cards, with a bold label.
     pub(super) fn paint_below(&self, canvas: &mut Canvas<'_>, cards: &[(ProcessId, Rect)], level: usize) {
         let look = Look { is_upright: false, depth: ROW_DEPTH, font: Font::HEADING, is_outward: true };
         self.draw(canvas, cards.to_vec(), level, look);
@@ -70,17 +73,22 @@ impl Bracket {
 
     fn draw(&self, canvas: &mut Canvas<'_>, mut cards: Vec<(ProcessId, Rect)>, level: usize, look: Look) {
         let Look { is_upright, depth, font, is_outward } = look;
-        let Some(all) = cards.iter().map(|(_, rect)| *rect).reduce(Rect::union) else { return };
+        let Some(all_cards) = cards.iter().map(|(_, rect)| *rect).reduce(Rect::union) else { return };
         let extent = |rect: &Rect| if is_upright { [rect.top(), rect.bottom()] } else { [rect.left(), rect.right()] };
         // Maps a position along the cards and a distance from them to a point.
-        let point = |along: f64, out: f64| {
-            let out = out + as_length(level) * depth;
-            if is_upright { Point { x: all.left() - out, y: along } } else { Point { x: along, y: all.bottom() + out } }
+        let point = |along: f64, distance: f64| {
+            let distance = distance + as_length(level) * depth;
+            if is_upright {
+                Point { x: all_cards.left() - distance, y: along }
+            } else {
+                Point { x: along, y: all_cards.bottom() + distance }
+            }
         };
         let start_of = |rect: &Rect| if is_upright { rect.top() } else { rect.left() };
         cards.sort_by(|(_, one), (_, other)| start_of(one).total_cmp(&start_of(other)));
         let runs = self.runs(&cards, extent);
-        let (Some([start, first_run_end]), Some([_, end])) = (runs.first(), runs.last()) else { return };
+        let Some([start, first_run_end]) = runs.first() else { return };
+        let Some([_, end]) = runs.last() else { return };
 
         let label_gap = if depth < DEPTH { space::XS } else { space::L };
         // The distance of the spine from the cards. The label is beyond the spine.
@@ -92,32 +100,34 @@ impl Bracket {
         canvas.routing.obstacles.add(&[point(*start, spine), point(*end, spine)]);
 
         let label = canvas.translate(&self.label);
-        let [cards_start, cards_end] = extent(&all);
+        let [cards_start, cards_end] = extent(&all_cards);
         let half_width = font.width(&label) / 2.0;
-        let middle = if is_outward {
-            let slack = ((end - start) / 2.0 - half_width).max(0.0);
+        let label_centre = if is_outward {
+            // How far the label can move from the bracket's middle without passing the bracket's ends.
+            let shift = ((end - start) / 2.0 - half_width).max(0.0);
             let room_before = start - cards_start;
             let room_after = cards_end - end;
             // The extra pixel resolves a tie in favour of the start, despite rounding errors.
             let is_nearer_to_end = room_before > room_after + 1.0;
-            start.midpoint(*end) + if is_nearer_to_end { slack } else { -slack }
+            start.midpoint(*end) + if is_nearer_to_end { shift } else { -shift }
         } else {
-            // Centre the label on the first run. Beside a dotted part, it would seem to name nodes that are not
-            // members.
+            // Centre the label on the first run. Beside a dotted part, the label would seem to name nodes that are
+            // not members.
             start.midpoint(*first_run_end)
         };
-        let middle = middle.min(cards_end - half_width).max(cards_start + half_width);
-        let at = point(middle, depth - font.size / 2.0);
+        // Keep the label within the extent of the cards.
+        let label_centre = label_centre.min(cards_end - half_width).max(cards_start + half_width);
+        let at = point(label_centre, depth - font.size / 2.0);
         if is_upright {
             item.write_upward(label, at, font, ink);
         } else {
             item.write(label, at, font, Align::Middle, ink);
         }
         canvas.add(Layer::Lines, item);
-        self.declare(canvas);
+        self.describe_and_link(canvas);
     }
 
-    /// Returns where each run of adjacent members starts and ends, given the cards of a line in their order.
+    /// Returns where each run of adjacent members starts and ends, given the cards in their order.
     fn runs(&self, cards: &[(ProcessId, Rect)], extent: impl Fn(&Rect) -> [f64; 2]) -> Vec<[f64; 2]> {
         let ends_of = |run: &[(ProcessId, Rect)]| {
             let (_, first) = run.first()?;
@@ -147,7 +157,7 @@ impl Bracket {
 
     /// Adds the bracket to the text alternative. Also registers its label and the words of [`Self::mentioned_as`], so
     /// that a caption which uses them links to the members.
-    fn declare(&self, canvas: &mut Canvas<'_>) {
+    fn describe_and_link(&self, canvas: &mut Canvas<'_>) {
         let label = canvas.translate(&self.label);
         let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
         canvas.describe(format!("{label}: {}", names.join(", ")));

@@ -1,4 +1,5 @@
-//! Blocks that divide a given space among their parts, and cells. A cell is a chip (a small label) that fills its part.
+//! Blocks that divide a given space among their parts. A typical part is a "cell": a chip (a small label) that fills
+//! all the space that it gets.
 
 use super::Chip;
 use super::block::{Block, Element};
@@ -20,7 +21,7 @@ const GROWTH_MAX: f64 = 2.3;
 const GAP: f64 = space::XXS;
 /// The greatest gap between two cells.
 const GAP_MAX: f64 = space::L;
-/// The least height of a line that can afford the greatest gap.
+/// Lines that are at least this tall are separated by [`GAP_MAX`].
 const ROOMY_LINE_MIN: f64 = 3.0 * LINE_MIN;
 
 impl Block {
@@ -35,7 +36,8 @@ impl Block {
         Self::new(Division { parts: blocks.into_iter().map(Into::into).collect(), is_stacked: true })
     }
 
-    /// Makes a chip fill its space, with the largest text that fits. If no text fits, it becomes the box's tooltip.
+    /// Makes a chip fill its space, with the largest text that fits. If no text fits, the box stays empty and shows the
+    /// text as a tooltip.
     pub fn cell(chip: impl Into<Option<Chip>>) -> Self {
         Self::new(Cell(chip.into()))
     }
@@ -100,13 +102,14 @@ impl Element for Cell {
         let width = (rect.width - gap).max(1.0);
         let height = rect.height.min(GROWTH_MAX * HEIGHT) - GAP;
         let large = chip.clone().large();
-        // If the full text fits in small type, large type is used only if it also fits the full text. Otherwise the
-        // chip's shorter text may be large.
+        // A chip has a full text, and may have a shorter one. Large type must not force the shorter text on a chip
+        // whose full text fits in small type.
         let fits_full_text = chip.natural_width(canvas) <= width;
         let large_width = if fits_full_text { large.natural_width(canvas) } else { large.short_width(canvas) };
         let sized = if !chip.is_bare() && rect.height >= LARGE_HEIGHT_MIN && large_width <= width {
             large
         } else if chip.least_width(canvas).min(chip.short_width(canvas)) <= width {
+            // At least the shorter text fits in small type.
             chip.clone()
         } else {
             chip.without_text()

@@ -64,7 +64,7 @@ impl Chips {
         Self { keeps_last: true, ..self }
     }
 
-    /// Breaks the list into lines of a width, with `shown` of its chips.
+    /// Breaks the list into lines that fit into `width`. Only `shown` chips are included, and the others are hidden.
     fn wrapped(&self, canvas: &Canvas<'_>, shown: usize, width: f64) -> Wrapped {
         let entries = self.entries(shown);
         let widths: Vec<f64> = entries.iter().map(|(_, chip)| chip.natural_width(canvas).min(width)).collect();
@@ -140,22 +140,24 @@ impl Element for Chips {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let lines = whole((rect.height + GAP + HEIGHT_TOLERANCE) / ROW).max(1);
+        let line_count_max = whole((rect.height + GAP + HEIGHT_TOLERANCE) / ROW).max(1);
         // An upper bound on the number of chips that fit, since no chip is narrower than a digit.
-        let most = self.items.len().min(lines * whole(rect.width / CHARACTER));
-        let mut wrapped = self.wrapped(canvas, most, rect.width);
-        if wrapped.ends.len() > lines {
+        let count_max = self.items.len().min(line_count_max * whole(rect.width / CHARACTER));
+        let mut wrapped = self.wrapped(canvas, count_max, rect.width);
+        if wrapped.ends.len() > line_count_max {
             // Find the greatest count that fits, by binary search. If none does, show no chip.
-            let counts: Vec<usize> = (1..=most).collect();
-            let fits = |count: &usize| self.wrapped(canvas, *count, rect.width).ends.len() <= lines;
+            let counts: Vec<usize> = (1..=count_max).collect();
+            let fits = |count: &usize| self.wrapped(canvas, *count, rect.width).ends.len() <= line_count_max;
             let fitting_counts = &counts[..counts.partition_point(fits)];
             let shown = fitting_counts.last().copied().unwrap_or(0);
             wrapped = self.wrapped(canvas, shown, rect.width);
         }
         let Wrapped { entries, widths, mut ends } = wrapped;
-        // The heading is left out if it leaves no room for anything else.
+        // The index of the next entry to draw.
         let mut start = 0;
-        if ends.len() > lines && self.heading.is_some() {
+        if ends.len() > line_count_max && self.heading.is_some() {
+            // The heading leaves no room for anything else. Skip the heading, which is entry 0, and wrap the rest
+            // again.
             start = 1;
             ends = line_ends(&widths[start..], rect.width).into_iter().map(|end| start + end).collect();
         }

@@ -17,7 +17,7 @@ const HEIGHT: f64 = 24.0;
 const GAP: f64 = space::XS;
 
 impl Block {
-    /// Places all clients in rows, each only as large as its name.
+    /// Places all clients in rows. Each client gets a small box with only its name.
     pub fn client_names() -> Self {
         Self::new(ClientNames)
     }

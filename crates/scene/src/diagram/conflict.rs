@@ -24,8 +24,11 @@ pub struct Conflict {
 /// How the facts of a [`Conflict`] contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Relation {
+    /// The values should have been equal.
     Unequal,
+    /// The values may be the same, although they should have differed.
     PerhapsEqual,
+    /// The facts are not two values of one thing.
     Incompatible,
 }
 
@@ -60,8 +63,9 @@ impl ConflictFact {
 
     /// Draws a line from the fact to a process or an element that shows it.
     ///
-    /// Without this, the first fact has lines to what the alert [contrasts](super::Alert::contrasting). The second fact
-    /// then has a line to what the alert [marks](super::Alert::marking), provided that it marks only one thing.
+    /// If this method is not called, the lines have default targets. The first fact points to everything that the alert
+    /// [contrasts](super::Alert::contrasting). The second fact points to the thing that the alert
+    /// [marks](super::Alert::marking), but only if exactly one thing is marked.
     #[must_use]
     pub fn shown_by(mut self, anchor: Anchor) -> Self {
         self.evidence.push(anchor);
@@ -86,14 +90,14 @@ impl ConflictFact {
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect, lines: Lines) {
         let border = Shape::rounded(rect, radius::CARD).filled(Ink::Card).stroked(Ink::Tone(self.tone), line::THICK);
         let mut item = Item::new(key, rect).with(border);
-        let [heading, value, detail] = rect.inset(space::S, 0.0).lines(lines.heights);
+        let [heading_row, value_row, detail_row] = rect.inset(space::S, 0.0).lines(lines.heights);
         // Use the largest fonts that the lines' heights allow.
-        let small = Font::sized(font_size::at_most(heading.height - space::S));
-        let large = Font::bold(font_size::at_most(value.height - space::XXS));
+        let small = Font::sized(font_size::at_most(heading_row.height - space::S));
+        let large = Font::bold(font_size::at_most(value_row.height - space::XXS));
         let rows = [
-            (Some(&self.heading), heading, small, Ink::Soft),
-            (Some(&self.value), value, large, Ink::of_text(self.tone)),
-            (self.detail.as_ref(), detail, small, Ink::Soft),
+            (Some(&self.heading), heading_row, small, Ink::Soft),
+            (Some(&self.value), value_row, large, Ink::of_text(self.tone)),
+            (self.detail.as_ref(), detail_row, small, Ink::Soft),
         ];
         let mut described = Vec::new();
         for (text, row, font, ink) in rows {
@@ -102,8 +106,11 @@ impl ConflictFact {
                 let font = font.shrunk_to_fit(&text, row.width);
                 // A value can have any length, so truncating it is expected, and the tooltip has the full text. For the
                 // other texts, `fitted` records a truncation as a defect of the layout.
-                let shown =
-                    if row == value { font.truncate(&text, row.width) } else { canvas.fitted(&text, font, row.width) };
+                let shown = if row == value_row {
+                    font.truncate(&text, row.width)
+                } else {
+                    canvas.fitted(&text, font, row.width)
+                };
                 item.write_centred(shown, row.centre, font, ink);
             }
             described.push(text);
@@ -146,7 +153,8 @@ impl Conflict {
         Self { subject, facts: [first, second], relation: Relation::Unequal }
     }
 
-    /// Puts "=" between the facts instead of "≠" if their values are the same, for values that should have differed.
+    /// Use this for values that should have differed. If the values are the same, the sign between the facts is "="
+    /// instead of "≠".
     #[must_use]
     pub fn or_equal(self) -> Self {
         Self { relation: Relation::PerhapsEqual, ..self }
@@ -169,16 +177,21 @@ impl Conflict {
 
     /// Chooses the heights of a fact's lines for the size of the view. A height of 0 omits the detail.
     fn line_heights(&self, sizing: &Sizing<'_>, view: Rect) -> Lines {
-        let detail = |height| if self.facts.iter().any(|fact| fact.detail.is_some()) { height } else { 0.0 };
+        let has_detail = self.facts.iter().any(|fact| fact.detail.is_some());
+        let detail_height = |height| if has_detail { height } else { 0.0 };
         if sizing.is_abridged {
             Lines { heights: [height::TEXT, height::LINE, 0.0], padding: space::XXS, below: space::S }
         } else if view.height < breakpoint::ROOMY {
             Lines { heights: [height::TEXT, height::CHIP, 0.0], padding: space::XXS, below: space::S }
         } else if view.width < breakpoint::WIDE {
-            Lines { heights: [height::TEXT, height::CHIP, detail(height::TEXT)], padding: space::XS, below: space::M }
+            Lines {
+                heights: [height::TEXT, height::CHIP, detail_height(height::TEXT)],
+                padding: space::XS,
+                below: space::M,
+            }
         } else {
             Lines {
-                heights: [height::LINE, height::TALL, detail(height::LINE)],
+                heights: [height::LINE, height::TALL, detail_height(height::LINE)],
                 padding: space::M,
                 below: height::CHIP,
             }
@@ -199,6 +212,7 @@ impl Conflict {
     fn subject(&self, canvas: &Canvas<'_>, width: f64) -> String {
         let subject = canvas.translate(&self.subject);
         let Some(alert) = canvas.alert().filter(|alert| alert.age != AlertAge::Current) else { return subject };
+        // Name the violation's time only if time has passed since then. Otherwise just say "earlier".
         let dated = match alert.sentence().arg("time") {
             Some(time) if alert.age == AlertAge::Earlier => Text::key("figure.at-time").with("time", time.clone()),
             _ => Text::key("figure.earlier"),

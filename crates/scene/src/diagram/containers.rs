@@ -41,8 +41,8 @@ impl Block {
         Self::new(Column { blocks: blocks.into_iter().map(Into::into).collect(), is_list: true })
     }
 
-    /// Gives the block a shorter form. It is used if the diagram is too tall for the view even after its details have
-    /// collapsed. Both forms must place the same processes.
+    /// Gives the block a shorter form. The shorter form is used if the diagram is still too tall for the view after
+    /// its collapsible blocks have been hidden. Both forms must place the same processes.
     #[must_use]
     pub fn or_abridged(self, short: impl Into<Self>) -> Self {
         Self::new(Abridgeable { full: self, short: short.into(), is_slim: false })
@@ -62,8 +62,8 @@ impl Block {
         self.clone().height(lines).or_abridged(self.height(least.min(lines)))
     }
 
-    /// Draws a close outline around the block, where a [`super::Frame`] would be too tall. Arrows and regions refer to
-    /// it by `key`.
+    /// Draws a tight outline around the block. Use it where a [`super::Frame`] would be too tall. Arrows and regions
+    /// refer to the outline by `key`.
     #[must_use]
     pub fn outlined(self, key: impl Into<String>, tone: Option<Tone>) -> Self {
         Self::new(Outline { key: key.into(), tone, content: self })
@@ -74,16 +74,19 @@ impl Block {
 #[derive(Debug, PartialEq)]
 pub(super) struct Row(pub(super) Vec<Block>);
 
-/// The blocks of one line of a row, each with its left edge and its width relative to the row.
+/// The blocks in one line of a row. Each `Rect` gives only the block's width and its offset from the row's left edge.
 type Line<'a> = Vec<(&'a Block, Rect)>;
 
 impl Row {
     /// Wraps the row into as few lines as possible for a width, and returns those lines as a vertical stack.
     fn lines(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Line<'_>> {
         let fits = |blocks_per_line: &usize| {
-            self.0.chunks(*blocks_per_line).all(|line| across(line, sizing).least() <= width + WIDTH_TOLERANCE)
+            self.0
+                .chunks(*blocks_per_line)
+                .all(|line| horizontal_stack(line, sizing).least() <= width + WIDTH_TOLERANCE)
         };
         let count = self.0.len();
+        // Try one line, then two lines and so on, with the blocks divided evenly among the lines.
         let blocks_per_line = (1..=count).map(|line_count| count.div_ceil(line_count)).find(fits).unwrap_or(1);
         let gap = sizing.spacing(GAP_ACROSS);
         let mut lines = Vec::new();
@@ -91,12 +94,13 @@ impl Row {
             // A last line with fewer blocks is narrower and centred, so that its blocks are no wider than those above.
             let line_width = (width + gap) * as_length(blocks.len()) / as_length(blocks_per_line) - gap;
             let area = Rect::from_top_left((width - line_width) / 2.0, 0.0, line_width, 0.0);
-            let line = if let [block] = blocks { vec![(block, area)] } else { across(blocks, sizing).across(area) };
+            let line =
+                if let [block] = blocks { vec![(block, area)] } else { horizontal_stack(blocks, sizing).across(area) };
             let height = line.iter().map(|(block, rect)| block.least_height(sizing, rect.width)).fold(0.0, f64::max);
             let weight = blocks.iter().map(|block| flexibility(block, sizing)).fold(0.0, f64::max);
             lines.push(Part { content: line, least: height, weight });
         }
-        down(lines, sizing)
+        vertical_stack(lines, sizing)
     }
 }
 
@@ -119,14 +123,14 @@ fn spaced<T>(parts: Vec<Part<T>>, gap: f64, growth: GapGrowth) -> Stack<T> {
 }
 
 /// Arranges blocks from left to right.
-fn across<'a>(blocks: &'a [Block], sizing: &Sizing<'_>) -> Stack<&'a Block> {
+fn horizontal_stack<'a>(blocks: &'a [Block], sizing: &Sizing<'_>) -> Stack<&'a Block> {
     let part =
         |block: &'a Block| Part { content: block, least: block.preferred_width(sizing), weight: block.share(sizing) };
     spaced(blocks.iter().map(part).collect(), sizing.spacing(GAP_ACROSS), GROWTH_ACROSS)
 }
 
 /// Arranges parts from top to bottom.
-fn down<T>(parts: Vec<Part<T>>, sizing: &Sizing<'_>) -> Stack<T> {
+fn vertical_stack<T>(parts: Vec<Part<T>>, sizing: &Sizing<'_>) -> Stack<T> {
     spaced(parts, sizing.spacing(GAP_DOWN), GROWTH_DOWN)
 }
 
@@ -137,7 +141,7 @@ fn flexibility(block: &Block, sizing: &Sizing<'_>) -> f64 {
 
 impl Element for Row {
     fn width(&self, sizing: &Sizing<'_>) -> f64 {
-        across(&self.0, sizing).least()
+        horizontal_stack(&self.0, sizing).least()
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
@@ -155,7 +159,8 @@ impl Element for Row {
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         for (line, area) in self.lines(&canvas.sizing, rect.width).down(rect) {
             for (block, relative) in line {
-                block.paint(canvas, area.with_left(area.left() + relative.left()).left_part(relative.width));
+                let left = area.left() + relative.left();
+                block.paint(canvas, area.with_left(left).left_part(relative.width));
             }
         }
     }
@@ -179,7 +184,7 @@ impl Column {
         }
         let visible = heights.filter(|(_, height)| *height > 0.0);
         let parts = visible.map(|(block, least)| Part { content: block, least, weight: flexibility(block, sizing) });
-        down(parts.collect(), sizing)
+        vertical_stack(parts.collect(), sizing)
     }
 }
 

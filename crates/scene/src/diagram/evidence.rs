@@ -2,6 +2,9 @@
 //!
 //! An [`Alert`] "marks" processes and elements, which get an outline. Its "conflict" consists of two contradicting
 //! facts, in boxes above the diagram. Lines lead from each fact to the places in the diagram that show it.
+//!
+//! Some diagrams have a time axis. Each process then has a card at the start of the axis, followed by "intervals":
+//! boxes for periods of time, such as an operation.
 
 use super::canvas::{Canvas, Layer};
 use super::{Alert, Anchor, ConflictFact, bracket};
@@ -12,10 +15,11 @@ use crate::{Rect, Tone};
 
 /// The greatest number of lines from one fact.
 const LINES_MAX: usize = 4;
-/// The places on an edge at which a line may start or end, as offsets from its middle in fractions of its length.
-const PORTS: [f64; 5] = [0.0, -0.2, 0.2, -0.4, 0.4];
-/// The distances from a card's side at which a line may run down past the cards above: outside their brackets, or close
-/// to the cards.
+/// The points on a box's edge at which a line may start or end. 0 is the middle of the edge, and ±0.5 would be its
+/// ends.
+const EDGE_OFFSETS: [f64; 5] = [0.0, -0.2, 0.2, -0.4, 0.4];
+/// A line may run down beside a column of cards, at one of these distances. The first distance leaves room for a
+/// bracket beside the cards.
 const MARGINS: [f64; 2] = [bracket::DEPTH + space::XL, space::XL];
 /// The greatest horizontal distance that a straight line may cover for each pixel of its descent.
 const RUN_PER_DESCENT_MAX: f64 = 4.0;
@@ -51,8 +55,8 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, alert: &Alert) {
     connect(canvas, RIGHT_FACT, second.tone, &actual);
 }
 
-/// Returns the box of an anchor. If an element's text did not fit inside and is on the same line beside it, the box
-/// includes that label.
+/// Returns the box of an anchor. A text that does not fit into its element may be drawn as a label beside the element.
+/// The box then includes the label.
 fn find(canvas: &Canvas<'_>, anchor: &Anchor) -> Option<Rect> {
     let rect = canvas.find(anchor)?;
     let Anchor::Key(key) = anchor else { return Some(rect) };
@@ -64,17 +68,19 @@ fn find(canvas: &Canvas<'_>, anchor: &Anchor) -> Option<Rect> {
     }
 }
 
-/// Returns the boxes that show a fact. They are those of the fact's evidence or, if it has none, those that the alert
-/// marks in `tone`. If these include both elements and processes, only the elements are returned.
+/// Returns the boxes that show a fact. A fact can name these places in its `evidence`. For a fact without evidence, the
+/// places that the alert marks in `tone` are used. Elements are more precise than processes, so processes are returned
+/// only if there is no element.
 fn places(canvas: &Canvas<'_>, alert: &Alert, fact: &ConflictFact, tone: Tone) -> Vec<Rect> {
-    let fallback = if fact.evidence.is_empty() { &alert.marked[..] } else { &[] };
-    let marked = fallback.iter().filter(|(_, marked_tone)| *marked_tone == tone);
+    let uses_marks = fact.evidence.is_empty();
+    let marks = alert.marked.iter().filter(|(_, mark_tone)| uses_marks && *mark_tone == tone);
+    let marked_anchors = marks.map(|(anchor, _)| anchor);
     let mut elements = Vec::new();
     let mut processes = Vec::new();
-    for anchor in fact.evidence.iter().chain(marked.map(|(anchor, _)| anchor)) {
+    for anchor in fact.evidence.iter().chain(marked_anchors) {
         let boxes = match anchor {
             Anchor::Key(_) => &mut elements,
-            // The card at the start of a time axis does not show what happened later.
+            // Skip a process on a time axis. Its card is at the start of the axis, far from the time of the fact.
             Anchor::Process(id) if canvas.routing.past.lanes.contains(id) => continue,
             Anchor::Process(_) => &mut processes,
         };
@@ -86,7 +92,7 @@ fn places(canvas: &Canvas<'_>, alert: &Alert, fact: &ConflictFact, tone: Tone) -
     }
     let boxes = if elements.is_empty() { processes } else { elements };
     // If several things are marked as wrong, some of them may show the other fact.
-    let is_ambiguous = fact.evidence.is_empty() && tone == Tone::Bad && boxes.len() > 1;
+    let is_ambiguous = uses_marks && tone == Tone::Bad && boxes.len() > 1;
     if is_ambiguous { Vec::new() } else { boxes }
 }
 
@@ -110,18 +116,22 @@ fn connect(canvas: &mut Canvas<'_>, side: usize, tone: Tone, places: &[Rect]) {
     }
 }
 
-/// Returns the simplest line from a fact to the card that contains `place`, or `None` if every line would cross another
-/// node or a text. As a last resort, the line may pass behind a client or an interval.
+/// Returns the simplest line from a fact to the card that contains `place`. Returns `None` if every line would cross
+/// another node or a text. As a last resort, the line may pass behind a client or other content, such as an interval.
 fn route(canvas: &Canvas<'_>, fact: Rect, place: Rect) -> Option<Vec<Point>> {
     let scene = canvas.sizing.scene;
-    let mut obstacles: Vec<Rect> = scene.cards.iter().filter_map(|card| canvas.find(&card.id.into())).collect();
+    let node_cards: Vec<Rect> = scene.cards.iter().filter_map(|card| canvas.find(&card.id.into())).collect();
     // The line ends at the card around `place`, or at `place` itself if it is on no card.
-    let card = obstacles.iter().find(|card| card.contains(place.centre)).map_or(place, |card| card.union(place));
-    // A text in an interval of a time axis is no obstacle, because the interval hides a line that passes behind it.
-    let content = &canvas.reserved.content;
+    let card = node_cards.iter().find(|card| card.contains(place.centre)).map_or(place, |card| card.union(place));
+
+    // The line must avoid cards and texts. A text inside an interval is an exception, because the interval hides any
+    // line that passes behind it.
+    let content_areas = &canvas.reserved.content;
     let has_time_axis = !canvas.routing.past.lanes.is_empty();
-    let is_in_interval = |text: &Rect| has_time_axis && content.iter().any(|area| area.contains(text.centre));
+    let is_in_interval = |text: &Rect| has_time_axis && content_areas.iter().any(|area| area.contains(text.centre));
+    let mut obstacles = node_cards;
     obstacles.extend(canvas.covered().iter().filter(|text| !is_in_interval(text)));
+    // The destination is no obstacle, and only things below the fact can be in the way.
     obstacles.retain(|obstacle| {
         let is_destination = obstacle.contains(place.centre) || card.contains(obstacle.centre);
         !is_destination && obstacle.top() > fact.bottom()
@@ -134,14 +144,16 @@ fn route(canvas: &Canvas<'_>, fact: Rect, place: Rect) -> Option<Vec<Point>> {
             obstacles.push(other_fact.inset(-height::ROW, 0.0));
         }
     }
-    let mut passable: Vec<Rect> = scene.clients.iter().filter_map(|client| canvas.card(client.id)).collect();
-    passable.extend(content.iter().filter(|area| area.gap(place) > 0.0));
+
+    // The line passes behind these boxes only as a last resort.
+    let mut soft_obstacles: Vec<Rect> = scene.clients.iter().filter_map(|client| canvas.card(client.id)).collect();
+    soft_obstacles.extend(content_areas.iter().filter(|area| area.gap(place) > 0.0));
     let routes = routes(fact, place, card.expanded(space::S));
     let area = canvas.view().inset(space::S, 0.0);
     let is_possible = |route: &Vec<Point>| area.encloses(Rect::around_points(route)) && avoids(route, &obstacles);
     let mut last_resort = None;
     for route in routes.into_iter().filter(is_possible) {
-        if avoids(&route, &passable) {
+        if avoids(&route, &soft_obstacles) {
             return Some(route);
         }
         last_resort.get_or_insert(route);
@@ -149,7 +161,7 @@ fn route(canvas: &Canvas<'_>, fact: Rect, place: Rect) -> Option<Vec<Point>> {
     last_resort
 }
 
-/// Returns whether a line passes none of the boxes.
+/// Returns whether a line crosses none of the boxes.
 fn avoids(route: &[Point], boxes: &[Rect]) -> bool {
     let crosses = |pair: &[Point], rect: &Rect| rect.expanded(space::XXS).is_crossed_by([pair[0], pair[1]]);
     route.windows(2).all(|pair| !boxes.iter().any(|rect| crosses(pair, rect)))
@@ -159,14 +171,15 @@ fn avoids(route: &[Point], boxes: &[Rect]) -> bool {
 /// side.
 fn routes(fact: Rect, place: Rect, card: Rect) -> Vec<Vec<Point>> {
     let mut routes = Vec::new();
-    let ends = PORTS.map(|part| Point { x: place.centre.x + part * place.width, y: card.top() });
-    for start in PORTS.map(|part| Point { x: fact.centre.x + part * fact.width, y: fact.bottom() }) {
-        // A flat line would seem to join the things above and below it.
+    let ends = EDGE_OFFSETS.map(|offset| Point { x: place.centre.x + offset * place.width, y: card.top() });
+    for start in EDGE_OFFSETS.map(|offset| Point { x: fact.centre.x + offset * fact.width, y: fact.bottom() }) {
+        // Leave out nearly horizontal lines, because it is hard to see what they point to.
         let is_steep = |end: &&Point| (end.x - start.x).abs() <= RUN_PER_DESCENT_MAX * (end.y - start.y);
         routes.extend(ends.iter().filter(is_steep).map(|end| vec![start, *end]));
     }
-    // Out of the fact's side, and then down.
+    // The point at `x` that is level with the fact. A line that leaves the fact's side turns downward there.
     let corner = |x| Point { x, ..fact.centre };
+    // Out of the fact's side, and then down.
     routes.extend(ends.map(|end| vec![fact.nearest(corner(end.x)), corner(end.x), end]));
     // Down a little, across, and down again.
     let start = Point { y: fact.bottom(), ..fact.centre };

@@ -1,5 +1,5 @@
-//! [`Fan`]: a node that directs others, called the source, with a line to each of them. The other nodes' cards are wide
-//! rows, one below the other.
+//! [`Fan`]: one node, called the source, with a line to each of the nodes that it directs. The cards of the directed
+//! nodes are wide rows, one below the other.
 
 use super::Stroke;
 use super::block::{Block, Element, into_block};
@@ -36,32 +36,34 @@ enum Part {
 /// The lengths that depend on the width of the view.
 struct Spacing {
     /// The width of the strip at the left of the rows, through which the lines run.
-    lines: f64,
+    lines_width: f64,
     /// The width of a card that is followed by a bar.
-    card: f64,
+    card_width: f64,
     /// The width of the strip at the right of the rows, which holds the names of groups.
-    group: f64,
+    group_width: f64,
     /// The height of the space above the rows.
-    heading: f64,
+    heading_height: f64,
 }
 
 /// The spacing if the source is beside the rows.
-const WIDE: Spacing = Spacing { lines: 140.0, card: 128.0, group: 52.0, heading: 28.0 };
+const WIDE: Spacing = Spacing { lines_width: 140.0, card_width: 128.0, group_width: 52.0, heading_height: 28.0 };
 /// The spacing if the source is above the rows.
-const NARROW: Spacing = Spacing { lines: 42.0, card: 96.0, group: 20.0, heading: 50.0 };
+const NARROW: Spacing = Spacing { lines_width: 42.0, card_width: 96.0, group_width: 20.0, heading_height: 50.0 };
 /// The least width for the spacing [`INDENTED`].
 const INDENTED_MIN: f64 = breakpoint::PHONE + space::L;
-/// The spacing of a narrow fan with bars that still has room for a label on its lines.
-const INDENTED: Spacing = Spacing { lines: 70.0, ..NARROW };
-/// The spacing of a narrow fan with bars that has no such room.
-const TIGHT: Spacing = Spacing { lines: 24.0, ..NARROW };
+/// The spacing of a narrow fan with bars, if there is still room for a label on the lines.
+const INDENTED: Spacing = Spacing { lines_width: 70.0, ..NARROW };
+/// The spacing of a narrow fan with bars, if there is no room for a label on the lines.
+const TIGHT: Spacing = Spacing { lines_width: 24.0, ..NARROW };
 
 /// A source, such as a master or a load balancer, beside the rows of its servers, or above them in a narrow view. The
 /// messages between them travel on the lines. The diagram must use [`super::CardDetail::Name`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fan {
     source: ProcessId,
+    /// The block with the source's card in a wide view, where the source is beside the rows.
     beside: Block,
+    /// The block with the source's card in a narrow view, where the source is above the rows.
     above: Block,
     heading: Option<Block>,
     rows: Vec<FanRow>,
@@ -132,12 +134,12 @@ impl Fan {
         self.rows.iter().any(|row| row.bar.is_some())
     }
 
-    /// Returns the rows from top to bottom. The rows that a partition cuts off from the source go last, unless they are
-    /// adjacent anyway, so that the partition line need not wind between the rows.
+    /// Returns the rows from top to bottom. A partition may cut some rows off from the source. If those rows are not
+    /// adjacent, they are moved to the bottom, so that the line of the partition need not wind between the rows.
     fn ordered_rows(&self, canvas: &Canvas<'_>) -> Vec<&FanRow> {
         let is_cut_off = |row: &FanRow| canvas.routing.separates(self.source, row.id);
-        let cut_off_runs = self.rows.split(|row| !is_cut_off(row)).filter(|run| !run.is_empty()).count();
-        if cut_off_runs <= 1 {
+        let cut_off_group_count = self.rows.split(|row| !is_cut_off(row)).filter(|rows| !rows.is_empty()).count();
+        if cut_off_group_count <= 1 {
             return self.rows.iter().collect();
         }
         let (cut_off, reached): (Vec<_>, Vec<_>) = self.rows.iter().partition(|row| is_cut_off(row));
@@ -154,17 +156,17 @@ impl Fan {
     /// the rows.
     fn parts(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Part> {
         let growth = if self.has_bars() { BAR_GROWTH_MAX } else { GROWTH_MAX };
-        let rows = self.least_row_spacing(sizing) * as_length(self.rows.len());
-        let mut least = rows;
+        let rows_height = self.least_row_spacing(sizing) * as_length(self.rows.len());
+        let mut least = rows_height;
         let mut stack = Stack::new();
         if width >= breakpoint::WIDE {
-            least = rows.max(self.beside.least_height(sizing, self.beside.preferred_width(sizing)));
-            stack.gap(WIDE.heading);
+            least = rows_height.max(self.beside.least_height(sizing, self.beside.preferred_width(sizing)));
+            stack.gap(WIDE.heading_height);
         } else {
             stack.add(Part::Source, self.above.least_height(sizing, width));
-            stack.gap(NARROW.heading);
+            stack.gap(NARROW.heading_height);
         }
-        let extra_height_max = (growth * rows - least).max(0.0);
+        let extra_height_max = (growth * rows_height - least).max(0.0);
         stack.add(Part::Rows, Length::growing(least, 1.0).by_at_most(extra_height_max));
         stack
     }
@@ -198,7 +200,10 @@ impl Fan {
             let start = Point { x: source.right(), ..source.centre };
             [start, Point { x: room.centre.x, ..start }, room.centre, end]
         } else {
-            let start = Point { x: room.left().max(room.right() - NARROW.lines) + 2.0 * INSET, y: source.bottom() };
+            // The line runs down near the left edge of the strip. A wide strip does not move the line further from
+            // the rows than `NARROW` does.
+            let left = room.left().max(room.right() - NARROW.lines_width);
+            let start = Point { x: left + 2.0 * INSET, y: source.bottom() };
             let corner = Point { x: start.x, ..end };
             [start, corner, corner, end]
         };
@@ -275,25 +280,39 @@ impl Element for Fan {
             NARROW
         };
         let area = self.paint_source(canvas, rect);
-        let left = area.left() + spacing.lines;
-        let right = area.right() - if self.rows.iter().any(|row| row.group.is_some()) { spacing.group } else { 0.0 };
+        let left = area.left() + spacing.lines_width;
+        let right =
+            area.right() - if self.rows.iter().any(|row| row.group.is_some()) { spacing.group_width } else { 0.0 };
         let row_spacing = area.height / as_length(self.rows.len().max(1));
         // Half of a row's spare height goes to the gap.
         let gap = (GAP_MIN + (row_spacing - self.least_row_spacing(&canvas.sizing)) / 2.0).min(GAP_MAX);
-        let head = Rect::from_top_left(left, area.top() - WIDE.heading, right - left, WIDE.heading);
+        // The heading itself has the same height in every view, and is directly above the rows.
+        let heading_area =
+            Rect::from_top_left(left, area.top() - WIDE.heading_height, right - left, WIDE.heading_height);
         if let Some(heading) = &self.heading {
-            heading.paint(canvas, content_area(head));
+            heading.paint(canvas, content_area(heading_area));
         }
         let mut top = area.top() + gap / 2.0;
         for (index, rows) in self.ordered_rows(canvas).chunk_by(|one, other| one.group == other.group).enumerate() {
             if let Some(name) = &rows[0].group {
                 let cards = Rect::from_top_left(left, top, right - left, row_spacing * as_length(rows.len()) - gap);
+                // The group's box extends a quarter of the gap beyond its cards, so that two boxes do not touch.
                 let margin = gap / 4.0;
-                paint_group(canvas, &format!("group/{index}"), name, cards.expanded(margin), spacing.group - margin);
+                paint_group(
+                    canvas,
+                    &format!("group/{index}"),
+                    name,
+                    cards.expanded(margin),
+                    spacing.group_width - margin,
+                );
             }
             for row in rows {
-                self.paint_line(canvas, row, Rect::from_top_left(area.left(), top, spacing.lines, row_spacing - gap));
-                let width = if row.bar.is_some() { spacing.card } else { right - left };
+                self.paint_line(
+                    canvas,
+                    row,
+                    Rect::from_top_left(area.left(), top, spacing.lines_width, row_spacing - gap),
+                );
+                let width = if row.bar.is_some() { spacing.card_width } else { right - left };
                 row.paint_card(canvas, Rect::from_top_left(left, top, width, row_spacing - gap));
                 if let Some(bar) = &row.bar {
                     let start = left + width + 2.0 * INSET;

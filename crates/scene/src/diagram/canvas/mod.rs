@@ -2,18 +2,22 @@
 //!
 //! A *card* is the box of a process, and its *face* is what is drawn on it. A *frame* is a larger box that extends a
 //! card. An *anchor* is a process or an item's key, to which arrows and regions refer. A *chip* is a small label. An
-//! *omission* is a text that was truncated or left out.
+//! *omission* is a text that was truncated or left out. A *region* is a shaded area behind a group of anchors. A
+//! *leader* is a line from a label to the point that the label describes.
+
+mod floating;
 
 use super::gestures::LaneControl;
 use super::routing::{Port, Reserved, Routing};
 use super::sizing::Sizing;
 use super::{Alert, Anchor, Chip, Diagram, evidence, open_clients};
-use crate::graphics::scale::{height, line, radius, space};
+use crate::graphics::scale::{height, line, radius};
 use crate::graphics::{Align, Font, Ink, Item, Shape, TimerMark, Vocabulary, card_parts};
 use crate::layout::Point;
 use crate::step::Step;
 use crate::{Card, Fate, Rect, Text, Tone};
 use consistory_kernel::{MessageId, ProcessId};
+use floating::Floating;
 use std::collections::BTreeMap;
 
 /// The width of a digit.
@@ -45,7 +49,7 @@ pub(crate) struct Slot {
     pub(crate) frame: Rect,
     /// The colour of its border, or `None` for the colour of its role.
     pub(crate) tone: Option<Tone>,
-    /// What its standard face shows, or `None` for the scene's card.
+    /// Replaces the data on the standard face. With `None`, the face shows the process's [`Card`] from the scene.
     pub(crate) content: Option<Card>,
     /// The items that an element has drawn on the card in place of the standard face.
     pub(crate) face: Vec<Item>,
@@ -54,12 +58,16 @@ pub(crate) struct Slot {
 
 /// A finished drawing, in the diagram's units.
 pub(crate) struct Painted {
-    /// The items below the cards, and those above them.
+    /// The items that are drawn before the cards.
     pub(crate) below: Vec<Item>,
+    /// The items that are drawn on top of the cards.
     pub(crate) above: Vec<Item>,
+    /// The lines of the text alternative.
     pub(crate) description: Vec<String>,
+    /// The areas that labels must avoid.
     pub(crate) covered: Vec<Rect>,
     pub(crate) controls: Vec<LaneControl>,
+    /// The boxes in which the page puts a text input for a process.
     pub(crate) inputs: Vec<(ProcessId, Rect)>,
     pub(crate) omissions: Vec<String>,
     pub(crate) routing: Routing,
@@ -70,19 +78,9 @@ pub(crate) struct Painted {
 /// The processes of a drawn diagram.
 pub(crate) struct Placed {
     pub(crate) slots: Vec<Slot>,
-    /// The ring or rows on which the cards' centres are, if the diagram keeps the scene's own arrangement.
+    /// The box around the centres of the cards. It is only set if the cards are in the scene's standard ring or rows.
     pub(crate) cluster: Option<Rect>,
     pub(crate) reserved: Reserved,
-}
-
-/// A label that is placed after everything else, at the first free one of `centres`. It avoids arrows if possible.
-struct Floating {
-    key: String,
-    chip: Chip,
-    centres: Vec<Point>,
-    is_required: bool,
-    /// The point to which a line leads from the label.
-    leader: Option<Point>,
 }
 
 /// A drawing under construction.
@@ -92,7 +90,7 @@ pub(crate) struct Canvas<'a> {
     pub(crate) cluster: Option<Rect>,
     /// The ellipse within which messages travel, if the nodes are on a ring.
     pub(crate) traffic: Option<Rect>,
-    /// The cards and frames, which a region covers only if they are its members.
+    /// The boxes of all cards and frames. A region avoids the boxes that are not among its members.
     pub(crate) boxes: Vec<Rect>,
     pub(crate) reserved: Reserved,
     /// Whether a block has chosen its narrow arrangement.
@@ -109,12 +107,15 @@ pub(crate) struct Canvas<'a> {
     diagram: Option<&'a Diagram>,
     translate: &'a dyn Fn(&Text) -> String,
     slots: Vec<Slot>,
+    /// The points that were set with [`Self::set_port`].
     ports: Vec<(ProcessId, Point)>,
     /// The box of each anchor, and the number of items that have used its key.
     anchors: BTreeMap<Anchor, (Rect, u32)>,
     items: Vec<(Layer, Item)>,
     floating: Vec<Floating>,
+    /// See [`Painted::covered`].
     covered: Vec<Rect>,
+    /// See [`Painted::inputs`].
     inputs: Vec<(ProcessId, Rect)>,
     description: Vec<String>,
     omissions: Vec<String>,
@@ -160,7 +161,8 @@ impl<'a> Canvas<'a> {
         self.view
     }
 
-    /// Returns whether a message is in flight, but will not arrive as things are.
+    /// Returns whether a message is in flight, but is lost, held, cut off by a partition, or addressed to a node that
+    /// is down.
     pub(crate) fn is_stopped(&self, id: MessageId) -> bool {
         self.sizing.scene.flight(id).is_some_and(|flight| {
             flight.fate != Fate::Travelling || self.routing.separates(flight.from, flight.to) || self.is_down(flight.to)
@@ -175,7 +177,7 @@ impl<'a> Canvas<'a> {
         (self.translate)(text)
     }
 
-    /// Returns a text truncated to a width, and records if that was necessary.
+    /// Returns a text truncated to a width, and records an omission if the text did not fit.
     pub(crate) fn fitted(&mut self, text: &str, font: Font, width: f64) -> String {
         let fitted = font.truncate(text, width);
         if fitted != text {
@@ -329,14 +331,15 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Makes the messages of the process that was placed last use only the side with this outward direction.
+    /// Applies to the process that was placed last. Its messages then start and end only at one side of its box. `side`
+    /// points out of that side: for example, an upward direction selects the top edge.
     pub(crate) fn set_side(&mut self, side: Point) {
         if let Some(slot) = self.slots.last_mut() {
             slot.port.side = Some(side);
         }
     }
 
-    /// Replaces what the face of the node that was placed last shows.
+    /// Applies to the node that was placed last, and replaces the data on its face.
     pub(crate) fn set_content(&mut self, content: Card) {
         if let Some(slot) = self.slots.last_mut() {
             slot.content = Some(content);
@@ -348,7 +351,7 @@ impl<'a> Canvas<'a> {
         self.ports.push((id, port));
     }
 
-    /// Reserves a box for a node's editor, and keeps labels off it.
+    /// Reserves a box for a process's text input, and keeps labels off it.
     pub(crate) fn reserve_input(&mut self, id: ProcessId, rect: Rect) {
         self.inputs.push((id, rect));
         self.covered.push(rect);
@@ -365,44 +368,12 @@ impl<'a> Canvas<'a> {
         self.describe(self.name_of(&id.into()));
     }
 
-    /// Queues a label, which [`Self::finish`] places at one of `centres`. If none of them is free, the label is left
-    /// out. That is recorded as an omission if `is_required` is set.
-    pub(crate) fn float(&mut self, key: &str, chip: Chip, centres: Vec<Point>, is_required: bool) {
-        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required, leader: None });
-    }
-
-    /// Queues an optional label with a line to the point that it labels.
-    pub(crate) fn float_with_leader(&mut self, key: &str, chip: Chip, centres: Vec<Point>, leader: Point) {
-        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required: false, leader: Some(leader) });
-    }
-
-    fn place_floating(&mut self, label: &Floating) {
-        let size = label.chip.rect_at(self, Point::default(), self.view.width - space::S);
-        let size = Rect { height: if label.chip.is_bare() { height::TEXT } else { size.height - space::XXS }, ..size };
-        // How far the label's centre can be from the view's centre while the label stays in view.
-        let reach = (self.view.width - size.width) / 2.0 - space::XXS;
-        let moved_into_view = |centre: &Point| {
-            let x = self.view.centre.x + (centre.x - self.view.centre.x).min(reach).max(-reach);
-            Rect { centre: Point { x, ..*centre }, ..size }
-        };
-        let mut free = label.centres.iter().map(moved_into_view).filter(|rect| self.is_free(*rect)).peekable();
-        let first = free.peek().copied();
-        // A label with a box may cover one line: the one that it labels.
-        let lines_under = |rect: &Rect| self.routing.obstacles.crossing(*rect);
-        let is_clear = |rect: &Rect| if label.chip.is_bare() { lines_under(rect) == 0 } else { lines_under(rect) <= 1 };
-        match free.find(is_clear).or(first) {
-            Some(rect) => self.paint_label(&label.key, &label.chip, rect, label.leader),
-            None if label.is_required => self.omit(&label.key),
-            None => {}
-        }
-    }
-
     /// Returns whether a box is inside the view, and covers no text and no card.
     pub(crate) fn is_free(&self, rect: Rect) -> bool {
         self.is_free_except(rect, None)
     }
 
-    /// Does the same as [`Self::is_free`] for a box that may touch one process.
+    /// Like [`Self::is_free`], but the box may overlap the card of the process `id`.
     pub(crate) fn is_free_except(&self, rect: Rect, id: Option<ProcessId>) -> bool {
         let cards = self.slots.iter().filter(|slot| Some(slot.id) != id).map(|slot| &slot.card);
         let mut others = self.covered.iter().chain(cards);
@@ -414,7 +385,7 @@ impl<'a> Canvas<'a> {
         self.omissions.push(format!("{key} has no room"));
     }
 
-    /// Draws a chip above everything else, with a line to `leader`.
+    /// Draws a chip in the layer of labels. If there is a `leader`, a line joins the chip to that point.
     pub(crate) fn paint_label(&mut self, key: &str, chip: &Chip, rect: Rect, leader: Option<Point>) {
         if let Some(point) = leader {
             let mut item = Item::new(&format!("{key}/leader"), rect);
@@ -448,17 +419,12 @@ impl<'a> Canvas<'a> {
         }
         open_clients::explain(&mut self);
         self.covered.extend(self.fault_tags());
-        let mut floating = core::mem::take(&mut self.floating);
-        // Required labels and labels with a leader choose their places first.
-        let can_wait = |label: &Floating| !label.is_required && label.leader.is_none();
-        floating.sort_by_key(can_wait);
-        for label in &floating {
-            self.place_floating(label);
-        }
+        self.place_floating_labels();
         for callout in self.diagram.into_iter().flat_map(|diagram| &diagram.callouts) {
             callout.paint(&mut self, area);
         }
-        // Label the operation that the diagram follows, unless a walkthrough or a violation already sets the topic.
+        // Label the operation that the diagram follows, unless a walkthrough or a violation already directs the user's
+        // attention.
         if let Some(followed) = self.diagram.and_then(|diagram| diagram.followed.as_ref())
             && self.step.focus().is_none()
             && !self.routing.is_at_violation
@@ -469,7 +435,7 @@ impl<'a> Canvas<'a> {
             evidence::paint(&mut self, alert);
         }
         let sides = self.sizing.scene.describe_sides();
-        // The sides of a partition come first in the text alternative.
+        // Insert the sides of a partition at the start of the text alternative.
         self.description.splice(..0, sides.iter().map(self.translate));
         for (id, centre) in &self.ports {
             if let Some(slot) = self.slots.iter_mut().find(|slot| slot.id == *id) {

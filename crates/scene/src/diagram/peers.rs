@@ -1,6 +1,7 @@
 //! [`Block::peers`]: large cards with room for messages between them, and small clients beside them.
 //!
-//! A *frame* is a node's card together with its content.
+//! A *frame* is a node's card together with its content. The cards are placed in rows. If two cards do not fit side by
+//! side, they are *stacked* one above the other.
 
 use super::block::{Block, Element};
 use super::canvas::{Canvas, ROW};
@@ -18,23 +19,25 @@ const WIDTH_MAX: f64 = 340.0;
 /// The most that a card grows beyond its least height.
 const GROWTH_MAX: f64 = 100.0;
 /// The least gap in which a message can travel between two cards of a row.
-const APART_MIN: f64 = 120.0;
+const MESSAGE_GAP_MIN: f64 = 120.0;
 /// The preferred gap between two cards of a row.
-const APART: f64 = 220.0;
-/// The gap between things that no message passes.
+const MESSAGE_GAP: f64 = 220.0;
+/// The small gap that is used where no message has to fit.
 const GAP: f64 = space::L;
-/// The least height of the empty space for messages between two rows.
-const ROOM: f64 = 32.0;
-/// The most that a space for messages grows. The space between two rows grows twice as much.
-const ROOM_GROWTH_MAX: f64 = 58.0;
-/// The least height of the room between two cards of which one is above the other.
-const STACKED_ROOM: f64 = 76.0;
-/// The greatest width of two cards of which one is above the other.
+/// The least height of the gap between two rows of cards, in which messages travel.
+const ROW_GAP_MIN: f64 = 32.0;
+/// The most that a vertical gap for messages grows in a tall view.
+const GAP_GROWTH_MAX: f64 = 58.0;
+/// The gap between two rows of cards may grow further than the other gaps.
+const ROW_GAP_GROWTH_MAX: f64 = 2.0 * GAP_GROWTH_MAX;
+/// The least height of the gap between two stacked cards.
+const STACKED_GAP_MIN: f64 = 76.0;
+/// The greatest width of a stacked card.
 const STACKED_WIDTH_MAX: f64 = 1.25 * WIDTH_MAX;
 
 impl Block {
-    /// Places equal frames as far apart as the view allows, and all clients. In a narrow view, a pair of frames is
-    /// stacked.
+    /// Places the frames and all clients. The frames get the same size, and are as far apart as the view allows. In a
+    /// narrow view, a pair of frames is stacked.
     pub fn peers(frames: impl IntoIterator<Item = super::Frame>) -> Self {
         Self::new(Peers { frames: frames.into_iter().map(|frame| frame.filling().into()).collect() })
     }
@@ -65,6 +68,7 @@ impl Peers {
 
     fn columns(&self, sizing: &Sizing<'_>, total_width: f64) -> Columns {
         let frames = self.frames.len().max(1);
+        // Two cards are stacked if they do not fit side by side. An abridged diagram has no height to spare for that.
         if frames == 2 && self.width(sizing) > total_width && !sizing.is_abridged {
             return Columns { count: 1, width: (total_width - GAP).min(STACKED_WIDTH_MAX), gap: 0.0 };
         }
@@ -72,24 +76,27 @@ impl Peers {
         let columns_max = whole((total_width + GAP) / (WIDTH_MIN + GAP)).max(1);
         let rows = frames.div_ceil(columns_max);
         let count = frames.div_ceil(rows);
-        let gaps = as_length(count - 1);
-        let width_with_gap = |gap: f64| (total_width - gaps * gap) / as_length(count);
+        let gap_count = as_length(count - 1);
+        let width_with_gap = |gap: f64| (total_width - gap_count * gap) / as_length(count);
         // A card widens into the preferred gap if its content needs that, but always leaves a small gap.
-        let preferred = width_with_gap(APART).max(self.frame_width(sizing));
+        let preferred = width_with_gap(MESSAGE_GAP).max(self.frame_width(sizing));
         let width = preferred.min(WIDTH_MAX).min(width_with_gap(2.0 * GAP));
-        Columns { count, width, gap: ((total_width - as_length(count) * width) / gaps.max(1.0)).min(APART) }
+        let spare_width = total_width - as_length(count) * width;
+        let gap = (spare_width / gap_count.max(1.0)).min(MESSAGE_GAP);
+        Columns { count, width, gap }
     }
 
     fn bands(&self, sizing: &Sizing<'_>, total_width: f64) -> Stack<Band<'_>> {
         let columns = self.columns(sizing, total_width);
         let height = self.frames.iter().map(|frame| frame.least_height(sizing, columns.width)).fold(0.0, f64::max);
-        // Each band's weight equals its greatest growth, so that all bands reach their greatest height together.
-        let growing = |least, growth| Length::growing(least, growth).by_at_most(growth);
+        // Spare height is shared in proportion to how much each band may grow, so that all bands reach their greatest
+        // height together.
+        let growing = |least, growth_max| Length::growing(least, growth_max).by_at_most(growth_max);
         let is_stacked = self.frames.len() == 2 && columns.count == 1;
-        // Two stacked cards have every second client above them, and the other clients below them.
+        // If the cards are stacked, clients 0, 2, 4 and so on go above the cards, and clients 1, 3, 5 go below.
         let client_step = if is_stacked { 2 } else { 1 };
-        let add_clients = |stack: &mut Stack<Band<'_>>, first: usize| {
-            let clients = sizing.scene.clients.iter().skip(first).step_by(client_step);
+        let add_clients = |stack: &mut Stack<Band<'_>>, first_client: usize| {
+            let clients = sizing.scene.clients.iter().skip(first_client).step_by(client_step);
             let ids: Vec<ProcessId> = clients.map(|client| client.id).collect();
             for ids in ids.chunks(whole(total_width / client::WIDTH_MIN).max(1)) {
                 stack.add(Band::Clients(ids.to_vec()), ROW + GAP);
@@ -98,19 +105,22 @@ impl Peers {
         let mut stack = Stack::new();
         add_clients(&mut stack, 0);
         if !is_stacked && !sizing.scene.clients.is_empty() {
-            stack.gap(growing(0.0, ROOM_GROWTH_MAX));
+            stack.gap(growing(0.0, GAP_GROWTH_MAX));
         }
-        let room =
-            if is_stacked { growing(STACKED_ROOM, ROOM_GROWTH_MAX) } else { growing(ROOM, 2.0 * ROOM_GROWTH_MAX) };
+        let row_gap = if is_stacked {
+            growing(STACKED_GAP_MIN, GAP_GROWTH_MAX)
+        } else {
+            growing(ROW_GAP_MIN, ROW_GAP_GROWTH_MAX)
+        };
         for (row, frames) in self.frames.chunks(columns.count).enumerate() {
             if row > 0 {
-                stack.gap(room);
+                stack.gap(row_gap);
             }
             stack.add(Band::Frames(frames), growing(height, GROWTH_MAX));
         }
-        // Messages that cannot go straight along a single row pass below it.
-        if columns.count == self.frames.len() && (columns.count > 2 || columns.gap < APART_MIN) {
-            stack.gap(room);
+        // A single row needs a gap below it, for messages that skip a card or do not fit between two cards.
+        if columns.count == self.frames.len() && (columns.count > 2 || columns.gap < MESSAGE_GAP_MIN) {
+            stack.gap(row_gap);
         }
         if is_stacked {
             add_clients(&mut stack, 1);
@@ -126,7 +136,7 @@ fn centres(rect: Rect, count: usize, pitch: f64) -> impl Iterator<Item = Point> 
 
 impl Element for Peers {
     fn width(&self, sizing: &Sizing<'_>) -> f64 {
-        as_length(self.frames.len()) * (self.frame_width(sizing) + APART_MIN) - APART_MIN
+        as_length(self.frames.len()) * (self.frame_width(sizing) + MESSAGE_GAP_MIN) - MESSAGE_GAP_MIN
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
@@ -152,15 +162,15 @@ impl Element for Peers {
                     for (frame, centre) in frames.iter().zip(centres(strip, frames.len(), width + gap)) {
                         let frame_box = Rect { centre, width, ..strip };
                         frame.paint(canvas, frame_box);
-                        // Where the gaps have room for labels, the labels stay off the frames.
-                        if gap > APART_MIN {
+                        // If the gaps are wide enough to hold labels, no label may cover a frame.
+                        if gap > MESSAGE_GAP_MIN {
                             canvas.cover(frame_box);
                         }
                     }
                 }
                 Band::Clients(ids) => {
-                    // Two stacked cards still have two places for clients, so that a client leaves one side free for
-                    // its messages.
+                    // The row of clients has two places even if the cards are stacked. A lone client then sits on the
+                    // left, and leaves the right free for its messages.
                     let places_min = self.frames.len().min(2);
                     let places = ids.len().max(count).max(places_min);
                     let pitch = if places == count { width + gap } else { rect.width / as_length(places) };

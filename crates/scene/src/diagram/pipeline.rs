@@ -1,4 +1,6 @@
-//! [`Pipeline`]: nodes that pass items on, each with the items that it holds on its card.
+//! [`Pipeline`]: a sequence of nodes that pass items on. Each node's card shows the items that the node holds.
+//!
+//! A *line* is one list of items on a card, and a *slot* is the box of one item in a line.
 
 use super::block::{Block, Element, into_block};
 use super::canvas::{Canvas, Layer};
@@ -17,9 +19,9 @@ const CARD_WIDTH_MAX: f64 = 260.0;
 /// The preferred distance from one card to the next.
 const PREFERRED_PITCH: f64 = 250.0;
 /// The least horizontal gap between cards, which has room for a message.
-const GAP_ACROSS: f64 = 70.0;
+const COLUMN_GAP_MIN: f64 = 70.0;
 /// The least vertical gap between cards, which has room for a message.
-const GAP_DOWN: f64 = 61.0;
+const ROW_GAP_MIN: f64 = 61.0;
 /// The most that the vertical gap grows.
 const GAP_GROWTH_MAX: f64 = 44.0;
 /// The least height of a line of items.
@@ -30,21 +32,21 @@ const LINE_GROWTH_MAX: f64 = 34.0;
 const TALL_LINE_HEIGHT: f64 = HEADING_HEIGHT + LINE_HEIGHT;
 const HEADING_WIDTH: f64 = 50.0;
 const HEADING_HEIGHT: f64 = height::LINE;
-/// The preferred width of a slot, which is the place of one item.
+/// The preferred width of a slot.
 const SLOT_WIDTH: f64 = 46.0;
-/// The least number of slots in a line whose texts are short.
+/// A line has at least this many slots, unless its items' texts are too long for that.
 const SLOTS_MIN: usize = 3;
 /// The least gap between two slots.
 const SLOT_GAP: f64 = space::XXS;
-/// The greatest number of clients that show their operations.
+/// With more clients than this, only their names are shown, without their operations.
 const DETAILED_CLIENTS_MAX: usize = 2;
-/// The ratio of a wide figure's width to the horizontal gap between its cards.
+/// In a wide figure, the gap between two columns is the figure's width divided by this number.
 const WIDTH_PER_GAP: f64 = 8.5;
 /// How fast the vertical gap grows into spare height, relative to a line of items.
 const GAP_WEIGHT: f64 = 0.5;
 
-/// The clients and a sequence of nodes in the shape of a U: in two rows, or in a narrow view two columns. Each node is
-/// next to its successor, and to the node in the other leg of the U.
+/// The clients and a sequence of nodes, arranged in the shape of a U. The two legs of the U are rows, or columns in a
+/// narrow view. Each node is next to its successor, and opposite a node in the other leg.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Pipeline {
     stages: Vec<Stage>,
@@ -79,10 +81,12 @@ impl Pipeline {
 
     fn grid(&self, sizing: &Sizing<'_>, width: f64) -> Grid {
         let leg_length = self.leg_length();
-        let is_wide = as_length(leg_length) * (CARD_WIDTH_MIN + GAP_ACROSS) - GAP_ACROSS <= width;
+        let is_wide = as_length(leg_length) * (CARD_WIDTH_MIN + COLUMN_GAP_MIN) - COLUMN_GAP_MIN <= width;
         let columns = if is_wide { leg_length } else { 2 };
-        let gap = GAP_ACROSS.max(width / WIDTH_PER_GAP);
-        let card_width = ((width + gap) / as_length(columns) - gap).clamp(HEADING_WIDTH, CARD_WIDTH_MAX);
+        let gap = COLUMN_GAP_MIN.max(width / WIDTH_PER_GAP);
+        let pitch = (width + gap) / as_length(columns);
+        // Even the narrowest card has room for the headings of its lines.
+        let card_width = (pitch - gap).clamp(HEADING_WIDTH, CARD_WIDTH_MAX);
         let rows = vec![GridRow::default(); if is_wide { 2 } else { leg_length }];
         let mut grid = Grid { leg_length, is_wide, columns, card_width, gap, rows };
         grid.rows[0].height = Block::client_names().least_height(sizing, card_width);
@@ -99,6 +103,7 @@ impl Pipeline {
 /// The places of a pipeline at one width.
 struct Grid {
     leg_length: usize,
+    /// Whether the legs of the U are rows rather than columns.
     is_wide: bool,
     columns: usize,
     card_width: f64,
@@ -120,17 +125,18 @@ impl Grid {
     fn cell(&self, place: usize) -> (usize, usize) {
         let leg = place / self.leg_length;
         // The second leg runs back in the opposite direction.
-        let along = if leg == 0 { place } else { 2 * self.leg_length - 1 - place };
-        if self.is_wide { (leg, along) } else { (along, leg) }
+        let index_in_leg = if leg == 0 { place } else { 2 * self.leg_length - 1 - place };
+        if self.is_wide { (leg, index_in_leg) } else { (index_in_leg, leg) }
     }
 
     fn stack(&self) -> Stack<GridRow> {
         let height = |row: &GridRow| Length::growing(row.height, row.lines).by_at_most(row.lines * LINE_GROWTH_MAX);
-        let gap = Length::growing(GAP_DOWN, GAP_WEIGHT).by_at_most(GAP_GROWTH_MAX);
+        let gap = Length::growing(ROW_GAP_MIN, GAP_WEIGHT).by_at_most(GAP_GROWTH_MAX);
         Stack::with_gaps(self.rows.iter().map(|row| (*row, height(row))), gap)
     }
 
-    /// Puts the clients in a line across the direction of their requests, so that no request passes another client.
+    /// Places the clients so that no request passes another client. They are stacked if their requests go to the right,
+    /// and side by side if their requests go down.
     fn place_clients(&self, canvas: &mut Canvas<'_>, cell: Rect) {
         let clients = &canvas.sizing.scene.clients;
         if clients.len() > DETAILED_CLIENTS_MAX {
@@ -193,7 +199,8 @@ impl Element for Pipeline {
 
 into_block!(Pipeline);
 
-/// A named sequence of items on a card of a [`Pipeline`]. The last ones are shown in slots, and the others are counted.
+/// A named sequence of items on a card of a [`Pipeline`]. The last items are shown in slots, and the earlier items are
+/// summed up by a count such as "+3".
 #[derive(Clone, Debug, PartialEq)]
 pub struct PipelineLine {
     key: String,
@@ -228,22 +235,26 @@ impl PipelineLine {
     }
 
     fn paint_slots(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let texts = self.items.iter().map(|item| Font::REGULAR.width(&canvas.translate(&item.text)));
-        let slot_width_min = texts.fold(0.0, f64::max) + 2.0 * SLOT_GAP;
-        let total = self.omitted + self.items.len();
-        let preferred = whole(rect.width / SLOT_WIDTH).clamp(SLOTS_MIN, Self::ITEMS_MAX);
-        // Long texts get fewer slots. Several items need at least two: one for an item, and one to count the others.
-        let fitting = whole(rect.width / slot_width_min);
-        let count_min = total.clamp(1, 2);
-        let count = preferred.min(fitting).max(count_min);
-        let item_slots = if total > count { count - 1 } else { count };
-        let shown = self.items.len().min(item_slots);
-        let more = (total > shown).then(|| Chip::more(total - shown));
-        let mut chips = more.iter().chain(&self.items[self.items.len() - shown..]);
-        let pitch = (rect.width / as_length(count)).max(space::M);
+        let text_widths = self.items.iter().map(|item| Font::REGULAR.width(&canvas.translate(&item.text)));
+        let slot_width_min = text_widths.fold(0.0, f64::max) + 2.0 * SLOT_GAP;
+        let item_count = self.omitted + self.items.len();
+        let preferred_slots = whole(rect.width / SLOT_WIDTH).clamp(SLOTS_MIN, Self::ITEMS_MAX);
+        let fitting_slots = whole(rect.width / slot_width_min);
+        // Several items need at least two slots: one for the last item, and one for the count of the earlier items.
+        let required_slots = item_count.clamp(1, 2);
+        let slot_count = preferred_slots.min(fitting_slots).max(required_slots);
+
+        // If not all items fit, the first slot holds the count of the hidden items.
+        let item_slots = if item_count > slot_count { slot_count - 1 } else { slot_count };
+        let visible_count = self.items.len().min(item_slots);
+        let counter = (item_count > visible_count).then(|| Chip::more(item_count - visible_count));
+        let mut chips = counter.iter().chain(&self.items[self.items.len() - visible_count..]);
+
+        let pitch = (rect.width / as_length(slot_count)).max(space::M);
+        // The gaps are wider if the texts have room to spare and the slots have nearly their preferred width.
         let is_roomy = pitch >= (slot_width_min + space::M).max(SLOT_WIDTH - space::L);
         let gap = if is_roomy { space::S } else { SLOT_GAP };
-        for index in 0..count {
+        for index in 0..slot_count {
             let centre = Point { x: rect.left() + (as_length(index) + 0.5) * pitch, ..rect.centre };
             let slot = Rect { centre, width: pitch - gap, height: rect.height - gap };
             let key = format!("{}/slot{index}", self.key);
@@ -258,7 +269,8 @@ impl PipelineLine {
     }
 }
 
-/// Draws a chip that fills a slot. A user's text can have any length, so the tooltip has what does not fit.
+/// Draws a chip that fills a slot. A user's text can have any length, so it is truncated, and the tooltip shows the
+/// full text.
 fn paint_item(canvas: &mut Canvas<'_>, chip: &Chip, key: &str, slot: Rect) {
     let mut fitted = chip.clone();
     fitted.text = Text::plain(Font::REGULAR.truncate(&canvas.translate(&chip.text), slot.width - SLOT_GAP));

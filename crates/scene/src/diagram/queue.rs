@@ -1,4 +1,4 @@
-//! [`ClientQueue`]: what waits at a client besides its current operation.
+//! [`ClientQueue`]: shows how many requests a busy client has queued, and how often it has sent the current request.
 //!
 //! It is drawn as a *tag*, a small label on the edge of the client's box (its *pill*).
 
@@ -41,8 +41,8 @@ impl ClientQueue {
         keys.iter().copied().map(text).collect()
     }
 
-    /// Draws the queue as a tag at the client's edge, where it covers nothing. If there is no such place and requests
-    /// are queued, the shortest wording goes on the client's top right corner.
+    /// Draws the queue as a tag on the client's edge, at a place where the tag covers nothing else. If no place is
+    /// free, queued requests are still shown: the shortest wording goes on the client's top right corner.
     pub(crate) fn paint(self, canvas: &mut Canvas<'_>) {
         let Some(client) = canvas.card(self.client) else { return };
         let pill = pill::outline(client);
@@ -51,19 +51,19 @@ impl ClientQueue {
         // Returns a tag with this text at each possible place: the top right, the bottom right, the right and the left.
         let candidate_tags = |text: &String| {
             let size = tag(text.clone(), Tone::Client, 0.0, 0.0).bounds;
-            let inside = canvas.view().inset(size.width / 2.0, size.height / 2.0);
-            let above = pill.top() - size.height / 2.0 + space::XS;
-            let below = pill.bottom() + size.height / 2.0 - space::XS;
-            let right = pill.right() - (size.width / 2.0 + space::L).min(pill.width / 2.0);
-            let beside = size.width / 2.0 - space::XS;
+            let allowed_centres = canvas.view().inset(size.width / 2.0, size.height / 2.0);
+            let top_y = pill.top() - size.height / 2.0 + space::XS;
+            let bottom_y = pill.bottom() + size.height / 2.0 - space::XS;
+            let corner_x = pill.right() - (size.width / 2.0 + space::L).min(pill.width / 2.0);
+            let side_offset = size.width / 2.0 - space::XS;
             let centres = [
-                (right, above),
-                (right, below),
-                (pill.right() + beside, pill.centre.y),
-                (pill.left() - beside, pill.centre.y),
+                (corner_x, top_y),
+                (corner_x, bottom_y),
+                (pill.right() + side_offset, pill.centre.y),
+                (pill.left() - side_offset, pill.centre.y),
             ];
             centres
-                .map(|(x, y)| inside.nearest(Point { x, y }))
+                .map(|(x, y)| allowed_centres.nearest(Point { x, y }))
                 .map(|centre| tag(text.clone(), Tone::Client, centre.x - size.width / 2.0, centre.y))
         };
         // A tag may overlap its own client a little, but nothing else.

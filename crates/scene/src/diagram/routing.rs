@@ -13,7 +13,7 @@ use consistory_kernel::{MessageId, ProcessId};
 
 /// The least length of a route on which a message's direction can be read, in unscaled CSS pixels.
 pub const ROUTE_LENGTH_MIN: f64 = 48.0;
-/// The greatest height of an arch above a row.
+/// The greatest height of the arch on which a message passes over a row of cards.
 pub(crate) const ARCH_HEIGHT_MAX: f64 = 130.0;
 /// The outward direction of a box's top side.
 pub(crate) const UP: Point = Point { x: 0.0, y: -1.0 };
@@ -21,6 +21,7 @@ pub(crate) const UP: Point = Point { x: 0.0, y: -1.0 };
 /// What a diagram decides about the routes of messages, in its own units.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Routing {
+    /// The diagram's own arrows on which messages travel.
     pub(crate) carriers: Vec<Carrier>,
     /// The arrows and brackets that the diagram has drawn.
     pub(crate) obstacles: Obstacles,
@@ -34,17 +35,20 @@ pub(crate) struct Routing {
     pub(crate) sides: Vec<Vec<ProcessId>>,
     /// The messages that are drawn in the background. See [`crate::diagram::Diagram::receding`].
     pub(crate) receding: Vec<MessageId>,
-    /// The messages of other operations, which always recede. See [`crate::diagram::Diagram::unrelated`].
+    /// The messages that belong to other operations than the one that is shown. They are always drawn in the
+    /// background. See [`crate::diagram::Diagram::unrelated`].
     pub(crate) unrelated: Vec<MessageId>,
     /// Whether a property has just been violated.
     pub(crate) is_at_violation: bool,
     /// The processes that the violation marks.
     pub(crate) violators: Vec<ProcessId>,
-    /// The links that the diagram is about, by sender and receiver, each with the curve that its messages follow.
+    /// The links that the diagram draws as its subject. Each has its sender and receiver, and the curve that its
+    /// messages follow.
     pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
     /// The drawn items of each message that has [payloads](crate::diagram::Diagram::payloads).
     pub(crate) payloads: Vec<(MessageId, Vec<Item>)>,
-    /// The elements at which a node's messages start and end instead of its card, each with its box.
+    /// A role is an element, such as a coordinator, that sends and receives messages in place of its node's card. Each
+    /// role is stored with its box.
     pub(crate) roles: Vec<(Role, Rect)>,
     /// The processes of a space-time diagram. That diagram draws the important messages between them itself.
     pub(crate) lanes: Vec<ProcessId>,
@@ -54,7 +58,8 @@ pub(crate) struct Routing {
     pub(crate) entries: Option<Slots>,
     /// The height of a message's label, if it is not the usual one.
     pub(crate) token_height: Option<f64>,
-    /// Overrides the usual limit on labels. With more prominent messages than this, equal messages share one label.
+    /// Overrides the usual limit on the number of labels. If the prominent messages exceed the limit, equal messages
+    /// share one label.
     pub(crate) labels_max: Option<usize>,
     /// The last committed entries. A copy of such an entry in a message is drawn as committed.
     pub(crate) committed: Vec<Entry>,
@@ -78,9 +83,9 @@ impl Routing {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct TimedFlight {
     pub(crate) id: MessageId,
-    /// Its send and its receipt.
+    /// The points at which the message is sent and received.
     pub(crate) ends: [Point; 2],
-    /// Where it ends if a partition stops it.
+    /// The point at which the message ends if a partition stops it.
     pub(crate) at_partition: Option<Point>,
 }
 
@@ -106,17 +111,18 @@ pub(crate) enum Carried {
 pub(crate) struct Columns {
     /// The nodes that have a row.
     pub(crate) rows: Vec<ProcessId>,
-    /// The nodes that talk to all others: the leaders, and then the candidates.
+    /// The nodes that talk to all others. The first list has the leaders, and the second has the candidates.
     pub(crate) hubs: [Vec<ProcessId>; 2],
     /// The space between a row's edge and its slots.
     pub(crate) inset: f64,
     /// The space between two rows.
     pub(crate) gap: f64,
     pub(crate) slots: Slots,
-    /// The lines after the committed entries.
+    /// The lines that mark where the committed entries of the logs end.
     pub(crate) boundaries: Vec<Rect>,
     pub(crate) detours: Detours,
-    /// Each waiting client whose request is in the first row, with the x coordinate of that entry.
+    /// The waiting clients whose requests have become entries in the first row. Each client is stored with the x
+    /// coordinate of its entry.
     pub(crate) requests: Vec<(ProcessId, f64)>,
     /// The index after the last entry of the first row.
     pub(crate) next_index: u32,
@@ -142,27 +148,29 @@ impl From<Rect> for Port {
 pub(crate) struct Reserved {
     /// Frames, tables and other content, which partition lines do not enter.
     pub(crate) content: Vec<Rect>,
-    /// The areas in which a position means a time, which the routes between cards avoid.
+    /// The areas that show a time axis. Routes between cards avoid these areas.
     pub(crate) timelines: Vec<Rect>,
     /// The areas that are left empty for messages.
     pub(crate) rooms: Vec<Rect>,
-    /// The areas of labels outside any content, which routes cross by the shortest way or not at all.
+    /// The areas of labels that are outside any content. A route avoids these areas, or crosses them by the shortest
+    /// way.
     pub(crate) captions: Vec<Rect>,
     /// The areas that belong to a node besides its card. They stay on the node's side of a partition.
     pub(crate) parts: Vec<(ProcessId, Rect)>,
     /// The sides of the current partition, if the diagram has moved them apart.
     pub(crate) division: Option<Division>,
-    /// Whether the diagram shades groups of nodes. A tint on a partition's side would be confused with that.
+    /// Whether the diagram shades groups of nodes. If so, the sides of a partition are not tinted, because the two
+    /// kinds of colouring would be confused.
     pub(crate) has_shaded_groups: bool,
-    /// Set if the cards are rows. The links between them then run as parallel vertical lines near the rows' right ends,
-    /// this far apart.
+    /// If the cards are drawn as rows, their links are parallel vertical lines near the rows' right ends. This is the
+    /// distance between those lines. It is `None` in other diagrams.
     pub(crate) row_lanes: Option<f64>,
 }
 
 /// The areas into which a diagram has moved the sides of a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Division {
-    /// Whether the space between the headings of the rows is free of messages, and so can hold the line's label.
+    /// Whether no messages travel between the rows' headings. If so, the partition line's label can go there.
     pub(crate) has_free_headings: bool,
     pub(crate) groups: Vec<Vec<ProcessId>>,
     /// The area of each side, from the left or from the top. A time axis has no areas.

@@ -1,5 +1,7 @@
-//! [`Schedule`]: the statements of several clients in one order, with a column for each client. A *band* is one line
-//! across the whole sheet, and a *cell* is the part of a band that a statement takes.
+//! [`Schedule`]: the statements of several clients in one order, with a column for each client.
+//!
+//! The *sheet* is the whole table. Each statement is a *line*, which is drawn in a *band*: a horizontal strip across
+//! the sheet. A *cell* is the part of a band that the statement takes. A long text may wrap into two *rows*.
 
 use super::block::{Element, into_block};
 use super::canvas::{CHIP_HEIGHT, Canvas, Layer};
@@ -14,7 +16,7 @@ use consistory_kernel::ProcessId;
 
 const WIDTH: f64 = 400.0;
 /// The height of the headings.
-const HEAD: f64 = 36.0;
+const HEADER_HEIGHT: f64 = 36.0;
 /// The width of a client's box in its heading.
 const CLIENT_WIDTH: f64 = 38.0;
 /// The width of the column with the statements' numbers.
@@ -28,9 +30,9 @@ const LINES_MIN: usize = 4;
 /// The part of a column's width that is left for the arrows.
 const GUTTER_SHARE: f64 = 0.1;
 /// The least width of a sheet that shows the statements' numbers.
-const NUMBERED_WIDTH: f64 = 300.0;
+const NUMBERED_SHEET_WIDTH_MIN: f64 = 300.0;
 /// The least width of a column that shows the longer texts.
-const ROOMY_WIDTH: f64 = 240.0;
+const WIDE_COLUMN_WIDTH_MIN: f64 = 240.0;
 /// The fraction of the sheet's width that a long SQL statement leaves free, so that its alignment still shows which
 /// client it belongs to.
 const INDENT_SHARE: f64 = 0.06;
@@ -63,7 +65,7 @@ pub struct ScheduleLine {
     text: Text,
     /// The text that replaces `text` in a wide column.
     longer: Option<String>,
-    /// Texts that replace both `text` and `longer`, if one fits across all columns.
+    /// Texts that are preferred to both `text` and `longer`. The first that fits across all columns is used.
     preferred: Vec<String>,
     is_small: bool,
     results: Vec<Chip>,
@@ -93,7 +95,7 @@ impl ScheduleLine {
         }
     }
 
-    /// Creates a red line, in a client's column or across all.
+    /// Creates a red line in a client's column. Without a client, the line spans all columns.
     pub fn error(client: Option<ProcessId>, text: Text) -> Self {
         let results = vec![Chip::plain("✗").bare().strong().tone(Tone::Bad)];
         Self {
@@ -130,18 +132,18 @@ impl ScheduleLine {
     /// Chooses the line's text and font. `room` is the width that the text may take across all columns.
     fn wording(&self, canvas: &Canvas<'_>, band: Rect, column: Rect, room: f64) -> (String, Font) {
         let small = Font { size: font_size::SMALL, is_bold: self.is_error };
-        let longer = if column.width >= ROOMY_WIDTH { self.longer.as_ref() } else { None };
+        let longer = if column.width >= WIDE_COLUMN_WIDTH_MIN { self.longer.as_ref() } else { None };
         match self.preferred.iter().find(|text| small.width(text) <= room).or(longer) {
             Some(text) => (text.clone(), small),
-            None if self.is_small || band.width < NUMBERED_WIDTH => (canvas.translate(&self.text), small),
+            None if self.is_small || band.width < NUMBERED_SHEET_WIDTH_MIN => (canvas.translate(&self.text), small),
             None => (canvas.translate(&self.text), Font { size: font_size::BODY, ..small }),
         }
     }
 
-    /// Draws the line, and returns its cell. A long line extends into the other columns, and is then tinted in `tone`,
-    /// the tone of its own column.
+    /// Draws the line, and returns its cell. A long line extends into the other columns. It is then tinted in `tone`,
+    /// the colour of its own column, to show where it belongs.
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, band: Rect, column: Rect, tone: Tone) -> Rect {
-        let columns = beside_numbers(band);
+        let columns = columns_area(band);
         let results_width: f64 = self.results.iter().map(|chip| chip.natural_width(canvas) + INSET).sum();
         let (text, font) = self.wording(canvas, band, column, columns.width - results_width - 2.0 * INSET);
         let padding = results_width + 2.0 * INSET;
@@ -150,6 +152,7 @@ impl ScheduleLine {
         let width = (least_width(&text, font, rows_max) + padding).min(widest).max(column.width);
         let cell =
             Rect::from_top_left(column.left().min(columns.right() - width), columns.top(), width, columns.height);
+        // The results are aligned with the right end of the cell.
         let mut left = cell.right() - results_width;
         for (index, chip) in self.results.iter().enumerate() {
             let place =
@@ -170,24 +173,19 @@ impl ScheduleLine {
         }
         let ink = if self.is_error { Ink::Tone(Tone::Bad) } else { Ink::Text };
         let room = width - results_width - INSET;
-        // The last row takes all the remaining text, and is truncated if necessary.
-        let mut rows = font.wrap(&text, room - INSET);
-        let is_one_row = rows_max == 1 || rows.len() == 1;
-        let last = if is_one_row { text.clone() } else { rows[1..].join(" ") };
-        let rows_before_last = rows_max.min(rows.len()) - 1;
-        rows.truncate(rows_before_last);
-        rows.push(canvas.fitted(&last, font, room));
+        let rows = wrap_into_rows(canvas, &text, font, room, rows_max);
         let top = cell.centre.y - as_length(rows.len() - 1) * height::TEXT / 2.0;
         for (index, row) in rows.into_iter().enumerate() {
             let at = Point { x: cell.left() + INSET, y: top + as_length(index) * height::TEXT };
             item.write(row, at, font, Align::Start, ink);
         }
         if let Some(number) = self.number
-            && band.width >= NUMBERED_WIDTH
+            && band.width >= NUMBERED_SHEET_WIDTH_MIN
         {
             let at = Point { x: band.left() + NUMBER_WIDTH / 2.0 - 1.0, ..cell.centre };
             item.write(number.to_string(), at, Font::REGULAR, Align::Middle, Ink::Faint);
         }
+        // The tooltip and the description for screen readers have the client, the text and the results.
         let client = self.client.map(|id| canvas.name_of(&id.into()));
         let results = self.results.iter().map(|chip| chip.describe(canvas));
         let text = self.preferred.first().cloned().unwrap_or(text);
@@ -199,26 +197,38 @@ impl ScheduleLine {
     }
 }
 
-/// Returns the width that a text needs on one line, or on two if it is broken at the best of its spaces.
-fn least_width(text: &str, font: Font, lines: usize) -> f64 {
-    let whole = font.width(text);
-    if lines <= 1 {
-        return whole;
+/// Wraps a text into at most `rows_max` rows, which is 1 or 2. The last row takes all the remaining text, and is
+/// truncated if it is wider than `width`.
+fn wrap_into_rows(canvas: &mut Canvas<'_>, text: &str, font: Font, width: f64, rows_max: usize) -> Vec<String> {
+    let mut rows = font.wrap(text, width - INSET);
+    let row_count = rows_max.min(rows.len());
+    let last_row = if row_count == 1 { text.to_owned() } else { rows[1..].join(" ") };
+    rows.truncate(row_count - 1);
+    rows.push(canvas.fitted(&last_row, font, width));
+    rows
+}
+
+/// Returns the least width that a text needs if it may take one row or two. For two rows, the text is broken at the
+/// space that makes the longer row shortest.
+fn least_width(text: &str, font: Font, rows_max: usize) -> f64 {
+    let full_width = font.width(text);
+    if rows_max <= 1 {
+        return full_width;
     }
-    let mut least = whole;
-    let mut before = 0.0;
+    let mut least = full_width;
+    let mut prefix_width = 0.0;
     for character in text.chars() {
         if character == ' ' {
-            least = least.min(f64::max(before, whole - before));
+            least = least.min(f64::max(prefix_width, full_width - prefix_width));
         }
-        before += font.advance(character);
+        prefix_width += font.advance(character);
     }
     least
 }
 
-/// Returns the part of a line that the columns share.
-fn beside_numbers(band: Rect) -> Rect {
-    let margin = if band.width >= NUMBERED_WIDTH { NUMBER_WIDTH } else { INSET };
+/// Returns the part of a band that the columns share, which excludes the statement's number.
+fn columns_area(band: Rect) -> Rect {
+    let margin = if band.width >= NUMBERED_SHEET_WIDTH_MIN { NUMBER_WIDTH } else { INSET };
     Rect::from_top_left(band.left() + margin, band.top() + 1.0, band.width - margin - INSET, band.height - space::XXS)
 }
 
@@ -251,18 +261,19 @@ impl Column {
 }
 
 impl Link {
-    /// Draws the arrow between two cells. Its label is beside its start, where the other column is empty.
+    /// Draws the arrow between two cells. The label goes beside the arrow's start, because the other column is empty at
+    /// that height.
     fn paint(&self, canvas: &mut Canvas<'_>, from: Rect, to: Rect) {
         // This is 1 for an arrow to the right, and -1 for one to the left.
         let direction = (to.centre.x - from.centre.x).signum();
         // Each end moves a little from the middle of its cell toward the other cell.
-        let down = INSET * (to.centre.y - from.centre.y).signum();
-        let start = Point { x: from.centre.x + direction * from.width / 2.0, y: from.centre.y + down };
-        let mut end = Point { x: to.centre.x - direction * to.width / 2.0, y: to.centre.y - down };
+        let vertical_shift = INSET * (to.centre.y - from.centre.y).signum();
+        let start = Point { x: from.centre.x + direction * from.width / 2.0, y: from.centre.y + vertical_shift };
+        let mut end = Point { x: to.centre.x - direction * to.width / 2.0, y: to.centre.y - vertical_shift };
         if (end.x - start.x) * direction < 0.0 {
-            // The cells overlap, so the arrow ends at the top or the bottom.
+            // The cells overlap horizontally, so the arrow ends on the top or bottom edge of its target.
             end.x = (start.x + direction * 2.0 * INSET).max(to.left() + INSET).min(to.right() - INSET);
-            end.y = to.centre.y - down.signum() * to.height / 2.0;
+            end.y = to.centre.y - vertical_shift.signum() * to.height / 2.0;
         }
         let key = format!("link/{}/{}", self.from, self.to);
         let mut item = Item::new(&key, from.union(to));
@@ -272,6 +283,7 @@ impl Link {
         self.stroke.draw(&mut item, straight(start, end), has_head);
         canvas.add(Layer::Lines, item);
         let full_width = self.label.natural_width(canvas);
+        // The full label must fit beside the first cell and its gutter, within the width that the two cells span.
         let has_room = full_width + from.width * (1.0 + GUTTER_SHARE) <= from.union(to).width;
         let width = if has_room { full_width } else { self.label.short_width(canvas) };
         let rect = Rect {
@@ -279,8 +291,8 @@ impl Link {
             width,
             height: font_size::SMALL,
         };
-        let both = from.union(to).expanded(2.0 * INSET);
-        if canvas.is_free(rect) && both.encloses(rect) {
+        let around_cells = from.union(to).expanded(2.0 * INSET);
+        if canvas.is_free(rect) && around_cells.encloses(rect) {
             self.label.paint(canvas, &format!("{key}/label"), rect, Align::Middle);
         }
         canvas.describe(self.label.describe(canvas));
@@ -309,15 +321,15 @@ impl Schedule {
         Self { has_prompts: true, ..self }
     }
 
-    /// Returns the height of what follows the lines.
-    fn foot(&self) -> f64 {
+    /// Returns the height of the area below the lines, which holds the prompts if there are any.
+    fn footer_height(&self) -> f64 {
         if self.has_prompts { PROMPT_HEIGHT + 2.0 * INSET } else { INSET }
     }
 
-    /// Returns the part of a line that is in a client's column, or the part that all columns share if there is no
-    /// client.
+    /// Returns the part of a band that is in a client's column. Without a client, returns the part that all columns
+    /// share.
     fn cell(&self, band: Rect, client: Option<ProcessId>) -> Rect {
-        let all = beside_numbers(band);
+        let all = columns_area(band);
         let Some(index) = self.columns.iter().position(|column| Some(column.client) == client) else { return all };
         // The last column has no gutter after it.
         let pitch = all.width / (as_length(self.columns.len()) - GUTTER_SHARE);
@@ -332,7 +344,7 @@ impl Element for Schedule {
 
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
         let least = if self.has_prompts { LINES_MIN - 1 } else { LINES_MIN };
-        HEAD + as_length(sizing.abridge((self.capacity, least))) * PITCH_MIN + self.foot()
+        HEADER_HEIGHT + as_length(sizing.abridge((self.capacity, least))) * PITCH_MIN + self.footer_height()
     }
 
     fn is_flexible(&self) -> bool {
@@ -344,17 +356,18 @@ impl Element for Schedule {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let room = rect.height - HEAD - self.foot();
+        let room = rect.height - HEADER_HEIGHT - self.footer_height();
         let pitch = (room / as_length(self.capacity)).clamp(PITCH_MIN, PITCH_MAX);
         // Half a pixel of tolerance keeps rounding errors from dropping a line.
         let shown = whole((room + 0.5) / pitch);
         let first = self.lines.len().saturating_sub(shown);
-        let head = rect.top_part(HEAD);
+        let header = rect.top_part(HEADER_HEIGHT);
         let mut sheet = Item::new("schedule", rect);
         sheet.shapes.push(Shape::rounded(rect, radius::CARD).filled(Ink::Card).stroked(Ink::Line, line::THIN));
         for column in &self.columns {
-            let cell = self.cell(head, Some(column.client));
-            let edge = [head.bottom(), rect.bottom()].map(|y| Point { x: cell.left() - INSET, y });
+            let cell = self.cell(header, Some(column.client));
+            let edge = [header.bottom(), rect.bottom()].map(|y| Point { x: cell.left() - INSET, y });
+            // A column at the sheet's left border needs no dividing line.
             if edge[0].x > rect.left() + 1.0 {
                 sheet.shapes.push(Shape::line(&edge, Ink::Line, line::THIN));
             }
@@ -365,11 +378,11 @@ impl Element for Schedule {
             }
         }
         canvas.add(Layer::Frames, sheet);
-        canvas.reserved.content.push(Rect::from_top_left(rect.left(), head.bottom(), rect.width, room));
+        canvas.reserved.content.push(Rect::from_top_left(rect.left(), header.bottom(), rect.width, room));
         let mut cells = Vec::new();
         for (index, line) in self.lines.iter().enumerate().skip(first) {
             let band =
-                Rect::from_top_left(rect.left(), head.bottom() + as_length(index - first) * pitch, rect.width, pitch);
+                Rect::from_top_left(rect.left(), header.bottom() + as_length(index - first) * pitch, rect.width, pitch);
             let tone = self
                 .columns
                 .iter()

@@ -1,4 +1,4 @@
-//! [`Seats`]: a quorum as places that its members fill.
+//! [`Seats`]: shows the progress toward a quorum as a row of circles, or *seats*. Each member fills one seat.
 
 use super::block::{Element, into_block};
 use super::canvas::{Canvas, Layer};
@@ -33,8 +33,8 @@ pub struct Seats {
 }
 
 impl Seats {
-    /// Creates `needed` seats, and fills them with the first of `members`. Seats that keep their `key` from step to
-    /// step are animated as they fill.
+    /// Creates `needed` seats, and fills them with `members` in order. Surplus members are ignored. If `key` stays the
+    /// same from step to step, the seats are animated as they fill.
     pub fn new(
         key: impl Into<String>,
         members: impl IntoIterator<Item = ProcessId>,
@@ -44,7 +44,7 @@ impl Seats {
         Self { key: key.into(), members: members.into_iter().take(needed).collect(), needed, tone, labels: Vec::new() }
     }
 
-    /// Adds a wording of the label, which gets the arguments `count` and `needed`. The first that fits is used.
+    /// Adds a wording of the label, which gets the arguments `count` and `needed`. The first wording that fits is used.
     #[must_use]
     pub fn label(mut self, label: Text) -> Self {
         let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
@@ -75,7 +75,8 @@ impl Seats {
     pub(super) fn items(&self, canvas: &mut Canvas<'_>, rect: Rect) -> Vec<Item> {
         let is_stacked = rect.height >= STACKED_HEIGHT;
         let count = as_length(self.needed.max(1));
-        let radius_for_height = if is_stacked { (rect.height - GAP - space::XXL) / 2.0 } else { rect.height / 2.0 };
+        let label_room = space::XXL;
+        let radius_for_height = if is_stacked { (rect.height - GAP - label_room) / 2.0 } else { rect.height / 2.0 };
         let seats_room = if is_stacked { rect.width } else { SEATS_SHARE * rect.width };
         let radius_for_width = (seats_room / count - GAP) / 2.0;
         let radius = radius_for_height.min(radius_for_width).clamp(symbol::SMALL_DOT, RADIUS_MAX);
@@ -85,6 +86,7 @@ impl Seats {
         let mut label = Rect { width: font.width(&text), height: font.size, ..rect };
         let mut seats = Rect { width, height: 2.0 * radius, ..rect };
         if is_stacked {
+            // The vertical gap is one pixel larger than `GAP`.
             let half_gap = GAP / 2.0 + 0.5;
             seats.centre.y -= label.height / 2.0 + half_gap;
             label.centre.y += seats.height / 2.0 + half_gap;
@@ -137,6 +139,7 @@ impl Seats {
     }
 }
 
+/// Returns the font for seats of this radius. Its size follows the radius, up to the size of body text.
 fn font(radius: f64) -> Font {
     Font::sized(font_size::at_most(radius.min(font_size::BODY)))
 }

@@ -1,6 +1,7 @@
 //! [`Tiles`]: chips that grow to fill their block, each with its metadata in a second line.
 //!
 //! A *chip* is a small box with a text, and its *tag* is that second line. An *em* is a length equal to the font size.
+//! A *cell* is a tile with the space around it.
 
 use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, Canvas, Layer, ROW};
@@ -32,17 +33,19 @@ const FONT_PER_HEIGHT: f64 = 0.6;
 const TEXT_EMS_MIN: f64 = 1.4;
 /// The padding that is added to that width, in ems.
 const PADDING_EMS: f64 = 0.3;
-/// How many ems of the largest font a cell may be wide for each em of its text after the first. This keeps tiles with
-/// short texts narrow.
-const CELL_EMS_PER_EM: f64 = 3.5;
-/// The greatest ratio of a cell's height to its width. A cell is a tile with the space around it.
+/// Keeps tiles with short texts narrow. A cell's width is limited to this factor times the width of the text in the
+/// largest font. The text's first em is not counted.
+const CELL_WIDTH_PER_TEXT_WIDTH: f64 = 3.5;
+/// The greatest ratio of a cell's height to its width.
 const CELL_ASPECT_MAX: f64 = 2.2;
 /// The greatest ratio of a tile's height to its width.
 const TILE_ASPECT_MAX: f64 = 1.4;
 /// The greatest fraction of a cell's height that its tile takes.
 const HEIGHT_SHARE_MAX: f64 = 0.8;
-/// The fraction of the margin above the tiles by which a link rises.
+/// A link between distant tiles runs above them. Its distance from the tiles is this fraction of their top margin.
 const RISE_SHARE: f64 = 0.8;
+/// The width that the element asks for each column, in characters.
+const COLUMN_CHARACTERS: f64 = 4.0;
 
 impl Chip {
     /// Sets a second line, such as a timestamp, for [`Tiles`] and [payloads](super::Diagram::payloads).
@@ -81,10 +84,12 @@ impl Chip {
             Some(_) | None => &self.text,
         });
         let text_height = rect.height - if has_tag { TAG_HEIGHT } else { 0.0 };
-        // For a chip without a box, no size is allowed, so that it gets the regular font below.
+        // A chip without a box uses the regular font. A limit of 0 achieves that, by ruling out every bold font below.
         let size_max = if self.is_bare() { 0.0 } else { size_max.min(FONT_PER_HEIGHT * text_height) };
+        // The text needs a quarter of an em as padding.
         let fits = |font: &Font| font.size <= size_max && font.width(&text) + font.size / 4.0 <= room;
         let font = font_size::up_to(size_max).map(Font::bold).find(fits).unwrap_or(Font::REGULAR);
+        // The text moves up to make room for the tag.
         let y = if has_tag { -font.size / 4.0 - space::S } else { 0.0 };
         if self.is_struck() {
             // A slightly rising line strikes the text through.
@@ -98,6 +103,7 @@ impl Chip {
         }
         item.write(canvas.fitted(&text, font, room), Point { x: 0.0, y }, font, Align::Middle, ink);
         if has_tag {
+            // The tag is about half as large as the text, or smaller if it would not fit.
             let size_for_width = (room - 2.0 * GAP) / Font::sized(1.0).width(&tag);
             let tag_font = Font::sized(font_size::at_most((font.size / 2.0 + 1.0).min(size_for_width)));
             item.write(tag, Point { x: 0.0, y: y + font.size + 1.0 }, tag_font, Align::Middle, ink);
@@ -106,8 +112,8 @@ impl Chip {
     }
 }
 
-/// Chips in lines of equal cells. They are as large as the block allows, so reserve its size. A chip's title is written
-/// below it if there is room.
+/// Chips in rows of equal cells. The chips grow as large as their block allows, so the caller should give the block a
+/// fixed size. A chip's title is written below the chip if there is room.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tiles {
     chips: Vec<Chip>,
@@ -116,13 +122,13 @@ pub struct Tiles {
 }
 
 impl Tiles {
-    /// Creates lines of at most `columns` chips.
+    /// Creates rows of at most `columns` chips.
     pub fn new(chips: Vec<Chip>, columns: usize) -> Self {
         Self { columns: columns.min(chips.len()).max(1), chips, links: Vec::new() }
     }
 
-    /// Links chips by lines. Each link is the key of a chip and the key of a later chip, and is drawn only if both are
-    /// present.
+    /// Joins chips with lines. Each link holds two keys: first the earlier chip's, then the later chip's. A link is
+    /// drawn only if both chips are present.
     #[must_use]
     pub fn links(self, links: impl IntoIterator<Item = [String; 2]>) -> Self {
         Self { links: links.into_iter().collect(), ..self }
@@ -136,9 +142,9 @@ impl Tiles {
 /// Draws a link: straight between neighbouring tiles, and otherwise at the distance `rise` above the tiles.
 fn paint_link(canvas: &mut Canvas<'_>, keys: &[String; 2], rise: f64) {
     let [Some(from), Some(to)] = keys.each_ref().map(|key| canvas.find(&key.as_str().into())) else { return };
-    let is_next = to.top() < from.bottom() && from.gap(to) < from.width;
+    let are_neighbours = to.top() < from.bottom() && from.gap(to) < from.width;
     let [above_from, above_to] = [from, to].map(|end| Point { y: to.top() - rise, ..end.centre });
-    let points = if is_next {
+    let points = if are_neighbours {
         vec![from.right_middle(), to.left_middle()]
     } else {
         vec![from.nearest(above_from), above_from, above_to, to.nearest(above_to)]
@@ -150,7 +156,7 @@ fn paint_link(canvas: &mut Canvas<'_>, keys: &[String; 2], rise: f64) {
 
 impl Element for Tiles {
     fn width(&self, _: &Sizing<'_>) -> f64 {
-        as_length(self.columns) * 4.0 * CHARACTER
+        as_length(self.columns) * COLUMN_CHARACTERS * CHARACTER
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {
@@ -162,17 +168,17 @@ impl Element for Tiles {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        // The longest text, in ems, gives all tiles one font.
+        // All tiles use the same font size, which is chosen so that the widest text fits.
         let ems = |chip: &Chip| Font::bold(1.0).width(&canvas.translate(&chip.text));
         let widest_ems =
             self.chips.iter().filter(|chip| !chip.is_bare()).map(ems).fold(TEXT_EMS_MIN, f64::max) + PADDING_EMS;
         let pitch_across = (rect.width / as_length(self.columns))
             .min(WIDTH_MAX)
-            .min((widest_ems - 1.0) * CELL_EMS_PER_EM * font_size::DISPLAY);
+            .min((widest_ems - 1.0) * CELL_WIDTH_PER_TEXT_WIDTH * font_size::DISPLAY);
         let pitch_down = (rect.height / self.rows()).min(CELL_ASPECT_MAX * pitch_across);
-        // Links need wider gaps.
-        let pitch_per_gap = if self.links.is_empty() { 12.0 } else { 7.0 };
-        let gap = (pitch_across / pitch_per_gap).clamp(GAP, space::XL);
+        // A gap is a twelfth of a cell's width, or a seventh if links must be visible in it.
+        let gap_divisor = if self.links.is_empty() { 12.0 } else { 7.0 };
+        let gap = (pitch_across / gap_divisor).clamp(GAP, space::XL);
         let width = pitch_across - gap;
         let height = (pitch_down - 2.0 * TITLE_HEIGHT)
             .clamp(PREFERRED_HEIGHT, HEIGHT_MAX)

@@ -47,7 +47,7 @@ impl Focus {
         }
         let prominent = messages.iter().filter(|message| !message.is_routine).map(|message| message.flight.id);
         targets.extend(prominent.map(Target::Message));
-        // Messages that the diagram has moved to the background do not bring their ends into focus.
+        // Messages that the diagram has moved to the background do not bring their processes into focus.
         targets.retain(|target| !matches!(target, Target::Message(id) if figure.drawing.routing.receding.contains(id)));
         Self::on_targets(figure, messages, &targets)
     }
@@ -63,7 +63,7 @@ impl Focus {
         if dims_everyone { Self { dimmed: Vec::new(), ..focus } } else { focus }
     }
 
-    /// Returns the focus on what one [`super::Link`] names.
+    /// Returns the focus for a [`super::Link`] in a caption, while the user points at it. Only `targets` are in focus.
     pub fn of_targets(figure: &Figure, messages: &[Message], targets: &[Target]) -> Self {
         Self { pointed: Some(targets.to_vec()), ..Self::on_targets(figure, messages, targets) }
     }
@@ -73,11 +73,12 @@ impl Focus {
         self.dimmed.contains(&id)
     }
 
-    /// Returns whether an item is dimmed, with its process or on its own.
+    /// Returns whether an item is dimmed, either because its process is dimmed or because other items are in focus.
     pub fn dims_item(&self, item: &Item) -> bool {
         let is_owner_dimmed = item.owner.is_some_and(|id| self.dims(id));
         // While the user points at a word, log slots and quorum seats are dimmed like the items that captions name.
-        let is_dimmable = item.is_named || (self.pointed.is_some() && item.fill.is_some());
+        let is_slot_or_seat = item.fill.is_some();
+        let is_dimmable = item.is_named || (self.pointed.is_some() && is_slot_or_seat);
         let is_out_of_focus = !self.items.is_empty() && !self.items.contains(&item.key);
         is_owner_dimmed || (is_dimmable && is_out_of_focus)
     }
@@ -87,21 +88,21 @@ impl Focus {
         !self.keeps_messages && self.pointed.as_ref().is_some_and(|targets| !targets.contains(&Target::Message(id)))
     }
 
-    /// Returns the focus on `targets`. The owners of their items and the ends of their messages also stay lit, except
-    /// for a receiver that its message will not reach.
+    /// Returns the focus on `targets`. If a target is an item, the process that owns it is in focus too. If a target is
+    /// a message, so are its sender and its receiver, unless the message will be lost before it arrives.
     fn on_targets(figure: &Figure, messages: &[Message], targets: &[Target]) -> Self {
         let key = |target: &Target| if let Target::Item(key) = target { Some(key.clone()) } else { None };
         let items: Vec<String> = targets.iter().filter_map(key).collect();
-        let mut lit: Vec<ProcessId> =
+        let mut in_focus: Vec<ProcessId> =
             figure.items().filter(|item| items.contains(&item.key)).filter_map(|item| item.owner).collect();
         for message in messages.iter().filter(|message| targets.contains(&Target::Message(message.flight.id))) {
-            lit.push(message.flight.from);
+            in_focus.push(message.flight.from);
             if !matches!(message.flight.fate, Fate::Doomed { .. }) {
-                lit.push(message.flight.to);
+                in_focus.push(message.flight.to);
             }
         }
         let everyone = figure.layout.boxes().map(|(id, _)| *id);
-        let dimmed = everyone.filter(|id| !lit.contains(id) && !targets.contains(&Target::Process(*id))).collect();
+        let dimmed = everyone.filter(|id| !in_focus.contains(id) && !targets.contains(&Target::Process(*id))).collect();
         Self { dimmed, items, pointed: None, keeps_messages: false }
     }
 }
@@ -165,7 +166,7 @@ fn targets_in_caption(
             targets.extend(in_range.map(|card| Target::Process(card.id)));
         }
     }
-    // A caption that names a process would dim the other nodes. If it also speaks of all nodes, they stay lit.
+    // A caption that names a process would dim the other nodes. If it also speaks of all nodes, they stay in focus.
     let has_process = targets.iter().any(|target| matches!(target, Target::Process(_)));
     if has_process && translate(&Text::key("figure.words.everyone")).split('|').any(|word| mentions(caption, word)) {
         targets.extend(scene.cards.iter().map(|card| Target::Process(card.id)));

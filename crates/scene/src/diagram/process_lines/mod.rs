@@ -50,7 +50,8 @@ impl ProcessLines {
         self.cards().map(|(_, id)| id)
     }
 
-    /// Draws the lines as one item, and lets them respond to gestures. `start` returns where the line of a lane starts.
+    /// Adds the line of each lane to `item` and draws the item. Also lets the lanes respond to gestures. `start`
+    /// returns the point at which a lane's line starts.
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, item: Item, start: &dyn Fn(usize) -> Point) {
         let lines = (0..self.heads.len()).map(|lane| [start(lane), grid.at(lane, grid.along.end)]);
         canvas.add(Layer::Frames, item.with(Shape::segments(lines).stroked(Ink::Line, line::REGULAR)));
@@ -62,7 +63,7 @@ impl ProcessLines {
         }
     }
 
-    /// Adds a lane to the text alternative, with what happens on it.
+    /// Adds a lane to the figure's description for screen readers. `entries` describe what happens on the lane.
     pub(super) fn describe(&self, canvas: &mut Canvas<'_>, lane: usize, mut entries: Vec<String>) {
         let name = match &self.heads[lane] {
             Head::Card(id) => canvas.name_of(&(*id).into()),

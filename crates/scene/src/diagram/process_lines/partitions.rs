@@ -1,5 +1,9 @@
-//! Draws each partition along the time axis, from its start to its healing. A *band* is the strip between two lanes
-//! that shows a partition. "Along" is the direction of time, and "across" is the direction from lane to lane.
+//! Draws each network partition along the time axis, from its start to its healing.
+//!
+//! A *side* is a group of processes that can still reach each other. A *border* lies between two neighbouring lanes
+//! that are on different sides, and a *band* is the strip that is drawn on a border. "Along" is the direction of time,
+//! and "across" is the direction from lane to lane. A *position* is a time in the diagram's own units, such as the
+//! number of an event.
 
 use super::ProcessLines;
 use crate::diagram::Chip;
@@ -11,15 +15,15 @@ use crate::{Arg, Rect, Text, Tone, separates};
 use consistory_kernel::ProcessId;
 use core::ops::Range;
 
-/// The greatest number of members of a side that its label names.
+/// A partition's label lists the processes that are cut off only if there are at most this many.
 const NAMED_MAX: usize = 3;
 
-/// A partition during a part of a time axis.
+/// A network partition, with the positions on a time axis at which it starts and ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LanePartition {
     sides: Vec<Vec<ProcessId>>,
     start: u64,
-    /// The position of its end, and how long it lasted.
+    /// The position at which the partition ends, and a text that says how long it lasted.
     pub(in crate::diagram) end: Option<(u64, Text)>,
 }
 
@@ -43,11 +47,13 @@ impl LanePartition {
 pub struct DrawnPartition {
     /// The sides of the partition.
     pub sides: Vec<Vec<ProcessId>>,
-    /// Its line, as a box without thickness.
+    /// The band's centre line, as a box without thickness.
     pub line: Rect,
-    /// Whether it has not ended.
+    /// Whether the partition is still in effect.
     pub is_current: bool,
+    /// The coordinates along the axis that the band covers.
     pub(super) along: Range<f64>,
+    /// The coordinate of the band's centre line across the lanes.
     pub(super) across: f64,
 }
 
@@ -68,24 +74,27 @@ impl ProcessLines {
         for (index, partition) in self.partitions.iter().chain(&missing).enumerate() {
             let start = grid.clipped(place(partition.start));
             let along = match &partition.end {
-                // It ended before the visible part of the axis.
+                // The partition ended before the visible part of the axis.
                 Some((end, _)) if place(*end) <= grid.along.start => continue,
-                // It has no length, but still gets a short band.
+                // A partition that starts and ends at the same position still gets a short band.
                 Some((end, _)) if *end == partition.start => start..grid.clipped(start + space::S),
                 Some((end, _)) => start..grid.clipped(place(*end).max(start)),
+                // The current partition lasts to the end of the axis. Its band has a minimum length.
                 None => start.min(grid.along.end - space::XL)..grid.along.end,
             };
             let borders = self.borders(grid, &partition.sides);
-            // The lanes between each pair of borders are shaded. Where sides alternate, lines alone would not tell
-            // which lanes belong together.
-            for &[(lane, from), (_, to)] in borders.as_chunks().0 {
+            // The borders are taken in pairs, and the lanes between the two borders of a pair are shaded. Without the
+            // shading, the reader could not tell which lanes belong together where the sides alternate.
+            let (border_pairs, _) = borders.as_chunks::<2>();
+            for &[(lane, from), (_, to)] in border_pairs {
                 let area = grid.strip(from.midpoint(to), along.clone(), to - from);
                 let mut item = Item::new(&format!("partition/{index}/side-{lane}"), area);
                 item.shapes.push(Shape::rounded(area, 0.0).shaded(Ink::Tone(Tone::Muted), opacity::SHADE));
                 item.shapes.push(bars(grid, &along, [from, to], partition.end.is_some()));
                 canvas.add(Layer::Regions, item);
             }
-            // With an odd number of borders, the last has no shaded lanes beside it, so its own band is thicker.
+            // If the number of borders is odd, the last border has no shaded lanes beside it. It gets a thicker band
+            // instead.
             let paired_count = borders.len() / 2 * 2;
             for (number, (lane, across)) in borders.into_iter().enumerate() {
                 let drawn = DrawnPartition {
@@ -114,8 +123,10 @@ impl ProcessLines {
         if !scene.groups.is_empty() {
             let current = canvas.routing.past.partitions.iter().filter(|drawn| drawn.is_current);
             let lines = current.map(|drawn| drawn.line).collect();
-            // On a time axis the sides have no areas, so the index of the largest area is unused.
-            canvas.reserved.division = Some(Division { lines, ..Division::new(scene, Vec::new(), 0) });
+            // On a time axis, the sides are marked only by lines and have no areas.
+            let areas = Vec::new();
+            let largest_area = 0;
+            canvas.reserved.division = Some(Division { lines, ..Division::new(scene, areas, largest_area) });
         }
     }
 
@@ -127,8 +138,8 @@ impl ProcessLines {
             && canvas.routing.past.partitions.iter().all(|drawn| !separates(&drawn.sides, from, to))
     }
 
-    /// Returns each of the [lanes at a border](Self::border_lanes), with the coordinate of the border between it and
-    /// the lane before.
+    /// Returns the borders of a partition. Each border is a pair: the index of the lane after the border, and the
+    /// border's coordinate across the lanes.
     pub(in crate::diagram) fn borders(&self, grid: &LaneGrid, sides: &[Vec<ProcessId>]) -> Vec<(usize, f64)> {
         let lanes = self.border_lanes(sides).into_iter();
         lanes.map(|lane| (lane, grid.across(lane - 1).midpoint(grid.across(lane)))).collect()
@@ -144,24 +155,26 @@ impl ProcessLines {
     }
 }
 
-/// Returns the bars that run across between two `edges`: one at the partition's start if that is in view, and one at
-/// its end if it has ended.
+/// Returns the bars that close off the ends of a band. Each bar runs between the two `edges`. The start gets a bar if
+/// it is in view, and the end gets a bar if the partition has ended.
 fn bars(grid: &LaneGrid, along: &Range<f64>, edges: [f64; 2], has_ended: bool) -> Shape {
     let start = (along.start > grid.along.start).then_some(along.start);
     let end = has_ended.then_some(along.end);
-    let bars = [start, end].into_iter().flatten().map(|end| edges.map(|edge| grid.point(end, edge)));
+    let bars = [start, end].into_iter().flatten().map(|time| edges.map(|edge| grid.point(time, edge)));
     Shape::segments(bars).stroked(Ink::Tone(Tone::Bad), line::THICK)
 }
 
-/// Returns a text that names the members of the side that is cut off. That is the side of `enclosed`, a process between
-/// two borders, or else the smaller side. Returns `None` unless there are two sides and that side is small.
+/// Returns a text that lists the processes that are cut off. `enclosed` is a process whose lane is shaded, if any lane
+/// is. The side of that process counts as cut off. Without `enclosed`, the smaller side counts as cut off.
+///
+/// Returns `None` unless there are exactly two sides, and one of them is cut off and small enough to be listed.
 fn cut_off_text(canvas: &Canvas<'_>, sides: &[Vec<ProcessId>], enclosed: Option<ProcessId>) -> Option<Text> {
     let [one, other] = sides else { return None };
     let side = match enclosed {
         Some(id) if one.contains(&id) => one,
         None if one.len() == other.len() => return None,
         None if one.len() < other.len() => one,
-        _ => other,
+        Some(_) | None => other,
     };
     if side.len() > NAMED_MAX {
         return None;
@@ -182,6 +195,7 @@ impl DrawnPartition {
     fn paint(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, thickness: f64) {
         let red = Ink::Tone(Tone::Bad);
         let band = grid.strip(self.across, self.along.clone(), thickness);
+        // The bars stick out a little on both sides of the band.
         let edges = [-0.5, 0.5].map(|side| self.across + side * (thickness + space::S));
         let mut item = Item::new(key, band).with(Shape::rounded(band, 0.0).shaded(red, opacity::SHADE));
         item.shapes.push(bars(grid, &self.along, edges, !self.is_current));
@@ -193,7 +207,8 @@ impl DrawnPartition {
         canvas.add(Layer::Regions, item);
     }
 
-    /// Names the band, with the duration of a partition that has ended.
+    /// Labels the band. The label of the current partition is `name` if there is one. The label of a past partition
+    /// says how long it lasted.
     fn label(
         &self,
         canvas: &mut Canvas<'_>,
@@ -204,7 +219,7 @@ impl DrawnPartition {
         partition: &LanePartition,
     ) {
         let band = grid.strip(self.across, self.along.clone(), thickness);
-        let has_start = self.along.start > grid.along.start;
+        let is_start_in_view = self.along.start > grid.along.start;
         let mut text = name.unwrap_or(Text::key("figure.partition-current"));
         if let Some((_, duration)) = &partition.end {
             text = Text::key("figure.partition-lasted").with("duration", Arg::Text(Box::new(duration.clone())));
@@ -212,31 +227,31 @@ impl DrawnPartition {
             canvas.vocabulary.add_all(&words, Tone::Bad, &Target::Item(key.to_owned()));
         }
         let label = Chip::from(text).tone(Tone::Bad);
-        let size = label.rect_at(canvas, band.centre, f64::MAX);
-        let label_breadth = if grid.is_downward { size.width } else { height::TEXT };
-        // Offsets are pairs of distances along and across, from the band's centre. `beside` clears the band's side, and
-        // `behind` clears its end.
+        let label_box = label.rect_at(canvas, band.centre, f64::MAX);
+        let label_breadth = if grid.is_downward { label_box.width } else { height::TEXT };
+        // The label's possible places are offsets (along, across) from the band's centre. The distance `beside` moves
+        // the label off the band's side, and the distance `past_end` moves it off either end of the band.
         let beside = thickness.max(space::L) / 2.0 + label_breadth / 2.0 + space::XXS;
-        let behind = grid.length_of(band) / 2.0 + grid.length_of(size) / 2.0 + space::S;
+        let past_end = grid.length_of(band) / 2.0 + grid.length_of(label_box) / 2.0 + space::S;
         let offsets = if self.is_current {
             // The label prefers the start of the band, because the messages of the present cross its end.
             let mut offsets = Vec::new();
-            let (along, across) = if grid.is_downward { (0.0, beside) } else { (-behind, 0.0) };
-            // On an earlier band, the label would seem to name that band.
-            let room = size.translated(grid.point(along, across));
-            let is_clear = canvas.routing.past.partitions.iter().all(|earlier| earlier.line.gap(room) > 0.0);
-            if has_start && is_clear {
+            let (along, across) = if grid.is_downward { (0.0, beside) } else { (-past_end, 0.0) };
+            // The label must not touch the band of an earlier partition, because it would seem to name that band.
+            let candidate = label_box.translated(grid.point(along, across));
+            let is_clear = canvas.routing.past.partitions.iter().all(|earlier| earlier.line.gap(candidate) > 0.0);
+            if is_start_in_view && is_clear {
                 offsets.push((along, across));
             }
-            // This offset aligns the label with the start of the band, or about centres a label that is longer than the
-            // band.
-            let at_start = (grid.length_of(size) - grid.length_of(band)).min(0.0) / 2.0 + space::S;
+            // The offset `at_start` aligns the label with the start of the band. A label that is longer than the band
+            // stays near the band's centre.
+            let at_start = (grid.length_of(label_box) - grid.length_of(band)).min(0.0) / 2.0 + space::S;
             for along in [at_start, at_start / 2.0, 0.0] {
                 offsets.extend([(along, -beside), (along, beside), (along, 0.0)]);
             }
             offsets
         } else {
-            vec![(0.0, -beside), (0.0, beside), (behind, 0.0), (-behind, 0.0)]
+            vec![(0.0, -beside), (0.0, beside), (past_end, 0.0), (-past_end, 0.0)]
         };
         let centre = |(along, across)| band.translated(grid.point(along, across)).centre;
         canvas.describe(label.describe(canvas));

@@ -1,6 +1,9 @@
-//! Decides where a message on a time axis starts and ends, given the partitions at its time and the cause of its loss.
-//! A *trail* is the line that a message leaves behind, and a *band* is the strip between two lanes that shows a
-//! partition.
+//! Decides where the line of a message starts and ends on a time axis. That depends on the partitions at the time and,
+//! for a lost message, on the cause of the loss.
+//!
+//! A *trail* is the line that a message leaves behind. A lost message's trail ends in a cross (✗). A *band* is the
+//! strip between two lanes that shows a partition. "Along" is the direction of time, and "across" is the direction from
+//! lane to lane.
 
 use super::{DrawnPartition, ProcessLines};
 use crate::diagram::Stroke;
@@ -19,7 +22,7 @@ use consistory_kernel::{MessageId, ProcessId};
 pub struct DrawnPast {
     /// The processes that have lanes, in their order.
     pub lanes: Vec<ProcessId>,
-    /// Whether the axis has the phases of one operation instead of times, and so only the current partition.
+    /// Whether the axis shows the phases of one operation instead of times. Such an axis shows no past partitions.
     pub has_phases: bool,
     /// The bands of the partitions.
     pub partitions: Vec<DrawnPartition>,
@@ -37,9 +40,9 @@ pub struct DrawnTrail {
     pub message: Option<MessageId>,
     /// Its sender and its receiver.
     pub processes: [ProcessId; 2],
-    /// Its start, and its arrowhead or its cross.
+    /// The point at which the trail starts, and the point of its arrowhead or its cross.
     pub ends: [Point; 2],
-    /// The cause at which it ends, if it is lost.
+    /// Why the message was lost, or `None` if it was delivered.
     pub loss: Option<Loss>,
 }
 
@@ -52,26 +55,26 @@ pub(in crate::diagram) struct Leg {
 }
 
 impl DrawnPartition {
-    /// Returns the fraction of a segment at which it crosses the band's line, or `None` if it misses the line or ends
-    /// on it.
+    /// Returns where a segment crosses the band's centre line, as a fraction of the segment's length. Returns `None` if
+    /// the segment misses the line or ends on it.
     fn crossing(&self, grid: &LaneGrid, [start, end]: [Point; 2]) -> Option<f64> {
-        let part = (self.across - grid.across_of(start)) / (grid.across_of(end) - grid.across_of(start));
-        let is_crossing = (0.0..1.0).contains(&part) && (grid.across_of(end) - self.across).abs() > TOLERANCE;
-        (is_crossing && self.along.contains(&grid.along_of(start.toward(end, part)))).then_some(part)
+        let fraction = (self.across - grid.across_of(start)) / (grid.across_of(end) - grid.across_of(start));
+        let is_crossing = (0.0..1.0).contains(&fraction) && (grid.across_of(end) - self.across).abs() > TOLERANCE;
+        (is_crossing && self.along.contains(&grid.along_of(start.toward(end, fraction)))).then_some(fraction)
     }
 
-    /// Returns new ends for a lost message's trail, so that it does not cross the band:
-    /// - A trail that starts before the partition ends when the partition begins.
-    /// - A trail that ends after the partition starts when the partition ends.
-    /// - Any other trail stops halfway to the band's line.
+    /// Returns new ends for a lost message's trail, so that the trail does not cross the band.
     fn without_crossing(&self, grid: &LaneGrid, ends @ [start, end]: [Point; 2]) -> [Point; 2] {
-        let Some(part) = self.crossing(grid, ends) else { return ends };
+        let Some(fraction) = self.crossing(grid, ends) else { return ends };
         if grid.along_of(start) < self.along.start {
+            // The message was sent before the partition, so its trail is made to end where the band starts.
             [start, grid.point(self.along.start, grid.across_of(end))]
         } else if grid.along_of(end) > self.along.end {
+            // The trail ends after the partition, so it is made to start where the band ends.
             [grid.point(self.along.end, grid.across_of(start)), end]
         } else {
-            [start, start.toward(end, part / 2.0)]
+            // The whole trail is within the partition's time, so it stops halfway to the band.
+            [start, start.toward(end, fraction / 2.0)]
         }
     }
 }
@@ -97,9 +100,11 @@ impl ProcessLines {
         })
     }
 
-    /// Returns the point at which a partition stops a message around the time coordinate `along`, or `None` if no band
-    /// separates its ends. A message in flight is stopped by the current partition if possible. Among the remaining
-    /// bands, the nearest in time wins, and then the nearest to the sender.
+    /// Returns the point on a band at which a partition stops a message. The point is as near as possible to the time
+    /// coordinate `along`. Returns `None` if no band separates the sender from the receiver.
+    ///
+    /// If several bands separate them, a message in flight prefers the current partition. Ties go to the band that is
+    /// nearest in time, and then to the band that is nearest to the sender.
     fn stopping_point(
         &self,
         canvas: &Canvas<'_>,
@@ -134,7 +139,8 @@ impl ProcessLines {
         canvas.routing.along_time.push(TimedFlight { id, ends: leg.ends, at_partition });
     }
 
-    /// Draws the trail of a lost message up to its cause, and returns its ends.
+    /// Draws the trail of a lost message, and returns the trail's ends. The trail stops where the loss happened: at a
+    /// partition, at the receiver, or on the way.
     pub(in crate::diagram) fn paint_lost(
         &self,
         canvas: &mut Canvas<'_>,
@@ -143,18 +149,18 @@ impl ProcessLines {
         leg: Leg,
         loss: Loss,
     ) -> [Point; 2] {
-        let [start, toward] = leg.ends;
+        let [start, destination] = leg.ends;
         let is_in_flight = false;
         let end = match loss {
-            Loss::Partition => self.stopping_point(canvas, grid, leg, grid.along_of(toward), is_in_flight),
-            Loss::Receiver => Some(grid.lost_end(start, toward)),
+            Loss::Partition => self.stopping_point(canvas, grid, leg, grid.along_of(destination), is_in_flight),
+            Loss::Receiver => Some(grid.lost_end(start, destination)),
             Loss::Network => None,
         };
-        let mut ends = [start, end.unwrap_or_else(|| LaneGrid::lost_on_way(start, toward))];
+        let mut ends = [start, end.unwrap_or_else(|| LaneGrid::lost_on_way(start, destination))];
         for band in self.separating(canvas, grid, leg) {
             let [from, to] = ends;
             ends = match band.crossing(grid, ends) {
-                Some(part) if loss == Loss::Partition => [from, from.toward(to, part)],
+                Some(fraction) if loss == Loss::Partition => [from, from.toward(to, fraction)],
                 // A cross on the band's line would suggest that the partition caused the loss.
                 _ if loss == Loss::Network && band.line.distance(to) < symbol::CROSS => {
                     [from, LaneGrid::lost_on_way(from, to)]
@@ -169,7 +175,7 @@ impl ProcessLines {
         ends
     }
 
-    /// Returns where the arrow of a delivered message starts, and draws what lies below the arrow.
+    /// Draws the background of a delivered message's arrow, and returns the point at which the arrow must start.
     ///
     /// A message may be delivered after a partition that separated its ends, for example because it was sent again.
     /// Then a dotted line shows it waiting on the sender's lane until the partition has ended. If the arrow crosses the
@@ -177,9 +183,10 @@ impl ProcessLines {
     pub(in crate::diagram) fn delivered(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, leg: Leg) -> Point {
         let [sent, received] = leg.ends;
         let crosses = |band: &DrawnPartition, start: Point| band.crossing(grid, [start, received]).is_some();
-        let outlasted = self.separating(canvas, grid, leg).filter(|band| band.along.end <= grid.along_of(received));
+        let ended_before_receipt =
+            self.separating(canvas, grid, leg).filter(|band| band.along.end <= grid.along_of(received));
         let mut start = sent;
-        for band in outlasted {
+        for band in ended_before_receipt {
             if crosses(band, start) {
                 start = grid.point(band.along.end, grid.across_of(sent));
             }
@@ -194,8 +201,8 @@ impl ProcessLines {
             // A wide line in the colour of the background makes the gaps.
             item.shapes.push(Shape::line(&[start, received], Ink::Paper, space::XXL));
         }
-        for part in crossings {
-            canvas.cover(Rect::square(start.toward(received, part), space::S));
+        for fraction in crossings {
+            canvas.cover(Rect::square(start.toward(received, fraction), space::S));
         }
         canvas.add(Layer::Regions, item);
         self.record(canvas, key, Leg { ends: [start, received], ..leg }, None);

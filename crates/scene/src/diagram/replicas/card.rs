@@ -16,8 +16,8 @@ const GAP: f64 = space::S;
 /// The share of a card's width that its lines take.
 const CONTENT_SHARE: f64 = 0.9;
 
-/// A card in [`super::Replicas`]. Its lines are in the order in which they are added, and must not change in kind
-/// during a run.
+/// A card in [`super::Replicas`]. Its lines appear in the order in which they are added. Throughout a run, the card
+/// must have the same kinds of lines, although their contents may change.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replica {
     pub(super) id: ProcessId,
@@ -32,7 +32,7 @@ impl Replica {
         Self { id, badges: Vec::new(), tone: Tone::Neutral, lines: Vec::new() }
     }
 
-    /// Writes the first of these wordings that fits beside the name.
+    /// Sets the badge, a short text beside the node's name. The first of `wordings` that fits is used.
     #[must_use]
     pub fn badge(self, wordings: impl IntoIterator<Item = Text>, tone: Tone) -> Self {
         Self { badges: wordings.into_iter().collect(), tone, ..self }
@@ -57,7 +57,7 @@ impl Replica {
         format!("value/{}", id.0)
     }
 
-    /// Stacks its lines below its name, in a card of this width.
+    /// Returns the vertical layout of a card of this width: the name at the top, and then the lines.
     pub(super) fn stack(&self, sizing: &Sizing<'_>, width: f64) -> Stack<&Block> {
         let mut stack = Stack::new();
         let (_, name_height) = sizing.card();
@@ -76,7 +76,8 @@ impl Replica {
         let room = rect.width - Font::HEADING.width(&card.name) - 2.0 * space::L - space::XXS;
         let badge = self.badges.iter().find(|badge| Font::REGULAR.width(&canvas.translate(badge)) <= room);
         let badge = badge.cloned().unwrap_or_else(|| Text::plain(""));
-        // The frame is drawn empty and the lines over it, because its padding would take too much of a narrow card.
+        // The frame's padding would take too much of a narrow card. The frame is therefore drawn empty, and the lines
+        // are drawn over it.
         Frame::card(self.id, Block::space(0, 0)).filling().paint(canvas, rect);
         canvas.set_content(Card { badge, tone: self.tone, emphasis: Emphasis::Plain, strip: None, ..card.clone() });
         canvas.describe(self.badges.first().map(|badge| canvas.translate(badge)).unwrap_or_default());

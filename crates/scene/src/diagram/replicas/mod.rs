@@ -1,5 +1,8 @@
-//! [`Replicas`]: a row of nodes that hold their values, with the operations on them above it and their quorums below
-//! it.
+//! [`Replicas`]: a row of nodes that hold values. The running operations are drawn above the row, and brackets below
+//! the row mark the quorums.
+//!
+//! The *pitch* is the distance from the centre of one box to the centre of the next. During a network partition, a
+//! *side* is a group of processes that can still reach each other.
 
 mod card;
 mod coordinator;
@@ -25,19 +28,19 @@ const PITCH_MIN: f64 = 48.0;
 const PITCH: f64 = 110.0;
 /// The greatest distance from one card to the next.
 const PITCH_MAX: f64 = 200.0;
-/// The least distance to which cards move together to make room for a partition.
-const PITCH_ROOMY: f64 = 160.0;
+/// Cards move closer together to make room for a partition line, but only until their pitch has shrunk to this.
+const PARTITIONED_PITCH_MIN: f64 = 160.0;
 /// The least width of the figure, which holds two clients or two coordinators.
 const WIDTH_MIN: f64 = 2.0 * (client::WIDTH + space::L);
 /// The least gap between two boxes.
 const GAP: f64 = 5.0;
-/// The height that a straight route needs.
+/// The vertical gap that a message needs in order to travel in a straight line.
 const ROUTE_HEIGHT: f64 = 60.0;
 /// The preferred height of the room above the cards, in which messages fan out.
 const FAN_HEIGHT: f64 = 84.0;
-/// The greatest height of that room below a coordinator.
+/// The greatest height of the room in which messages fan out, in a figure with coordinators.
 const FAN_HEIGHT_MAX: f64 = 180.0;
-/// The fraction of the pitch beyond [`PITCH_MIN`] that goes to the gap between two cards.
+/// As the pitch grows beyond [`PITCH_MIN`], this fraction of the growth widens the gap between two cards.
 const GAP_SHARE: f64 = 0.25;
 
 /// The figure of a quorum protocol, from the top: all clients, the [`Coordinator`]s, a row of [`Replica`]s, and two
@@ -95,13 +98,13 @@ impl Replicas {
         Self { cards: cards.into_iter().collect(), coordinators: None, group: None, quorums: Vec::new(), overlap: None }
     }
 
-    /// Reserves a line above the row for coordinators, and places these in it. A phone has room for two.
+    /// Reserves a strip above the row, and places these coordinators in it. A phone's screen has room for two.
     #[must_use]
     pub fn coordinators(self, coordinators: impl IntoIterator<Item = Coordinator>) -> Self {
         Self { coordinators: Some(coordinators.into_iter().collect()), ..self }
     }
 
-    /// Marks the nodes from which the quorums are drawn. The bracket must be present during all of a run, or never.
+    /// Marks the nodes that can be members of the quorums. A run must have this bracket at every step or at none.
     #[must_use]
     pub fn group(self, group: Option<Bracket>) -> Self {
         Self { group, ..self }
@@ -113,7 +116,7 @@ impl Replicas {
         Self { quorums: upper.into_iter().chain(lower).collect(), ..self }
     }
 
-    /// Labels the nodes that are in both quorums, or the fact that none is.
+    /// Sets the label of the quorums' overlap. The label is also shown if the quorums have no node in common.
     #[must_use]
     pub fn overlap(self, overlap: Option<Chip>) -> Self {
         Self { overlap, ..self }
@@ -123,12 +126,15 @@ impl Replicas {
         Grid::new(self.cards.len(), width, PITCH_MIN, PITCH_MAX)
     }
 
-    /// Returns the arrangement of the clients. Each is above the middle of its share of the row.
+    /// Returns the arrangement of the clients. The row's columns are divided evenly among the clients, and each client
+    /// is centred above its columns.
     fn client_grid(&self, sizing: &Sizing<'_>, width: f64) -> Grid {
         let cards = self.grid(width);
         let count = sizing.scene.clients.len();
         let share = as_length(cards.columns / count.max(1)) * cards.pitch;
-        Grid::new(count, width, client::WIDTH_MIN + GAP, share.max(2.0 * cards.pitch).max(client::WIDTH + 2.0 * GAP))
+        // If the width allows, a client takes at least two columns, and enough room for its box.
+        let pitch_max = share.max(2.0 * cards.pitch).max(client::WIDTH + 2.0 * GAP);
+        Grid::new(count, width, client::WIDTH_MIN + GAP, pitch_max)
     }
 
     /// Returns the height of the brackets below a row, with the label of their overlap.
@@ -145,11 +151,11 @@ impl Replicas {
             Band::Clients,
             (as_length(self.client_grid(sizing, width).rows) * (client::HEIGHT + GAP) - GAP).max(0.0),
         );
-        let fan = sizing.abridge((FAN_HEIGHT, ROUTE_HEIGHT));
-        let mut fan_max = ARCH_HEIGHT_MAX;
+        let fan_height = sizing.abridge((FAN_HEIGHT, ROUTE_HEIGHT));
+        let mut fan_height_max = ARCH_HEIGHT_MAX;
         if let Some(coordinators) = &self.coordinators {
-            // The gap below the clients has a much greater weight than the others, so it is the first to take spare
-            // height, until the clients' messages have straight routes.
+            // Spare height goes first to the gap below the clients, until their messages can travel in straight lines.
+            // Any weight far above the other gap's weight of 1 has that effect.
             let least = sizing.abridge((ROUTE_HEIGHT, GAP));
             let weight = ROUTE_HEIGHT;
             stack.gap(Length::growing(least, weight).by_at_most(ROUTE_HEIGHT - least));
@@ -160,9 +166,9 @@ impl Replicas {
                 None => coordinator::HEIGHT,
             };
             stack.add(Band::Coordinators(coordinators), height);
-            fan_max = FAN_HEIGHT_MAX;
+            fan_height_max = FAN_HEIGHT_MAX;
         }
-        stack.gap(Length::growing(fan, 1.0).by_at_most(fan_max - fan));
+        stack.gap(Length::growing(fan_height, 1.0).by_at_most(fan_height_max - fan_height));
         let heights = self.cards.iter().map(|card| card.stack(sizing, grid.card_width()).least());
         let height = heights.fold(0.0, f64::max) + self.brackets_height();
         for cards in self.cards.chunks(grid.columns) {
@@ -171,8 +177,7 @@ impl Replicas {
         stack
     }
 
-    /// Places the clients at the top of an area. During a partition each moves above the first adjacent cards of its
-    /// side.
+    /// Places the clients at the top of an area. During a partition, each client moves above the cards on its side.
     fn place_clients(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let scene = canvas.sizing.scene;
         let grid = self.client_grid(&canvas.sizing, area.width);
@@ -195,17 +200,19 @@ impl Replicas {
     fn paint_row(&self, canvas: &mut Canvas<'_>, cards: &[Replica], area: Rect) {
         let mut grid = self.grid(area.width);
         let line = area.top_part(area.height - self.brackets_height());
-        // A gap opens at each border between two sides of a partition. The cards move together to make room for the
-        // gaps, but not to less than `PITCH_ROOMY`. `borders` says for each card whether a border follows it.
+        // A gap opens wherever a partition separates two neighbouring cards. `borders` says for each card whether such
+        // a border follows it.
         let borders: Vec<bool> =
             cards.windows(2).map(|pair| canvas.routing.separates(pair[0].id, pair[1].id)).collect();
         let borders_before =
             |column: usize| as_length(borders.iter().take(column).filter(|is_border| **is_border).count());
         let border_count = borders_before(cards.len());
-        let spare = area.width - as_length(grid.columns) * grid.pitch.min(PITCH_ROOMY);
+        // The cards move closer together to make room for those gaps.
+        let spare = area.width - as_length(grid.columns) * grid.pitch.min(PARTITIONED_PITCH_MIN);
         let border_gap = (spare / border_count.max(1.0)).min(PITCH);
         grid.pitch = grid.pitch.min((area.width - border_count * border_gap) / as_length(grid.columns));
         for (column, card) in cards.iter().enumerate() {
+            // Each earlier border moves a card to the right. Subtracting half of all borders keeps the row centred.
             let x = grid.offset(column) + (borders_before(column) - border_count / 2.0) * border_gap;
             card.paint(canvas, Rect { centre: line.centre.moved(x, 0.0), width: grid.card_width(), ..line });
             canvas.set_side(UP);
@@ -216,25 +223,28 @@ impl Replicas {
         }
     }
 
-    /// Tints the brackets below the cards that are in both quorums, and labels them at the bottom of an area.
+    /// Highlights the overlap of the two quorums. Each card that is in both quorums gets a tinted column, which reaches
+    /// down over the brackets. The overlap's label goes at the bottom of those columns.
     fn paint_overlap(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let (Some(label), [upper, lower]) = (&self.overlap, &self.quorums[..]) else { return };
         let shared = upper.members.iter().filter(|id| lower.members.contains(id));
-        let band = |card: Rect| card.with_bottom(card.bottom() + self.brackets_height());
-        let bands: Vec<Rect> = shared.filter_map(|id| canvas.find(&(*id).into())).map(band).collect();
-        let span = bands.iter().copied().reduce(Rect::union).unwrap_or(area);
+        let column = |card: Rect| card.with_bottom(card.bottom() + self.brackets_height());
+        let columns: Vec<Rect> = shared.filter_map(|id| canvas.find(&(*id).into())).map(column).collect();
+        let span = columns.iter().copied().reduce(Rect::union).unwrap_or(area);
         let mut item = Item::new("overlap", span);
-        item.shapes.extend(bands.iter().map(|band| Shape::rounded(*band, radius::CARD).tinted(label.tone)));
+        item.shapes.extend(columns.iter().map(|column| Shape::rounded(*column, radius::CARD).tinted(label.tone)));
         canvas.add(Layer::Regions, item);
         let preferred =
             label.rect_at(canvas, Point { y: span.bottom() - CHIP_HEIGHT / 2.0, ..span.centre }, area.width);
-        let centre = Rect { width: area.width - preferred.width, ..area }.nearest(preferred.centre);
+        // The label moves sideways if it would stick out of the area.
+        let allowed_centres = Rect { width: area.width - preferred.width, ..area };
+        let centre = allowed_centres.nearest(preferred.centre);
         label.paint(canvas, "overlap/label", Rect { centre, ..preferred }, Align::Middle);
         canvas.describe(label.describe(canvas));
     }
 
-    /// Reserves the space above each card of the first row for the card's side of the partition, up to the first box
-    /// that belongs to another side. That keeps the partition line straight.
+    /// Keeps the partition line straight, by reserving the column above each card of the first row for that card's
+    /// side. A column ends below the lowest box in it that belongs to another side.
     fn claim_columns(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let scene = canvas.sizing.scene;
         let ids = scene.clients.iter().map(|client| client.id).chain(scene.cards.iter().map(|card| card.id));
@@ -244,7 +254,7 @@ impl Replicas {
             let side = scene.groups.iter().find(|side| side.contains(id));
             let (Some(side), Some(card)) = (side, canvas.card(*id)) else { continue };
             let column = |top: f64| Rect::from_top_left(card.left(), top, card.width, (card.top() - top).max(0.0));
-            // The boxes of other sides that touch the column above the card.
+            // These boxes belong to other sides, and are in the card's column or less than a pixel away from it.
             let foreign =
                 boxes.iter().filter(|(other, rect)| !side.contains(other) && rect.gap(column(area.top())) < 1.0);
             let top = foreign.map(|(_, rect)| rect.bottom() + client::HEIGHT).fold(area.top(), f64::max);
@@ -253,8 +263,8 @@ impl Replicas {
     }
 }
 
-/// Returns the box around the first run of adjacent cards on a client's side of the partition, if the client has a
-/// side.
+/// Returns the box around the cards on a client's side of the partition. If those cards form several separate groups,
+/// only the first group counts. Returns `None` if the client is on no side.
 fn first_cards_of_side(canvas: &Canvas<'_>, client: ProcessId) -> Option<Rect> {
     let side = canvas.sizing.scene.groups.iter().find(|side| side.contains(&client))?;
     let join_if_adjacent = |run: Rect, card: Rect| if run.gap(card) < card.width { run.union(card) } else { run };
@@ -264,12 +274,15 @@ fn first_cards_of_side(canvas: &Canvas<'_>, client: ProcessId) -> Option<Rect> {
 /// Moves boxes sideways until they are apart and within the width of an area.
 fn separated<T>(mut boxes: Vec<(Rect, T)>, area: Rect) -> Vec<(Rect, T)> {
     boxes.sort_by(|(one, _), (other, _)| one.centre.x.total_cmp(&other.centre.x));
-    let mut left = area.left();
+    let mut left_min = area.left();
     // The width that the current box and all later ones need.
     let mut needed: f64 = boxes.iter().map(|(rect, _)| rect.width + GAP).sum();
     for (rect, _) in &mut boxes {
-        rect.centre.x = rect.left().min(area.right() + GAP - needed).max(left) + rect.width / 2.0;
-        left = rect.right() + GAP;
+        // The box must leave room for the later boxes, and must not overlap the previous box.
+        let left_max = area.right() + GAP - needed;
+        let left = rect.left().min(left_max).max(left_min);
+        rect.centre.x = left + rect.width / 2.0;
+        left_min = rect.right() + GAP;
         needed -= rect.width + GAP;
     }
     boxes

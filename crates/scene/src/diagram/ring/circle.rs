@@ -1,5 +1,5 @@
 //! The geometry of a ring: where its positions, nodes, lines and labels are. A *position* is an identifier from 0 to
-//! 2³² − 1, and a *turn* is an angle as a fraction of the full circle, clockwise from the top.
+//! 2³² − 1. Angles are measured in *turns*, clockwise from the top: 0.25 is at 3 o'clock, and 1 is the full circle.
 
 use crate::Rect;
 use crate::diagram::overlay_network::between;
@@ -8,15 +8,17 @@ use crate::graphics::{Shape, as_length, whole};
 use crate::layout::{Point, on_circle};
 use core::f64::consts::TAU;
 
-/// The distance between two nodes, in diameters, at which their boxes never overlap.
+/// The least distance between the centres of two nodes, in diameters. It is above √2, so that even the squares around
+/// their discs do not overlap.
 pub(super) const SEPARATION: f64 = 1.45;
 /// How far a line between two nodes bends toward the centre, so that a message between neighbours can be followed.
 const BEND: f64 = 105.0;
-/// The number of straight pieces in a whole turn.
-const PIECES: f64 = 160.0;
+/// The number of straight segments that approximate the full circle.
+const SEGMENTS_PER_TURN: f64 = 160.0;
 /// The greatest number of times that close nodes push each other apart.
 const PASSES_MAX: usize = 1_000;
-/// The nodes have settled once a pass moves them by less than their least distance divided by this.
+/// The pushing stops once a pass moves the nodes very little: by less than `1 / SETTLED_DIVISOR` of the least distance
+/// between two nodes.
 const SETTLED_DIVISOR: f64 = 1_000.0;
 /// The greatest fraction of the way toward the centre by which a line bends.
 const BEND_FRACTION_MAX: f64 = 0.9;
@@ -28,13 +30,13 @@ pub(super) struct Circle {
     pub(super) diameter: f64,
     /// Whether there is room for labels outside the circle.
     pub(super) is_wide: bool,
-    /// The nodes in clockwise order, or none if they are dots.
-    pub(super) stops: Vec<Stop>,
+    /// The nodes' discs, in clockwise order. This is empty if there are so many nodes that they are drawn as dots.
+    pub(super) discs: Vec<Disc>,
 }
 
-/// A node's position, and the fraction of a turn at which it is drawn.
+/// A node's position, and the angle at which the node is drawn.
 #[derive(Clone, Copy)]
-pub(super) struct Stop {
+pub(super) struct Disc {
     position: u32,
     turn: f64,
 }
@@ -46,15 +48,15 @@ fn exact_turn(position: u32) -> f64 {
 impl Circle {
     /// Places nodes at ascending positions, and pushes them along the circle until none overlap.
     pub(super) fn separate(&mut self, positions: impl Iterator<Item = u32>) {
-        self.stops = positions.map(|position| Stop { position, turn: exact_turn(position) }).collect();
+        self.discs = positions.map(|position| Disc { position, turn: exact_turn(position) }).collect();
         let span_min = SEPARATION * self.diameter / (TAU * self.radius);
         for _ in 0..PASSES_MAX {
             let mut pushed = 0.0;
-            for index in 0..self.stops.len() {
+            for index in 0..self.discs.len() {
                 let push = (span_min - self.span_after(index)).max(0.0) / 2.0;
-                let next = (index + 1) % self.stops.len();
-                self.stops[index].turn -= push;
-                self.stops[next].turn += push;
+                let next = (index + 1) % self.discs.len();
+                self.discs[index].turn -= push;
+                self.discs[next].turn += push;
                 pushed += push;
             }
             if pushed < span_min / SETTLED_DIVISOR {
@@ -63,32 +65,34 @@ impl Circle {
         }
     }
 
-    /// Returns the fraction of a turn from a node to the next.
+    /// Returns the angle between the node with this index and the next node.
     fn span_after(&self, index: usize) -> f64 {
         // The last node is followed by the first, one full turn later.
-        let next_turn = self.stops.get(index + 1).map_or(self.stops[0].turn + 1.0, |next| next.turn);
-        next_turn - self.stops[index].turn
+        let next_turn = self.discs.get(index + 1).map_or(self.discs[0].turn + 1.0, |next| next.turn);
+        next_turn - self.discs[index].turn
     }
 
-    /// Returns the fraction of a turn at which a position is drawn. Only a node's own position is under its disc.
+    /// Returns the angle at which a position is drawn. A node's position is at the centre of the node's disc. All other
+    /// positions are spread over the arcs between the discs, so that no disc hides them.
     pub(super) fn turn(&self, position: u32) -> f64 {
-        let Some(last) = self.stops.len().checked_sub(1) else { return exact_turn(position) };
-        let index = self.stops.iter().rposition(|stop| stop.position <= position).unwrap_or(last);
-        let before = self.stops[index];
+        let Some(last) = self.discs.len().checked_sub(1) else { return exact_turn(position) };
+        // Finds the nearest node at or before the position, wrapping around to the last node.
+        let index = self.discs.iter().rposition(|disc| disc.position <= position).unwrap_or(last);
+        let before = self.discs[index];
         if position == before.position {
             return before.turn;
         }
-        let next = self.stops[(index + 1) % self.stops.len()];
-        // Subtracting 1 before the conversion and adding it afterwards turns a distance of 0 into the full circle,
-        // which is the distance from a single node to itself.
+        let next = self.discs[(index + 1) % self.discs.len()];
+        // A lone node is its own successor, at a distance of 2³² rather than 0. Subtracting 1 with wrapping, and adding
+        // 1 after the conversion, changes only that case.
         let distance_to_next = f64::from(next.position.wrapping_sub(before.position).wrapping_sub(1)) + 1.0;
-        let part = f64::from(position.wrapping_sub(before.position)) / distance_to_next;
-        // The positions between two nodes are spread over the arc between the edges of their discs.
+        let fraction = f64::from(position.wrapping_sub(before.position)) / distance_to_next;
+        // The free arc starts at the edge of one disc, and ends at the edge of the next.
         let disc_turn = self.diameter / (TAU * self.radius);
-        before.turn + disc_turn / 2.0 + part * (self.span_after(index) - disc_turn)
+        before.turn + disc_turn / 2.0 + fraction * (self.span_after(index) - disc_turn)
     }
 
-    /// Returns the point at a fraction of a turn, `outward` from the circle.
+    /// Returns the point at an angle, at the distance `outward` outside the circle. A negative distance is inside.
     pub(super) fn at_turn(&self, turn: f64, outward: f64) -> Point {
         self.bounds().expanded(outward).on_ring(on_circle(turn), 1.0)
     }
@@ -97,27 +101,29 @@ impl Circle {
         self.at_turn(self.turn(position), outward)
     }
 
-    /// Returns the line over `span` of a turn.
+    /// Returns the arc that starts at the angle `start` and covers the angle `span`.
     pub(super) fn arc(&self, start: f64, span: f64) -> Shape {
-        let pieces = whole(span * PIECES) + 1;
+        let pieces = whole(span * SEGMENTS_PER_TURN) + 1;
         let point = |piece| self.at_turn(start + span * as_length(piece) / as_length(pieces), 0.0);
         Shape::polyline(&(0..=pieces).map(point).collect::<Vec<_>>())
     }
 
     /// Returns the box of the node with this index and position.
     pub(super) fn node(&self, index: usize, position: u32) -> Rect {
-        let turn = self.stops.get(index).map_or(exact_turn(position), |stop| stop.turn);
+        let turn = self.discs.get(index).map_or(exact_turn(position), |disc| disc.turn);
         Rect::square(self.at_turn(turn, 0.0), self.diameter / 2.0)
     }
 
-    /// Returns the curve between two nodes, which bends toward the centre.
+    /// Returns the curve between two nodes, which bends toward the centre. The curve also bends to the left of its
+    /// direction, by the distance `aside`.
     pub(super) fn chord(&self, from: Rect, to: Rect, aside: f64) -> [Point; 4] {
         let control =
             from.centre.toward(to.centre, 0.5).toward(self.centre, (BEND / self.radius).min(BEND_FRACTION_MAX));
         between(from, to, control, aside)
     }
 
-    /// Returns the centres for the label of a position that keep a clearance from the circle, the best first.
+    /// Returns possible centres for a position's label, the best first. At each centre, the label is at least
+    /// `clearance` away from the circle.
     pub(super) fn places(&self, position: u32, label: Rect, clearance: f64) -> Vec<Point> {
         let turn = self.turn(position);
         let direction = on_circle(turn);
@@ -126,14 +132,14 @@ impl Circle {
         let depth = (direction.x * label.width).abs() / 2.0 + (direction.y * label.height).abs() / 2.0 + clearance;
         // Even a narrow view has room above and below the circle.
         let is_near_top_or_bottom = direction.y.abs() > 0.5;
-        let prefers_outside = self.is_wide || (!self.stops.is_empty() && is_near_top_or_bottom);
+        let prefers_outside = self.is_wide || (!self.discs.is_empty() && is_near_top_or_bottom);
         let mut places = Vec::new();
         let [outside, inside] = [1.0, -1.0];
         let sides = if prefers_outside { [outside, inside] } else { [inside, outside] };
         for side in sides {
             for further in [0.0, space::L, height::ROW, 2.0 * height::ROW] {
                 // At each distance, the label may also slide along the circle by up to two lines of text.
-                let at = |along: f64| self.at_turn(turn + along / (TAU * self.radius), side * (depth + further));
+                let at = |slide: f64| self.at_turn(turn + slide / (TAU * self.radius), side * (depth + further));
                 places.extend([0.0, 1.0, -1.0, 2.0, -2.0].map(|lines| at(lines * height::TEXT)));
             }
         }

@@ -1,4 +1,8 @@
 //! [`Ring`]: an identifier circle with nodes, keys, owned arcs and lookups.
+//!
+//! A *position* is an identifier on the circle. Usually each node's card is drawn on the circle, as a disc. If there
+//! are too many nodes for that, they are drawn as dots. A [`Tie`] is a line between two nodes, and a *chord* is an
+//! arrow between any two positions.
 
 mod circle;
 
@@ -18,7 +22,7 @@ use circle::{Circle, SEPARATION};
 use consistory_kernel::ProcessId;
 use core::f64::consts::TAU;
 
-/// The least radius of a ring without cards: in the regular diagram, and in the abridged one for small views.
+/// The least radius of a ring of dots: in the regular diagram, and in the abridged one for small views.
 const RADIUS_MIN: (f64, f64) = (92.0, 68.0);
 /// The radius in a block that is too small for the ring.
 const CRAMPED_RADIUS: f64 = 24.0;
@@ -26,23 +30,25 @@ const CRAMPED_RADIUS: f64 = 24.0;
 const DIAMETER_MIN: f64 = 26.0;
 /// The greatest diameter of a node.
 const DIAMETER_MAX: f64 = 42.0;
-/// With more nodes than this, they are dots, and their cards are placed below the diagram.
-const CARDS_MAX: usize = 24;
-/// The width and height of a ring with cards: in the regular diagram, and in the abridged one.
-const SIZE: (f64, f64) = (400.0, 220.0);
-/// The room for the labels of dots beside a ring, and above and below it.
-const DOT_LABELS: Point = Point { x: 30.0, y: height::ROW };
-/// The width that labels need on each side to be outside the circle.
+/// With more nodes than this, the nodes are drawn as dots, and their cards are placed below the diagram.
+const DISCS_MAX: usize = 24;
+/// The side of the square that a ring of discs asks for: in the regular diagram, and in the abridged one.
+const SQUARE_SIDE: (f64, f64) = (400.0, 220.0);
+/// The horizontal and vertical margin around a ring of dots, which holds the dots' labels.
+const DOT_LABEL_MARGIN: Point = Point { x: 30.0, y: height::ROW };
+/// Labels go outside the circle if the block's width exceeds its height by at least this much.
 const LABELS_WIDTH: f64 = 70.0;
 /// The greatest number of ticks on the circle.
 const TICKS_MAX: u32 = 128;
-/// A ring with cards is large enough for at least this many nodes.
+/// A ring of discs is large enough for at least this many nodes.
 const CAPACITY_MIN: usize = 12;
+/// The discs are sized as if the circle had to hold this many more nodes, which leaves room between them.
+const SPARE_PLACES: usize = 6;
 /// The width of the text in the centre, relative to the radius.
 const CENTRE_TEXT_WIDTH: f64 = 0.8;
 
-/// A circle of 2³² positions, clockwise from 12 o'clock, with the nodes as discs on it. Where they would overlap, that
-/// part of the circle is stretched, so the order of all positions stays true.
+/// A circle of 2³² positions, clockwise from 12 o'clock, with the nodes as discs on it. Where discs would overlap, that
+/// part of the circle is stretched, so all positions stay in the right order.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Ring {
     ticks: u32,
@@ -69,7 +75,7 @@ impl Ring {
         self.peer(position, Peer::new(id).filled(tone));
     }
 
-    /// Does the same as [`Self::node`] with a face of the caller's choice.
+    /// Adds a node like [`Self::node`], but `peer` defines how the node looks.
     pub fn peer(&mut self, position: u32, peer: Peer) {
         self.nodes.insert(self.nodes.partition_point(|(other, _)| *other <= position), (position, peer));
     }
@@ -84,8 +90,8 @@ impl Ring {
         self.tags.push((id, label));
     }
 
-    /// Returns the ring in the middle of the view, with the small block `side` at its top left, or above it in a narrow
-    /// view.
+    /// Returns a block with the ring in the middle, and the small block `side` at the top left. In a narrow view,
+    /// `side` is above the ring.
     pub fn beside(self, side: Block) -> Block {
         const SIDE_CHARACTERS: u16 = 22;
         const LINES_BELOW: u16 = 8;
@@ -118,8 +124,8 @@ impl Ring {
         self.arcs.push((from, to, stroke));
     }
 
-    /// Adds an arrow through the circle between any two positions. If both are nodes and the stroke is not faint, their
-    /// messages travel on the arrow.
+    /// Adds an arrow through the circle between any two positions. If there are nodes at both positions, the messages
+    /// from the first node to the second travel on the arrow, unless the stroke is muted.
     pub fn chord(&mut self, from: u32, to: u32, stroke: Stroke, label: Option<Chip>) {
         self.chords.push((from, to, stroke, label));
     }
@@ -129,13 +135,13 @@ impl Ring {
         self.centre = Some(text);
     }
 
-    fn has_cards(&self) -> bool {
-        (1..=CARDS_MAX).contains(&self.nodes.len())
+    fn has_discs(&self) -> bool {
+        (1..=DISCS_MAX).contains(&self.nodes.len())
     }
 
     /// Returns the least radius at which the nodes fit.
-    fn crowded_radius(&self) -> f64 {
-        if self.has_cards() {
+    fn least_radius(&self) -> f64 {
+        if self.has_discs() {
             (as_length(self.nodes.len().max(CAPACITY_MIN)) * SEPARATION * DIAMETER_MIN / TAU).ceil()
         } else {
             CRAMPED_RADIUS
@@ -143,19 +149,20 @@ impl Ring {
     }
 
     fn circle(&self, rect: Rect) -> Circle {
-        let is_wide = self.has_cards() && rect.width >= rect.height + LABELS_WIDTH;
-        let outer = (rect.width / 2.0).min(rect.height / 2.0 - if is_wide { ROW / 2.0 } else { 0.0 });
-        // The discs are as large as if the circle had to hold six more nodes.
-        let diameter = (TAU * outer / (as_length(self.nodes.len() + 6) * SEPARATION)).clamp(DIAMETER_MIN, DIAMETER_MAX);
-        let radius = if self.has_cards() {
-            outer - diameter / 2.0
+        let is_wide = self.has_discs() && rect.width >= rect.height + LABELS_WIDTH;
+        let label_margin = if is_wide { ROW / 2.0 } else { 0.0 };
+        let outer_radius = (rect.width / 2.0).min(rect.height / 2.0 - label_margin);
+        let diameter = (TAU * outer_radius / (as_length(self.nodes.len() + SPARE_PLACES) * SEPARATION))
+            .clamp(DIAMETER_MIN, DIAMETER_MAX);
+        let radius = if self.has_discs() {
+            outer_radius - diameter / 2.0
         } else {
-            (rect.width / 2.0 - DOT_LABELS.x).min(outer - DOT_LABELS.y)
+            (rect.width / 2.0 - DOT_LABEL_MARGIN.x).min(outer_radius - DOT_LABEL_MARGIN.y)
         };
-        let radius = radius.max(self.crowded_radius());
+        let radius = radius.max(self.least_radius());
         let mut circle =
-            Circle { centre: rect.centre, radius, diameter: 2.0 * symbol::DOT, is_wide, stops: Vec::new() };
-        if self.has_cards() {
+            Circle { centre: rect.centre, radius, diameter: 2.0 * symbol::DOT, is_wide, discs: Vec::new() };
+        if self.has_discs() {
             circle.diameter = diameter;
             circle.separate(self.nodes.iter().map(|(position, _)| *position));
         }
@@ -165,7 +172,8 @@ impl Ring {
     fn paint_circle(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
         let mut item = Item::new("ring", circle.bounds());
         item.shapes.push(circle.arc(0.0, 1.0).stroked(Ink::LineStrong, line::THIN));
-        let tick = |index: u32| [-space::XS, space::XS].map(|out| circle.at(index * (u32::MAX / self.ticks), out));
+        let tick =
+            |index: u32| [-space::XS, space::XS].map(|outward| circle.at(index * (u32::MAX / self.ticks), outward));
         item.shapes.push(Shape::segments((0..self.ticks).map(tick)).stroked(Ink::LineStrong, line::THIN));
         for (from, to, stroke) in &self.arcs {
             let start = circle.turn(*from);
@@ -178,7 +186,7 @@ impl Ring {
     fn paint_nodes(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
         for (index, (position, peer)) in self.nodes.iter().enumerate() {
             let disc = circle.node(index, *position);
-            if self.has_cards() {
+            if self.has_discs() {
                 peer.paint(canvas, disc);
             } else {
                 canvas.set_port(peer.id, disc.centre);
@@ -201,8 +209,10 @@ impl Ring {
             let at = circle.at(*position, 0.0);
             let key = format!("ring/key/{index}");
             let mut item = Item::new(&format!("{key}/dot"), Rect::square(at, symbol::DOT));
-            // A key is a diamond.
-            let corners = [0, 1, 2, 3].map(|corner| Rect::square(at, space::M).on_ring(layout::ring(corner, 4), 1.0));
+            // A key is drawn as a diamond. Its corners are four evenly spaced points on a small circle.
+            let bounds = Rect::square(at, space::M);
+            let directions = [0, 1, 2, 3].map(|corner| layout::ring(corner, 4));
+            let corners = directions.map(|direction| bounds.on_ring(direction, 1.0));
             item.shapes.push(Shape::polygon(&corners).filled(Ink::Card).stroked(Ink::Tone(chip.tone), line::REGULAR));
             item.title = Some(chip.describe(canvas));
             canvas.add(Layer::Content, item);
@@ -252,6 +262,7 @@ impl Ring {
 fn paint_dot(canvas: &mut Canvas<'_>, circle: &Circle, position: u32, tone: Tone, label: Option<&Chip>) {
     let at = circle.at(position, 0.0);
     let key = format!("ring/dot/{position}");
+    // A labelled dot is larger than a plain dot.
     let radius = if label.is_some() { symbol::ARROWHEAD } else { symbol::DOT };
     let mut item = Item::new(&key, Rect::square(at, symbol::DOT));
     item.shapes.push(Shape::circle(at, radius).filled(Ink::Tone(tone)).stroked(Ink::Paper, line::THIN));
@@ -259,7 +270,7 @@ fn paint_dot(canvas: &mut Canvas<'_>, circle: &Circle, position: u32, tone: Tone
     if let Some(label) = label {
         // The label is tried at these distances outside the circle, and then inside it.
         let centres = [height::LINE, height::ROW, height::TWO_LINES, -height::ROW, -height::TWO_LINES]
-            .map(|out| circle.at(position, out))
+            .map(|outward| circle.at(position, outward))
             .into();
         let is_required = false;
         canvas.float(&format!("{key}/label"), label.clone(), centres, is_required);
@@ -268,16 +279,16 @@ fn paint_dot(canvas: &mut Canvas<'_>, circle: &Circle, position: u32, tone: Tone
 
 impl Element for Ring {
     fn width(&self, sizing: &Sizing<'_>) -> f64 {
-        let (regular_size, _) = SIZE;
-        if self.has_cards() { regular_size } else { 2.0 * (sizing.abridge(RADIUS_MIN) + DOT_LABELS.x) }
+        let (regular_size, _) = SQUARE_SIDE;
+        if self.has_discs() { regular_size } else { 2.0 * (sizing.abridge(RADIUS_MIN) + DOT_LABEL_MARGIN.x) }
     }
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
-        if self.has_cards() {
-            return sizing.abridge(SIZE).min(width).max(2.0 * self.crowded_radius() + DIAMETER_MIN);
+        if self.has_discs() {
+            return sizing.abridge(SQUARE_SIDE).min(width).max(2.0 * self.least_radius() + DIAMETER_MIN);
         }
-        let radius = sizing.abridge(RADIUS_MIN).min(width / 2.0 - DOT_LABELS.x).max(CRAMPED_RADIUS);
-        2.0 * (radius + DOT_LABELS.y)
+        let radius = sizing.abridge(RADIUS_MIN).min(width / 2.0 - DOT_LABEL_MARGIN.x).max(CRAMPED_RADIUS);
+        2.0 * (radius + DOT_LABEL_MARGIN.y)
     }
 
     fn is_flexible(&self) -> bool {
@@ -285,7 +296,7 @@ impl Element for Ring {
     }
 
     fn processes(&self, _: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
-        if self.has_cards() {
+        if self.has_discs() {
             placed.extend(self.nodes.iter().map(|(_, peer)| peer.id));
         }
     }
@@ -293,7 +304,7 @@ impl Element for Ring {
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let circle = self.circle(rect);
         canvas.traffic = Some(circle.bounds());
-        if self.has_cards() {
+        if self.has_discs() {
             canvas.routing.token_height = Some(height::CHIP + space::XXS);
         }
         self.paint_circle(canvas, &circle);

@@ -3,7 +3,7 @@
 //! "Along" is the direction of time, and "across" is the direction from lane to lane. A *position* is an event's number
 //! in the order of time.
 
-use super::grid::{Grid, HEADINGS};
+use super::grid::{Grid, HEADINGS_HEIGHT};
 use super::{Chip, SpaceTime};
 use crate::diagram::Stroke;
 use crate::diagram::canvas::{Canvas, Layer};
@@ -15,8 +15,9 @@ use core::ops::Range;
 
 /// The margin of an area around events.
 const MARGIN: f64 = space::S;
-/// How far the line of a cut stays level at each side of a lane, to pass its events.
-const EVENT_REACH: f64 = 20.0;
+/// A cut's line crosses each lane at a right angle. It keeps that direction for this distance on both sides of the
+/// lane, so that it does not run into the lane's events.
+const EVENT_CLEARANCE: f64 = 20.0;
 
 /// A division of every lane into a past, which is shaded, and a future.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +29,8 @@ pub struct Cut {
 }
 
 impl Cut {
-    /// Creates a cut that passes before a position of each lane. The label names its past.
+    /// Creates a cut. `ends` has one position for each lane, and the cut passes just before that position. The label
+    /// names the shaded past.
     pub fn before(ends: impl IntoIterator<Item = u64>, label: Chip) -> Self {
         Self { ends: ends.into_iter().collect(), label, line: None }
     }
@@ -41,31 +43,35 @@ impl Cut {
 
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let key = "lanes/cut";
-        // Returns the two points beside a lane that are `inset` from the borders to its neighbours.
-        let sides = |lane: usize, along: f64, inset: f64| {
+        // Each lane is the middle of a strip that is `grid.pitch` wide. This returns a point on each side of the lane,
+        // at the distance `inset` from the strip's edge.
+        let flanks = |lane: usize, along: f64, inset: f64| {
             [-1.0, 1.0].map(|side| grid.point(along, grid.across(lane) + side * (grid.pitch / 2.0 - inset)))
         };
-        // Each lane with the coordinate at which the cut passes it.
+        // Returns each lane's index, with the coordinate at which the cut crosses that lane.
         let lanes = || self.ends.iter().map(|end| grid.before(*end)).enumerate();
         let is_in_view = |(_, along): &(usize, f64)| *along > grid.along.start + MARGIN;
-        // A cut with a line crosses all lanes, including those on which it lies before the visible part.
+        // On some lanes the cut may lie before the visible part of the axis. Those lanes are usually left out. A line
+        // must not break off, however, so it crosses all lanes if the diagram has scrolled and any of it is in view.
         let crosses_all_lanes = self.line.is_some() && grid.shown.start > 0 && lanes().any(|lane| is_in_view(&lane));
         let shaded = || lanes().filter(|lane| crosses_all_lanes || is_in_view(lane));
         let Some((first_lane, first_along)) = shaded().next() else { return };
         let Some((last_lane, last_along)) = shaded().next_back() else { return };
-        // A line stays level only near each lane, and slants in between. Without a line, the edge has right angles.
-        let slant = if self.line.is_some() { (grid.pitch / 2.0 - EVENT_REACH).max(0.0) } else { 0.0 };
-        let [edge_start, _] = sides(first_lane, first_along, 0.0);
-        let [_, edge_end] = sides(last_lane, last_along, 0.0);
+        // A line slants from one lane to the next, so its corners are near the lanes. Without a line, the edge of the
+        // shading is a staircase, whose corners are midway between the lanes.
+        let corner_inset = if self.line.is_some() { (grid.pitch / 2.0 - EVENT_CLEARANCE).max(0.0) } else { 0.0 };
+        let [edge_start, _] = flanks(first_lane, first_along, 0.0);
+        let [_, edge_end] = flanks(last_lane, last_along, 0.0);
         let mut edge = vec![edge_start];
         for (lane, along) in lanes().take(last_lane + 1).skip(first_lane) {
-            edge.extend(sides(lane, along, slant));
+            edge.extend(flanks(lane, along, corner_inset));
         }
         edge.push(edge_end);
+        // Consecutive points within half a pixel of each other are merged.
         edge.dedup_by(|one, other| Rect::square(*one, 0.5).contains(*other));
         // The shaded past reaches from the cut's edge back to the start of the lanes.
-        let [first_corner, _] = sides(first_lane, grid.along.start, 0.0);
-        let [_, last_corner] = sides(last_lane, grid.along.start, 0.0);
+        let [first_corner, _] = flanks(first_lane, grid.along.start, 0.0);
+        let [_, last_corner] = flanks(last_lane, grid.along.start, 0.0);
         let outline = [&[first_corner], &edge[..], &[last_corner]].concat();
         let mut item = Item::new(key, Rect::around_points(&outline));
         item.shapes.push(shade(Shape::rounded_polyline(&outline, radius::AREA), self.label.tone));
@@ -76,22 +82,23 @@ impl Cut {
         canvas.add(Layer::Regions, item);
         canvas.vocabulary.add(&canvas.translate(&self.label.text), self.label.tone, Target::Item(key.to_owned()));
 
-        let size = self.label.rect_at(canvas, Point::default(), f64::MAX).expanded(MARGIN);
-        let half_length = grid.length_of(size) / 2.0;
-        let label_breadth = if grid.is_downward { size.width } else { size.height };
+        let label_box = self.label.rect_at(canvas, Point::default(), f64::MAX).expanded(MARGIN);
+        let half_label_length = grid.length_of(label_box) / 2.0;
+        let label_breadth = if grid.is_downward { label_box.width } else { label_box.height };
         let inset = label_breadth / 2.0;
         let mut centres = Vec::new();
         for (lane, along) in shaded() {
-            // A line's label goes just after or just before it. A past's label goes to its start or its end.
+            // If the cut has a line, the label goes just after or just before the line. Otherwise the label goes at the
+            // start or the end of the shaded past.
             let places = if self.line.is_some() {
-                [along + half_length, along - half_length]
+                [along + half_label_length, along - half_label_length]
             } else {
-                [grid.along.start + half_length, along - half_length]
+                [grid.along.start + half_label_length, along - half_label_length]
             };
-            centres.extend(places.into_iter().flat_map(|along| sides(lane, along, inset)));
+            centres.extend(places.into_iter().flat_map(|along| flanks(lane, along, inset)));
         }
-        // Where events fill the past, the label goes just after the cut.
-        centres.extend(shaded().map(|(lane, along)| grid.point(along + half_length - MARGIN, grid.across(lane))));
+        // As a last resort, the label goes on a lane, just after the cut.
+        centres.extend(shaded().map(|(lane, along)| grid.point(along + half_label_length - MARGIN, grid.across(lane))));
         grid.label(canvas, "lanes/cut/label", &self.label, centres);
     }
 }
@@ -136,18 +143,20 @@ pub(super) struct Phase {
 impl SpaceTime {
     /// Draws each phase as a band, from just after the events at its start to just after the events at its end.
     pub(super) fn paint_phases(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
+        // Returns the coordinate just after the longest event at a position.
         let after_events = |position: u64| {
             let lengths = (0..self.lines.heads.len()).map(|lane| grid.length_of(grid.event_box((lane, position))));
             grid.place(position) + lengths.fold(0.0, f64::max) / 2.0 + MARGIN
         };
-        // The two outer edges of the lanes. If the lanes run to the right, the first includes the line of headings.
-        let side = grid.across(0) - grid.pitch / 2.0 - if grid.is_downward { 0.0 } else { HEADINGS };
-        let other_side = grid.across(self.lines.heads.len()) - grid.pitch / 2.0;
+        // A band spans all lanes, from `first_edge` to `last_edge`. If the lanes run to the right, the band also covers
+        // the headings above them.
+        let first_edge = grid.across(0) - grid.pitch / 2.0 - if grid.is_downward { 0.0 } else { HEADINGS_HEIGHT };
+        let last_edge = grid.across(self.lines.heads.len()) - grid.pitch / 2.0;
         for (position, Phase { name, .. }) in (0..).zip(&self.phases) {
             let key = format!("lanes/phase/{position}");
             canvas.vocabulary.add(&canvas.translate(name), Tone::Neutral, Target::Item(key.clone()));
-            let boundary = [side, other_side].map(|across| grid.point(after_events(position), across));
-            let band = Rect::around_points(&[boundary[0], grid.point(after_events(position + 1), other_side)]);
+            let boundary = [first_edge, last_edge].map(|across| grid.point(after_events(position), across));
+            let band = Rect::around_points(&[boundary[0], grid.point(after_events(position + 1), last_edge)]);
             let mut item = Item::new(&key, band);
             let mut label = Chip::from(name.clone()).strong();
             item.shapes.push(Shape::line(&boundary, Ink::Line, line::THIN).dashed());
@@ -158,13 +167,13 @@ impl SpaceTime {
             }
             canvas.add(Layer::Regions, item);
             let centre = if grid.is_downward {
-                Point { x: side + label.natural_width(canvas) / 2.0 + MARGIN, ..band.centre }
+                Point { x: first_edge + label.natural_width(canvas) / 2.0 + MARGIN, ..band.centre }
             } else {
-                Point { y: side + HEADINGS / 2.0, ..band.centre }
+                Point { y: first_edge + HEADINGS_HEIGHT / 2.0, ..band.centre }
             };
             // If the label's usual place is taken, it moves up or down.
-            let lower_edge = if grid.is_downward { band.bottom() } else { side + HEADINGS + height::LINE };
-            let lower = Point { y: lower_edge - HEADINGS / 2.0, ..centre };
+            let lower_edge = if grid.is_downward { band.bottom() } else { first_edge + HEADINGS_HEIGHT + height::LINE };
+            let lower = Point { y: lower_edge - HEADINGS_HEIGHT / 2.0, ..centre };
             let higher = Point { y: band.top() + MARGIN, ..centre };
             grid.label(canvas, &format!("{key}/label"), &label, vec![centre, higher, lower]);
         }

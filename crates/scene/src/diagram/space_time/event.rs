@@ -26,7 +26,7 @@ const FONT: Font = Font::bold(font_size::VALUE);
 const SEATS_WIDTH: f64 = 70.0;
 /// The gap between two seats.
 const SEAT_GAP: f64 = 1.0;
-/// How far a tag's baseline is above the bottom of a box with seats, before it makes room for them.
+/// The distance from a tag's baseline to the bottom of a box with seats, not counting the gaps around the seats.
 const TAG_RISE: f64 = space::M;
 
 /// An event of a [`super::SpaceTime`].
@@ -41,13 +41,13 @@ pub struct LaneEvent {
 }
 
 impl LaneEvent {
-    /// Creates an event. A chip without a text is a dot. Alerts refer to it by `key`.
+    /// Creates an event. If the chip has no text, the event is drawn as a dot. Alerts refer to the event by `key`.
     pub fn new(key: impl Into<String>, at: LanePoint, chip: Chip) -> Self {
         Self { at, key: key.into(), chip, seats: None, remark: None, subject: None }
     }
 
-    /// Puts seats in the place of the chip's text. The event stays hidden until a seat is filled, or until its position
-    /// is at most one after the present.
+    /// Shows seats instead of the chip's text. While all seats are empty, the event is hidden if it lies more than one
+    /// position after the present.
     #[must_use]
     pub fn seats(self, seats: Seats) -> Self {
         Self { seats: Some(seats), ..self }
@@ -83,9 +83,10 @@ impl LaneEvent {
         parts.join(" ")
     }
 
-    /// Returns the event's box around the origin.
+    /// Returns the event's box, centred on the origin.
     pub(super) fn size(&self, canvas: &Canvas<'_>, grid: &Grid) -> Rect {
-        let room = grid.room.scaled(1.0 / grid.zoom);
+        // The box is measured without the zoom, and enlarged at the end.
+        let size_max = grid.event_size_max.scaled(1.0 / grid.zoom);
         let centre = Point::default();
         let text_width =
             if self.seats.is_some() { SEATS_WIDTH - PADDING } else { FONT.width(&canvas.translate(&self.chip.text)) };
@@ -93,11 +94,11 @@ impl LaneEvent {
             return Rect::square(centre, symbol::DOT);
         }
         let tag_width = Font::REGULAR.width(&self.chip.tag_text(canvas));
-        let has_tag = tag_width > 0.0 && tag_width < room.width && room.height >= TAGGED_HEIGHT;
+        let has_tag = tag_width > 0.0 && tag_width < size_max.width && size_max.height >= TAGGED_HEIGHT;
         let content_width = if has_tag && self.seats.is_none() { text_width.max(tag_width) } else { text_width };
         let width = PADDING + content_width;
         let height = if has_tag { TAGGED_HEIGHT } else { HEIGHT };
-        Rect { centre, width: width.max(WIDTH_MIN).min(room.width), height }.scaled(grid.zoom)
+        Rect { centre, width: width.max(WIDTH_MIN).min(size_max.width), height }.scaled(grid.zoom)
     }
 
     /// Draws the event, and returns its box.

@@ -1,5 +1,8 @@
 //! Computes where the lanes and the events of a space-time diagram are. A *position* is an event's number in the order
 //! of time, and its *place* is its coordinate along the lanes.
+//!
+//! "Along" is the direction of time, which is downward or to the right. A *length* is measured along the lanes, and a
+//! *breadth* across them.
 
 use super::{Chip, LanePoint, SpaceTime};
 use crate::Rect;
@@ -11,7 +14,7 @@ use core::ops::{Deref, Range};
 use std::collections::BTreeMap;
 
 /// The height of the line with the names of phases.
-pub(super) const HEADINGS: f64 = 24.0;
+pub(super) const HEADINGS_HEIGHT: f64 = 24.0;
 /// The greatest distance between two lanes.
 const PITCH_MAX: f64 = 190.0;
 /// The greatest width of an event.
@@ -19,7 +22,7 @@ const EVENT_WIDTH_MAX: f64 = 150.0;
 /// The greatest width of a card.
 pub(super) const CARD_WIDTH_MAX: f64 = 90.0;
 /// Events are enlarged if each has more room than this width and height.
-const ROOMY: Point = Point { x: 100.0, y: 68.0 };
+const ZOOM_THRESHOLD: Point = Point { x: 100.0, y: 68.0 };
 /// The greatest factor by which events are enlarged.
 const ZOOM_MAX: f64 = 1.4;
 /// The least gap between two events or cards.
@@ -38,7 +41,7 @@ pub(super) struct Grid {
     /// The positions that are in view.
     pub(super) shown: Range<u64>,
     /// The greatest size of an event.
-    pub(super) room: Rect,
+    pub(super) event_size_max: Rect,
     /// The factor by which events and their texts are enlarged.
     pub(super) zoom: f64,
     /// The boxes of the events that have been drawn.
@@ -65,31 +68,31 @@ impl Grid {
     pub(super) fn new(diagram: &SpaceTime, canvas: &Canvas<'_>, rect: Rect) -> Self {
         let is_downward = diagram.is_downward(rect.width);
         let lanes = as_length(diagram.lines.heads.len().max(1));
-        let headings = if diagram.phases.is_empty() { 0.0 } else { HEADINGS };
+        let headings = if diagram.phases.is_empty() { 0.0 } else { HEADINGS_HEIGHT };
         let breadth_max = if is_downward { rect.width } else { rect.height - headings };
         let pitch = (breadth_max / lanes).min(PITCH_MAX);
         let (width, height) = canvas.sizing.card();
         let width = width.min(CARD_WIDTH_MAX);
         let mut card = Rect::from_top_left(rect.left(), rect.top(), width, height);
-        let mut room = Rect { width: EVENT_WIDTH_MAX, height: pitch - GAP, ..rect };
+        let mut event_size_max = Rect { width: EVENT_WIDTH_MAX, height: pitch - GAP, ..rect };
         let breadth = lanes * pitch;
         let plot = if is_downward {
             card.width = width.min(pitch - GAP);
-            room.width = pitch - GAP;
+            event_size_max.width = pitch - GAP;
             Rect::from_top_left(rect.centre.x - breadth / 2.0, card.bottom() + GAP, breadth, rect.height - height - GAP)
         } else {
             let top = rect.centre.y + (headings - breadth) / 2.0;
             Rect::from_top_left(card.right() + GAP, top, rect.width - width - GAP, breadth)
         };
         let along = if is_downward { plot.top()..plot.bottom() } else { plot.left()..plot.right() };
-        let side = if is_downward { plot.left() } else { plot.top() };
+        let first_edge = if is_downward { plot.left() } else { plot.top() };
         let mut grid = Self {
-            lanes: LaneGrid::even(is_downward, along, side + pitch / 2.0, pitch),
+            lanes: LaneGrid::even(is_downward, along, first_edge + pitch / 2.0, pitch),
             plot,
             pitch,
             step: 0.0,
             shown: 0..0,
-            room,
+            event_size_max,
             boxes: BTreeMap::new(),
             arrows: Vec::new(),
             origin: 0.0,
@@ -105,18 +108,20 @@ impl Grid {
         grid
     }
 
-    /// Spreads as many positions over the lanes as the events allow.
+    /// Chooses the zoom and the positions that are in view, for a diagram without phases. As many positions are shown
+    /// as fit without their events overlapping.
     fn spread(&mut self, diagram: &SpaceTime, canvas: &Canvas<'_>) {
         let length = self.along.end - self.along.start;
+        // `cell` is the width (x) and height (y) that one event would get if all positions were in view.
         let cell = self.point(length / to_f64(diagram.last + 1), self.pitch);
-        self.zoom = (cell.x / ROOMY.x).min(cell.y / ROOMY.y).clamp(1.0, ZOOM_MAX);
+        self.zoom = (cell.x / ZOOM_THRESHOLD.x).min(cell.y / ZOOM_THRESHOLD.y).clamp(1.0, ZOOM_MAX);
         // The distance between positions must fit the longest of the events that could be in view.
         let oldest = diagram.present.saturating_sub(whole(length / STEP_MIN) as u64);
         let recent = diagram.events.iter().filter(|event| event.position() >= oldest);
         let longest = recent.map(|event| self.length_of(event.size(canvas, self))).fold(STEP_MIN, f64::max);
         let fitting = whole(length / (longest + GAP)).max(2) as u64;
         let count = fitting.min(diagram.last + 1);
-        // The view ends with the position after the present.
+        // The view ends one position after the present, or later if there is room to spare.
         let newest = (diagram.present + 1).min(diagram.last);
         let first = (newest + 1).saturating_sub(count);
         self.shown = first..first + count;
@@ -128,23 +133,24 @@ impl Grid {
     fn spread_phases(&mut self, diagram: &SpaceTime, canvas: &Canvas<'_>) {
         self.shown = 0..diagram.last + 1;
         let length = self.along.end - self.along.start;
-        let longest = length / to_f64(self.shown.end);
+        let length_per_position = length / to_f64(self.shown.end);
         if self.is_downward {
-            self.room.height = longest - space::XL;
+            self.event_size_max.height = length_per_position - space::XL;
         } else {
-            self.room.width = self.room.width.min(longest);
+            self.event_size_max.width = self.event_size_max.width.min(length_per_position);
         }
-        // Returns the room that the events at the first or the last position need toward the end of the lanes.
+        // The first and the last position need a margin, so that their events do not stick out beyond the lanes. The
+        // margin is half the length of the longest event at the position, plus a gap.
         let margin = |position: u64| {
             let events = diagram.events.iter().filter(|event| event.position() == position);
             events.map(|event| self.length_of(event.size(canvas, self))).fold(0.0, f64::max) / 2.0 + GAP
         };
         let mut place = self.along.start + margin(0);
-        let total: f64 = diagram.phases.iter().map(|phase| f64::from(phase.weight)).sum();
-        let unit = (self.along.end - margin(diagram.last) - GAP - place) / total.max(1.0);
+        let total_weight: f64 = diagram.phases.iter().map(|phase| f64::from(phase.weight)).sum();
+        let length_per_weight = (self.along.end - margin(diagram.last) - GAP - place) / total_weight.max(1.0);
         self.places.push(place);
         for phase in &diagram.phases {
-            place += unit * f64::from(phase.weight);
+            place += length_per_weight * f64::from(phase.weight);
             self.places.push(place);
         }
     }
@@ -153,7 +159,7 @@ impl Grid {
         self.shown.contains(&position)
     }
 
-    /// Returns where a position is, which is outside the plot unless it is shown.
+    /// Returns a position's coordinate along the lanes. For a position that is out of view, it is outside the plot.
     pub(super) fn place(&self, position: u64) -> f64 {
         let place = usize::try_from(position).ok().and_then(|index| self.places.get(index).copied());
         place.unwrap_or(self.origin + (to_f64(position) - to_f64(self.shown.start)) * self.step)
@@ -173,16 +179,18 @@ impl Grid {
         self.boxes.get(&at).copied().unwrap_or(Rect::square(self.centre(at), 0.0))
     }
 
+    /// Returns the box of the card or label at the start of a lane.
     pub(super) fn head(&self, lane: usize) -> Rect {
         let along = self.along.start - GAP - self.length_of(self.card) / 2.0;
         Rect { centre: self.at(lane, along), ..self.card }
     }
 
-    /// Queues a label, preferring those of `centres` that the fewest arrows pass.
+    /// Queues a label to be placed at one of `centres`. A centre is preferred if the label would cover less of the
+    /// arrows there.
     pub(super) fn label(&self, canvas: &mut Canvas<'_>, key: &str, label: &Chip, mut centres: Vec<Point>) {
-        let size = label.rect_at(canvas, Point::default(), f64::MAX);
+        let label_box = label.rect_at(canvas, Point::default(), f64::MAX);
         centres.sort_by_cached_key(|centre| {
-            self.arrows.iter().filter(|point| size.translated(*centre).contains(**point)).count()
+            self.arrows.iter().filter(|point| label_box.translated(*centre).contains(**point)).count()
         });
         let is_required = false;
         canvas.float(key, label.clone(), centres, is_required);
@@ -193,8 +201,8 @@ impl Grid {
         let label_height = if label.is_bare() { height::TEXT } else { height::CHIP };
         let x = rect.width / 2.0 + label.natural_width(canvas) / 2.0 + GAP;
         let y = rect.height / 2.0 + label_height / 2.0 + space::XS;
-        // Both offsets point away from the middle of the plot. Subtracting 1 makes a box in the very middle prefer the
-        // place above it.
+        // Both offsets point away from the middle of the plot. The pixel that is subtracted breaks a tie: a box in the
+        // exact middle gets its label above it.
         let x = x.copysign(rect.centre.x - self.plot.centre.x);
         let y = y.copysign(rect.centre.y - self.plot.centre.y - 1.0);
         let offsets = if self.is_downward {

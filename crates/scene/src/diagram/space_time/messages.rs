@@ -1,4 +1,8 @@
-//! [`LaneMessage`]: the route of a message in flight from event to event, or the trail that it has left.
+//! [`LaneMessage`]: an arrow from one event to another. It is either the route of a message in flight, or the *trail*
+//! that a past message has left.
+//!
+//! A *position* is an event's number in the order of time. A *bend* is the distance of a curve's control point from the
+//! straight line.
 
 use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
@@ -13,13 +17,13 @@ use crate::route::{on_curve, quadratic};
 use crate::{Loss, Rect, length};
 use consistory_kernel::MessageId;
 
-/// The distances of a curve's control point from the straight line, in the order in which they are tried.
+/// The bends that are tried for an arrow, in this order.
 const BENDS: [f64; 9] = [0.0, 40.0, -40.0, 70.0, -70.0, 100.0, -100.0, 140.0, -140.0];
 /// The number of points at which an arrow is tested against the boxes of events.
 const SAMPLES: u32 = 24;
 /// The distance that an arrow keeps from those boxes.
 const CLEARANCE: f64 = 5.0;
-/// About half the size of an event that is still to come.
+/// The assumed half size of a planned event, which is an event that has not happened yet.
 const PLANNED_RADIUS: f64 = 23.0;
 
 /// A message of a [`SpaceTime`].
@@ -36,7 +40,7 @@ pub struct LaneMessage {
 }
 
 impl LaneMessage {
-    /// Creates the trail of a message. A thin trail is lighter than a message in flight.
+    /// Creates the trail of a message. Unless the stroke is strong, the trail is drawn paler than a message in flight.
     pub fn new(from: LanePoint, to: LanePoint, stroke: Stroke) -> Self {
         Self { from, to, stroke, label: None, flight: None, loss: None, ended: None }
     }
@@ -90,8 +94,8 @@ impl LaneMessage {
         let sent = grid.along_of(start);
         let received = grid.place(self.received_at());
         // The fraction of the arrow that is within the plot.
-        let part = (grid.clipped(received) - sent) / (received - sent).max(1.0);
-        let exit = start.toward(grid.centre(self.to), part.clamp(0.0, 1.0));
+        let visible_fraction = (grid.clipped(received) - sent) / (received - sent).max(1.0);
+        let exit = start.toward(grid.centre(self.to), visible_fraction.clamp(0.0, 1.0));
         let end = |at: LanePoint, edge: Point| {
             if grid.shows(at) { grid.event_box(at).expanded(space::XXS) } else { Rect::square(edge, 1.0) }
         };
@@ -101,8 +105,9 @@ impl LaneMessage {
     /// Returns the line from just after the send to just before the receipt, which stays within the message's phase.
     fn line_in_phase(&self, grid: &Grid) -> [Point; 4] {
         let [from, to] = self.ends(grid);
+        // Returns a box's centre, moved along the lane by a fraction of the box's length.
         let moved_along =
-            |rect: Rect, lengths: f64| rect.translated(grid.point(lengths * grid.length_of(rect), 0.0)).centre;
+            |rect: Rect, fraction: f64| rect.translated(grid.point(fraction * grid.length_of(rect), 0.0)).centre;
         let end_of_send = moved_along(from, 0.5);
         let start_of_receipt = moved_along(to, -0.5);
         straight(end_of_send, start_of_receipt)
@@ -110,17 +115,19 @@ impl LaneMessage {
 
     fn curve(&self, grid: &Grid, bend: f64) -> [Point; 4] {
         let [from, to] = self.ends(grid);
-        let x = to.centre.x - from.centre.x;
-        let y = to.centre.y - from.centre.y;
-        // A positive bend is toward the past.
-        let side = if grid.is_downward { x.signum() } else { -y.signum() };
-        let part = side * bend / length(x, y).max(1.0);
+        let dx = to.centre.x - from.centre.x;
+        let dy = to.centre.y - from.centre.y;
+        // The control point moves away from the middle, along the perpendicular (dy, -dx). `sign` makes a positive
+        // bend point toward the past.
+        let sign = if grid.is_downward { dx.signum() } else { -dy.signum() };
+        let factor = sign * bend / length(dx, dy).max(1.0);
         let middle = from.centre.toward(to.centre, 0.5);
-        let control = Point { x: middle.x + part * y, y: middle.y - part * x };
+        let control = Point { x: middle.x + factor * dy, y: middle.y - factor * dx };
         quadratic(from.edge_toward(control), control, to.edge_toward(control))
     }
 
-    /// Returns the least bend with which the arrow passes no other event, and does not turn back in time.
+    /// Returns the least bend with which the arrow avoids all other events and does not turn back in time. Returns 0 if
+    /// there is no such bend.
     fn bend(&self, grid: &Grid, planned: &[LanePoint]) -> f64 {
         let is_between = |at: LanePoint| {
             let (_, position) = at;
@@ -163,11 +170,11 @@ fn samples(curve: [Point; 4]) -> impl Iterator<Item = Point> {
 }
 
 impl SpaceTime {
-    /// Returns the phase at which the current partition is drawn to start: the first after all trails that cross it.
-    /// Phases are not times, so the true start of the partition may lie within a phase.
+    /// Returns the phase from which the current partition is drawn. Phases are not times, so the partition may really
+    /// have started within a phase. It is drawn only after the last message that got from one side to the other.
     pub(super) fn first_partitioned_phase(&self, canvas: &Canvas<'_>) -> u64 {
-        let has_passed = |message: &&LaneMessage| message.flight.is_none() && message.loss != Some(Loss::Partition);
-        let passing = self.messages.iter().filter(has_passed).filter(|message| self.is_separated(canvas, message));
+        let got_through = |message: &&LaneMessage| message.flight.is_none() && message.loss != Some(Loss::Partition);
+        let passing = self.messages.iter().filter(got_through).filter(|message| self.is_separated(canvas, message));
         passing.map(LaneMessage::received_at).max().unwrap_or(0)
     }
 
@@ -204,7 +211,8 @@ impl SpaceTime {
             let is_within_phases = self.present < self.phases.len() as u64;
             let is_in_past_phase = is_within_phases && message.received_at() <= self.present;
             let opacity = if is_in_past_phase { opacity::PALE } else { opacity::HALF };
-            let leg = Leg { message: message.ended, lanes: message.lanes(), ends: [curve[0], curve[3]] };
+            let [sent, _, _, received] = curve;
+            let leg = Leg { message: message.ended, lanes: message.lanes(), ends: [sent, received] };
             let drawn = match (message.flight, message.loss) {
                 // The figure draws the straight arrow of a message in flight. A bent one is drawn here.
                 (Some(id), _) if bend == 0.0 => {
@@ -222,11 +230,12 @@ impl SpaceTime {
                     straight(start, end)
                 }
                 (None, None) => {
-                    // A message that its channel still holds has not passed anything yet.
+                    // A receipt after the present means that the message is still waiting in its channel. Such a
+                    // message has not crossed any partition yet.
                     let has_arrived = message.received_at() <= self.present || !self.phases.is_empty();
                     let start =
-                        if has_arrived { self.lines.delivered(canvas, grid, &message.key(), leg) } else { curve[0] };
-                    let curve = if start == curve[0] { curve } else { straight(start, curve[3]) };
+                        if has_arrived { self.lines.delivered(canvas, grid, &message.key(), leg) } else { sent };
+                    let curve = if start == sent { curve } else { straight(start, received) };
                     canvas.add(Layer::Lines, message.draw(curve, opacity));
                     curve
                 }
@@ -238,7 +247,7 @@ impl SpaceTime {
         }
         // The labels of later messages get the first choice of places.
         for (key, label, curve) in labelled.into_iter().rev() {
-            let centres = LABEL_PARTS.map(|part| on_curve(curve, part));
+            let centres = LABEL_PARTS.map(|fraction| on_curve(curve, fraction));
             grid.label(canvas, &format!("{key}/label"), label, centres.into());
         }
     }

@@ -1,7 +1,8 @@
 //! [`SpaceTime`]: events as boxes on the lanes of their processes, with the messages between them.
 //!
 //! A *position* is an event's number in the order of time. A diagram with *phases* shows one operation, and names the
-//! intervals between its positions.
+//! intervals between its positions. A lane's *head* is the card or label at its start. "Along" is the direction of
+//! time, and "across" is the direction from lane to lane.
 
 mod areas;
 mod event;
@@ -52,8 +53,8 @@ pub struct SpaceTime {
 }
 
 impl SpaceTime {
-    /// Creates a lane for each process, with room for the positions `0..=last`. If not all fit, those up to the one
-    /// after `present` are shown.
+    /// Creates a lane for each process, with room for the positions `0..=last`. If not all positions fit, the view
+    /// scrolls so that it includes `present + 1`.
     pub fn new(processes: impl IntoIterator<Item = ProcessId>, present: u64, last: u64) -> Self {
         Self {
             lines: ProcessLines { heads: processes.into_iter().map(Head::Card).collect(), ..ProcessLines::default() },
@@ -78,13 +79,14 @@ impl SpaceTime {
         self.events.push(event);
     }
 
-    /// Keeps arrows off the places of later events, so that they need not move.
+    /// Announces where later events will appear. Arrows avoid these places from the start, so no arrow has to move when
+    /// such an event is added.
     pub fn reserve(&mut self, places: impl IntoIterator<Item = LanePoint>) {
         self.planned.extend(places);
     }
 
-    /// Adds a message. Messages in flight that are not added are drawn as dots: at the present, or at the start of the
-    /// lanes if the diagram has phases.
+    /// Adds a message. A message in flight that is not added here is drawn as a dot. The dot travels between the lanes
+    /// at the present, or at the start of the lanes if the diagram has phases.
     pub fn message(&mut self, message: LaneMessage) {
         self.messages.push(message);
     }
@@ -134,19 +136,21 @@ impl SpaceTime {
         self.lines.paint_partitions(canvas, grid, &place, first);
         canvas.routing.past.has_phases = true;
         // The partition line also runs between the cards, because the messages that belong to no phase travel there.
-        let heads = grid.along_of(grid.head(0).corner())..grid.along.start + space::XXL;
+        let start_of_cards = grid.along_of(grid.head(0).corner());
+        let along_cards = start_of_cards..grid.along.start + space::XXL;
         let borders = self.lines.borders(grid, &canvas.routing.sides);
         if let Some(division) = &mut canvas.reserved.division {
-            let lines_between_cards = borders.into_iter().map(|(_, across)| grid.strip(across, heads.clone(), 0.0));
-            // Inserts them before the other lines.
+            let lines_between_cards =
+                borders.into_iter().map(|(_, across)| grid.strip(across, along_cards.clone(), 0.0));
+            // The new lines are inserted at the front of the list.
             division.lines.splice(..0, lines_between_cards);
         }
     }
 
     fn paint_lanes(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let mut item = Item::new("lanes", grid.plot);
-        // Where the messages that were not added to the diagram start and end on each lane.
-        let port = if self.phases.is_empty() { grid.before(self.present + 1) } else { grid.along.start };
+        // A message that was not added to the diagram starts and ends at this coordinate along the lanes.
+        let port_along = if self.phases.is_empty() { grid.before(self.present + 1) } else { grid.along.start };
         for (lane, head) in self.lines.heads.iter().enumerate() {
             let [start, end] = grid.line(lane);
             item.shapes.push(Shape::arrowhead(start, end, symbol::ARROWHEAD).filled(Ink::LineStrong));
@@ -165,7 +169,7 @@ impl SpaceTime {
                             ..card.clone()
                         });
                     }
-                    canvas.set_port(*id, grid.at(lane, port));
+                    canvas.set_port(*id, grid.at(lane, port_along));
                 }
                 Head::Label(label) => label.paint(canvas, "lanes/head", grid.head(lane), Align::Middle),
             }
@@ -179,7 +183,8 @@ impl SpaceTime {
     }
 }
 
-/// Places the head of a lane. A faulty node has a red border whatever its role, and a narrow client has only its name.
+/// Places a process at the head of its lane. A faulty node gets a red border, whatever its role. If a client's box is
+/// narrow, it shrinks further, so that it shows only the client's name.
 fn place_head(canvas: &mut Canvas<'_>, id: ProcessId, rect: Rect) {
     let card = canvas.sizing.scene.card(id);
     let is_narrow_client = card.is_none() && rect.width < grid::CARD_WIDTH_MAX;
@@ -199,7 +204,8 @@ impl Element for SpaceTime {
         if self.is_downward(width) {
             return card_height + LENGTH_MIN;
         }
-        as_length(self.lines.heads.len()) * sizing.abridge(ROW_MIN).max(card_height + space::XXS) + grid::HEADINGS
+        as_length(self.lines.heads.len()) * sizing.abridge(ROW_MIN).max(card_height + space::XXS)
+            + grid::HEADINGS_HEIGHT
     }
 
     fn is_flexible(&self) -> bool {
@@ -237,10 +243,12 @@ impl Element for SpaceTime {
             cut.paint(canvas, &grid);
         }
         if self.phases.is_empty() {
+            // The word "time" labels the axis. It goes at the far end of the first lane, on the side that faces away
+            // from the other lanes.
             let label = Chip::from(Text::key("figure.time")).tone(Tone::Muted);
             let size = label.rect_at(canvas, rect.centre, rect.width);
-            let aside = if grid.is_downward { size.width } else { size.height / 2.0 };
-            let centre = grid.point(grid.along.end - grid.length_of(size) / 2.0, grid.across(0) - aside);
+            let distance_from_lane = if grid.is_downward { size.width } else { size.height / 2.0 };
+            let centre = grid.point(grid.along.end - grid.length_of(size) / 2.0, grid.across(0) - distance_from_lane);
             let is_required = false;
             canvas.float("lanes/time", label, vec![centre], is_required);
         }

@@ -1,5 +1,5 @@
-//! The usual face of a node's card, for a diagram that draws nothing on the card itself: its name, role and badge, and
-//! whatever else its [`Variant`] has room for.
+//! Draws the usual content of a node's card, which is used unless the diagram draws on the card itself. The card shows
+//! the node's name, role and badge, and whatever else its [`Variant`] has room for.
 //!
 //! The *strip* is the row of cells that shows the end of the node's log.
 //!
@@ -22,10 +22,10 @@ const DOT_PITCH: f64 = 11.0;
 pub(in crate::figure) struct Boxed<'a> {
     pub(in crate::figure) card: &'a Card,
     pub(in crate::figure) rect: Rect,
-    /// The box of its border, which includes the frame that extends the card.
+    /// The box of the card's border. If a frame extends the card, this box includes the frame.
     pub(in crate::figure) outline: Rect,
     pub(in crate::figure) variant: Variant,
-    /// The tone in which a violation marks it.
+    /// The colour of the border if a violated property marks the node.
     pub(in crate::figure) mark: Option<Tone>,
 }
 
@@ -57,8 +57,8 @@ impl Boxed<'_> {
         Face::new(self.card.id, items, timer, scale)
     }
 
-    /// Draws the name, role and badge. Before the name goes the cross of a crash, or the empty dial of a timer. Returns
-    /// where the timer's remaining time is to be drawn, if it has a dial.
+    /// Draws the name, role and badge. The name is preceded by a cross if the node has crashed, or by an empty dial if
+    /// a timer is running. Returns the dial, so that the caller can draw the timer's remaining time in it.
     fn heading(&self, item: &mut Item, heading: &CardHeading) -> Option<TimerMark> {
         let card = self.card;
         let inner = self.rect.centred().expanded(-self.variant.inset());
@@ -119,14 +119,16 @@ impl Boxed<'_> {
         timer
     }
 
-    /// Draws the last cells of the strip, after the number of earlier ones. If the card has no line of text to spare,
-    /// the cells are thin stripes.
+    /// Draws the strip: the last cells of the log, preceded by a count such as "+3" if earlier cells are hidden. If the
+    /// card has no line of text to spare, the cells are thin stripes.
     fn strip(&self, strip: &StripContent<'_>, heading: &CardHeading, translate: &dyn Fn(&Text) -> String) -> Vec<Item> {
         let cell_height = self.variant.metrics().cell_height;
         let is_filled_by_heading = self.variant == Variant::Mini && heading.lines() > 2;
         let has_line = cell_height > 0.0 && !is_filled_by_heading;
         let height = if has_line { cell_height } else { space::S };
-        let space_below = if self.variant.is_roomy() { height::ROW } else { (cell_height / 4.0).min(height) - 1.0 };
+        // A roomy card has its footer below the strip. Other cards leave only a margin, which grows with the cells.
+        let margin = (cell_height / 4.0).min(height) - 1.0;
+        let space_below = if self.variant.is_roomy() { height::ROW } else { margin };
         let top = self.rect.bottom() - space_below.max(1.0) - height;
         let gap = f64::from(self.variant.cells().gap);
         let mut left = self.rect.left() + self.variant.inset();
@@ -203,9 +205,10 @@ impl Boxed<'_> {
 
     /// Draws a bar along the top edge, with a tick at its limit.
     fn gauge(&self, gauge: &Gauge, translate: &dyn Fn(&Text) -> String) -> Item {
-        // The bar is centred on the top edge. The negative inset gives it its height.
+        // The bar is centred on the card's top edge. `top_part(0.0)` is that edge, and the negative inset widens it
+        // into a bar.
         let rect = self.rect.top_part(0.0).inset(space::XL, -space::XS);
-        let [filled, tick] = gauge.percents().map(|percent| rect.width * f64::from(percent) / 100.0);
+        let [filled_width, tick_x] = gauge.percents().map(|percent| rect.width * f64::from(percent) / 100.0);
         let is_over_limit = gauge.have > gauge.mark;
         let tone = if is_over_limit { Tone::Warning } else { self.card.running_tone() };
         // Returns a piece of the gauge that starts at the distance `left` from the gauge's left end.
@@ -216,8 +219,9 @@ impl Boxed<'_> {
         item.title = Some(translate(&gauge.says));
         item.shapes = vec![
             part(0.0, rect.width, rect.height).filled(Ink::Card).stroked(Ink::LineStrong, line::THIN),
-            part(0.0, filled, rect.height).filled(Ink::Tone(tone)),
-            part(tick - 1.0, 2.0, 2.0 * rect.height).filled(Ink::Soft),
+            part(0.0, filled_width, rect.height).filled(Ink::Tone(tone)),
+            // The tick is 2 pixels wide, and twice as tall as the bar.
+            part(tick_x - 1.0, 2.0, 2.0 * rect.height).filled(Ink::Soft),
         ];
         item
     }

@@ -3,6 +3,7 @@
 //!
 //! A *slot* is the place of one entry in a row. A *pill* is a process without a row, such as a client. A *hub* is a
 //! node that talks to all others, such as a leader. A *detour* is a path with corners between a row and a pill.
+//! Positions on a path are fractions of its length, from 0 at the sender to 1 at the receiver.
 
 use super::tracks::{Motion, Span};
 use crate::diagram::routing::Columns;
@@ -14,9 +15,10 @@ use crate::message::Extent;
 use crate::{Delivery, LogContent, Message, Rect, Route, Tone};
 use consistory_kernel::ProcessId;
 
-/// Half the distance between the two directions of a client's link, in unscaled CSS pixels.
-const LANE: f64 = 9.0;
-/// The span of a detour along which a label travels, which keeps it off both ends.
+/// Messages to and from a client use two parallel lanes. This is each lane's distance from the middle, in unscaled CSS
+/// pixels.
+const LANE_OFFSET: f64 = 9.0;
+/// The part of a detour along which a label travels. It stops short of both ends, so the label stays off the boxes.
 const DETOUR_TRAVEL: Span = Span { start: 0.05, end: 0.95 };
 /// The number of parallel routes that fit into the width of a node's pill.
 const LANES_PER_PILL: f64 = 7.0;
@@ -33,9 +35,11 @@ struct PillLink {
 }
 
 impl Columns {
-    /// Returns the motion of a message to or from a row, or `None` if neither end is a row or both are at one height.
-    /// The message slows down beside its [outer end](Self::outer), so that the labels of a broadcast appear beside
-    /// their followers.
+    /// Returns the motion of a message to or from a row. Returns `None` if neither end is a row, or if both ends are at
+    /// the same height.
+    ///
+    /// The message slows down beside one of its ends, which [`Self::label_end`] chooses. For example, the labels of a
+    /// leader's broadcast appear beside the followers.
     pub(super) fn motion(&self, message: &Message, is_routine: bool, layout: &Layout) -> Option<Motion> {
         let flight = &message.flight;
         let ends = [flight.from, flight.to];
@@ -47,7 +51,8 @@ impl Columns {
         }
         // This is 1 for a message that goes down, and -1 for one that goes up.
         let direction = distance.signum();
-        // The product is negative if the two ends are on opposite sides of the row.
+        // The product is negative if the two ends are on opposite sides of the row. Comparing with -1 rather than 0
+        // keeps rounding errors from counting the sender's or the receiver's own row.
         let is_between = |row: &Rect| (row.centre.y - from.centre.y) * (row.centre.y - to.centre.y) < -1.0;
         let passes_rows = layout.cards.iter().any(|(_, card)| is_between(card));
         let pill_link = ends.into_iter().find(|id| !self.rows.contains(id)).map(|pill| PillLink {
@@ -61,32 +66,32 @@ impl Columns {
         {
             return Some(motion);
         }
-        let outer = match pill_link {
+        let label_end = match pill_link {
             Some(link) if link.is_client && passes_rows => link.row,
-            _ => self.outer(message, layout),
+            _ => self.label_end(message, layout),
         };
         let x = match (pill_link, &message.content) {
             (Some(link), _) => self.x_at_pill(link, direction, layout)?,
             (None, _) if is_routine => layout.route(flight.from, flight.to)?.at(0.0).x,
             (None, Some(content)) => self.middle(content) * layout.scale,
-            (None, None) => (self.between_columns(ends) - direction * LANE / 2.0) * layout.scale,
+            (None, None) => (self.between_columns(ends) - direction * LANE_OFFSET / 2.0) * layout.scale,
         };
         // The path runs from centre to centre. `edges` is the span of it that is outside both boxes.
-        let as_part = |length: f64| length / distance.abs();
-        let edges = Span { start: as_part(from.height / 2.0), end: 1.0 - as_part(to.height / 2.0) };
-        let half_gap = as_part(self.gap * layout.scale / 2.0).min((edges.end - edges.start) / 2.0);
-        // The part of the path at which the message slows down.
-        let rest = if outer == flight.from { edges.start + half_gap } else { edges.end - half_gap };
+        let as_fraction = |length: f64| length / distance.abs();
+        let edges = Span { start: as_fraction(from.height / 2.0), end: 1.0 - as_fraction(to.height / 2.0) };
+        let half_gap = as_fraction(self.gap * layout.scale / 2.0).min((edges.end - edges.start) / 2.0);
+        // The message slows down in the middle of the gap beside `label_end`.
+        let slow_point = if label_end == flight.from { edges.start + half_gap } else { edges.end - half_gap };
         let has_entries = message.content.as_ref().is_some_and(|content| !content.entries.is_empty());
         let is_to_slot = message.content.as_ref().is_some_and(|content| content.extent == Extent::Index) && !is_routine;
         // An arrow that is about a slot reaches into the rows, up to their slots.
-        let reach = if has_entries || is_to_slot { as_part(self.inset * layout.scale) } else { 0.0 };
+        let reach = if has_entries || is_to_slot { as_fraction(self.inset * layout.scale) } else { 0.0 };
         Some(Motion {
             path: Path::Curve(Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre })),
             arrow: Span { start: edges.start - reach, end: edges.end + reach },
             travel: if has_entries { Span::WHOLE } else { edges },
             stop: edges.end,
-            rest: (!is_routine).then_some(rest),
+            rest: (!is_routine).then_some(slow_point),
         })
     }
 
@@ -96,7 +101,8 @@ impl Columns {
         let pill = layout.rect(link.pill)?.scaled(1.0 / layout.scale);
         let is_from_row = link.row == message.flight.from;
         let is_first_row = row.contains(self.detours.first.centre);
-        // A response leaves the client's entry, and a request that has arrived has become that entry.
+        // Once a client's request has arrived, it is an entry in the log. The request's path then ends at that entry,
+        // and the response's path starts there.
         let has_entry = is_from_row || message.delivery == Delivery::Arrived;
         let detour = match (link.is_client, link.passes_rows) {
             (true, true) => self.detours.right(row, pill)?,
@@ -104,7 +110,8 @@ impl Columns {
                 let (_, entry_x) = self.requests.iter().find(|(client, _)| *client == link.pill)?;
                 self.detours.above(*entry_x, pill)?
             }
-            // Straight down, a new request would point at an earlier entry, so it heads for the next free slot.
+            // A new request that went straight down would point at an older entry. It heads for the next free slot
+            // instead.
             (true, false) if is_first_row && pill.centre.x < self.slots.edge(self.next_index) => {
                 self.detours.above(self.slots.middle(self.next_index), pill)?
             }
@@ -121,16 +128,16 @@ impl Columns {
     fn x_at_pill(&self, link: PillLink, direction: f64, layout: &Layout) -> Option<f64> {
         let pill = layout.rect(link.pill)?.scaled(1.0 / layout.scale);
         let x = if !link.is_client {
-            // A node's pill is above the names of the rows. Its messages pass to their right, each row's in its own
-            // lane.
-            let lane_offset = self.position(link.row) * pill.width / LANES_PER_PILL;
+            // A node's pill is above the rows' names. The messages leave near the pill's right end, so that they miss
+            // those names. Each row gets a separate lane.
+            let lane_offset = self.row_index(link.row) * pill.width / LANES_PER_PILL;
             pill.right() - pill.height / 2.0 - lane_offset - direction * space::XXS
         } else if link.passes_rows {
             self.edge_below(pill) - direction * space::XXS
         } else {
-            pill.centre.x - direction * LANE
+            pill.centre.x - direction * LANE_OFFSET
         };
-        Some(x.max(pill.left() + LANE) * layout.scale)
+        Some(x.max(pill.left() + LANE_OFFSET) * layout.scale)
     }
 
     /// Returns the mark that a message puts on its receiver's row: a bracket over the slots that it is about, or the
@@ -175,24 +182,25 @@ impl Columns {
     }
 
     /// Returns the index of a row, from the top.
-    fn position(&self, row: ProcessId) -> f64 {
+    fn row_index(&self, row: ProcessId) -> f64 {
         as_length(self.rows.iter().position(|other| *other == row).unwrap_or(0))
     }
 
-    /// Returns the x coordinate of the rightmost edge between slots that is below a pill and clear of the lines after
-    /// committed entries. If there is none, returns that of the pill's middle.
+    /// Returns the x coordinate at which a client's messages can pass the rows. That is the rightmost edge between two
+    /// slots that lies below the client's pill. Edges near a line that ends the committed entries are skipped. If no
+    /// edge qualifies, the pill's middle is used.
     fn edge_below(&self, pill: Rect) -> f64 {
         let edges = (self.slots.indices.start..=self.slots.indices.end).map(|index| self.slots.edge(index));
-        let mut below = edges.filter(|x| (x - pill.centre.x).abs() <= pill.width / 2.0 - LANE);
-        let is_free = |x: &f64| self.boundaries.iter().all(|line| (line.centre.x - x).abs() > LANE);
+        let mut below = edges.filter(|x| (x - pill.centre.x).abs() <= pill.width / 2.0 - LANE_OFFSET);
+        let is_free = |x: &f64| self.boundaries.iter().all(|line| (line.centre.x - x).abs() > LANE_OFFSET);
         below.rfind(is_free).unwrap_or(pill.centre.x)
     }
 
-    /// Returns the *outer end* of a message, which is the end with the higher rank. The label is shown beside it.
+    /// Returns the end of a message beside which its label is shown. That is the end with the higher rank.
     ///
     /// From the lowest to the highest, the ranks are: nodes without a row, leaders, candidates, other rows, and
-    /// clients. If the ranks are equal, the outer end is the receiver of a request or the sender of a response.
-    fn outer(&self, message: &Message, layout: &Layout) -> ProcessId {
+    /// clients. If the ranks are equal, the label is beside a request's receiver or a response's sender.
+    fn label_end(&self, message: &Message, layout: &Layout) -> ProcessId {
         let flight = &message.flight;
         let rank = |id: ProcessId| {
             if layout.clients.iter().any(|(client, _)| *client == id) {
@@ -211,14 +219,16 @@ impl Columns {
         }
     }
 
-    /// Returns the x coordinate of the messages between two nodes that are about no index. It is between two columns,
-    /// and differs for each link of a node.
+    /// Returns the x coordinate for a message that concerns no particular log index, such as a vote. Such a message
+    /// runs on the edge between two columns. A node's links are spread over the edges, so that they overlap less.
     fn between_columns(&self, ends: [ProcessId; 2]) -> f64 {
-        // The sum of the rows' indices numbers the link, and the links are spread evenly from the right to the left.
-        let link =
-            ends.iter().filter_map(|id| self.rows.iter().position(|row| row == id)).sum::<usize>() % self.rows.len();
+        // A link's number is the sum of its two row indices, modulo the number of rows. The links of one node thus get
+        // different numbers. Link 0 is the rightmost.
+        let index_sum: usize = ends.iter().filter_map(|id| self.rows.iter().position(|row| row == id)).sum();
+        let link = index_sum % self.rows.len();
         let inner_edges = self.slots.indices.len().saturating_sub(1).max(1);
-        // Each link has an equal share of the edges, and takes the edge in the middle of its share.
+        // Each link gets an equal share of the edges, and takes the edge in the middle of that share. The formula is
+        // `(link + 0.5) * inner_edges / rows` in integers.
         let edges_from_right = (2 * link + 1) * inner_edges / (2 * self.rows.len());
         let edge = inner_edges - edges_from_right;
         self.slots.left + as_length(edge) * self.slots.pitch

@@ -3,9 +3,10 @@
 //! It has three strategies, from the best to the last resort: clear of all other lines, anywhere on the message's
 //! route, and apart from the route with a line to it.
 //!
-//! A *track* is a message with its path, and a *token* is one way to draw its label. A *part* is a position along a
-//! path, from 0 to 1. A *group* (equal messages) and a *kind* (messages with one name) are lists of indices into the
-//! tracks.
+//! A *track* is a message with its path, and a *token* is one way to draw its label. An *aligned* token shows log
+//! entries in the columns of their indices, and so must not move sideways. A message without a label is drawn as a
+//! *dot*. A *part* is a position along a path, from 0 to 1. A *group* lists equal messages, and a *kind* lists messages
+//! with the same name. Both are lists of indices into the tracks.
 
 use super::nearby::{nearby, nearby_parts};
 use super::still::{CROSS_RADIUS, MessageLabel};
@@ -17,7 +18,7 @@ use crate::layout::Point;
 use crate::{Delivery, Rect, Route};
 use consistory_kernel::Time;
 
-/// With more prominent messages in flight than this, only one of each group has a label.
+/// If the number of prominent messages in flight exceeds this, only one message of each group gets a label.
 pub(super) const LABELS_MAX: usize = 10;
 /// The length of an arrow that its label must leave visible, in CSS pixels.
 const VISIBLE_MIN: f64 = 20.0;
@@ -33,13 +34,15 @@ const ALL_SHIFTS: &[f64] = &[-0.2, 0.2, -0.42, 0.42, -0.54, 0.54];
 const WORDINGS_MAX: usize = 3;
 /// As an obstacle, an arrow is approximated by every fifth of its points.
 const ARROW_POINT_STRIDE: usize = 5;
-/// If the diagram has drawn a line along a route, the route's label may cover this many straight pieces of lines.
+/// A label usually avoids the diagram's lines. If the diagram has drawn a line along the message's own route, the label
+/// may cover this many straight pieces of line.
 const OWN_LINE_PIECES_MAX: usize = 3;
 /// The spacing of the places that are tried away from a route, in unscaled CSS pixels.
-const GRID: Point = Point { x: 10.0, y: 4.0 };
-/// The penalty, as a distance from the route, for covering a frame or a table, and for each step to a shorter wording.
-const CONTENT_COST: f64 = 45.0;
-/// The reach that lets a label go anywhere on its route.
+const SEARCH_STEP: Point = Point { x: 10.0, y: 4.0 };
+/// A label away from its route should be as near to the route as possible. This penalty is added to its distance if it
+/// covers a frame or a table. It is also added once for each longer wording that was skipped.
+const PENALTY: f64 = 45.0;
+/// A label may move from the message's position by a fraction of the route. This fraction lets it go anywhere.
 const WHOLE_ROUTE: f64 = 1.0;
 
 /// Where a label is relative to its arrow.
@@ -119,7 +122,7 @@ impl<'a> Labeller<'a> {
     pub(super) fn label_clear(&mut self, track: &mut Track, token: &Token, side: Side) -> bool {
         let path = track.motion.path;
         let is_beside = side == Side::Beside;
-        // The arrow of a lost message ends at the part `track.loss`.
+        // If the message is lost, `track.loss` says where on the path its arrow ends.
         let ends = [0.0, track.loss.unwrap_or(1.0)].map(|part| path.at(part));
         let end_gap = space::XL * self.cx.layout.scale;
         let pieces_max = if !is_beside && self.has_diagram_line(track) { OWN_LINE_PIECES_MAX } else { 0 };
@@ -160,8 +163,9 @@ impl<'a> Labeller<'a> {
         self.cx.diagram.routing.obstacles.crossing(rect.scaled(self.cx.diagram.scale.recip()))
     }
 
-    /// Puts a token at the nearest free place on its route, and returns whether there is one. The place is within
-    /// `reach` of the message's position, as a fraction of the route, and is moved sideways by one of `shifts`.
+    /// Puts a token at the nearest free place on its route, and returns whether there is such a place. `reach` limits
+    /// the distance from the message's position, as a fraction of the route. The token is moved sideways by one of
+    /// `shifts`.
     pub(super) fn label_on_route(&mut self, track: &mut Track, token: &Token, reach: f64, shifts: &[f64]) -> bool {
         let view = self.view();
         let bounds = token.bounds;
@@ -187,7 +191,8 @@ impl<'a> Labeller<'a> {
         let nudges = if is_centred && !track.has_entries() { SMALL_SHIFTS } else { &[] };
         let alternatives = nudges.iter().map(|shift| shifted(place, *shift));
         let is_better = |other: &Point| is_free(other) && self.is_off_commit_lines(bounds.translated(*other));
-        let place = [place].into_iter().chain(alternatives).find(is_better).unwrap_or(place);
+        let mut candidates = core::iter::once(place).chain(alternatives);
+        let place = candidates.find(is_better).unwrap_or(place);
         let place = self.beside_short_arrow(track, bounds, place).into_iter().find(is_free).unwrap_or(place);
         self.put(track, token.clone(), place);
         true
@@ -204,7 +209,8 @@ impl<'a> Labeller<'a> {
         if is_level {
             return vec![place.moved(0.0, -0.5 * label.height - space::S)];
         }
-        // Only the label of a lost message moves sideways, and not between the rows of logs, where it keeps its column.
+        // Only the label of a lost message may move sideways. Between the rows of logs, even that label must stay in
+        // its column.
         if track.loss.is_none() || self.cx.diagram.routing.columns.is_some() {
             return Vec::new();
         }
@@ -229,12 +235,12 @@ impl<'a> Labeller<'a> {
         let mut least_cost = distance * layout.scale;
         let movable_tokens = tokens::of(&track.message, track.tone(), self.cx).filter(|token| !token.is_aligned);
         for (wording, token) in movable_tokens.enumerate() {
-            for y in steps(anchor.y - least_cost, GRID.y, anchor.y + least_cost) {
-                for x in steps(1.0 - token.bounds.left(), GRID.x, layout.width) {
+            for y in steps(anchor.y - least_cost, SEARCH_STEP.y, anchor.y + least_cost) {
+                for x in steps(1.0 - token.bounds.left(), SEARCH_STEP.x, layout.width) {
                     let rect = token.bounds.translated(Point { x, y });
-                    let cost = rect.distance(anchor) + as_length(wording) * CONTENT_COST;
+                    let cost = rect.distance(anchor) + as_length(wording) * PENALTY;
                     if cost < least_cost && self.is_free(rect) && self.is_on_senders_side(track, rect.centre) {
-                        let cost = cost + if layout.overlaps_content(rect) { CONTENT_COST } else { 0.0 };
+                        let cost = cost + if layout.overlaps_content(rect) { PENALTY } else { 0.0 };
                         if cost < least_cost {
                             least_cost = cost;
                             best = Some((token.clone(), Point { x, y }));
@@ -252,8 +258,8 @@ impl<'a> Labeller<'a> {
         self.put(track, token, place);
     }
 
-    /// Adds each unlabelled message of a kind to the label that stands for it: one with the same text if there is one,
-    /// and otherwise the first of its kind.
+    /// Assigns each dot of a kind to a label that represents it. A label with the dot's own text is preferred.
+    /// Otherwise the kind's first label is used.
     pub(super) fn add_dots(&mut self, tracks: &[Track], kind: &[usize]) {
         let members = || kind.iter().map(|index| &tracks[*index]);
         let labelled = || members().filter(|track| track.token.is_some());
@@ -267,8 +273,8 @@ impl<'a> Labeller<'a> {
         }
     }
 
-    /// Writes the name of a kind of message whose tokens show log entries instead of a name. The name is written only
-    /// once, beside the first such token that has room.
+    /// Some tokens show log entries instead of the message's name. This writes the name beside such a token. The name
+    /// is written only once for the whole kind, beside the first token that has room.
     pub(super) fn name_entries(&mut self, tracks: &[Track], kind: &[usize]) {
         for track in kind.iter().map(|index| &tracks[*index]).filter(|track| track.has_entries()) {
             let (Some(token), Some(place)) = (&track.token, track.place) else { continue };
@@ -329,6 +335,7 @@ impl<'a> Labeller<'a> {
         Rect::from_top_left(0.0, 0.0, self.cx.layout.width, self.cx.layout.note_top)
     }
 
+    /// Returns whether a box is in view, and about a pixel or more away from every occupied box.
     fn is_free(&self, rect: Rect) -> bool {
         self.view().encloses(rect) && rect.is_clear_of(&self.occupied, 1.0 - TOLERANCE)
     }

@@ -23,8 +23,8 @@ struct Declaration {
 }
 
 impl Step {
-    /// The argument of a step's text that holds its declaration, such as `focus n1 RequestVote show timers`. No
-    /// placeholder can have this name.
+    /// A step's declaration, such as `focus n1 RequestVote show timers`, is stored as an argument of the step's text.
+    /// This is the argument's name, which no placeholder can have.
     #[doc(hidden)]
     pub const DECLARATION: &str = "@declaration";
     /// The words that start the two parts of a declaration.
@@ -85,7 +85,8 @@ impl Step {
         self.declaration.is_none() || self.adds(detail)
     }
 
-    /// Returns whether to show a detail that is hidden by default, because the step's declaration lists it.
+    /// Returns whether to show a detail that is hidden by default. The detail is shown only if the declaration lists
+    /// it.
     pub(crate) fn adds(&self, detail: &str) -> bool {
         self.details().iter().any(|declared| declared == detail)
     }
@@ -98,9 +99,10 @@ impl Step {
         }
     }
 
-    /// Returns whether the step is about a routine message, which then stays prominent. Without a declaration, the
-    /// caption must name the message's label: its name is not enough, because a heartbeat and an important message can
-    /// both be called `AppendEntries`.
+    /// Returns whether the step is about a routine message, such as a heartbeat. The message then stays prominent.
+    ///
+    /// If the step has no declaration, the caption must mention the message's label. The message's name is not enough,
+    /// because a heartbeat and an important message can both be called `AppendEntries`.
     pub(crate) fn is_about_routine(&self, flight: &Flight, label: &str) -> bool {
         match self.focus() {
             Some(focus) => focus.iter().any(|subject| subject == flight.kind()),
@@ -120,6 +122,7 @@ impl Flight {
     /// `request`.
     #[doc(hidden)]
     pub fn kind(&self) -> &str {
+        // An untranslated text keeps its content in the argument "text".
         match self.name.arg("text") {
             Some(Arg::Plain(name)) if self.name.is_plain() => name,
             _ => self.name.key.rsplit('.').next().unwrap_or_default(),

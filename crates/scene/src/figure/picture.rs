@@ -10,7 +10,7 @@ use crate::diagram::sizing::Sizing;
 use crate::graphics::pill;
 use crate::{Card, Text};
 
-/// The drawn parts of a [`super::Figure`], which documents the fields.
+/// The drawn parts of a figure. See [`super::Figure`] for the meaning of each field.
 pub(super) struct Picture {
     pub(super) drawing: Drawing,
     pub(super) faces: Vec<Face>,
@@ -18,7 +18,7 @@ pub(super) struct Picture {
     pub(super) vocabulary: Vocabulary,
 }
 
-/// Gives processes their faces, and scales a diagram to CSS pixels.
+/// Performs the last step of drawing a diagram: it gives each process a face, and scales everything to CSS pixels.
 pub(super) struct Finisher<'a> {
     pub(super) sizing: Sizing<'a>,
     /// The size of the diagram's unit in CSS pixels.
@@ -29,7 +29,7 @@ pub(super) struct Finisher<'a> {
 }
 
 impl Finisher<'_> {
-    /// Returns the picture, and the places of the processes, from which a layout is made.
+    /// Returns the picture and the places of the processes. The caller makes the figure's layout from those places.
     pub(super) fn finish(&self, mut painted: Painted) -> (Picture, Placed) {
         let scale = self.scale;
         let faces = painted.placed.slots.iter_mut().map(|slot| self.face(slot)).collect();
@@ -55,12 +55,14 @@ impl Finisher<'_> {
         let Sizing { scene, variant, zoom, .. } = self.sizing;
         let rect = slot.card.scaled(zoom);
         let scale = self.scale;
-        // The standard faces are laid out in the diagram's units multiplied by `zoom`, so their own scale is divided by
-        // it.
+        // `zoom` enlarges the diagram, but must not enlarge the text on a standard face. A standard face is therefore
+        // laid out in a box that is `zoom` times larger, and drawn at a scale that is `zoom` times smaller.
         let standard_scale = scale / zoom;
+        // The tone in which a violation marks the process, if any.
         let mark = slot.tone;
         let client = scene.clients.iter().find(|client| client.id == slot.id);
-        let mut face = match (slot.content.as_ref().or(scene.card(slot.id)), client) {
+        let card = slot.content.as_ref().or(scene.card(slot.id));
+        let mut face = match (card, client) {
             // A node on whose card the diagram has drawn nothing gets the standard face.
             (Some(card), _) if slot.face.is_empty() => {
                 let card = if self.has_badges { card } else { &Card { badge: Text::plain(""), ..card.clone() } };
@@ -70,7 +72,8 @@ impl Finisher<'_> {
             // A client always gets the standard face. The diagram's items are added to it as small labels.
             (_, Some(client)) => {
                 let mut items = vec![pill::draw(client, rect, mark, self.translate)];
-                items.extend(slot.face.drain(..).map(|tag| tag.moved_to(tag.bounds.scaled(zoom).centre)));
+                // The diagram's items keep their size, and move to the corresponding places in the larger box.
+                items.extend(slot.face.drain(..).map(|item| item.moved_to(item.bounds.scaled(zoom).centre)));
                 Face::new(slot.id, items, None, standard_scale)
             }
             // Any other node shows exactly what the diagram has drawn, in the diagram's units.

@@ -25,7 +25,7 @@ pub enum Style {
     Outlined(Tone),
     /// With a dashed border, as a reference to another box.
     Dashed,
-    /// Text in a tone, which hides the lines behind it.
+    /// Only text in a tone, without a border. The box has the background colour, and hides the lines behind it.
     Bare(Tone),
 }
 
@@ -44,7 +44,7 @@ impl Label {
         Self { text, note: String::new(), font: Font::bold(size), style }
     }
 
-    /// Adds a second line in the smallest font, unless it is empty.
+    /// Adds `note` as a second line in the smallest font. An empty note adds nothing.
     #[must_use]
     pub fn with_note(self, note: String) -> Self {
         Self { note, ..self }
@@ -59,9 +59,9 @@ impl Label {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Schematic {
-    /// The width at which its smallest text has 12 CSS pixels.
+    /// The natural width. At this width, the smallest text has a font size of 12 CSS pixels.
     pub width: f64,
-    /// The height at that width.
+    /// The natural height.
     pub height: f64,
     /// The shapes and texts, and the text alternative.
     pub drawing: Drawing,
@@ -98,12 +98,12 @@ impl Schematic {
             Style::Dashed => (outline.stroked(Ink::Soft, line::THIN).dashed(), Ink::Soft),
             Style::Bare(tone) => (outline.filled(Ink::Paper), Ink::of_text(tone)),
         };
-        let first = Point { y: rect.centre.y - label.note_height() / 2.0, ..rect.centre };
-        let second = Point { y: first.y + (label.font.size / 2.0 + NOTE_HEIGHT / 2.0), ..first };
+        let text_centre = Point { y: rect.centre.y - label.note_height() / 2.0, ..rect.centre };
+        let note_centre = Point { y: text_centre.y + (label.font.size / 2.0 + NOTE_HEIGHT / 2.0), ..text_centre };
         let mut item = self.new_item(rect);
         item.shapes.push(shape);
-        item.write(label.text, first, label.font, Align::Middle, ink);
-        item.write(label.note, second, Font::REGULAR, Align::Middle, ink);
+        item.write(label.text, text_centre, label.font, Align::Middle, ink);
+        item.write(label.note, note_centre, Font::REGULAR, Align::Middle, ink);
         self.drawing.items.push(item);
     }
 
@@ -111,8 +111,11 @@ impl Schematic {
     pub fn arrow(&mut self, points: &[Point], tone: Tone, width: f64) {
         let [ref earlier @ .., before, tip] = *points else { return };
         let head_length = ARROWHEAD + 2.0 * width;
-        // The line stops inside the head, whose tip it would otherwise blunt.
-        let end = tip.toward(before, (head_length - 1.0) / before.distance(tip).max(head_length));
+        // A line that went up to the tip would blunt the arrowhead, so the line reaches only one pixel into the head.
+        let distance_from_tip = head_length - 1.0;
+        // A very short last segment counts as being as long as the head, so that the end stays on the segment.
+        let last_segment_length = before.distance(tip).max(head_length);
+        let end = tip.toward(before, distance_from_tip / last_segment_length);
         let line = Shape::rounded_polyline(&[earlier, &[before, end]].concat(), radius::CARD);
         let ink = Ink::of_text(tone);
         let mut item = self.new_item(Rect::around_points(points));

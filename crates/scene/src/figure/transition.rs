@@ -1,8 +1,8 @@
 //! Shows how a figure has changed: an entry lands in its slot, a commit sweeps along the logs, a removed entry falls
 //! away.
 //!
-//! A figure always shows the new state. A transition is drawn over it, and is a pure function of the two figures and a
-//! phase, so leaving it out gives the finished picture.
+//! A figure always shows the new state, and a transition is only drawn on top of the figure. A transition is a pure
+//! function of the old figure, the new figure and a *phase*, which runs from 0 to 1.
 
 use super::Figure;
 use crate::Rect;
@@ -64,6 +64,7 @@ impl Transition {
         let mut changes = Vec::new();
         let earlier: Vec<(&Item, f64)> = places(before).collect();
         for (new, scale) in places(after) {
+            // An item whose width has changed is not animated.
             let is_same_place = |old: &&Item| old.key == new.key && (old.bounds.width - new.bounds.width).abs() < 1.0;
             let Some(old) = earlier.iter().map(|(item, _)| *item).find(is_same_place) else { continue };
             let mut add = |motion, item: &Item| {
@@ -82,7 +83,7 @@ impl Transition {
                 add(Motion::Land, new);
             }
             // Only log entries fall away. A quorum's seats become empty because the quorum is over, not because its
-            // members were removed. Unlike an entry, a seat has no subject that a click selects.
+            // members were removed. An entry is recognised by its `subject`: entries are clickable, and seats are not.
             let was_entry = was_filled && old.subject.is_some();
             if was_entry {
                 add(Motion::Fall, old);
@@ -122,6 +123,7 @@ impl Transition {
                         ..resting
                     }
                 }
+                // The item accelerates as under gravity, so the distance grows with the square of the time.
                 Motion::Fall => {
                     let y = origin.y + FALL * phase * phase * item.bounds.height * scale;
                     Sprite { origin: Point { y, ..origin }, opacity: 1.0 - phase * phase, ..resting }

@@ -11,7 +11,7 @@ const HATCH: f64 = 9.0;
 const TAG_HEIGHT: f64 = font_size::SMALL + space::S;
 /// The space between a tag's text and each of its ends.
 const TAG_PADDING: f64 = space::M;
-/// Half the side of a circled cross, relative to the radius of its circle.
+/// Half the width of a cross that is drawn in a circle, relative to the circle's radius.
 const CROSS_PER_RADIUS: f64 = 0.4;
 
 impl Card {
@@ -20,8 +20,8 @@ impl Card {
         matches!(self.status, Status::Crashed | Status::Absent)
     }
 
-    /// Returns whether the node is paused or has an emphasised role, such as leader. Even the smallest card then says
-    /// so.
+    /// Returns whether the node is paused or has an emphasised role, such as leader. A notable role is shown even on
+    /// the smallest cards.
     pub(crate) fn has_notable_role(&self) -> bool {
         self.status == Status::Paused || (self.status == Status::Up && self.emphasis != Emphasis::Plain)
     }
@@ -42,7 +42,7 @@ impl Card {
         }
     }
 
-    /// Returns the tone of its timer and of other things that only matter while it runs.
+    /// Returns the tone of things that matter only while the node is up, such as its timer.
     pub(crate) fn running_tone(&self) -> Tone {
         if self.status == Status::Up { self.tone } else { Tone::Muted }
     }
@@ -59,13 +59,16 @@ pub(crate) fn background(card: &Card, rect: Rect, radius: f64) -> Vec<Shape> {
     if card.status == Status::Paused {
         // The inset keeps the hatching inside the rounded corners.
         let area = rect.expanded(-radius / 3.0);
-        // Each hatch line rises at 45° from a start on the bottom edge, and is clipped to the area.
-        let starts = (1..).map(|line| area.left() - area.height + f64::from(line) * HATCH);
-        let line = |start: f64| {
-            let ends = [start.max(area.left()), (start + area.height).min(area.right())];
-            ends.map(|x| Point { x, y: area.bottom() - (x - start) })
+        // Each hatch line rises to the right at 45°. `start_x` is where the line meets the level of the bottom edge.
+        // The first lines start to the left of the area, so that the top left corner is hatched too.
+        let starts = (1..).map(|number| area.left() - area.height + f64::from(number) * HATCH);
+        let clipped_line = |start_x: f64| {
+            let left = start_x.max(area.left());
+            let right = (start_x + area.height).min(area.right());
+            [left, right].map(|x| Point { x, y: area.bottom() - (x - start_x) })
         };
-        shapes.push(Shape::segments(starts.take_while(|x| *x < area.right()).map(line)).stroked(Ink::Line, line::THIN));
+        let lines = starts.take_while(|x| *x < area.right()).map(clipped_line);
+        shapes.push(Shape::segments(lines).stroked(Ink::Line, line::THIN));
     }
     shapes
 }
@@ -80,11 +83,13 @@ pub(crate) fn border(card: &Card, rect: Rect, radius: f64, mark: Option<Tone>) -
     };
     let role_ink = if emphasis == Emphasis::Plain { Ink::LineStrong } else { Ink::Tone(card.tone) };
     let is_dashed = emphasis == Emphasis::Tentative || card.status == Status::Absent;
-    let line = Shape::rounded(rect.expanded(-0.5), radius).stroked(mark.map_or(role_ink, Ink::Tone), width);
+    // With this inset, a thin border lies exactly inside the card.
+    let inset = line::THIN / 2.0;
+    let line = Shape::rounded(rect.expanded(-inset), radius).stroked(mark.map_or(role_ink, Ink::Tone), width);
     Shape { dashes: is_dashed.then_some(dashes::LONG), is_border: true, ..line }
 }
 
-/// Returns the cross of a crashed node or a lost message in its usual size.
+/// Returns a cross of the usual size. It marks a crashed node or a lost message.
 pub(crate) fn cross(centre: Point) -> Shape {
     cross_in(Rect::square(centre, symbol::CROSS), line::THICK)
 }

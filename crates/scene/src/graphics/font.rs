@@ -1,13 +1,13 @@
-//! The bundled text face, and the measurement of text without a font engine.
+//! The bundled typeface, and the measurement of text without a font engine.
 //!
-//! The face has neither kerning nor ligatures, so a text is exactly as wide as its characters. Digits are measured in
-//! their default, proportional form: text that is laid out here must not be styled with `tabular-nums`.
+//! The typeface has neither kerning nor ligatures, so a text is exactly as wide as its characters. Digits are measured
+//! in their default, proportional form: text that is laid out here must not be styled with `tabular-nums`.
 
 mod advances;
 
 use super::scale::{TOLERANCE, font_size, space};
 
-/// The size and weight of text in the bundled face.
+/// The size and weight of text in the bundled typeface.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Font {
@@ -18,7 +18,7 @@ pub struct Font {
 }
 
 impl Font {
-    /// The file of the bundled face, a subset of Inter under the SIL Open Font License 1.1.
+    /// The file of the bundled typeface, a subset of Inter under the SIL Open Font License 1.1.
     pub const WOFF2: &[u8] = include_bytes!("../../font/inter.woff2");
     /// The smallest text of a diagram.
     pub const REGULAR: Self = Self::sized(font_size::SMALL);
@@ -36,17 +36,18 @@ impl Font {
         self.size + space::S
     }
 
-    /// Returns the width of a character: exact if the face has it, and otherwise a generous estimate for system fonts.
+    /// Returns the width of a character: exact if the typeface has it, and otherwise a generous estimate for system
+    /// fonts.
     pub fn advance(self, character: char) -> f64 {
         let table = if self.is_bold { &advances::BOLD } else { &advances::REGULAR };
-        let thousandths = match index_in_face(character) {
+        let thousandths = match index_in_typeface(character) {
             Some(index) => table[index],
             None => self.fallback_advance(character),
         };
         f64::from(thousandths) * self.size / 1000.0
     }
 
-    /// Returns the width of a character that the face lacks, in thousandths of an em.
+    /// Returns the width of a character that the typeface lacks, in thousandths of an em.
     fn fallback_advance(self, character: char) -> u16 {
         match character {
             // The blocks that contain emoji.
@@ -67,8 +68,7 @@ impl Font {
         self.width(text) <= width + TOLERANCE
     }
 
-    /// Returns the largest font of its weight, up to its own size, in which a text fits a width. If there is none,
-    /// returns the smallest regular font.
+    /// Reduces the font's size until a text fits into `width`. Returns the smallest regular font if no size fits.
     pub(crate) fn shrunk_to_fit(self, text: &str, width: f64) -> Self {
         let mut fonts = font_size::up_to(self.size).map(|size| Self { size, ..self });
         fonts.find(|font| font.fits(text, width)).unwrap_or(Self::REGULAR)
@@ -137,8 +137,8 @@ fn may_break_between(previous: char, next: char) -> bool {
     (previous == ' ' || is_wide(previous) || is_wide(next)) && !is_closing && previous != '（'
 }
 
-/// Returns the position of a character in the tables of widths, or `None` if the face lacks it.
-fn index_in_face(character: char) -> Option<usize> {
+/// Returns the position of a character in the tables of widths, or `None` if the typeface lacks it.
+fn index_in_typeface(character: char) -> Option<usize> {
     const PRINTABLE_ASCII: usize = 95;
     match character {
         ' '..='~' => Some(character as usize - ' ' as usize),

@@ -6,10 +6,12 @@ use crate::layout::Point;
 use crate::{Rect, Subject, Tone};
 use consistory_kernel::ProcessId;
 
-/// The opacity of a dimmed shape that has a colour inside.
+/// The opacity of a filled shape that is dimmed.
 pub(crate) const DIMMED_OPACITY: f64 = opacity::PALE;
 /// The opacity of a dimmed line.
 pub(crate) const DIMMED_LINE_OPACITY: f64 = 0.45;
+/// The distance from the middle of a line of text to its baseline, relative to the font size.
+const BASELINE: f64 = 0.36;
 
 /// Shapes and text that belong together.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,7 +19,7 @@ pub(crate) const DIMMED_LINE_OPACITY: f64 = 0.45;
 pub struct Item {
     /// Identifies the item within the drawing, and from one step to the next.
     pub key: String,
-    /// The point to which the shapes and texts are relative. A change of it alone can be animated.
+    /// The point to which the shapes and texts are relative. If only the origin changes, the move can be animated.
     pub origin: Point,
     /// The bounding box, in the coordinates of the drawing rather than relative to `origin`.
     pub bounds: Rect,
@@ -31,7 +33,8 @@ pub struct Item {
     pub subject: Option<Subject>,
     /// The process whose state the item shows. The item is dimmed together with that process.
     pub owner: Option<ProcessId>,
-    /// Whether captions can name the item. When a caption names one such item, the others are dimmed.
+    /// Whether the item has a name that captions can mention. If a caption mentions a named item, all other named items
+    /// are dimmed.
     pub(crate) is_named: bool,
     /// The item's state if it is the place of a log entry (a *slot*) or of a quorum's member (a *seat*). A change of
     /// the state or of the title is animated.
@@ -130,9 +133,6 @@ impl Item {
     }
 }
 
-/// The distance from the middle of a line of text to its baseline, relative to the font size.
-const BASELINE: f64 = 0.36;
-
 impl Font {
     /// Creates a bold font.
     pub const fn bold(size: f64) -> Self {
@@ -174,6 +174,7 @@ pub enum Ink {
 }
 
 impl Ink {
+    /// Returns the colour for text in a tone. Neutral text has the ordinary text colour.
     pub(crate) fn of_text(tone: Tone) -> Self {
         if tone == Tone::Neutral { Self::Text } else { Self::Tone(tone) }
     }
@@ -239,7 +240,7 @@ pub struct TextLine {
     pub ink: Ink,
     /// Whether it has an outline in the colour of the paper, which hides the lines behind it.
     pub has_halo: bool,
-    /// Whether it is turned a quarter to the left about [`Self::baseline`].
+    /// Whether the text runs upward, rotated by 90° anticlockwise about [`Self::baseline`].
     pub is_upward: bool,
 }
 

@@ -25,7 +25,8 @@ enum Positions {
 }
 
 impl LaneGrid {
-    /// Creates lanes at equal distances, of which the first is at `first`. They run downward or to the right.
+    /// Creates lanes that are `pitch` apart, starting at the "across" coordinate `first`. The lanes run downward or to
+    /// the right.
     pub fn even(is_downward: bool, along: Range<f64>, first: f64, pitch: f64) -> Self {
         Self { is_downward, along, lanes: Positions::Even { first, pitch } }
     }
@@ -49,16 +50,17 @@ impl LaneGrid {
         [self.along.start, self.along.end].map(|along| self.at(lane, along))
     }
 
-    /// Returns where a message ends that is lost on its way to a point.
+    /// Returns the end of the arrow of a message that is lost in transit from `sent` to `toward`.
     pub fn lost_on_way(sent: Point, toward: Point) -> Point {
         sent.toward(toward, LOST_AFTER)
     }
 
-    /// Returns where a message ends that is lost at its receiver, which is just before the lane.
+    /// Returns the end of the arrow of a message that is lost at its receiver. The arrow stops just before the
+    /// receiver's lane, but is never shorter than the arrow of a message that is lost in transit.
     pub(crate) fn lost_end(&self, sent: Point, toward: Point) -> Point {
         let distance = (self.across_of(toward) - self.across_of(sent)).abs();
-        let just_before_lane = 1.0 - space::L / distance;
-        sent.toward(toward, LOST_AFTER.max(just_before_lane))
+        let fraction_before_lane = 1.0 - space::L / distance;
+        sent.toward(toward, LOST_AFTER.max(fraction_before_lane))
     }
 
     pub(crate) fn point(&self, along: f64, across: f64) -> Point {

@@ -1,6 +1,7 @@
 //! What every picture consists of: shapes, texts and their sizes.
 //!
-//! The elements of a [diagram](crate::diagram) draw with these, and a [figure](crate::figure) is built from both.
+//! The elements of a [diagram](crate::diagram) draw themselves with these types. A [figure](crate::figure) then lays
+//! the elements out.
 
 pub(crate) mod card_parts;
 mod font;

@@ -7,7 +7,7 @@ use crate::route::on_curve;
 /// The number of straight pieces that stand for a curve.
 const PIECES: u32 = 8;
 
-/// Lines as straight pieces.
+/// A set of lines. They are stored as straight pieces, each given by its two ends.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Obstacles(Vec<[Point; 2]>);
 
@@ -46,21 +46,22 @@ impl Obstacles {
 impl Rect {
     /// Returns whether the straight line between two points passes through the rectangle.
     pub(crate) fn is_crossed_by(self, [start, end]: [Point; 2]) -> bool {
-        let x = end.x - start.x;
-        let y = end.y - start.y;
-        let bounds = Self { centre: start.toward(end, 0.5), width: x.abs(), height: y.abs() };
+        let dx = end.x - start.x;
+        let dy = end.y - start.y;
+        let line_bounds = Self { centre: start.toward(end, 0.5), width: dx.abs(), height: dy.abs() };
+        let overlaps_line_bounds = self.gap(line_bounds) < 0.0;
         // `distance` is how far the rectangle's centre is from the line, and `reach` is how far the rectangle extends
         // toward the line. Both are multiplied by the line's length, which saves a division.
-        let distance = x * (self.centre.y - start.y) - y * (self.centre.x - start.x);
-        let reach = self.height * x.abs() / 2.0 + self.width * y.abs() / 2.0;
-        self.gap(bounds) < 0.0 && distance.abs() <= reach
+        let distance = dx * (self.centre.y - start.y) - dy * (self.centre.x - start.x);
+        let reach = self.height * dx.abs() / 2.0 + self.width * dy.abs() / 2.0;
+        overlaps_line_bounds && distance.abs() <= reach
     }
 
-    /// Returns two centres for the rectangle, on the left and on the right of the line from `at` toward `ahead`. Each
-    /// is abreast of `at`, and leaves `gap` between the rectangle and the line.
+    /// Returns two centres that put the rectangle beside the point `at` of a line, one on each side. The line runs from
+    /// `at` toward `ahead`. Both centres leave `gap` between the rectangle and the line.
     pub(crate) fn beside_line(self, at: Point, ahead: Point, gap: f64) -> [Point; 2] {
-        let step = at.distance(ahead).max(f64::EPSILON);
-        let normal = Point { x: (ahead.y - at.y) / step, y: (at.x - ahead.x) / step };
+        let length = at.distance(ahead).max(f64::EPSILON);
+        let normal = Point { x: (ahead.y - at.y) / length, y: (at.x - ahead.x) / length };
         let half_extent = (normal.x * self.width).abs() / 2.0 + (normal.y * self.height).abs() / 2.0;
         let reach = half_extent + gap;
         [reach, -reach].map(|reach| at.moved(normal.x * reach, normal.y * reach))

@@ -5,21 +5,22 @@ use super::scale::{TOLERANCE, radius};
 use crate::layout::Point;
 use crate::{Rect, Route};
 
-/// The line of a message. A *part* of it is a fraction of the way, from 0 at the start to 1 at the end.
+/// The line of a message. A position on the line is given as a fraction of the way, from 0 at the start to 1 at the
+/// end.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Path {
     Curve(Route),
-    /// Straight lines through these points, of which consecutive ones may be the same.
+    /// Straight lines through these points. A detour with fewer corners repeats a point.
     Detour([Point; 5]),
 }
 
 impl Path {
-    /// Returns the point at a part from 0 to 1.
-    pub(crate) fn at(&self, part: f64) -> Point {
+    /// Returns the point at a fraction of the way.
+    pub(crate) fn at(&self, fraction: f64) -> Point {
         match self {
-            Self::Curve(route) => route.at(part),
+            Self::Curve(route) => route.at(fraction),
             Self::Detour(points) => {
-                let mut remaining = part * self.length();
+                let mut remaining = fraction * self.length();
                 for pair in points.windows(2) {
                     let segment_length = length_of_segment(pair);
                     if remaining < segment_length {
@@ -39,7 +40,7 @@ impl Path {
         }
     }
 
-    /// Returns the part that is about `distance` before the end. The distance should be short.
+    /// Returns the position that is about `distance` before the end, as a fraction. The distance should be short.
     pub(crate) fn part_before_end(&self, distance: f64) -> f64 {
         match self {
             Self::Curve(route) => route.part_before_end(distance),
@@ -50,7 +51,10 @@ impl Path {
     /// Returns a box that contains the path.
     pub(crate) fn bounds(&self) -> Rect {
         match self {
-            Self::Curve(route) => Rect::around_points(&route.piece(0.0, 1.0)),
+            Self::Curve(route) => {
+                let control_points = route.piece(0.0, 1.0);
+                Rect::around_points(&control_points)
+            }
             Self::Detour(points) => Rect::around_points(points),
         }
     }
@@ -63,17 +67,17 @@ impl Path {
         }
     }
 
-    /// Returns the unpainted line between two parts.
+    /// Returns the piece of the path between the fractions `from` and `to`. The caller gives the shape a stroke.
     pub(crate) fn shape(&self, from: f64, to: f64) -> Shape {
         let points = match self {
             Self::Curve(route) => return Shape::curve(route.piece(from, to)),
             Self::Detour(points) => points,
         };
         let mut corners = vec![self.at(from)];
-        let mut part = 0.0;
+        let mut fraction = 0.0;
         for pair in points.windows(2) {
-            part += length_of_segment(pair) / self.length();
-            if from < part && part < to {
+            fraction += length_of_segment(pair) / self.length();
+            if from < fraction && fraction < to {
                 corners.push(pair[1]);
             }
         }

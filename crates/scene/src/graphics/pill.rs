@@ -1,4 +1,4 @@
-//! The face of a client: a pill with its name and its latest operation.
+//! Draws a client as a pill with its name and its latest operation.
 //!
 //! A *pill* is a box with round ends.
 
@@ -7,15 +7,21 @@ use super::{Font, Ink, Item, Shape, as_length, whole};
 use crate::layout::Point;
 use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone};
 
-/// The least height of a pill whose name is in a larger font.
+/// A pill needs at least this height to show its name in a larger font.
 const LARGE_HEIGHT: f64 = height::TWO_LINES - space::XXS;
-/// The least width of such a pill, if a text follows the name.
+/// If a text follows the name, a pill also needs at least this width for the larger font.
 const LARGE_WIDTH: f64 = client::WIDTH + space::S;
+/// In a pill that is narrower than this, the text after the name is in the small font.
+const BODY_FONT_WIDTH_MIN: f64 = client::WIDTH - space::XXL;
 /// The least width of a client that shows more than its name.
 const TEXT_WIDTH_MIN: f64 = 64.0;
-/// The sign before a returned value in an operation's label. Such an operation gets no tick, because a tick would claim
-/// that the value is correct, which only a checker can know.
+/// The sign that precedes a returned value in an operation's label. An operation that returns a value gets no tick. A
+/// tick would claim that the value is correct, which only a checker can know.
 const RETURNS: char = '→';
+/// The height of the hourglass of a waiting client.
+const HOURGLASS_HEIGHT: f64 = space::L + 1.0;
+/// The hourglass's centre is this far to the left of where a text would start.
+const HOURGLASS_SHIFT: f64 = space::S + 1.0;
 
 /// A name and a line of text in a pill.
 pub(crate) struct Pill {
@@ -32,24 +38,26 @@ impl Pill {
         rect.height / 2.0
     }
 
-    /// Writes a name on `shapes`: at the left if a text follows, and otherwise in the middle.
+    /// Creates a pill with `shapes` as its background, and writes the name. The name is at the left if a text follows,
+    /// and otherwise in the middle.
     pub(crate) fn new(rect: Rect, shapes: Vec<Shape>, name: &str, ink: Ink, has_text: bool) -> Self {
         let is_large = rect.height >= LARGE_HEIGHT && (rect.width >= LARGE_WIDTH || !has_text);
         let bold = Font::bold(if is_large { font_size::NAME } else { font_size::BODY });
-        let font =
-            Font::sized(if rect.width >= client::WIDTH - space::XXL { font_size::BODY } else { font_size::SMALL });
+        let font = Font::sized(if rect.width >= BODY_FONT_WIDTH_MIN { font_size::BODY } else { font_size::SMALL });
         let padding = if is_large { space::XXL } else { space::L };
         let name = bold.truncate(name, rect.width - space::S);
+        // These coordinates are relative to the pill's centre. The right end gets only about half the padding.
         let left = if has_text { padding - rect.width / 2.0 } else { -bold.width(&name) / 2.0 };
+        let right = rect.width / 2.0 - padding / 2.0 - space::XXS;
         let mut item = Item { shapes, ..Item::at("card", rect) };
-        let line = rect.centred().with_left(left).with_right(rect.width / 2.0 - padding / 2.0 - space::XXS);
-        let after = item.write_from_left(name, line, bold, ink);
-        let room = after.with_left(after.left() + space::M);
+        let line = rect.centred().with_left(left).with_right(right);
+        let after_name = item.write_from_left(name, line, bold, ink);
+        let room = after_name.with_left(after_name.left() + space::M);
         Self { item, font, room }
     }
 }
 
-/// Returns the pill of a client that shows an operation, given the client's box.
+/// Returns the greatest box that a pill takes within `rect`, the box of a client. A pill is at most two lines tall.
 pub(crate) fn outline(rect: Rect) -> Rect {
     Rect { height: rect.height.min(height::TWO_LINES), ..rect }
 }
@@ -64,11 +72,11 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
     let height = outline(rect).height;
     // A client that has no room for its operation still shows that it waits.
     let has_hourglass = is_waiting && !has_text;
-    let name_width = Font::bold(font_size::NAME).width(&client.name) + height;
-    // A pill without a text is only as wide as its name and its round ends.
-    let width_max = if has_text { rect.width } else { name_width };
+    // A pill without a text is only as wide as its name and its two round ends. Each end is half the height wide.
+    let width_without_text = Font::bold(font_size::NAME).width(&client.name) + height;
+    let width_max = if has_text { rect.width } else { width_without_text };
     let rect = Rect { width: rect.width.min(width_max), height, ..rect };
-    let outline = Shape::rounded(rect.centred().expanded(-0.5), Pill::radius(rect)).filled(Ink::Card);
+    let outline = Shape::rounded(rect.centred().expanded(-line::THIN / 2.0), Pill::radius(rect)).filled(Ink::Card);
     let outline = Shape { is_border: true, ..outline.stroked(mark.map_or(ink, Ink::Tone), line_width) };
     let outline = if client.is_absent { outline.dashed() } else { outline };
     let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_text);
@@ -79,7 +87,7 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
         for line in &mut pill.item.texts {
             line.baseline.x -= space::S;
         }
-        pill.item.shapes.push(hourglass(pill.room.left_middle().moved(-space::S - 1.0, 0.0), ink));
+        pill.item.shapes.push(hourglass(pill.room.left_middle().moved(-HOURGLASS_SHIFT, 0.0), ink));
     }
     if has_text && client.is_absent {
         let status = translate(&Text::key("kernel.status.absent"));
@@ -97,13 +105,13 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
 
 fn hourglass(centre: Point, ink: Ink) -> Shape {
     let [top_left, top_right, bottom_right, bottom_left] =
-        Rect { centre, width: space::M, height: space::L + 1.0 }.corners();
+        Rect { centre, width: space::M, height: HOURGLASS_HEIGHT }.corners();
     Shape::polygon(&[top_left, top_right, bottom_left, bottom_right])
         .shaded(ink, opacity::PALE)
         .stroked(ink, line::THIN)
 }
 
-/// Writes the symbol of an operation's state, and the longest description of it that fits.
+/// Writes a symbol for the operation's state, followed by the longest description of the operation that fits.
 fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool, translate: &dyn Fn(&Text) -> String) {
     let label = translate(&operation.label);
     let sentence = |key| translate(&Text::key(key).with("operation", Arg::Plain(label.clone())));
@@ -114,7 +122,7 @@ fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool,
         OperationState::Failed => ("✗", Tone::Bad, sentence("figure.failed"), label.clone()),
         OperationState::Unknown => ("?", Tone::Warning, sentence("figure.unknown"), label.clone()),
     };
-    let tight = full.replace(" = ", "=");
+    let full_unspaced = full.replace(" = ", "=");
     let mut room = pill.room;
     if !symbol.is_empty() {
         let rest = pill.item.write_from_left(symbol.to_owned(), room, Font::bold(pill.font.size), Ink::Tone(tone));
@@ -122,11 +130,13 @@ fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool,
     }
     let ink = if operation.state == OperationState::Pending { Ink::Tone(Tone::Client) } else { Ink::Text };
     pill.item.title = Some(full.clone());
-    if let Some(text) = [&full, &tight, &brief].into_iter().find(|text| Font::REGULAR.fits(text, room.width)) {
+    if let Some(text) = [&full, &full_unspaced, &brief].into_iter().find(|text| Font::REGULAR.fits(text, room.width)) {
         pill.item.write_from_left(text.clone(), room, pill.font.shrunk_to_fit(text, room.width), ink);
         return;
     }
-    let lines = Font::REGULAR.wrap_at_most(&brief, room.width, whole((room.height - space::M) / height::TEXT));
+    // No description fits into one line, so the brief description is wrapped.
+    let line_count_max = whole((room.height - space::M) / height::TEXT);
+    let lines = Font::REGULAR.wrap_at_most(&brief, room.width, line_count_max);
     let rows = Rect { height: as_length(lines.len()) * height::TEXT, ..room }.rows(lines.len(), 0.0);
     for (text, row) in lines.into_iter().zip(rows) {
         pill.item.write_from_left(text, row, Font::REGULAR, ink);

@@ -52,6 +52,7 @@ pub(crate) mod height {
     pub(crate) const TEXT: f64 = 14.0;
     /// A line of small text or of body text.
     pub(crate) const LINE: f64 = 18.0;
+    /// A *chip*, which is a small box with one line of text.
     pub(crate) const CHIP: f64 = 22.0;
     /// A chip with the gap to the next row of chips.
     pub(crate) const ROW: f64 = CHIP + super::space::S;
@@ -98,7 +99,7 @@ pub(crate) mod opacity {
     pub(crate) const PALE: f64 = 0.25;
     /// The trail of a message.
     pub(crate) const HALF: f64 = 0.5;
-    /// A line that is lighter than its label.
+    /// A line that should stand out a little less than its label.
     pub(crate) const STRONG: f64 = 0.75;
 }
 
@@ -127,12 +128,12 @@ pub(crate) mod client {
 pub(crate) mod breakpoint {
     /// The width of a phone. Only the columns of a side-by-side comparison are narrower.
     pub(crate) const PHONE: f64 = 340.0;
-    /// From this on, margins have their regular size.
+    /// From this width on, margins have their regular size.
     pub(crate) const ROOMY: f64 = 480.0;
-    /// From this on, headings are large, time runs to the right, and parts of a figure are side by side.
+    /// From this width on, headings are large, time runs to the right, and parts of a figure are side by side.
     pub(crate) const WIDE: f64 = 620.0;
-    /// From this on, there is room on both sides of a figure.
+    /// From this width on, there is room on both sides of a figure.
     pub(crate) const DESKTOP: f64 = 900.0;
-    /// Beyond this, cards do not grow.
+    /// Beyond this width, cards do not grow.
     pub(crate) const FULL: f64 = 1_200.0;
 }

@@ -91,7 +91,7 @@ impl Shape {
         Self::curve(route.scaled(scale).piece(0.0, 1.0))
     }
 
-    /// Creates a clockwise arc through three points, of which each is at most half a turn from the one before.
+    /// Creates a clockwise arc through three points. Consecutive points must be at most half a turn apart.
     pub(crate) fn arc([start, middle, end]: [Point; 3], radius: f64) -> Self {
         let to = |point: Point| [radius, radius, 0.0, 0.0, 1.0, point.x, point.y];
         Self::of(&[("M", &[start.x, start.y]), ("A", &to(middle)), ("A", &to(end))])
@@ -109,9 +109,14 @@ impl Shape {
         shape
     }
 
+    /// Starts a path at the first of `points`. The path is empty if there are no points.
+    fn starting_at_first(points: &[Point]) -> Self {
+        Self::polyline(points.get(..1).unwrap_or_default())
+    }
+
     /// Creates a staircase line, which runs horizontally and then vertically from each point to the next.
     pub(crate) fn steps(points: &[Point]) -> Self {
-        let mut shape = Self::polyline(&points[..points.len().min(1)]);
+        let mut shape = Self::starting_at_first(points);
         for point in points.iter().skip(1) {
             command(&mut shape.path, "H", &[point.x]);
             command(&mut shape.path, "V", &[point.y]);
@@ -119,16 +124,17 @@ impl Shape {
         shape
     }
 
-    /// Creates a line through points whose corners are rounded, as far as the distances between them allow.
+    /// Creates a line through points, with rounded corners. A corner's radius is reduced if its neighbours are close.
     pub(crate) fn rounded_polyline(points: &[Point], radius: f64) -> Self {
-        let mut shape = Self::polyline(&points[..points.len().min(1)]);
+        let mut shape = Self::starting_at_first(points);
         for corner in points.windows(3) {
             let at = corner[1];
-            // Returns where the rounding meets the line to a neighbouring point, which is at most halfway there.
-            let near = |other: Point| at.toward(other, (radius / at.distance(other)).min(0.5));
-            let [before, first, second, after] = quadratic(near(corner[0]), at, near(corner[2]));
-            command(&mut shape.path, "L", &[before.x, before.y]);
-            command(&mut shape.path, "C", &[first.x, first.y, second.x, second.y, after.x, after.y]);
+            // The rounding extends toward each neighbouring point, but at most halfway. This returns where it ends.
+            let rounding_end = |neighbour: Point| at.toward(neighbour, (radius / at.distance(neighbour)).min(0.5));
+            // The rounding is a quadratic Bézier curve. `quadratic` returns the four points of the equal cubic curve.
+            let [start, first, second, end] = quadratic(rounding_end(corner[0]), at, rounding_end(corner[2]));
+            command(&mut shape.path, "L", &[start.x, start.y]);
+            command(&mut shape.path, "C", &[first.x, first.y, second.x, second.y, end.x, end.y]);
         }
         if let Some(last) = points.last() {
             command(&mut shape.path, "L", &[last.x, last.y]);
@@ -162,7 +168,7 @@ impl Shape {
         Self::polygon(&Self::arrowhead_corners(before, tip, size))
     }
 
-    /// Returns the corners of an [arrowhead](Self::arrowhead), with the tip in the middle.
+    /// Returns the three corners of an [arrowhead](Self::arrowhead). The second corner is the tip.
     #[doc(hidden)]
     pub fn arrowhead_corners(before: Point, tip: Point, size: f64) -> [Point; 3] {
         let back = tip.toward(before, size / tip.distance(before).max(TOLERANCE));

@@ -1,13 +1,17 @@
-//! [`Stack`]: parts in a line, from which an element gets both its size and the place of each part.
+//! [`Stack`]: lays out the parts of a diagram's element in a row or a column, like a CSS flexbox.
+//!
+//! An element uses the same stack to compute its minimum size and to place its parts.
 
 use super::as_length;
 use crate::Rect;
 
-/// The least length of a part, and how it grows into spare space.
+/// The minimum length of a part, and how the part grows into spare space.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Length {
     least: f64,
+    /// The part's share of the spare space, relative to the weights of the other parts.
     weight: f64,
+    /// The most spare space that the part takes.
     growth_max: f64,
 }
 
@@ -99,8 +103,8 @@ fn least(lengths: &[Length]) -> f64 {
 /// allow.
 fn growth_per_weight(lengths: &[Length], spare: f64) -> f64 {
     let mut per_weight = 0.0;
-    // Each round shares the rest among the parts that can still grow, until no further part reaches its limit.
-    // Every round but the last brings a part to its limit, so one round per part is enough.
+    // Each round shares the remaining space among the parts that can still grow. A further round is needed only if a
+    // part has reached its limit, so one round per part is enough.
     for _ in lengths {
         let is_growing = |length: &&Length| length.weight * per_weight < length.growth_max;
         let weights: f64 = lengths.iter().filter(is_growing).map(|length| length.weight).sum();
@@ -132,12 +136,12 @@ fn place(lengths: &[Length], area: Rect, is_downward: bool) -> Vec<Rect> {
 }
 
 impl Rect {
-    /// Returns lines of these heights, which together are centred in the rectangle.
+    /// Returns a box for each line of text, given the lines' heights. The block of lines is centred in the rectangle.
     pub(crate) fn lines<const N: usize>(self, heights: [f64; N]) -> [Self; N] {
-        let mut top = self.centre.y - heights.iter().sum::<f64>() / 2.0;
+        let mut bottom = self.centre.y - heights.iter().sum::<f64>() / 2.0;
         heights.map(|height| {
-            top += height;
-            Self::from_top_left(self.left(), top - height, self.width, height)
+            bottom += height;
+            Self::from_top_left(self.left(), bottom - height, self.width, height)
         })
     }
 
@@ -154,7 +158,8 @@ impl Rect {
     }
 }
 
-/// Returns the offset of place `index` from the middle of `count` places that are `pitch` apart.
+/// Returns the offset of item `index` from the middle of a row of `count` items. Neighbours are `pitch` apart, so three
+/// items are at `-pitch`, 0 and `pitch`.
 pub(crate) fn from_middle(index: usize, count: usize, pitch: f64) -> f64 {
     (as_length(index) + 0.5 - as_length(count) / 2.0) * pitch
 }

@@ -46,9 +46,10 @@ impl TimerMark {
     pub fn shape(self, remaining: f64) -> Shape {
         let rect = self.rect;
         let line = if self.is_arc() {
-            // The start, middle and end of the arc. The end stops just short, because a full circle would end where it
-            // starts and not be drawn.
-            let points = [0.0, 0.5, 0.999].map(|part| rect.on_ring(on_circle(part * remaining), 1.0));
+            // The directions of the arc's start, middle and end. The end stops just short, because SVG does not draw an
+            // arc that ends where it starts.
+            let directions = [0.0, 0.5, 0.999].map(|fraction| on_circle(fraction * remaining));
+            let points = directions.map(|direction| rect.on_ring(direction, 1.0));
             Shape::arc(points, rect.width / 2.0)
         } else {
             Shape::polyline(&[0.0, remaining].map(|part| Point { x: rect.left() + part * rect.width, ..rect.centre }))

@@ -1,13 +1,13 @@
 //! Links the words of a text to what they name in a figure.
 //!
-//! Nothing is marked up by hand. The elements declare their names, so any text can be linked: a walkthrough's step, a
-//! user's own narration, or a lesson.
+//! Texts need no markup for this. The elements of a diagram declare their names, and any text can be searched for those
+//! names: a walkthrough's step, a user's own narration, or a lesson.
 
 use crate::{Emphasis, Message, Scene, Status, Text, Tone};
 use consistory_kernel::{MessageId, ProcessId};
 use core::ops::Range;
 
-/// The rank of a name that has no priority in choosing its colour.
+/// The lowest rank. If several targets share a name, the target with the highest rank determines the name's colour.
 const ORDINARY_RANK: u32 = 0;
 /// The least length of a phrase that is also recognised with a plural "s".
 const PLURAL_LENGTH_MIN: usize = 4;
@@ -37,7 +37,8 @@ pub struct Vocabulary {
 pub(crate) struct Phrase {
     /// The name in lower case.
     text: String,
-    /// `None` for a common word, such as "follower", which keeps its targets in focus without being coloured.
+    /// The name's colour in a text. It is `None` for a common word, such as "follower". A common word is not coloured,
+    /// but still keeps its targets from being dimmed.
     tone: Option<Tone>,
     /// The highest rank among the targets. The target with that rank determines the tone.
     rank: u32,
@@ -67,7 +68,8 @@ impl Vocabulary {
 
     /// Adds the names and the labels of messages.
     pub fn add_messages(&mut self, messages: &[Message], translate: &dyn Fn(&Text) -> String) {
-        // Client messages are left out, so that a command has the colour of its log entries and not of its request.
+        // Client messages are left out. A command such as "x = 1" labels both a request and log entries, and should get
+        // the colour of the log entries.
         for message in messages.iter().filter(|message| message.flight.tone != Tone::Client) {
             for name in [&message.flight.name, &message.label] {
                 self.add(&translate(name), message.tone(), Target::Message(message.flight.id));
@@ -98,7 +100,7 @@ impl Vocabulary {
         }
     }
 
-    /// Adds a name. If things of different colours share it, it is neutral.
+    /// Adds a name. If targets of different colours share the name, the name gets the neutral colour.
     pub(crate) fn add(&mut self, name: &str, tone: Tone, target: Target) {
         self.add_ranked(name, tone, ORDINARY_RANK, target);
     }
@@ -133,7 +135,7 @@ impl Vocabulary {
         }
     }
 
-    /// Returns every mention in the order of the text. Of two that overlap, the longer counts.
+    /// Returns every mention in the order of the text. If two mentions overlap, only the longer mention is kept.
     pub(crate) fn mentions(&self, text: &str) -> Vec<(Range<usize>, &Phrase)> {
         let text = text.to_ascii_lowercase();
         let mut matches = Vec::new();
@@ -153,7 +155,8 @@ impl Vocabulary {
     }
 }
 
-/// Returns where a text has a phrase or its plural, but not as part of a longer word or number.
+/// Returns the byte ranges at which a phrase or its plural occurs in a text. A match inside a longer word or number is
+/// skipped.
 fn occurrences<'t>(text: &'t str, phrase: &'t str) -> impl Iterator<Item = Range<usize>> + 't {
     let has_plural = phrase.len() >= PLURAL_LENGTH_MIN && phrase.ends_with(|last: char| last.is_ascii_alphabetic());
     text.match_indices(phrase).filter_map(move |(start, _)| {

@@ -1,5 +1,6 @@
-//! Finds where on its path a lost message ends: at the partition's line, at its receiver, or in between. A *part* is a
-//! position along a path, from 0 to 1.
+//! Finds where on its path a lost message ends: at the partition's line, at its receiver, or in between.
+//!
+//! A position on a path is given as a *fraction* of the way, from 0 at the start to 1 at the end.
 
 use super::MessageContext;
 use super::tracks::Motion;
@@ -13,25 +14,27 @@ use consistory_kernel::{ProcessId, Time};
 
 /// The number of pieces in which a path is tested against a partition line.
 const SAMPLES: u32 = 80;
-/// The sideways offset of a route that is turned, relative to its length.
-const TURN: f64 = 0.16;
-/// The least part of its arrow that is drawn for a message that is dropped on the way.
-const DRAWN_PART_MIN: f64 = 0.5;
-/// The cost of each pixel by which an arrow is too short for its label, relative to a pixel of deviation.
+/// How far the end of a route is moved sideways to tell it apart from another route, relative to the route's length.
+const SIDEWAYS_SHIFT: f64 = 0.16;
+/// A message that is dropped on the way is drawn at least up to this fraction of its path.
+const DRAWN_FRACTION_MIN: f64 = 0.5;
+/// The cost of each pixel that an arrow lacks to fit its label. A pixel of distance from the usual path costs 1.
 const SHORTNESS_PENALTY: f64 = 2.0;
 /// Only one in this many samples of a path is tested against the cards.
 const CARD_TEST_STRIDE: usize = 4;
 
-/// Returns the part of its path at which a message is lost.
+/// Returns the fraction of its path after which a message is lost.
 ///
-/// `is_timed` says whether the message travels along a time axis. There, a message that was lost for another reason
-/// than the partition is not shortened to end before the partition's line.
+/// A message between the sides of a partition may be lost for another reason, such as a crashed receiver. Its arrow is
+/// then shortened, so that it ends before the partition's line. `is_timed` turns this shortening off, for messages that
+/// travel along a time axis.
 pub(super) fn part(message: &Message, motion: Motion, is_timed: bool, cx: &MessageContext<'_>) -> f64 {
     let flight = &message.flight;
     let is_dropped_on_the_way = matches!(flight.fate, Fate::Doomed { .. }) && message.loss != Some(Loss::Receiver);
-    let without_partition = if is_dropped_on_the_way && motion.rest.is_none() {
+    let has_constant_speed = motion.rest.is_none();
+    let without_partition = if is_dropped_on_the_way && has_constant_speed {
         // A dropped message stops progressing, so its progress at `Time::MAX` is where it is dropped.
-        motion.part(flight.progress(Time::MAX)).max(DRAWN_PART_MIN)
+        motion.part(flight.progress(Time::MAX)).max(DRAWN_FRACTION_MIN)
     } else {
         motion.stop
     };
@@ -40,43 +43,50 @@ pub(super) fn part(message: &Message, motion: Motion, is_timed: bool, cx: &Messa
     if !ends_at_line && !ends_before_line {
         return without_partition;
     }
-    match crossing(&motion.path, cx.partition).or_else(|| nearest(&motion.path, cx.partition)) {
+    match crossing(&motion.path, cx.partition).or_else(|| nearest_fraction(&motion.path, cx.partition)) {
         Some(at_line) if ends_at_line => at_line,
-        // A message that is lost for another reason must not seem to pass the partition either.
+        // The message is lost for another reason. It ends at most halfway to the line, so it never seems to pass.
         Some(at_line) => without_partition.min(at_line / 2.0),
         None => without_partition,
     }
 }
 
-/// Redirects a message that the partition stops, but whose usual path misses the partition's line by going around its
-/// end or through a gap. Returns a straight motion to the line, or `None` for any other message.
+/// Redirects a message straight to the partition's line.
+///
+/// This is needed if the partition stops the message, but the usual path goes around the line or through a gap in the
+/// line. Returns `None` for any other message.
 pub(super) fn diverted(message: &Message, motion: Motion, cx: &MessageContext<'_>) -> Option<Motion> {
     if !is_at_partition(message, cx) || crossing(&motion.path, cx.partition).is_some() {
         return None;
     }
     let start = motion.path.at(motion.arrow.start);
-    let nearest = motion.path.at(nearest(&motion.path, cx.partition)?);
+    let nearest_to_line = motion.path.at(nearest_fraction(&motion.path, cx.partition)?);
     let is_clear = |end: Point| {
+        // The cards are shrunk by a pixel, so that an arrow may touch their edges.
         let mut cards = cx.layout.boxes().map(|(_, card)| card.expanded(-1.0));
-        cards.all(|card| parts().step_by(CARD_TEST_STRIDE).all(|part| !card.contains(start.toward(end, part))))
+        cards.all(|card| parts().step_by(CARD_TEST_STRIDE).all(|fraction| !card.contains(start.toward(end, fraction))))
     };
     // Prefer an end near the usual path, but penalise an arrow that is too short for its label.
-    let cost =
-        |end: &Point| end.distance(nearest) + SHORTNESS_PENALTY * (ROUTE_LENGTH_MIN - end.distance(start)).max(0.0);
-    // The candidates are all points of the lines except their tips.
+    let cost = |end: &Point| {
+        let missing_length = (ROUTE_LENGTH_MIN - end.distance(start)).max(0.0);
+        end.distance(nearest_to_line) + SHORTNESS_PENALTY * missing_length
+    };
+    // The arrow may end at any point of a line except the first and the last.
     let mut ends: Vec<Point> = Vec::new();
     for line in cx.partition {
         ends.extend(line.points.windows(3).map(|triple| triple[1]));
     }
     ends.sort_by(|one, other| cost(one).total_cmp(&cost(other)));
     let end = ends.iter().find(|end| is_clear(**end)).or(ends.first())?;
-    // The path goes on beyond the line, so that the two cross.
-    let reach = (ROUTE_LENGTH_MIN / start.distance(*end).max(1.0)).max(2.0);
-    let path = Path::Curve(Route::straight(start, start.toward(*end, reach)));
+    // The path must cross the line, so it is extended to twice the distance, and to at least `ROUTE_LENGTH_MIN`.
+    let distance_to_line = start.distance(*end).max(1.0);
+    let extension_factor = (ROUTE_LENGTH_MIN / distance_to_line).max(2.0);
+    let path = Path::Curve(Route::straight(start, start.toward(*end, extension_factor)));
     Some(Motion::steady(path))
 }
 
-/// Returns whether a message ends at the line of the current partition. Without a known cause, any lost message does.
+/// Returns whether a message ends at the line of the current partition. If the cause of a loss is unknown, the
+/// partition is assumed to be the cause.
 fn is_at_partition(message: &Message, cx: &MessageContext<'_>) -> bool {
     let flight = &message.flight;
     match message.loss {
@@ -85,12 +95,12 @@ fn is_at_partition(message: &Message, cx: &MessageContext<'_>) -> bool {
     }
 }
 
-/// Returns evenly spaced parts of a path, from 0 to 1.
+/// Returns evenly spaced fractions from 0 to 1, at which a path is sampled.
 pub(super) fn parts() -> impl Iterator<Item = f64> {
     (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES))
 }
 
-/// Returns the part at which the segment from `start` to `end` crosses a line, if it does.
+/// Returns the fraction at which the straight segment from `start` to `end` crosses one of the lines, if any.
 pub(super) fn crosses(start: Point, end: Point, lines: &[PartitionLine]) -> Option<f64> {
     // The sign of this cross product says on which side of the line from `from` to `to` a point is.
     let side = |from: Point, to: Point, point: Point| {
@@ -101,11 +111,12 @@ pub(super) fn crosses(start: Point, end: Point, lines: &[PartitionLine]) -> Opti
         // Two segments cross if the ends of each are on different sides of the other.
         let is_crossing =
             (before > 0.0) != (after > 0.0) && side(start, end, piece[0]) * side(start, end, piece[1]) <= 0.0;
+        // `before` and `after` are proportional to the distances from the piece. Interpolate to where that is zero.
         is_crossing.then(|| before / (before - after))
     })
 }
 
-/// Returns the first part at which a path crosses a line.
+/// Returns the first fraction at which a path crosses one of the lines.
 pub(super) fn crossing(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
     let step = 1.0 / f64::from(SAMPLES);
     parts().skip(1).find_map(|end| {
@@ -115,33 +126,35 @@ pub(super) fn crossing(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
     })
 }
 
-/// Returns the part of a path that is nearest to a line, for a path that passes through a gap in it.
-fn nearest(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
-    let distance = |part: f64| {
-        let at = path.at(part);
+/// Returns the fraction at which a path comes nearest to the lines. It is used for a path that crosses no line.
+fn nearest_fraction(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
+    let distance = |fraction: f64| {
+        let at = path.at(fraction);
         lines.iter().flat_map(|line| &line.points).map(|point| point.distance(at)).reduce(f64::min)
     };
-    let distances = parts().filter_map(|part| Some((part, distance(part)?)));
-    distances.min_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(part, _)| part)
+    let distances = parts().filter_map(|fraction| Some((fraction, distance(fraction)?)));
+    distances.min_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(fraction, _)| fraction)
 }
 
 /// Returns a straight route for a message that the partition stops, or `None` if that route would meet a card before
 /// the partition's line. The message ends at the line, so its route need not go around the cards behind it.
 pub(super) fn toward_partition(message: &Message, cx: &MessageContext<'_>) -> Option<Route> {
     let flight = &message.flight;
-    if !is_at_partition(message, cx) || cx.layout.reserved.division.is_none() {
+    let are_sides_moved_apart = cx.layout.reserved.division.is_some();
+    if !is_at_partition(message, cx) || !are_sides_moved_apart {
         return None;
     }
     let from = cx.layout.rect(flight.from)?.expanded(symbol::DOT);
     let to = cx.layout.rect(flight.to)?.centre;
-    // If the receiver is behind another card, the arrows to both would coincide, so this one is turned a little.
+    // If the receiver is behind another card, the arrows to both would coincide. The end of this arrow is then shifted
+    // at a right angle to the arrow.
     let hides_receiver = |(id, card): &(ProcessId, Rect)| {
         *id != flight.to
             && *id != flight.from
             && (1..SAMPLES).any(|step| card.contains(from.centre.toward(to, f64::from(step) / f64::from(SAMPLES))))
     };
-    let turn = if cx.layout.boxes().any(hides_receiver) { TURN } else { 0.0 };
-    let to = Point { x: to.x - turn * (to.y - from.centre.y), y: to.y + turn * (to.x - from.centre.x) };
+    let shift = if cx.layout.boxes().any(hides_receiver) { SIDEWAYS_SHIFT } else { 0.0 };
+    let to = Point { x: to.x - shift * (to.y - from.centre.y), y: to.y + shift * (to.x - from.centre.x) };
     let route = Route::straight(from.edge_toward(to), to);
     let end = crossing(&Path::Curve(route), cx.partition)?;
     let mut points = (1..=SAMPLES).map(|step| route.at(end * f64::from(step) / f64::from(SAMPLES)));

@@ -1,7 +1,7 @@
 //! Decides which messages of a still picture get labels, and in which order they claim the free space.
 //!
-//! One of each group of equal messages shows its label, and the others do if there is room. The rest are dots. The
-//! [`Labeller`] finds the place of each label.
+//! Among messages with the same text, one message gets a label first. The remaining messages get labels if there is
+//! room, and are otherwise drawn as dots. The [`Labeller`] finds the place of each label.
 //!
 //! A *track* is a message with its path, and its *token* is its drawn label. A *kind* is all messages with one name.
 
@@ -15,13 +15,13 @@ use consistory_kernel::{MessageId, Time};
 
 /// The radius of the cross of a lost message, in unscaled CSS pixels.
 pub(super) const CROSS_RADIUS: f64 = 10.0;
-/// How far a label may be from its message's position if an equal message already has a label, as a fraction of the
-/// route.
-const FURTHER_LABEL_REACH: f64 = 0.45;
-/// The distances from its route within which a label is placed as a last resort, in unscaled CSS pixels. The second is
-/// tried if the first has no room.
-const DISTANCES: [f64; 2] = [260.0, 700.0];
-/// The reach that lets a label go anywhere on its route.
+/// How far the label of a repeated message may move from the message's position, as a fraction of the route. A message
+/// is repeated if another message with the same text already has a label.
+const REPEATED_LABEL_REACH: f64 = 0.45;
+/// As a last resort, a label is placed away from its route. These are the search radii, which are tried in turn, in
+/// unscaled CSS pixels.
+const SEARCH_RADII: [f64; 2] = [260.0, 700.0];
+/// Lets [`Labeller::label_on_route`] move a label anywhere on its route.
 const WHOLE_ROUTE: f64 = 1.0;
 /// Lets [`Labeller::label_one`] use a shorter wording.
 const MAY_SHORTEN: bool = true;
@@ -36,12 +36,15 @@ pub struct MessageLabel {
     pub text: String,
     /// Its box.
     pub rect: Rect,
-    /// Its message, followed by those of the same kind that are dots.
+    /// The messages that the label stands for: first the labelled message, then the messages of the same kind that are
+    /// drawn as dots.
     pub messages: Vec<MessageId>,
 }
 
-/// Gives each track its place, so that it covers none of `texts`. Returns the labels, and the further items that they
-/// need: lines to distant labels, and names beside entries.
+/// Places the label or the dot of each track, so that none of `texts` is covered.
+///
+/// Returns the labels and their annotations. An annotation is a line to a distant label, or a message's name beside the
+/// log entries that it carries.
 pub(super) fn settle(
     tracks: &mut [Track],
     time: Time,
@@ -60,20 +63,21 @@ pub(super) fn settle(
     // First, each kind of message in flight gets one label, away from its route if necessary. Kinds that carry log
     // entries go first, because entries must stay in their columns.
     let mut kinds = groups(tracks, &pending, |one, other| one.name == other.name);
-    kinds.sort_by_key(|kind| !kind.iter().any(|index| tracks[*index].has_entries()));
+    let has_entries = |kind: &[usize]| kind.iter().any(|index| tracks[*index].has_entries());
+    kinds.sort_by_key(|kind| core::cmp::Reverse(has_entries(kind)));
     for kind in &kinds {
         if labeller.label_one(tracks, kind, MAY_SHORTEN) {
             continue;
         }
         let first = &mut tracks[kind[0]];
-        for distance in DISTANCES {
+        for radius in SEARCH_RADII {
             if first.token.is_none() {
-                labeller.label_apart(first, distance);
+                labeller.label_apart(first, radius);
             }
         }
     }
-    // Then each group of messages with the same text gets one label. If there are few messages, the rest get labels
-    // too.
+    // Then each group of messages with the same text gets one label. If the number of messages is within the diagram's
+    // limit, the remaining messages get labels too.
     for group in groups(tracks, &pending, |one, other| one.name == other.name && one.label == other.label) {
         if group.iter().all(|index| tracks[*index].token.is_none()) {
             labeller.label_one(tracks, &group, FULL_WORDING_ONLY);
@@ -93,7 +97,7 @@ pub(super) fn settle(
         labeller.name_entries(tracks, kind);
     }
 
-    // A dot avoids all that a label avoids, except the buttons.
+    // Dots keep clear of the texts, the crosses and the labels. Unlike a label, a dot may lie under the buttons.
     let obstacles = [texts, &crosses, &labeller.occupied[occupied_before_labels..]].concat();
     for track in tracks.iter_mut().filter(|track| track.token.is_none()) {
         track.is_dot = true;
@@ -105,12 +109,14 @@ pub(super) fn settle(
         }
         track.place = Some(dot_place(track, time, &obstacles));
     }
-    (labeller.labels, labeller.remarks)
+    let annotations = labeller.remarks;
+    (labeller.labels, annotations)
 }
 
-/// Labels the messages in flight that have no label yet. A response whose label has no room shows only its outcome.
+/// Labels the messages in flight that have no label yet. If a response's label has no room, only its tick or cross is
+/// shown.
 fn label_remaining(labeller: &mut Labeller<'_>, tracks: &mut [Track], pending: &[usize], cx: &MessageContext<'_>) {
-    let are_few = pending.len() <= 2;
+    let are_at_most_two = pending.len() <= 2;
     for &index in pending {
         // Detours overlap for most of their length, so one label is enough for equal messages on them.
         let has_same_label = |other: &Track| other.token.is_some() && other.label == tracks[index].label;
@@ -119,16 +125,18 @@ fn label_remaining(labeller: &mut Labeller<'_>, tracks: &mut [Track], pending: &
         }
         let track = &mut tracks[index];
         // Messages that end at a partition's line are too close together for more than a few labels.
-        let is_crowded_at_partition = track.loss.is_some() && !cx.partition.is_empty() && !are_few;
+        let is_crowded_at_partition = track.loss.is_some() && !cx.partition.is_empty() && !are_at_most_two;
         if track.token.is_some() || is_crowded_at_partition {
             continue;
         }
         let Some(token) = tokens::of(&track.message, track.tone(), cx).next() else { continue };
-        let is_placed = if track.has_entries() || cx.diagram.routing.columns.is_some() {
-            labeller.label_on_route(track, &token, FURTHER_LABEL_REACH, CENTRED)
+        // Log entries, and any message between the rows of logs, must not be moved sideways off their route.
+        let is_between_logs = cx.diagram.routing.columns.is_some();
+        let is_placed = if track.has_entries() || is_between_logs {
+            labeller.label_on_route(track, &token, REPEATED_LABEL_REACH, CENTRED)
         } else {
             labeller.label_clear(track, &token, Side::OnArrow)
-                || (are_few && labeller.label_clear(track, &token, Side::Beside))
+                || (are_at_most_two && labeller.label_clear(track, &token, Side::Beside))
         };
         if !is_placed && let Some(outcome) = tokens::outcome(&track.message, track.tone(), cx) {
             labeller.label_on_route(track, &outcome, WHOLE_ROUTE, CENTRED);

@@ -1,5 +1,7 @@
-//! Draws a message as a [`Token`]: the log entries that it carries, as they will look in the receiver's log, or its
-//! payload, or else its label in a pill (a box with round ends).
+//! Draws a message as a [`Token`], which is the picture that moves along the message's arrow.
+//!
+//! A token shows the log entries that the message carries, or a payload that the diagram has drawn, or the message's
+//! label in a *pill* (a box with round ends).
 
 use super::MessageContext;
 use crate::diagram::{Entry, EntryLabel, Slots};
@@ -13,7 +15,7 @@ use crate::{Arg, Delivery, Fate, Message, Rect, Sign, Text, Tone};
 const HEIGHT: f64 = 20.0;
 /// The greatest factor by which a token grows with an enlarged diagram.
 const ZOOM_MAX: f64 = 1.2;
-/// The width below which an entry cannot have its epoch and its command in one line.
+/// An entry that is narrower than this cannot show its epoch and its command in one line.
 const NARROW_ENTRY: f64 = 100.0;
 /// The greatest number of entries that a message shows if the logs are not drawn as rows.
 const ENTRIES_MAX: usize = 3;
@@ -34,7 +36,7 @@ pub(super) struct Token {
 /// Returns the tokens that can stand for a message, the most informative first: its entries, its payloads, its label,
 /// and the name of its kind if that is shorter than the label.
 pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl Iterator<Item = Token> {
-    let entries = message.content.as_ref().map_or(&[][..], |content| &content.entries);
+    let entries: &[Entry] = message.content.as_ref().map_or(&[], |content| &content.entries);
     let as_entries = match &cx.diagram.routing.entries {
         Some(slots) if !entries.is_empty() && message.delivery == Delivery::Pending => {
             Some(entries_token(entries, slots, cx))
@@ -46,8 +48,7 @@ pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl
     let short_label = if name.len() >= label.len() {
         None
     } else if message.flight.sign == Sign::Minus {
-        // The name of a kind, such as "Done", may contradict a refusal. With an empty text, the pill shows only the
-        // cross.
+        // The name alone could mislead: a refusal would read "✗ Done". With an empty text, the pill shows only "✗".
         Some(String::new())
     } else {
         Some(name)
@@ -69,6 +70,7 @@ fn height(cx: &MessageContext<'_>) -> f64 {
     cx.diagram.routing.token_height.unwrap_or(HEIGHT)
 }
 
+/// Creates a token from drawn items. The token grows with the diagram, but by at most [`ZOOM_MAX`].
 fn token(text: String, items: Vec<Item>, cx: &MessageContext<'_>) -> Token {
     let scale = cx.diagram.scale.clamp(cx.layout.scale, ZOOM_MAX * cx.layout.scale);
     let bounds = items.iter().map(|item| item.bounds).reduce(Rect::union).unwrap_or_default().scaled(scale);
@@ -88,11 +90,15 @@ fn pill(message: &Message, text: &str, tone: Tone, cx: &MessageContext<'_>) -> T
         Delivery::Lost => (cx.translate)(&Text::key("diagram.lost").with("message", Arg::Plain(signed))),
         Delivery::Arrived => (cx.translate)(&Text::key("diagram.arrived").with("message", Arg::Plain(signed))),
     };
-    // Between the rows of logs, arrows are short, so a pill is kept low to leave some of its arrow visible.
-    let height = height(cx).min(if cx.diagram.routing.columns.is_some() { client::HEIGHT } else { height::TALL });
+    // Arrows between the rows of logs are short. A pill there is no taller than a client, so the arrow stays visible.
+    let is_between_logs = cx.diagram.routing.columns.is_some();
+    let height = height(cx).min(if is_between_logs { client::HEIGHT } else { height::TALL });
     let is_pending = message.delivery == Delivery::Pending;
+    // The text takes a little more than half of the pill's height.
     let font = Font { size: font_size::at_most(height / 2.0 + 1.0), is_bold: is_pending };
-    let rect = Rect { width: font.width(&text) + PADDING_PER_HEIGHT * height - space::XXS, height, ..Rect::default() };
+    // The text may reach slightly into the round ends.
+    let width = font.width(&text) + PADDING_PER_HEIGHT * height - space::XXS;
+    let rect = Rect { width, height, ..Rect::default() };
     let is_filled = message.flight.filled && is_pending;
     let ink = Ink::Tone(tone);
     let mut item = Item::at("token", rect);
@@ -117,17 +123,18 @@ fn entries_token(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> T
     } else {
         shown.extend(entries.iter().take(ENTRIES_MAX));
     }
-    // The position of the first entry, in slots from the message's position.
-    let first = if is_aligned { 0.0 } else { (1.0 - as_length(shown.len())) / 2.0 };
-    // A narrow entry needs a second line for its command.
+    // The offset of the first entry from the message's position, in entries. Three centred entries start at -1.
+    let first_offset = if is_aligned { 0.0 } else { (1.0 - as_length(shown.len())) / 2.0 };
+    // A narrow entry needs a second line for its command. Only an entry that a client has requested has a command.
     let wants_two_lines = slots.label == EntryLabel::Epoch
         && slots.width() < NARROW_ENTRY
         && entries.iter().any(|entry| entry.is_requested);
+    // The gap between two logs must hold the taller entry, and a line of text above and below the entry.
     let columns = cx.diagram.routing.columns.as_ref();
-    let is_roomy = columns.is_some_and(|columns| columns.gap >= Entry::TWO_LINES_HEIGHT + 2.0 * height::TEXT);
-    let height = if wants_two_lines && is_roomy { Entry::TWO_LINES_HEIGHT } else { height(cx) };
+    let two_lines_fit = columns.is_some_and(|columns| columns.gap >= Entry::TWO_LINES_HEIGHT + 2.0 * height::TEXT);
+    let height = if wants_two_lines && two_lines_fit { Entry::TWO_LINES_HEIGHT } else { height(cx) };
     let rect = |position: usize| {
-        let centre = Point { x: (first + as_length(position)) * slots.pitch, y: 0.0 };
+        let centre = Point { x: (first_offset + as_length(position)) * slots.pitch, y: 0.0 };
         Rect { centre, width: slots.width(), height }
     };
     let cell = |(position, entry): (usize, &&Entry)| {
@@ -150,7 +157,8 @@ fn entries_token(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> T
 
 /// Adds the dashed outline of a message that is held.
 fn with_held_outline(mut token: Token, tone: Tone) -> Token {
-    let mut item = Item::at("held", token.bounds.scaled(1.0 / token.drawing.scale));
+    let unscaled_bounds = token.bounds.scaled(1.0 / token.drawing.scale);
+    let mut item = Item::at("held", unscaled_bounds);
     let outline = item.bounds.centred().expanded(space::XS);
     item.shapes.push(Shape::rounded(outline, outline.height / 2.0).stroked(Ink::Tone(tone), line::THIN).dashed());
     token.drawing.items.push(item);

@@ -1,8 +1,8 @@
-//! Divides a figure whose cards stay in place. Unless one straight line will do, smooth lines run midway between the
-//! sides.
+//! Draws a network partition in a figure whose cards stay in place. If one straight line cannot separate the sides,
+//! smooth lines run midway between them.
 //!
-//! A side is given as the boxes of its members. An *open* client is one that is on no side. The *content* is the
-//! diagram's frames and tables.
+//! A side is given as the boxes of its members. A *neutral* client is on no side, and can reach every node. The
+//! *content* is the diagram's frames and tables.
 
 use super::contour::Field;
 use super::{Partition, PartitionLine, corridors, outside, straight};
@@ -15,25 +15,32 @@ use consistory_kernel::ProcessId;
 
 /// The greatest distance of the line from the smaller of two sides, in unscaled CSS pixels.
 const REACH: f64 = 44.0;
+/// The least distance of a line from the content, in unscaled CSS pixels.
+const CONTENT_GAP: f64 = 1.0;
 
 pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition {
     let area = area(layout).expanded(-1.0);
     if let Some(partition) = straight_partition(layout, groups) {
         return partition;
     }
-    let open = open_clients(layout, groups);
+    let neutral = neutral_clients(layout, groups);
     let (sides, lines) = divide(layout, groups);
     let members = sides.iter().flatten().copied().reduce(Rect::union).unwrap_or(area);
-    let area = straight::without(area, members, &open);
+    let area = straight::area_without_clients(area, members, &neutral);
     // Returns the outlines of the region that is tinted for a side.
     let outlines = |(index, side): (usize, &Vec<Rect>)| {
         let foreign = corridors::others(&sides, index);
         let reach = reach(layout, &sides, index);
-        // The outline is where the depth is zero: at the edge of the side's region, or at that of the area.
-        let depth = |point| depth_in_side(side, &foreign, point, reach).min(-area.gap(Rect::square(point, 0.0)));
-        Field::new(layout, &depth).contours(&|_| true)
+        // The depth is positive where a point is in both the side's region and the area. The outline is where the depth
+        // is zero.
+        let depth = |point| {
+            let depth_in_area = -area.gap(Rect::square(point, 0.0));
+            depth_in_side(side, &foreign, point, reach).min(depth_in_area)
+        };
+        let keep_every_point = |_| true;
+        Field::new(layout, &depth).contours(&keep_every_point)
     };
-    Partition { sides: sides.iter().enumerate().map(outlines).collect(), lines, open, ..Partition::default() }
+    Partition { sides: sides.iter().enumerate().map(outlines).collect(), lines, open: neutral, ..Partition::default() }
 }
 
 /// Returns the partition by one straight line, if there are two sides and room for it.
@@ -52,39 +59,43 @@ fn straight_partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Option<Part
             _ => {}
         }
     }
-    let open = open_clients(layout, groups);
+    let neutral = neutral_clients(layout, groups);
     let members = boxes(layout, groups).concat().into_iter().reduce(Rect::union)?;
-    let divide =
-        |area| straight::partition([&first, &second], &open, straight::without(area, members, &open), layout.scale);
-    let near = area(layout).expanded(-1.0);
-    let partition = divide(near)?;
-    // A level line is extended across the whole view, to divide what is drawn beside the cards too.
+    let divide = |area| {
+        let area = straight::area_without_clients(area, members, &neutral);
+        straight::partition([&first, &second], &neutral, area, layout.scale)
+    };
+    let usual_area = area(layout).expanded(-1.0);
+    let partition = divide(usual_area)?;
+    // A horizontal line is extended across the whole view, to divide what is drawn beside the cards too.
     let line_bounds = Rect::around_points(&partition.lines.first()?.points);
-    let full_width = Rect::from_edges(space::M, near.top(), layout.width - space::M, near.bottom());
-    let is_level = line_bounds.height < 1.0;
-    if is_level { divide(full_width.union(near)) } else { Some(partition) }
+    let full_width = Rect::from_edges(space::M, usual_area.top(), layout.width - space::M, usual_area.bottom());
+    let is_horizontal = line_bounds.height < 1.0;
+    if is_horizontal { divide(full_width.union(usual_area)) } else { Some(partition) }
 }
 
 /// Returns the lines between groups of cards and clients.
 ///
-/// A node in no group forms its own. A client in no group can reach every node, so no line is drawn where such a client
-/// is nearest. A line is interrupted where it would enter a diagram's frame, table or other content. If that would hide
-/// most of it, it goes around the content instead.
+/// A node that is in no group counts as a group by itself. A client that is in no group can reach every node, so no
+/// line is drawn near that client.
+///
+/// A line is interrupted where it would enter a diagram's frame, table or other content. If most of the line would be
+/// lost that way, the line goes around the content instead.
 pub fn partition_lines(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
     let (_, lines) = divide(layout, groups);
     lines
 }
 
-fn open_clients(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Rect> {
-    let is_open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
-    layout.clients.iter().filter(is_open).map(|(_, rect)| *rect).collect()
+fn neutral_clients(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Rect> {
+    let is_neutral = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
+    layout.clients.iter().filter(is_neutral).map(|(_, rect)| *rect).collect()
 }
 
-/// Returns the boxes of each side's processes and of the diagram's parts that belong to them. The side with the most
-/// processes comes first.
+/// Returns the boxes of each side: its processes, and the parts of the diagram that belong to those processes. The side
+/// with the most processes comes first.
 fn boxes_with_parts(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     let mut groups = boxes(layout, groups);
-    // The first side gets no tint. Among sides of equal size, one that has only clients comes first.
+    // The order matters because the first side is not tinted. Among sides of equal size, a side without nodes is first.
     let has_node = |group: &[Rect]| {
         layout.cards.iter().filter_map(|(id, _)| layout.outline(*id)).any(|card| group.contains(&card))
     };
@@ -101,18 +112,18 @@ fn boxes_with_parts(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>
 
 /// Returns the boxes that belong to each side, and the lines between the sides.
 fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<PartitionLine>) {
-    let open = open_clients(layout, groups);
+    let neutral = neutral_clients(layout, groups);
     let mut groups = boxes_with_parts(layout, groups);
     corridors::connect(layout, area(layout).expanded(-space::XXS), &mut groups);
-    let direct = boundaries(layout, &groups, &open);
+    let direct = boundaries(layout, &groups, &neutral);
     let content = &layout.reserved.content;
-    let mut visible = outside(content, 1.0, layout, &direct);
+    let mut visible = outside(content, CONTENT_GAP, layout, &direct);
     // The number of points serves as a measure of length.
     let length = |lines: &[PartitionLine]| lines.iter().map(|line| line.points.len()).sum::<usize>();
     // If the content hides more than half of the lines, they go around it instead.
     if !content.is_empty() && 2 * length(&visible) < length(&direct) {
         add_content(layout, &mut groups);
-        visible = outside(content, 1.0, layout, &boundaries(layout, &groups, &open));
+        visible = outside(content, CONTENT_GAP, layout, &boundaries(layout, &groups, &neutral));
     }
     (groups, visible)
 }
@@ -120,27 +131,29 @@ fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<Pa
 /// Returns the area that is divided. If there is a note below the diagram, the area keeps clear of that note and of the
 /// top margin.
 fn area(layout: &Layout) -> Rect {
-    let near = layout.network_area();
-    let touching = layout.reserved.content.iter().filter(|rect| rect.gap(near) < 0.0);
+    let around_processes = layout.network_area();
+    // The area grows to include any content that it overlaps.
+    let overlapping = layout.reserved.content.iter().filter(|rect| rect.gap(around_processes) < 0.0);
     let view = Rect::from_top_left(0.0, 0.0, layout.width, layout.height);
-    let area = touching.map(|rect| rect.expanded(space::M).clipped(view)).fold(near, Rect::union);
+    let area = overlapping.map(|rect| rect.expanded(space::M).clipped(view)).fold(around_processes, Rect::union);
     let half_line = PARTITION_WIDTH / 2.0 * layout.scale;
     let has_note = layout.note_top < layout.height;
     if !has_note {
         return area;
     }
-    let highest = layout.boxes().map(|(_, rect)| rect.top()).fold(MARGIN_TOP * layout.scale, f64::min);
-    let top = area.top().max(highest - half_line);
+    // The area may enter the top margin only as far as a process does.
+    let top_limit = layout.boxes().map(|(_, rect)| rect.top()).fold(MARGIN_TOP * layout.scale, f64::min);
+    let top = area.top().max(top_limit - half_line);
     let bottom = area.bottom().min(layout.note_top - half_line);
     Rect::from_top_left(area.left(), top, area.width, bottom - top)
 }
 
 /// Returns the lines between all pairs of groups.
-fn boundaries(layout: &Layout, groups: &[Vec<Rect>], open: &[Rect]) -> Vec<PartitionLine> {
+fn boundaries(layout: &Layout, groups: &[Vec<Rect>], neutral: &[Rect]) -> Vec<PartitionLine> {
     let mut lines = Vec::new();
     for first in 0..groups.len() {
         for second in first + 1..groups.len() {
-            lines.extend(boundary_between(layout, groups, open, first, second));
+            lines.extend(boundary_between(layout, groups, neutral, first, second));
         }
     }
     lines
@@ -161,7 +174,7 @@ fn add_content(layout: &Layout, groups: &mut [Vec<Rect>]) {
     }
 }
 
-/// Returns the boxes of each group's processes. A node that is in no group forms one of its own.
+/// Returns the boxes of each group's processes. A node that is in no group counts as a group by itself.
 fn boxes(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     let mut boxes: Vec<Vec<Rect>> = Vec::new();
     for group in groups {
@@ -178,8 +191,8 @@ fn boxes(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
 
 /// Returns how far the region of the side with index `side` extends around its members.
 ///
-/// The reach is infinite, except for the smaller of two sides, which should keep clear of the other side's messages.
-/// Even that side is not limited if its region would then fall into pieces.
+/// The reach is usually infinite. If there are two sides, the smaller side has a limited reach, so that its region
+/// keeps clear of the larger side's messages. The limit is dropped if it would split the region into pieces.
 fn reach(layout: &Layout, sides: &[Vec<Rect>], side: usize) -> f64 {
     // The sides are sorted by size, the largest first.
     let is_smaller_of_two = sides.len() == 2 && side == 1;
@@ -200,31 +213,36 @@ fn reach(layout: &Layout, sides: &[Vec<Rect>], side: usize) -> f64 {
 /// are nearer to `side` than to `foreign`, and within `reach` of `side`.
 fn depth_in_side(side: &[Rect], foreign: &[Rect], point: Point, reach: f64) -> f64 {
     let distance_to_side = distance(side, point);
-    // The difference of the two distances changes twice as fast as either, so the second term is doubled to match.
-    (distance(foreign, point) - distance_to_side).min(2.0 * (reach - distance_to_side))
+    let depth_from_midline = distance(foreign, point) - distance_to_side;
+    // A step of one pixel toward the side adds two to `depth_from_midline`, because both distances change. The factor 2
+    // gives the second depth the same scale.
+    let depth_from_reach = 2.0 * (reach - distance_to_side);
+    depth_from_midline.min(depth_from_reach)
 }
 
 pub(super) fn distance(group: &[Rect], point: Point) -> f64 {
     group.iter().map(|rect| rect.distance(point)).fold(f64::INFINITY, f64::min)
 }
 
-/// Traces the boundary between two groups by marching squares over the difference of their distances, wherever no third
-/// group is nearer.
+/// Traces the boundary between two groups with the marching squares algorithm. The boundary is left out wherever a
+/// third group or a neutral client is nearer.
 fn boundary_between(
     layout: &Layout,
     groups: &[Vec<Rect>],
-    open: &[Rect],
+    neutral: &[Rect],
     first: usize,
     second: usize,
 ) -> Vec<PartitionLine> {
     let reach = reach(layout, groups, second);
+    // The field is negative in the second group's region, and positive elsewhere.
     let field = Field::new(layout, &|point| -depth_in_side(&groups[second], &groups[first], point, reach));
+    // Half a pixel of tolerance keeps the points on the area's edge.
     let area = area(layout).expanded(0.5);
     let is_boundary = |point: Point| {
         let nearest = distance(&groups[first], point).min(distance(&groups[second], point));
-        let is_open_client_nearer = distance(open, point) < nearest;
+        let is_neutral_client_nearer = distance(neutral, point) < nearest;
         let mut third_groups = groups.iter().enumerate().filter(|(index, _)| *index != first && *index != second);
-        !is_open_client_nearer
+        !is_neutral_client_nearer
             && area.contains(point)
             && third_groups.all(|(_, group)| distance(group, point) >= nearest)
     };

@@ -1,16 +1,20 @@
-//! Divides a figure whose cards stay in place by one straight line, if there is room for one.
+//! Draws a network partition as one straight line, in a figure whose cards stay in place.
+//!
+//! A *neutral* client is on neither side, and can reach every node.
 
 use super::{LabelEnd, Partition, PartitionLine};
 use crate::Rect;
-use crate::graphics::scale::{TOLERANCE, space};
+use crate::graphics::scale::space;
 use crate::layout::{Point, on_circle};
 
 /// The number of directions in which a line is tried.
 const DIRECTIONS: u32 = 72;
-/// The width of a gap beyond which a wider one is no better, in unscaled CSS pixels.
+/// A gap between the sides counts as wide enough from this width on, in unscaled CSS pixels.
 const GAP_ENOUGH: f64 = 60.0;
+/// The small weight with which a gap's full width enters its score. It breaks ties between gaps that are wide enough.
+const TIE_BREAK_WEIGHT: f64 = 0.01;
 
-/// The line of the points whose projection on `normal` is `offset`.
+/// A straight line. It consists of the points whose dot product with `normal` equals `offset`.
 #[derive(Clone, Copy)]
 struct Line {
     normal: Point,
@@ -30,7 +34,7 @@ impl Line {
         [-reach, reach].map(|reach| self.signed_distance(rect.centre) + reach)
     }
 
-    /// Returns where the line crosses the segment between two corners, if it does.
+    /// Returns the point at which the line crosses the segment between two corners, if there is one.
     fn cut(self, from: Point, to: Point) -> Option<Point> {
         let [before, after] = [from, to].map(|corner| self.signed_distance(corner));
         ((before < 0.0) != (after < 0.0)).then(|| from.toward(to, before / (before - after)))
@@ -40,8 +44,9 @@ impl Line {
     fn part_of(self, rect: Rect, side: usize) -> Vec<Point> {
         let mut corners = Vec::new();
         for [from, to] in edges(rect) {
-            let is_on_second_side = self.signed_distance(from) >= 0.0;
-            if is_on_second_side == (side == 1) {
+            let is_on_side_1 = self.signed_distance(from) >= 0.0;
+            let is_kept = if side == 1 { is_on_side_1 } else { !is_on_side_1 };
+            if is_kept {
                 corners.push(from);
             }
             if let Some(cut) = self.cut(from, to) {
@@ -58,9 +63,10 @@ fn edges(rect: Rect) -> impl Iterator<Item = [Point; 2]> {
     (0..corners.len()).map(move |index| [corners[index], corners[(index + 1) % corners.len()]])
 }
 
-/// Divides an area by the line that has the widest gap between two sides, preferring a level or upright line. The line
-/// must not cross the `open` clients, which are on no side. Returns `None` if no line has room.
-pub(super) fn partition(sides: [&[Rect]; 2], open: &[Rect], area: Rect, scale: f64) -> Option<Partition> {
+/// Divides an area by a straight line through the widest gap between the two sides. Horizontal and vertical lines are
+/// preferred. The line must not cross a `neutral` client. Returns `None` if no line has room.
+pub(super) fn partition(sides: [&[Rect]; 2], neutral: &[Rect], area: Rect, scale: f64) -> Option<Partition> {
+    // Returns the line for one direction, and the line's score.
     let candidate = |direction: u32| {
         let axis = Line { normal: on_circle(f64::from(direction) / f64::from(DIRECTIONS)), offset: 0.0 };
         // The line goes in the middle of the gap between the sides, measured in the direction of the normal.
@@ -71,28 +77,28 @@ pub(super) fn partition(sides: [&[Rect]; 2], open: &[Rect], area: Rect, scale: f
         let line = Line { offset: first_end.midpoint(second_start), ..axis };
         let is_cut = |client: &Rect| {
             let [least, greatest] = line.distance_range(*client);
-            client.gap(area) < 0.0 && least < 0.0 && greatest > 0.0
+            let overlaps_area = client.gap(area) < 0.0;
+            overlaps_area && least < 0.0 && greatest > 0.0
         };
         let gap = (second_start - first_end) / scale;
-        let is_level_or_upright = direction.is_multiple_of(DIRECTIONS / 4);
-        let weight = if is_level_or_upright { 2.0 } else { 1.0 };
-        // The small last term breaks ties between gaps that are wide enough.
-        let score = gap.min(GAP_ENOUGH) * weight + gap * TOLERANCE;
-        (gap >= space::XS && !open.iter().any(is_cut)).then_some((line, score))
+        let is_horizontal_or_vertical = direction.is_multiple_of(DIRECTIONS / 4);
+        let weight = if is_horizontal_or_vertical { 2.0 } else { 1.0 };
+        let score = gap.min(GAP_ENOUGH) * weight + gap * TIE_BREAK_WEIGHT;
+        (gap >= space::XS && !neutral.iter().any(is_cut)).then_some((line, score))
     };
     let (line, _) = (0..DIRECTIONS).filter_map(candidate).max_by(|(_, one), (_, other)| one.total_cmp(other))?;
     let mut cuts = edges(area).filter_map(|[from, to]| line.cut(from, to));
     let mut ends = [cuts.next()?, cuts.next()?];
-    // The line runs down or to the right.
+    // Order the ends so that the line runs down or to the right.
     if ends[0].x + ends[0].y > ends[1].x + ends[1].y {
         ends.reverse();
     }
     let [start, end] = ends;
     let outline = |side: usize| {
         let members = sides[side].iter().copied().reduce(Rect::union).unwrap_or_default();
-        // The tint lies along the whole line, so that the two are read as one boundary.
-        let along = members.expanded(space::XXL * scale).union(Rect::around_points(&ends));
-        vec![line.part_of(along.clipped(area), side)]
+        // A side's tinted region extends along the whole line, so that the tint and the line look like one boundary.
+        let tinted = members.expanded(space::XXL * scale).union(Rect::around_points(&ends));
+        vec![line.part_of(tinted.clipped(area), side)]
     };
     let sides = vec![outline(0), outline(1)];
     Some(Partition {
@@ -100,14 +106,18 @@ pub(super) fn partition(sides: [&[Rect]; 2], open: &[Rect], area: Rect, scale: f
         lines: vec![PartitionLine::straight(start, end)],
         is_straight: true,
         label_end: LabelEnd::Either,
-        open: open.to_vec(),
+        open: neutral.to_vec(),
     })
 }
 
-/// Shrinks an area to leave out the `open` clients that lie above, below or beside `members`, the bounds of all sides.
-pub(super) fn without(mut area: Rect, members: Rect, open: &[Rect]) -> Rect {
-    for client in open {
-        if client.gap(area) >= 0.0 {
+/// Shrinks an area to leave out the `neutral` clients that lie outside `members`, the bounding box of all sides.
+///
+/// The area's new edge is midway between the client and the members. A new top or bottom edge stays within `space::M`
+/// of the client.
+pub(super) fn area_without_clients(mut area: Rect, members: Rect, neutral: &[Rect]) -> Rect {
+    for client in neutral {
+        let is_outside_area = client.gap(area) >= 0.0;
+        if is_outside_area {
             continue;
         }
         if client.bottom() <= members.top() {

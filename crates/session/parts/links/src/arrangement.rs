@@ -5,7 +5,7 @@ use consistory_scene::diagram::Arrangement;
 
 const LINES: [(Arrangement, &str); 2] = [(Arrangement::Ring, "# as ring\n"), (Arrangement::Rows, "# as rows\n")];
 
-/// Returns the line that follows the narration, which is empty without an arrangement.
+/// Returns the comment line to append to the narration. Returns an empty string if there is no arrangement.
 pub fn encode(arrangement: Option<Arrangement>) -> &'static str {
     LINES.iter().find(|(known, _)| Some(*known) == arrangement).map_or("", |(_, line)| line)
 }

@@ -6,6 +6,9 @@ use consistory_protocols::SPECS;
 use std::fmt;
 use std::sync::{PoisonError, RwLock};
 
+/// The page with code splitting has only the built-in protocols. `LINKS_TOOLS` is false only in that build.
+const CAN_ADD_PROTOCOLS: bool = AnySpec::LINKS_TOOLS;
+
 /// The added protocols. Callers keep references to the lists, so each addition replaces them and leaks the old ones.
 #[derive(Clone, Copy)]
 pub(crate) struct Added {
@@ -18,7 +21,7 @@ const NONE: Added = Added { specs: &[], gallery: None };
 
 static ADDED: RwLock<Added> = RwLock::new(NONE);
 
-/// Why a protocol could not be added. Each variant holds its id.
+/// Why a protocol could not be added. Each variant holds the protocol's id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum AddProtocolError {
@@ -26,7 +29,7 @@ pub enum AddProtocolError {
     DuplicateId(&'static str),
     /// The id cannot be written in a scenario or an address.
     InvalidId(&'static str),
-    /// The build has only the built-in protocols, because it is the page with code splitting.
+    /// This build cannot add protocols. That is the case only for the web page when it is built with code splitting.
     Unsupported(&'static str),
 }
 
@@ -48,8 +51,7 @@ impl std::error::Error for AddProtocolError {}
 ///
 /// Adding a protocol again, or adding a built-in one, has no effect.
 pub fn add_protocol(spec: &'static AnySpec) -> Result<(), AddProtocolError> {
-    // `LINKS_TOOLS` is false only in the page with code splitting.
-    if !AnySpec::LINKS_TOOLS {
+    if !CAN_ADD_PROTOCOLS {
         return Err(AddProtocolError::Unsupported(spec.id));
     }
     if spec.id.is_empty() || !spec.id.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-')) {
@@ -71,8 +73,8 @@ pub fn added_protocols() -> &'static [&'static AnySpec] {
 }
 
 pub(crate) fn current() -> Added {
-    // The page with code splitting has only the built-in protocols, and should not download the code for others.
-    if !AnySpec::LINKS_TOOLS {
+    // The early return lets the compiler leave the code for added protocols out of the page's download.
+    if !CAN_ADD_PROTOCOLS {
         return NONE;
     }
     *ADDED.read().unwrap_or_else(PoisonError::into_inner)

@@ -64,8 +64,8 @@ pub fn find(id: &str) -> Option<&'static GalleryItem> {
     gallery().iter().find(|item| item.id == id || item.protocol == id)
 }
 
-/// Returns a protocol's scenarios as menus list them: the introduction, then the open-ended ones, then the rest. The
-/// introduction need not be the scenario that [`find`] selects for the protocol's id.
+/// Returns a protocol's scenarios in the order of menus: the introduction, then the open-ended scenarios, then the
+/// rest. The introduction need not be the scenario that [`find`] selects for the protocol's id.
 pub fn scenarios_of(protocol: &str) -> impl Iterator<Item = &'static GalleryItem> {
     let rank = |id| {
         if is_introduction(id) {
@@ -76,6 +76,7 @@ pub fn scenarios_of(protocol: &str) -> impl Iterator<Item = &'static GalleryItem
             2
         }
     };
+    // One pass over the gallery per rank sorts the scenarios without allocating.
     (0..=2).flat_map(move |current_rank| {
         gallery().iter().filter(move |item| item.protocol == protocol && rank(item.id) == current_rank)
     })
@@ -86,7 +87,7 @@ pub fn is_introduction(id: &str) -> bool {
     scenarios::INTRODUCTIONS.contains(&id)
 }
 
-/// Returns whether the scenario with this id opens its replicated logs as a ring instead of rows.
+/// Returns whether the diagram of the scenario with this id starts with the nodes in a ring, instead of rows of logs.
 #[doc(hidden)]
 pub fn opens_as_ring(id: &str) -> bool {
     scenarios::RINGS.contains(&id)
@@ -101,11 +102,15 @@ pub fn introduction_address(protocol: &str) -> String {
 
 /// Returns a one-sentence summary of a protocol.
 pub fn summary_of(protocol: &str) -> Option<Text> {
-    let built_in = IDS.iter().zip(TITLES).find(|(id, _)| **id == protocol).map(|(_, (_, summary))| *summary);
-    built_in.or_else(|| Some(added::find(protocol)?.summary)).map(Text::key)
+    let key = match IDS.iter().zip(TITLES).find(|(id, _)| **id == protocol) {
+        Some((_, (_title, summary))) => *summary,
+        None => added::find(protocol)?.summary,
+    };
+    Some(Text::key(key))
 }
 
-/// Returns the translation key of a family's name if `protocol` is the first of that family in teaching order.
+/// Returns the heading that precedes `protocol` in a list of protocols in teaching order. The heading is the
+/// translation key of the family's name. Only the first protocol of each family has a heading.
 pub fn family_of(protocol: &str) -> Option<&'static str> {
     if added_protocols().first().is_some_and(|first| first.id == protocol) {
         return Some("family.added");
@@ -131,24 +136,28 @@ fn leak(text: String) -> &'static str {
     Box::leak(text.into_boxed_str())
 }
 
-/// Returns `key` as a static string if one of the protocol's scenarios uses it, so that untrusted text cannot select
-/// any other translation.
+/// Returns `key` as a static string, or `None` if none of the protocol's scenarios uses the key. The check keeps
+/// untrusted input from selecting arbitrary translations.
 pub fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
     caption(spec, key).map(|text| text.key)
 }
 
-/// Returns the text of a built-in caption. `said` is its key followed by its values, as in `KEY votes=3`.
+/// Returns the text of a built-in caption. `said` has the caption's translation key and the values of its arguments, as
+/// in `KEY votes=3`.
+///
 /// Like [`narration`], this accepts a key only if one of the protocol's scenarios has a line
-/// `say KEY [name=value ...] [declaration] [# comment]`. That line determines the names of the text's arguments, and
-/// the [declaration](Step) of its step. An argument for which `said` has no value becomes "?".
+/// `say KEY [name=value ...] [declaration] [# comment]`. That line gives the names of the text's arguments, and the
+/// [declaration](Step) of the step. If `said` has no value for an argument, the argument becomes "?".
 #[doc(hidden)]
 pub fn caption(spec: &AnySpec, said: &str) -> Option<Text> {
     let key = said.split(' ').next()?;
     let statement = format!("say {key}");
-    // Returns the rest of the line after "say ". The check of the first word rejects longer keys with the same prefix.
-    let find_say_line = |text: &'static str| {
-        let mut steps = text.match_indices(&statement).filter_map(|(at, _)| text[at + "say ".len()..].lines().next());
-        steps.find(|step| step.split(' ').next() == Some(key))
+    // Finds the key's `say` line in a scenario, and returns the rest of the line after "say ".
+    let find_say_line = |scenario: &'static str| {
+        let mut lines =
+            scenario.match_indices(&statement).filter_map(|(at, _)| scenario[at + "say ".len()..].lines().next());
+        // Skip the lines of longer keys that merely start with this key.
+        lines.find(|line| line.split(' ').next() == Some(key))
     };
     let line = spec.scenarios.iter().copied().find_map(find_say_line)?;
     let uncommented = line.split(" #").next().unwrap_or(line);
@@ -163,8 +172,8 @@ pub fn caption(spec: &AnySpec, said: &str) -> Option<Text> {
     Some(if declaration.is_empty() { text } else { text.with(Step::DECLARATION, Arg::Plain(declaration.to_owned())) })
 }
 
-/// Returns the English template of one of a protocol's keys. It is loaded with the protocol, whatever the page's
-/// language.
+/// Returns the English template for one of a protocol's translation keys. English templates are loaded with their
+/// protocol, so they are available whatever the page's language.
 #[doc(hidden)]
 pub fn english_template(spec: &AnySpec, key: &str) -> Option<&'static str> {
     WORDS.en.template(key).or_else(|| spec.words.iter().find_map(|words| words.en.template(key)))

@@ -8,7 +8,7 @@ use consistory_scene::figure::{Figure, Sprite, Transition};
 pub struct Animation<'a> {
     slides: &'a Slides<'a>,
     previous: Option<Figure>,
-    /// The transitions that are under way. Each has its phase in the next frame, which runs from 0 to 1.
+    /// The transitions that are under way, each with the phase that the next frame will show. A phase runs from 0 to 1.
     transitions: Vec<(Transition, f64)>,
 }
 
@@ -18,12 +18,12 @@ impl<'a> Animation<'a> {
         Self { slides, previous: None, transitions: Vec::new() }
     }
 
-    /// Renders the run at its cursor as the next frame, which is shown for `duration_ms` of real time. A frame that is
-    /// shown for longer than a transition takes counts as a pause, and shows all transitions finished.
+    /// Renders the run at its cursor as the next frame, which is shown for `duration_ms` of real time. If that is at
+    /// least the duration of a transition, the frame counts as a pause and shows all transitions finished.
     pub fn frame(&mut self, session: &dyn Session, duration_ms: f64) -> String {
         let slide = self.slides.lay_out(session, self.slides.index_at(session));
-        let advance = duration_ms / Transition::DURATION_MS;
-        if advance >= 1.0 {
+        let phase_increment = duration_ms / Transition::DURATION_MS;
+        if phase_increment >= 1.0 {
             self.transitions.clear();
         } else if let Some(previous) = &self.previous {
             self.transitions.push((Transition::between(previous, &slide.figure), 0.0));
@@ -32,7 +32,7 @@ impl<'a> Animation<'a> {
             self.transitions.iter().flat_map(|(transition, phase)| transition.sprites(*phase)).collect();
         let picture = self.slides.draw(&slide, &sprites);
         self.transitions.retain_mut(|(_, phase)| {
-            *phase += advance;
+            *phase += phase_increment;
             *phase < 1.0
         });
         self.previous = Some(slide.figure);

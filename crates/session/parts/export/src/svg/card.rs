@@ -1,4 +1,4 @@
-//! Draws the faces of processes: the card of a node, or the symbol of a client.
+//! Draws a process: the card of a node, or the symbol of a client. Either is called the process's *face*.
 
 use super::drawing::Drawing;
 use super::figure::{draw_layer, draw_shape};
@@ -9,14 +9,15 @@ use consistory_scene::{Arg, Card, Scene, Status, Text};
 
 /// Describes a node in one line: its name, role and badge.
 pub(super) fn summary(card: &Card, wording: &Wording<'_>) -> String {
-    let badge = (wording.sentence)(&card.badge);
+    let translate = wording.sentence;
+    let badge = translate(&card.badge);
     // A node that is down may have no badge.
     let key = if badge.is_empty() { "picture.card-down" } else { "picture.card" };
     let summary = Text::key(key)
         .with("node", Arg::Plain(card.name.clone()))
         .with("role", Arg::Text(Box::new(card.shown_role())))
         .with("badge", Arg::Plain(badge));
-    (wording.sentence)(&summary)
+    translate(&summary)
 }
 
 /// Draws a process, with what remains of its timer at `now`.

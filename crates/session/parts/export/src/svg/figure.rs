@@ -9,9 +9,9 @@ use consistory_scene::figure::schematic::Schematic;
 use consistory_scene::figure::{self, Focus, Ink, Item, Shape, Sprite, TextLine};
 use std::fmt::Display;
 
-/// A translator that is never needed, for a picture whose texts are already translated.
+/// A dummy translator, for pictures whose texts are already translated.
 const TRANSLATED: Wording<'_> = Wording { sentence: &|_| String::new(), name: &|_| String::new() };
-/// The argument that draws an item in full colour.
+/// The value of `is_dimmed` that draws an item in full colour.
 const UNDIMMED: bool = false;
 
 /// Renders a schematic as a document with an accessible title.
@@ -91,8 +91,9 @@ fn draw_item(drawing: &mut Drawing<'_>, item: &Item, is_dimmed: bool) {
 /// Draws a shape in the current units.
 pub(super) fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bool) {
     let colours = drawing.colours;
-    // The factors by which dimming reduces opacity. The outline of a coloured shape is dimmed as much as its inside.
+    // The factor by which dimming reduces the opacity of the shape's inside.
     let dimming = if is_dimmed { Focus::DIMMED_OPACITY } else { 1.0 };
+    // The outline of a coloured shape is dimmed by the same factor. Any other line has a factor of its own.
     let has_colour = shape.fill.is_some_and(|(ink, _)| !ink.is_surface());
     let line_dimming = if is_dimmed && !has_colour { Focus::DIMMED_LINE_OPACITY } else { dimming };
     let fill = shape.fill.map_or("none", |(ink, _)| colours.ink(ink));

@@ -3,7 +3,7 @@
 use base64ct::{Base64, Encoding};
 use consistory_scene::figure::Font;
 
-/// Returns an SVG document with the font that its texts were measured in, which adds 24 KB.
+/// Returns an SVG document with the bundled font embedded. The texts were measured in this font. Embedding adds 24 KB.
 ///
 /// Use it for a document that is saved or shown as an image. A document that becomes part of the page uses the page's
 /// copy of the font instead, and a strict content security policy would reject the added `<style>` element.

@@ -1,4 +1,4 @@
-//! Draws the messages of an instant: an arrow for each, and on it the message's label or a dot.
+//! Draws the messages at one instant. Each message has an arrow, and on the arrow a label or a dot.
 //!
 //! A *track* is a message with its path, a *mark* is its position at the instant, and a *token* is its drawn label.
 
@@ -26,7 +26,7 @@ pub(super) fn draw_messages(
         layer.marks(|flight| flight.progress(now), &mut marks);
     }
     // Dots are drawn first, so that they do not cover labels.
-    marks.sort_by_key(|mark| !mark.is_dot);
+    marks.sort_by_key(|mark| std::cmp::Reverse(mark.is_dot));
     for mark in marks {
         // `mark.track` is an index into the tracks, or into `flights` if there are no tracks.
         let track = layer.tracks.get(mark.track);
@@ -49,6 +49,7 @@ pub(super) fn draw_messages(
 /// Opens the group of a message, with its name and its ends as the tooltip.
 fn open_group(drawing: &mut Drawing<'_>, flight: &Flight, is_pending: bool) {
     let class = match flight.fate {
+        // A message that has arrived or been lost leaves only a trail.
         _ if !is_pending => "trail",
         Fate::Travelling => "flight",
         Fate::Held { .. } => "flight held",

@@ -1,4 +1,6 @@
-//! Draws the main view above the current step of the walkthrough: one slide per step, or the frames of an animation.
+//! Draws slides: pictures with the main view at the top, and a step of the walkthrough as the caption below.
+//!
+//! A slide shows either one step, or one frame of an animation.
 
 use super::colours::Colours;
 use super::drawing::Drawing;
@@ -20,11 +22,11 @@ const PADDING: f64 = 12.0;
 /// The height of the caption without its sentence: the footer and the padding.
 const FOOTER_HEIGHT: f64 = 44.0;
 const FOOTER_FONT: Font = Font::sized(13.0);
-/// The font in which a sentence is measured. Only its linked words are really bold.
+/// The font in which a sentence is measured. It is bold to be safe, although only the linked words are drawn in bold.
 const SENTENCE_FONT: Font = Font::bold(19.0);
-/// The width, measured as a single line, beyond which a sentence is truncated. The longest narration of a scenario
-/// fits.
-const SENTENCE_LENGTH_MAX: f64 = 8_000.0;
+/// A sentence is truncated to this total width before it is broken into lines. The width is enough for the longest
+/// narration that a scenario can have.
+const SENTENCE_WIDTH_MAX: f64 = 8_000.0;
 /// The space above the first line of the sentence.
 const SENTENCE_MARGIN_TOP: f64 = 4.0;
 /// The distance from the footer's baseline to the bottom of the picture.
@@ -92,7 +94,7 @@ impl<'a> Slides<'a> {
         })
     }
 
-    /// Asks for an arrangement, or with `None` for the one that suits the run.
+    /// Sets the arrangement of the diagram. With `None`, the arrangement that suits the run is chosen.
     #[must_use]
     pub fn arranged(self, arrangement: Option<Arrangement>) -> Self {
         Self { arrangement, ..self }
@@ -109,8 +111,8 @@ impl<'a> Slides<'a> {
         format!("step-{:0digits$}", index + 1)
     }
 
-    /// Renders the run at its cursor. The caption is the latest step up to that time, unless the narration has no
-    /// current step.
+    /// Renders the run at its cursor. The caption is the latest step up to the cursor. There is no caption once the
+    /// user has interrupted the narration.
     pub fn frame(&self, session: &dyn Session) -> String {
         self.draw(&self.lay_out(session, self.index_at(session)), &[])
     }
@@ -127,8 +129,8 @@ impl<'a> Slides<'a> {
         Ok(self.draw(&self.lay_out(session, Some(index)), &[]))
     }
 
-    /// Returns the index of the latest step up to the cursor, or `None` if there is none or the narration has no
-    /// current step.
+    /// Returns the index of the latest step up to the cursor. Returns `None` before the first step, and once the user
+    /// has interrupted the narration.
     pub(super) fn index_at(&self, session: &dyn Session) -> Option<usize> {
         if self.is_narrated && session.current_step().is_none() {
             return None;
@@ -152,7 +154,8 @@ impl<'a> Slides<'a> {
         if self.is_narrated {
             viewport = viewport.without_note();
         }
-        // The space that the page leaves for its buttons is needed only for the warning about disabled rules.
+        // The page leaves space at the top for its buttons. A slide has no buttons, and needs that space only for the
+        // warning about disabled rules.
         if !snapshot.has_warning() {
             viewport = viewport.without_buttons();
         }
@@ -215,6 +218,7 @@ impl<'a> Slides<'a> {
         });
         let time = Text::key("picture.time").with("time", Arg::Time(slide.now));
         let position = step.iter().chain([&time]).map(self.wording.sentence).collect::<Vec<_>>().join(" · ");
+        // The title leaves a margin at each end of the footer, and a gap of two margins after the position.
         let title = FOOTER_FONT.truncate(&self.title, width - 4.0 * MARGIN - FOOTER_FONT.width(&position));
         let ink = &self.colours.ink_soft;
         let y = f64::from(Self::HEIGHT) - FOOTER_BASELINE;
@@ -225,5 +229,5 @@ impl<'a> Slides<'a> {
 
 /// Breaks a step's sentence into lines.
 fn wrap(sentence: &str) -> Vec<String> {
-    SENTENCE_FONT.wrap(&SENTENCE_FONT.truncate(sentence, SENTENCE_LENGTH_MAX), f64::from(Slides::WIDTH) - 2.0 * MARGIN)
+    SENTENCE_FONT.wrap(&SENTENCE_FONT.truncate(sentence, SENTENCE_WIDTH_MAX), f64::from(Slides::WIDTH) - 2.0 * MARGIN)
 }

@@ -27,8 +27,8 @@ const FONT_SIZE: f64 = 13.0;
 /// The distance from the top of the footer to the baseline of the time.
 const FOOTER_BASELINE: f64 = 20.0;
 
-/// Renders a scene's cards and messages without its diagram, 960 by 720 units, at a time between the scene's step and
-/// the next one. [`Snapshot`] includes the diagram.
+/// Renders a scene's cards and messages in a picture of 960 by 720 units. `now` is a time from the scene's event up to
+/// the next event. The protocol's diagram is left out; use [`Snapshot`] to include it.
 pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours) -> String {
     // A scene does not say which rules are disabled, so the warning gives only their number.
     let count = Arg::Number(i64::try_from(scene.rules_off).unwrap_or(i64::MAX));
@@ -57,7 +57,7 @@ pub struct Snapshot {
     diagram: Option<Rc<Diagram>>,
     messages: Vec<Message>,
     selected: Option<ProcessId>,
-    /// The current step of the walkthrough, whose messages are never drawn faintly.
+    /// The current step of the walkthrough. The messages that the step is about are never drawn faintly.
     step: Option<Text>,
     /// Whether the run is paused on that step, so that everything the step does not mention is dimmed.
     is_at_step: bool,
@@ -100,13 +100,13 @@ impl Snapshot {
         Self { diagram: None, ..self }
     }
 
-    /// Leaves out the warning about disabled rules, for a picture whose text explains them.
+    /// Leaves out the warning about disabled rules. Use it if the text beside the picture already explains those rules.
     #[must_use]
     pub fn without_warning(self) -> Self {
         Self { rules_off: None, ..self }
     }
 
-    /// Replaces the step whose subjects are shown.
+    /// Replaces the current step of the walkthrough.
     pub(super) fn with_step(self, step: Option<Text>) -> Self {
         Self { is_at_step: self.is_at_step && step.is_some(), step, ..self }
     }
@@ -153,6 +153,7 @@ impl Snapshot {
 
     /// Lays out the snapshot exactly as the page does in a view of this size.
     pub fn figure(&self, viewport: Viewport, wording: &Wording<'_>) -> Figure {
+        // A shared viewport is one of several views in a picture, so it gets the compact layout.
         let arrange = if viewport.is_shared() { Figure::compact_at_step } else { Figure::at_step };
         arrange(&self.scene, self.diagram.as_deref(), viewport, &self.step(wording), wording.sentence)
     }
@@ -271,6 +272,7 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, warning: Option<&Text>, layout: &La
     const HEIGHT: f64 = 21.0;
     const BASELINE: f64 = 24.0;
     let Some(warning) = warning else { return };
+    // Two margins are left free for the sides of the picture, and a third for the padding of the warning's box.
     let caption = truncate(&drawing.translate(warning), layout.width - 3.0 * MARGIN, FONT_SIZE);
     let box_width = width(&caption, FONT_SIZE) + 2.0 * PADDING;
     let colours = drawing.colours;

@@ -59,7 +59,7 @@ error_table! {
         UnknownProtocol = "problem.protocol",
         UnknownScenario = "problem.scenario",
     }
-    /// Characters of a link or a saved run are missing or changed.
+    /// A link or a saved run has lost some characters, or has been altered.
     DamagedLink {
         DamagedLink = "problem.link.damaged",
     }
@@ -194,7 +194,7 @@ error_table! {
     PropertyNotViolated {
         PropertyNotViolated = "problem.scenario.expect_violated",
     }
-    /// A property that was expected to be reached has not been.
+    /// A reachability property was expected to come true at some point, but has not come true so far.
     PropertyNotReached {
         PropertyNotReached = "problem.scenario.expect_reached",
     }

@@ -4,6 +4,7 @@ use consistory_protocols::consensus::majority_vote::Registered;
 use consistory_protocols::{AnySpec, FIRST};
 use consistory_session::{AddProtocolError, add_protocol, added_protocols};
 
+/// Returns the built-in protocol `majority_vote` under another id.
 fn with_id(id: &'static str) -> &'static AnySpec {
     let mut spec = AnySpec::of::<Registered>();
     spec.id = id;
@@ -24,6 +25,7 @@ fn an_id_that_an_address_cannot_hold_is_refused() {
 
 #[test]
 fn adding_a_built_in_protocol_has_no_effect() {
-    assert_eq!(add_protocol(FIRST), Ok(()));
+    let built_in = FIRST;
+    assert_eq!(add_protocol(built_in), Ok(()));
     assert!(added_protocols().is_empty());
 }

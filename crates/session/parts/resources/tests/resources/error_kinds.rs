@@ -3,7 +3,7 @@
 use consistory_scene::{Arg, Text};
 use consistory_session::{ErrorKind, SessionError, open, open_scenario};
 
-/// Returns the error of a statement in a Raft scenario, or else its unmet expectation.
+/// Runs a statement in a Raft scenario, and returns the resulting error. An unmet expectation counts as an error.
 fn error_of(statement: &str) -> SessionError {
     match open_scenario(&format!("protocol raft\n{statement}")) {
         Ok(mut opened) => opened.unmet.pop().expect(statement),
@@ -50,5 +50,6 @@ fn a_suggestion_keeps_the_kind_and_the_subject() {
 #[test]
 fn a_message_that_quotes_an_error_does_not_take_its_kind() {
     let quoted = Arg::Text(Box::new(error_of("crash").text));
-    assert_eq!(SessionError::new(Text::key("own").with("problem", quoted)).kind(), ErrorKind::Other);
+    let message_of_caller = Text::key("own").with("problem", quoted);
+    assert_eq!(SessionError::new(message_of_caller).kind(), ErrorKind::Other);
 }

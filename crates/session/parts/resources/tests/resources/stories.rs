@@ -1,9 +1,10 @@
-//! The walkthrough that menus open first is long enough to explain its protocol, and short enough to be finished.
+//! Tests the length of walkthroughs, and how they react to changed parameters.
 
 use consistory_session::{Session, introduction_address};
 use consistory_session_testing::{open_address, selected_scenarios};
 use std::collections::BTreeSet;
 
+/// An introduction must be long enough to explain its protocol, and short enough for readers to finish it.
 #[test]
 fn an_introduction_has_four_to_eight_steps() {
     let addresses: BTreeSet<String> =
@@ -26,7 +27,7 @@ fn a_walkthrough_ends_without_an_error_if_a_parameter_removes_a_node_that_it_nam
 }
 
 #[test]
-fn these_walkthroughs_keep_all_their_steps_in_a_cluster_of_another_size() {
+fn walkthroughs_that_suit_any_cluster_size_keep_all_their_steps() {
     for (id, size) in [
         ("two-phase-commit/commit", "nodes=6"),
         ("pbft/normal-case", "nodes=7"),

@@ -1,4 +1,4 @@
-//! The queries that need much code, and that the page's first screen does not use: links, panels and downloads.
+//! The queries for links, panels and downloads. Their code is large, and the page's first screen does not use them.
 //!
 //! They are ordinarily methods of [`Session`](super::Session). But every method of a trait object is in its vtable, and
 //! so in the page's first load. With the feature `static-queries` they are inherent methods instead, with the same
@@ -62,7 +62,8 @@ macro_rules! methods {
         $($visibility)? fn bar_chart(&self) -> Option<BarChart> {
             $crate::wrapped::large_queries(self).bar_chart()
         }
-        /// Returns the table of node state at the cursor that is shown beside the logs, or instead of them.
+        /// Returns the table of the nodes' states at the cursor. The table is shown beside the logs, or instead of
+        /// them.
         $($visibility)? fn board(&self) -> Option<Board> {
             $crate::wrapped::large_queries(self).board()
         }
@@ -95,12 +96,12 @@ macro_rules! methods {
         $($visibility)? fn inspect(&self, selection: Selection) -> Option<Inspection> {
             $crate::wrapped::large_queries(self).inspect(selection)
         }
-        /// Returns the large-cluster view at the cursor, displaying the attribute with the given index.
+        /// Returns the large-cluster view at the cursor. `aspect` is the index of the attribute to display.
         $($visibility)? fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
             $crate::wrapped::large_queries(self).large_cluster_by(aspect)
         }
         /// Returns the URL fragment that shares the current branch, with its edits, cursor and digest: `#/s/…`, or
-        /// `#/v/…` for a comparison. A very large run gives a link that cannot be opened, so use `checked_link` for one
+        /// `#/v/…` for a comparison. The link of a very large run cannot be opened, so use `checked_link` for any link
         /// that is handed to the user.
         $($visibility)? fn link(&self, view: ViewState, codec: Codec) -> String {
             $crate::wrapped::large_queries(self).link(view, codec)

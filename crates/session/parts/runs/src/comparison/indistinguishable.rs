@@ -73,12 +73,13 @@ static PAIRS: [Pair; 3] = [
     },
 ];
 
-/// Returns the bundled pairs of runs that one node cannot tell apart. Their addresses are those of comparisons.
+/// Returns the bundled pairs of runs that one node cannot tell apart. Like any bundled comparison, a pair has the
+/// address `#/vs/ID`.
 pub fn indistinguishable_pairs() -> impl Iterator<Item = &'static ComparisonItem> {
     PAIRS.iter().map(|pair| &pair.item)
 }
 
-/// Opens the pair with this id at a time, or returns `None` if there is no such pair.
+/// Opens the pair with this id, and moves both runs to the time `cursor`. Returns `None` if there is no such pair.
 pub(super) fn open(id: &str, cursor: Time) -> Option<Result<ComparisonRun, SessionError>> {
     Some(PAIRS.iter().find(|pair| pair.item.id == id)?.open(cursor))
 }

@@ -68,9 +68,10 @@ impl LargeQueries for ComparisonRun {
     }
 
     fn link(&self, _: ViewState, _: Codec) -> String {
-        // A bundled comparison has a short address, but only while the user has not interrupted its script.
-        let unchanged_origin = if self.interruption.is_none() { self.origin.as_ref() } else { None };
-        let Some(origin) = unchanged_origin else {
+        // A bundled comparison has the short address `#/vs/ID`, but only while the user has not interrupted its script.
+        // Any other link must contain the comparison's whole text.
+        let bundled = if self.interruption.is_none() { self.origin.as_ref() } else { None };
+        let Some(origin) = bundled else {
             let has_custom_text = self.comparison.title.is_some() || self.comparison.captions().next().is_some();
             return format!(
                 "#/v/{}",

@@ -1,6 +1,8 @@
-//! A *pair* is a comparison of two existing runs. They have no shared script, because their actions may wait for
-//! conditions or name single messages. A pair's text is the line `versus links`, followed by each run's link on a line
-//! of its own.
+//! A *pair* is a comparison of two existing runs.
+//!
+//! Unlike other comparisons, a pair does not run one script twice. A run's actions may wait for a condition or refer to
+//! a particular message, so they need not apply to another run. A pair's text is therefore the line `versus links`,
+//! followed by each run's link on a line of its own.
 
 use super::names::variant_name;
 use crate::api::{Command, Comparison, ComparisonRun, EditCommand, Entry, Participant, ScriptStep, Session};
@@ -19,10 +21,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 const HEADER: &str = "versus links";
+const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Returns the links in the text of a pair, or `None` for any other text.
 pub(crate) fn links_of(text: &str) -> Option<Vec<&str>> {
-    let mut lines = text.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.is_empty());
+    let mut lines = text.trim_start_matches(BYTE_ORDER_MARK).lines().map(str::trim).filter(|line| !line.is_empty());
     (lines.next()? == HEADER).then(|| lines.collect())
 }
 
@@ -33,7 +36,9 @@ impl ComparisonRun {
         let [first, second] = &runs;
         let now = first.now().max(second.now());
         let until = first.timeline().tip().time().max(second.timeline().tip().time());
-        let opposite_setups = [second.setup().clone(), first.setup().clone()];
+        // For each run, the setup of the other run.
+        let other_setups = [second.setup().clone(), first.setup().clone()];
+        // The comparison's settings and script describe only the first run.
         let settings = parameters::differences(first.setup()).into_iter().map(|(name, value)| (name.to_owned(), value));
         let script_step = |(_, moment, edit): (_, Moment, _)| ScriptStep {
             at: moment.time,
@@ -44,7 +49,7 @@ impl ComparisonRun {
             run.seek(Moment::after(now));
         }
         let mut entries: Vec<Entry> =
-            runs.into_iter().zip(&opposite_setups).map(|(run, other)| named_entry(run, other)).collect();
+            runs.into_iter().zip(&other_setups).map(|(run, other)| named_entry(run, other)).collect();
         if entries[0].name == entries[1].name {
             for (entry, letter) in entries.iter_mut().zip(["A", "B"]) {
                 entry.name = Text::key("system.run").with("letter", Arg::Plain(letter.to_owned()));
@@ -66,6 +71,7 @@ impl ComparisonRun {
             interruption: None,
             clamped: ClampedTimes::default(),
             is_pair: true,
+            // This casts the comparison to `&dyn LargeQueries`. The field's documentation says why that happens here.
             large_queries: |comparison| comparison,
         }
     }
@@ -86,7 +92,7 @@ impl ComparisonRun {
 
     /// Applies a statement to both runs. Fails only if neither accepts it.
     pub(super) fn edit_pair(&mut self, statement: &str) -> Result<(), SessionError> {
-        // `spread` and `align` are not passed on as statements, but as the commands for the nodes' timers.
+        // The statements `spread` and `align` reset the election timers, and have commands of their own.
         let command = Command::Edit(match statement {
             "spread" => EditCommand::SpreadTimers,
             "align" => EditCommand::AlignTimers,
@@ -99,6 +105,7 @@ impl ComparisonRun {
         }
         for (entry, result) in self.entries.iter_mut().zip(results) {
             if result.is_err() {
+                // Count the statement among those that this run has skipped.
                 entry.left_out += 1;
             }
         }

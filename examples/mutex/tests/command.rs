@@ -2,7 +2,8 @@
 
 use std::process::Command;
 
-/// Runs the command, checks its exit status, and returns what it printed.
+/// Runs the command, checks its exit status, and returns what it printed. The status is 1 if the command has found a
+/// violation, and 0 if it has found none.
 #[track_caller]
 fn run(arguments: &str, status: i32) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_mutex")).args(arguments.split(' ')).output().expect("it starts");
@@ -11,7 +12,7 @@ fn run(arguments: &str, status: i32) -> String {
 }
 
 #[test]
-fn commands_list_run_and_draw_it() {
+fn commands_list_run_and_draw_the_protocol() {
     for (arguments, expected) in [
         ("list", "no-tie-break"),
         ("search Ricart", "Mutual exclusion without a coordinator"),

@@ -1,4 +1,8 @@
 //! Details of locking and isolation. Each test has a script, and expects the results that a real server gave for it.
+//!
+//! An expected text such as `6 | 1 row | waits` lists the statements' results in order of time. In this example, a
+//! query returns 6, a statement changes one row, and another statement waits for a lock. Statements that just return
+//! `ok`, such as `BEGIN`, are left out.
 
 use crate::support::check_script;
 
@@ -29,7 +33,7 @@ fn a_deletion_in_descending_order_keeps_its_lock_on_the_row_below_its_range() {
 
 #[test]
 fn a_dirty_read_misses_a_row_that_has_not_reached_its_index() {
-    // T2's row is already in the primary key, but waits for T1 before it enters the unique index on `a`.
+    // T2 has added its row to the primary key. T2 waits for T1 before adding the row to the unique index on `a`.
     let statements = "T1: BEGIN; INSERT INTO p VALUES (7, 70, 7)\nT2: INSERT INTO p VALUES (8, 70, 8)
         T3: SELECT id FROM p WHERE a = 70; SELECT a FROM p WHERE id = 8";
     check("mysql", "read-uncommitted", statements, "1 row | waits | 7 | 70");
@@ -50,7 +54,7 @@ fn an_impossible_condition_on_an_index_is_not_reported_as_an_unrepeatable_read()
 }
 
 #[test]
-fn a_sequential_scan_meets_the_row_of_a_waiting_insertion() {
+fn a_sequential_scan_conflicts_with_an_insertion_that_is_still_waiting() {
     let statements = "T1: BEGIN; SELECT count(*) FROM p\nT2: BEGIN; INSERT INTO p (id) VALUES (7)
         T1: INSERT INTO p (id) VALUES (7)\nT2: SELECT count(*) FROM p; COMMIT";
     check("postgres", "serializable", statements, &format!("3 | 1 row | waits | 4 | {SERIALIZATION_FAILURE}"));

@@ -6,6 +6,7 @@ use consistory_session::{Overrides, Session, ViewState, codec, open, open_scenar
 use consistory_sql::report::Report;
 use consistory_sql::{Engine, Script, WORDS, results};
 
+/// Translates a text into English. A process is named by its id.
 pub(crate) fn english(text: &Text) -> String {
     sentence_with(Language::English, &[WORDS], text, &|id| id.to_string())
 }
@@ -29,7 +30,8 @@ pub(crate) fn seen(session: &mut dyn Session, from: u64) -> String {
 pub(crate) fn check_script(settings: &str, text: &str, expected: &str) {
     let script = Script::read(text, Engine::of(&overrides(settings).settings)).expect(text);
     let mut run = script.open(&overrides(settings)).expect(text).session;
-    assert_eq!(seen(&mut run, script.time_of(0)), expected, "{text}");
+    let first_statement_time = script.time_of(0);
+    assert_eq!(seen(&mut run, first_statement_time), expected, "{text}");
     assert_eq!(run.findings(), []);
     let run: &dyn Session = &run;
     assert_eq!(open(&run.link(ViewState::default(), codec())).unwrap().session.digest(), run.digest());

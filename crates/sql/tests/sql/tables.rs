@@ -16,6 +16,10 @@ fn check(settings: &str, statements: &str, expected: &str) {
     check_script(settings, &format!("{BINS}{statements}"), expected);
 }
 
+fn has_waiting_statement(settings: &str, script: &str) -> bool {
+    !report(settings, script).waiting.is_empty()
+}
+
 #[test]
 fn the_output_of_show_create_table_runs() {
     check_script(
@@ -57,7 +61,7 @@ fn null_satisfies_no_comparison_and_may_repeat_in_a_unique_index() {
 }
 
 #[test]
-fn a_check_fails_the_whole_statement() {
+fn a_violated_check_constraint_fails_the_whole_statement() {
     let statements = "T1: UPDATE bins SET qty = 6 - qty; SELECT sum(qty) FROM bins";
     check(MYSQL, statements, "ERROR 3819 (HY000): Check constraint 'bins_chk_1' is violated. | 18");
     check(
@@ -73,7 +77,8 @@ fn innodb_locks_the_entries_and_gaps_of_the_index_that_it_uses() {
         ("aisle = 20", "INSERT INTO bins (id, aisle) VALUES (4, 15)", true),
         ("aisle = 20", "INSERT INTO bins (id, aisle) VALUES (4, 25)", true),
         ("aisle = 20", "INSERT INTO bins (id, aisle) VALUES (4, 35)", false),
-        // Equal values are ordered by the primary key.
+        // Index entries with the same aisle are ordered by id. The new id 0 comes before the existing row of aisle 30,
+        // and so falls into the locked gap. The new id 4 comes after that row.
         ("aisle = 20", "INSERT INTO bins (id, aisle) VALUES (0, 30)", true),
         ("aisle = 20", "INSERT INTO bins (id, aisle) VALUES (4, 30)", false),
         ("aisle = 20", "UPDATE bins SET qty = 0 WHERE id = 2", true),
@@ -86,13 +91,13 @@ fn innodb_locks_the_entries_and_gaps_of_the_index_that_it_uses() {
         let statements =
             format!("T1: BEGIN; SELECT count(*) FROM bins WHERE {condition} FOR UPDATE\nT2: {second_statement}");
         let text = format!("{BINS}{statements}");
-        assert_eq!(!report(MYSQL, &text).waiting.is_empty(), waits, "{statements}");
+        assert_eq!(has_waiting_statement(MYSQL, &text), waits, "{statements}");
         // Without gap locks, only the statement that changes the selected row itself (id 2) has to wait.
         let waits_for_the_row = second_statement.ends_with("id = 2");
         for settings in ["engine=mysql level=read-committed", POSTGRES] {
             // PostgreSQL does not allow `FOR UPDATE` with an aggregate.
             let text = text.replace("count(*)", "*");
-            assert_eq!(!report(settings, &text).waiting.is_empty(), waits_for_the_row, "{settings}: {statements}");
+            assert_eq!(has_waiting_statement(settings, &text), waits_for_the_row, "{settings}: {statements}");
         }
     }
 }
@@ -136,6 +141,7 @@ fn an_upsert_waits_and_then_uses_the_committed_row() {
     for (settings, ending, expected) in [
         (POSTGRES, "ON CONFLICT (tag) DO UPDATE SET qty = bins.qty + excluded.qty RETURNING qty", "3 | 3"),
         (POSTGRES, "ON CONFLICT DO NOTHING", "0 rows | 1"),
+        // MySQL counts a row that an upsert updates as two affected rows.
         (MYSQL, "ON DUPLICATE KEY UPDATE qty = qty + VALUES(qty)", "2 rows | 3"),
     ] {
         let statements = format!(
@@ -149,8 +155,8 @@ fn an_upsert_waits_and_then_uses_the_committed_row() {
 
 #[test]
 fn a_locked_row_is_skipped_or_fails_at_once() {
-    let take = "SELECT id FROM bins ORDER BY id DESC LIMIT 1 FOR UPDATE";
-    let statements = format!("T1: BEGIN; {take}\nT2: {take} SKIP LOCKED; {take} NOWAIT");
+    let lock_last = "SELECT id FROM bins ORDER BY id DESC LIMIT 1 FOR UPDATE";
+    let statements = format!("T1: BEGIN; {lock_last}\nT2: {lock_last} SKIP LOCKED; {lock_last} NOWAIT");
     check(POSTGRES, &statements, "3 | 2 | ERROR: could not obtain lock on row in relation \"bins\"");
     check(
         MYSQL,

@@ -13,11 +13,11 @@ use yew::prelude::*;
 /// The toolbar of a single run.
 #[component]
 pub(super) fn Toolbar() -> Html {
-    // The name of the log panel depends on the protocol.
+    // The toolbar watches the run's parameters, because the title of the log panel depends on the run's protocol.
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let is_phone = store.read_view(|view| view.layout) == Layout::Phone;
     let panels_with_button: &[Panel] = if is_phone { &[] } else { &[Panel::Feed, Panel::Algorithm] };
-    // The button for the selection's details is needed only while the side panel, which would show them, is closed.
+    // An open side panel shows the details of the selection. If the panel is closed, a button offers the details.
     let offers_details = !is_phone && store.read_view(|view| view.selection.is_some() && !view.is_side_open);
     let dialog_button = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
     html! {

@@ -13,7 +13,9 @@ pub(crate) struct VisibilityObserver {
 
 impl VisibilityObserver {
     /// Tells `on_change` whether the element is in view: once after the next frame, and then whenever that changes.
-    /// The view is the visible part of `scroller`, or else the window, grown or shrunk by a CSS `margin`.
+    ///
+    /// The view is the visible part of `scroller`. Without a `scroller`, the view is the window. `margin` is a CSS
+    /// margin that grows or shrinks the view.
     pub(crate) fn new(
         element: &Element,
         scroller: Option<&Element>,
@@ -35,7 +37,7 @@ impl VisibilityObserver {
 
 impl Drop for VisibilityObserver {
     fn drop(&mut self) {
-        // Disconnecting does not discard the queued entries in every browser.
+        // Discard the queued entries first, because some browsers still deliver them after `disconnect`.
         self.observer.take_records();
         self.observer.disconnect();
     }

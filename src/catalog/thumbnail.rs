@@ -4,7 +4,7 @@ use crate::ui::lazy::Pictured;
 use consistory_catalog::thumbnail_of;
 use yew::prelude::*;
 
-/// The picture of the protocol that the context names.
+/// The picture of a protocol. An ancestor component says which protocol, by providing a [`Pictured`] context.
 #[component]
 pub(crate) fn Thumbnail() -> Html {
     use_context::<Pictured>().and_then(|Pictured(protocol)| picture(protocol)).unwrap_or_default()

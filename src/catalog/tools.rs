@@ -46,6 +46,7 @@ impl Place {
             Self::Panel(_) => store.course().is_some() || store.read(|session| session.as_contest().is_some()),
         };
         if needs_other_run {
+            // The empty address names the default run.
             let open_default_run = |store: &Store| store.try_open("");
             store.open_when_loaded(open_default_run, move |store, opened| match opened {
                 Ok(()) => self.show(store),
@@ -70,7 +71,8 @@ impl Place {
 
 /// Renders a link to the tool at `address`.
 pub(super) fn link(store: &Store, class: &'static str, address: &'static str, content: Html) -> Html {
-    // An experiment starts from the open run, which must not be that of a lesson or a program.
+    // An experiment starts from the open run, but must not start from a lesson or a program. In the course, a plain
+    // link to the laboratory is therefore not enough: `Place::open` has to open the default run first.
     let place = if url::is_lab(address) && store.course().is_some() {
         Some(Place::Lab(address))
     } else {

@@ -1,4 +1,4 @@
-//! The switch that arranges the nodes of a diagram of logs either in a ring or in rows.
+//! A diagram of replicated logs can arrange its nodes in a ring or in rows. This is the switch between the two.
 
 use super::figure::shown_diagram;
 use crate::store::{Store, ViewChange};

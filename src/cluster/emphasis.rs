@@ -9,13 +9,19 @@ use consistory_session::views::spacetime::Relation;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the parts of the view that are in focus, and so are not dimmed. These are the things that the user points
-/// at. Otherwise, if the run is paused at a walkthrough's step or at a violation, they are the things that it concerns.
+/// Returns the parts of the view that are in focus. The rest of the view is dimmed.
+/// The first case that applies decides:
+///
+/// 1. The user points at a word of a text. The focus is what the word names.
+/// 2. The user points at an event. The focus is the event's causal past and future.
+/// 3. The run is paused at a step of a walkthrough. The focus is what the step's caption is about.
+/// 4. The run is paused at a violation. The focus is what the violation involves.
 #[hook]
 pub(super) fn use_focus(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) -> Rc<Focus> {
     let is_paused = !store.clock().is_playing(store);
-    let word_targets = store.pointing().word();
-    let pointed_targets = if word_targets.is_empty() { causally_related(store, scene) } else { Some(word_targets) };
+    let named_by_pointed_word = store.pointing().word();
+    let pointed_targets =
+        if named_by_pointed_word.is_empty() { causally_related(store, scene) } else { Some(named_by_pointed_word) };
     let is_at_step = is_paused && has_caption(store) && store.read(|session| session.is_at_step());
     let is_at_violation = is_paused && store.read(|session| session.is_at_violation());
     let has_focus = is_at_step || is_at_violation || pointed_targets.is_some();
@@ -31,7 +37,8 @@ pub(super) fn use_focus(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) -
     })
 }
 
-/// Returns the processes and messages in the causal past or future of the event that the user points at, if there is one.
+/// Returns the processes and messages in the causal past or future of the event that the user points at.
+/// Returns `None` if the user points at no event.
 fn causally_related(store: &Store, scene: &Scene) -> Option<Vec<Target>> {
     let Selection::Step(_) = store.read_view(|view| view.hovered)? else { return None };
     // The cone holds the causal past and future of that event.
@@ -44,8 +51,9 @@ fn causally_related(store: &Store, scene: &Scene) -> Option<Vec<Target>> {
     Some(processes.map(Target::Process).chain(flights.map(|flight| Target::Message(flight.id))).collect())
 }
 
-/// Publishes the names of the things in the view, which the caption links to. During playback they are updated only
-/// once per step, so that the caption's words keep their colours while the user reads them.
+/// Stores the vocabulary: the names of the things in the view. The caption colours these names and links them to the
+/// view. During playback the vocabulary is updated only once per step, so that the caption's words keep their colours
+/// while the user reads them.
 #[hook]
 pub(super) fn use_vocabulary(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) {
     let is_paused = !store.clock().is_playing(store);

@@ -36,6 +36,7 @@ pub(super) fn FaceView(FaceProps { figure, focus, id }: &FaceProps) -> Html {
 
 /// Renders a face whose box is `rect`.
 pub(crate) fn face(face: &Face, rect: Rect, focus: &Focus) -> Html {
+    // The SVG's view box is in the units of the drawing, so undo the drawing's scale.
     let rect = rect.scaled(1.0 / face.drawing.scale);
     let view_box = format!("{:.1} {:.1} {:.1} {:.1}", rect.left(), rect.top(), rect.width, rect.height);
     html! {

@@ -1,5 +1,7 @@
-//! Lays out the figure of the cluster view for the size of its element. A framed figure is instead laid out for a fixed
-//! viewport, its frame, and then scaled to the element.
+//! Lays out the figure of the cluster view. Usually, the figure is laid out for the size of the view's HTML element.
+//!
+//! The caller may instead supply a viewport of a fixed size, called a frame. A framed figure is laid out for the frame,
+//! and is then scaled to fit the element.
 
 use super::{ClusterViewProps, Shared, has_caption};
 use crate::browser::fullscreen;
@@ -13,7 +15,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How far a framed figure that is too tall may shrink and still be legible, as a factor of its usual size.
+/// A framed figure shrinks if it is too tall. To stay legible, it keeps at least this fraction of its usual size.
 const SHRINK_MIN: f64 = 0.7;
 
 /// Returns the protocol's diagram, unless the view leaves it out.
@@ -23,14 +25,17 @@ pub(super) fn shown_diagram(store: &Store) -> Option<Rc<Diagram>> {
     store.read(|session| session.diagram(selected.or(default_node)))
 }
 
-/// Returns the size of the view, and scrolls a diagram that is too tall for it. The diagram starts at its top. While it
-/// reports a violation, it is scrolled to its bottom, where that report is.
+/// Returns the size of the view. Also sets the scroll position of a diagram that is too tall for the view. Normally the
+/// top of the diagram is visible. If the diagram has an alert about a violation, its bottom is visible, because the
+/// alert is there.
 #[hook]
 pub(super) fn use_viewport(store: &Store, viewport: &NodeRef) -> (i32, i32) {
     let size @ (width, _) = use_size(viewport);
     let diagram = shown_diagram(store);
-    // A caption, a comparison (whose runs have follower stores) and the course each report violations themselves.
-    let is_only_reporter = !has_caption(store) && !store.is_follower() && store.read_view(|view| view.course.is_none());
+    // Scroll to the alert only if nothing else reports the violation. Captions, comparisons and the course all have
+    // their own reports.
+    let is_in_comparison = store.is_follower();
+    let is_only_reporter = !has_caption(store) && !is_in_comparison && store.read_view(|view| view.course.is_none());
     let has_alert = width > 0 && is_only_reporter && diagram.is_some_and(|diagram| diagram.recent_alert().is_some());
     // With the size among its dependencies, the effect scrolls to the alert again after a resize.
     let size_with_alert = has_alert.then_some(size);
@@ -61,12 +66,14 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), pro
     let (width, height) = size;
     let is_measured = width > 0;
     let scale = use_font_scale(size);
+    // `has_buttons` queries the DOM, so it is called again only after a resize.
     let has_buttons = *use_memo(size, |_| has_buttons(store));
     let (viewport, zoom) = match props.frame {
         Some(frame) if is_measured => (frame, f64::from(width) / frame.width),
         _ => filling_viewport(store, size, scale, has_buttons),
     };
-    // While a question is open, the figure must not give its answer away.
+    // While a question is open, the figure must not give the answer away. The diagram's verdicts could do so, and so
+    // could its explanatory note.
     let has_open_question = store.read_view(|view| view.question.is_some());
     let viewport = match (has_open_question, props.frame) {
         (true, Some(_)) => viewport.without_verdicts().with_blank_note(),
@@ -88,16 +95,17 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), pro
         let step = step.map(|step| Step::of(&step, &translate)).unwrap_or_default();
         (props.arrange)(scene, diagram.as_deref(), viewport, &step, &translate)
     });
-    let latest = use_mut_ref(|| Rc::new(figure.layout.clone()));
-    if **latest.borrow() != figure.layout {
-        latest.replace(Rc::new(figure.layout.clone()));
+    let cached_layout = use_mut_ref(|| Rc::new(figure.layout.clone()));
+    if **cached_layout.borrow() != figure.layout {
+        cached_layout.replace(Rc::new(figure.layout.clone()));
     }
-    let layout = latest.borrow().clone();
+    let layout = cached_layout.borrow().clone();
     if props.frame.is_none() || !is_measured {
         return Shown { figure, layout, zoom, left: 0.0 };
     }
-    // A diagram that has outgrown its frame shrinks before it scrolls.
-    let zoom = (f64::from(height) / layout.height).clamp(SHRINK_MIN * zoom, zoom);
+    // Shrink a diagram that has become taller than its frame. If it is still too tall at the smallest size, it scrolls.
+    let zoom_that_fits_height = f64::from(height) / layout.height;
+    let zoom = zoom_that_fits_height.clamp(SHRINK_MIN * zoom, zoom);
     let left = (f64::from(width) - layout.width * zoom) / 2.0;
     Shown { figure, layout, zoom, left }
 }
@@ -120,8 +128,8 @@ fn filling_viewport(store: &Store, (width, height): (i32, i32), scale: f64, has_
     (viewport, zoom)
 }
 
-/// Returns whether buttons lie over the top of the view: those of an embed or of the full screen, or the button that
-/// resizes a lesson's figure.
+/// Returns whether buttons cover the top of the view. An embed and the full-screen mode have buttons there. A lesson
+/// may have a button there that resizes the figure.
 fn has_buttons(store: &Store) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let lesson_button = document.and_then(|document| document.query_selector(".course-resize").ok()?);

@@ -1,4 +1,6 @@
-//! The partition in the cluster view: its sides and lines, a preview during a gesture, and the controls that heal it.
+//! Shows a network partition in the cluster view. Each group of nodes has a background area, called a side, and lines
+//! separate the sides. This module also previews the partition that a gesture would create, and renders the controls
+//! that heal a partition.
 
 use super::Shared;
 use super::gesture::{Gesture, Groups, Outcome};
@@ -20,7 +22,7 @@ const LABEL_HEIGHT: f64 = 26.0;
 /// The label's left and right padding together, in unscaled CSS pixels.
 const LABEL_PADDING: f64 = 24.0;
 /// The least width of a view in which the label has its longer wording, in unscaled CSS pixels.
-const LONG_LABEL_FROM: f64 = 500.0;
+const LONG_LABEL_VIEW_WIDTH_MIN: f64 = 500.0;
 
 /// A partition that has been laid out in the view.
 pub(super) struct PlacedPartition {
@@ -35,7 +37,7 @@ pub(super) struct PartitionOverlay {
     groups: Groups,
     /// Whether this is only a preview.
     pub(super) preview: bool,
-    /// The points of the line that the user is drawing.
+    /// The line that the user is drawing, as the value of an SVG `points` attribute.
     pub(super) drawn_points: Option<String>,
 }
 
@@ -44,11 +46,11 @@ impl PartitionOverlay {
         !self.preview && store.offers_edit(&EditCommand::Heal)
     }
 
-    /// Renders a wide invisible copy of `wall`, the line between the sides. A click on it heals the partition.
-    pub(super) fn healing_line(&self, store: &Store, wall: &Drawing) -> Option<Html> {
-        let line = wall.items.first()?.shapes.first()?;
+    /// Renders a wide invisible copy of the line between the sides. A click on the copy heals the partition.
+    pub(super) fn healing_line(&self, store: &Store, divider: &Drawing) -> Option<Html> {
+        let line = divider.items.first()?.shapes.first()?;
         self.is_healable(store).then(|| html! {
-            <path class="drawing-control wall-target" d={line.path.clone()} transform={format!("scale({:.4})", wall.scale)} onclick={store.action(EditCommand::Heal)}>
+            <path class="drawing-control wall-target" d={line.path.clone()} transform={format!("scale({:.4})", divider.scale)} onclick={store.action(EditCommand::Heal)}>
                 <title>{ store.word("stage.heal") }</title>
             </path>
         })
@@ -73,9 +75,11 @@ pub(super) fn use_partition_overlay(
     };
     let preview = intended.is_some();
     let groups = intended.unwrap_or_else(|| scene.groups.clone());
-    // The code for curved lines is in the lazily loaded library, so the partition is laid out again once that has
-    // arrived.
-    let can_draw_curves = store.library().is_some() || store.is_follower();
+    // The code for curved lines is in the lazily loaded library. When the library arrives, `can_draw_curves` changes,
+    // and the partition is laid out again. The store of a run in a comparison never holds the library, so there is
+    // nothing to wait for.
+    let is_in_comparison = store.is_follower();
+    let can_draw_curves = store.library().is_some() || is_in_comparison;
     let placed = use_memo((layout.clone(), groups.clone(), can_draw_curves), |(layout, groups, _)| {
         let partition = Partition::new(layout, groups);
         let sides = Drawing::of_sides(&partition, layout);
@@ -84,9 +88,10 @@ pub(super) fn use_partition_overlay(
     PartitionOverlay { placed, groups, preview, drawn_points: lasso.map(Lasso::points) }
 }
 
-/// Returns the label of the current partition and its box, if there is room for it. If the user may heal the partition,
-/// the label is the button for that. The label moves only when it would cover a text of the diagram or a paused
-/// message.
+/// Returns the label of the current partition, and the label's box. Returns `None` if no label is needed or there is no
+/// room. If the user may heal the partition, the label is a button that heals it.
+///
+/// The label keeps its position until it would cover a text of the diagram, or a message of the paused run.
 #[hook]
 pub(super) fn use_partition_label(
     store: &Store,
@@ -96,8 +101,8 @@ pub(super) fn use_partition_label(
     partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
     let is_healable = partition.is_healable(store);
-    let is_on_axis = partition.placed.partition.is_on_time_axis();
-    let fits_long_label = !is_on_axis && layout.width >= LONG_LABEL_FROM * layout.font_scale();
+    let is_on_time_axis = partition.placed.partition.is_on_time_axis();
+    let fits_long_label = !is_on_time_axis && layout.width >= LONG_LABEL_VIEW_WIDTH_MIN * layout.font_scale();
     let key = match (is_healable, fits_long_label) {
         (true, true) => "stage.heal",
         (true, false) => "stage.heal-short",
@@ -105,23 +110,23 @@ pub(super) fn use_partition_label(
     };
     let is_partitioned = !partition.groups.is_empty() && !partition.preview;
     // A diagram with a time axis names the partition itself, so there the label is needed only as a button.
-    let is_needed = is_partitioned && (is_healable || !is_on_axis);
+    let is_needed = is_partitioned && (is_healable || !is_on_time_axis);
     let text = is_needed.then(|| store.word(key));
     let inputs = (Shared(moment.clone()), Shared(figure.clone()), Shared(partition.placed.clone()));
     // The boxes that the label should avoid: the diagram's texts and, while the run is paused, the messages.
-    let covered = &*use_memo(is_needed.then_some(inputs), |_| {
-        let mut covered = figure.drawing.covered.clone();
+    let obstacles = &*use_memo(is_needed.then_some(inputs), |_| {
+        let mut obstacles = figure.drawing.covered.clone();
         if is_needed && moment.paused_at.is_some() {
             let lines = &partition.placed.partition.lines;
-            let obstacles = |cx: MessageContext<'_>| MessageLayer::obstacles(&moment.messages, &cx);
-            covered.extend(moment.with_message_context(store, figure, layout, lines, obstacles));
+            let message_boxes = |cx: MessageContext<'_>| MessageLayer::obstacles(&moment.messages, &cx);
+            obstacles.extend(moment.with_message_context(store, figure, layout, lines, message_boxes));
         }
-        covered
+        obstacles
     });
     let last_place = use_ref(|| Cell::new(None::<Rect>));
     // Increasing this counter makes the memo below look for a new place.
     let moves = use_ref(|| Cell::new(0_u32));
-    let overlaps_obstacle = |label: Rect| covered.iter().any(|obstacle| label.gap(*obstacle) < 0.0);
+    let overlaps_obstacle = |label: Rect| obstacles.iter().any(|obstacle| label.gap(*obstacle) < 0.0);
     if last_place.take().is_some_and(overlaps_obstacle) {
         moves.set(moves.get().wrapping_add(1));
     }
@@ -131,8 +136,9 @@ pub(super) fn use_partition_label(
         let Shared(placed) = placed;
         let partition = &placed.partition;
         let place_avoiding = |avoided| partition.label_place(layout, avoided, size.scaled(layout.font_scale()));
-        // If there is no such place, the label may cover messages.
-        place_avoiding(covered).or_else(|| place_avoiding(&figure.drawing.covered))
+        // If the label cannot avoid all obstacles, it may cover messages, but still no text of the diagram.
+        let diagram_texts = &figure.drawing.covered;
+        place_avoiding(obstacles).or_else(|| place_avoiding(diagram_texts))
     });
     last_place.set(*place);
     let rect = (*place)?;
@@ -145,7 +151,8 @@ pub(super) fn use_partition_label(
     Some((label, rect))
 }
 
-/// Lists the groups, and the clients in no group, which can reach every node.
+/// Returns the label's tooltip, which lists the groups, as in `{n1 n2} | {n3}`. A second line lists the clients that
+/// are in no group. These clients can reach every node.
 fn description(store: &Store, scene: &Scene) -> String {
     let names = |ids: &[ProcessId]| ids.iter().map(|id| store.process_name(*id)).collect::<Vec<_>>().join(" ");
     let groups: Vec<String> = scene.groups.iter().map(|group| format!("{{{}}}", names(group))).collect();

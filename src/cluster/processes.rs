@@ -41,7 +41,7 @@ impl Processes<'_> {
     pub(super) fn cards(&self, menu: &UseStateHandle<Option<MenuTarget>>) -> Html {
         let layout = &self.figure.layout;
         let menu = menu.clone();
-        let on_more = Callback::from(move |(node, button): (ProcessId, Element)| {
+        let open_menu = Callback::from(move |(node, button): (ProcessId, Element)| {
             let bounds = button.get_bounding_client_rect();
             let place = Point { x: bounds.left(), y: bounds.bottom() + MENU_GAP };
             menu.set(Some(MenuTarget { node, other: None, place }));
@@ -59,7 +59,7 @@ impl Processes<'_> {
                     tab_stop: self.tab_stop == Some(*id),
                     view_width: layout.width,
                     scale: layout.font_scale(),
-                }, self.face(*id), &on_more) }
+                }, self.face(*id), &open_menu) }
             }
         }
     }

@@ -20,12 +20,13 @@ const BUTTONS_HEIGHT: f64 = 40.0;
 /// The properties of [`SelectionReason`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct SelectionReasonProps {
-    /// The rectangles of the selection and of the view, or `None` if the text is shown inside a message's toolbar.
+    /// The rectangle of the selection, followed by the rectangle of the whole view. They position the box beside the
+    /// selection. `None` means that the explanation is shown inside a message's toolbar instead.
     pub(crate) boxes: Option<[Rect; 2]>,
 }
 
-/// The explanation, with a button for the details. Beside a selection, it disappears when the user changes the run or
-/// starts playback.
+/// The explanation, with a button for the details. If the explanation is in a box beside the selection, the box
+/// disappears when the user changes the run or starts playback.
 #[component]
 pub(crate) fn SelectionReason(props: &SelectionReasonProps) -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
@@ -55,13 +56,14 @@ pub(crate) fn SelectionReason(props: &SelectionReasonProps) -> Html {
 fn style([selected, view]: [Rect; 2]) -> String {
     let width = WIDTH.min(view.width - 2.0 * GAP);
     let left = selected.left().min(view.width - width - GAP).max(GAP);
-    // A card has its buttons above it, unless it is at the top of the view: then they are below it.
+    // The box must not cover a card's buttons. They are usually above the card, but are below a card at the view's top.
     let gap_below = if selected.top() < BUTTONS_HEIGHT { BUTTONS_HEIGHT } else { GAP };
     let top = selected.bottom() + gap_below;
     let room_above = selected.top() - BUTTONS_HEIGHT;
     let vertical = if top + HEIGHT <= view.height {
         format!("top:{top:.0}px")
     } else {
+        // CSS measures `bottom` upwards from the bottom edge of the view.
         let bottom = if room_above >= HEIGHT { view.height - room_above } else { GAP };
         format!("bottom:{bottom:.0}px")
     };

@@ -40,7 +40,7 @@ pub(super) fn use_assignment(workspace: &Workspace) -> Html {
     use_effect_with(stages_before_failure(workspace), move |passed| {
         // A failed test earns partial credit if at least one of its stages has passed.
         let Some(assigned) = assigned else { return };
-        let Some(passed @ 1..) = *passed else { return };
+        let Some(passed) = passed.filter(|count| *count > 0) else { return };
         spawn_local(async move {
             if let Some(grade) = partial_grade(assigned.challenge, passed).await {
                 assigned.on_partial.emit(grade);
@@ -55,7 +55,8 @@ fn stages_before_failure(workspace: &Workspace) -> Option<usize> {
     if let Some(Outcome::Test(test, _)) = workspace.outcome.as_deref() { test.stages_before_failure() } else { None }
 }
 
-/// Shows its children only outside an assignment. It wraps links to other challenges, which would lead out of one.
+/// Shows its children only outside an assignment. It wraps links to other challenges, because these links would take
+/// the student out of the assignment.
 #[component]
 pub(super) fn UnlessAssigned(props: &html::ChildrenProps) -> Html {
     let assigned = use_context::<Assigned>();
@@ -75,11 +76,13 @@ pub(super) struct OnwardProps {
     pub(super) challenge: Option<&'static Challenge>,
 }
 
-/// The link to what follows a solved challenge: in its assignment, or else among the challenges.
+/// The link that a student follows after solving a challenge. In an assignment, the assignment supplies the link.
+/// Otherwise the link leads to the next challenge.
 #[component]
 pub(super) fn Onward(props: &OnwardProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let next = CHALLENGES.iter().skip_while(|other| Some(*other) != props.challenge).nth(1);
+    let mut from_current = CHALLENGES.iter().skip_while(|challenge| Some(*challenge) != props.challenge);
+    let next = from_current.nth(1);
     let assigned = use_context::<Assigned>();
     html! {
         if let Some(assigned) = assigned {

@@ -18,12 +18,12 @@ use yew::prelude::*;
 pub(super) fn evidence(workspace: &Rc<Workspace>, trial: &Trial, origin: Option<Text>) -> Html {
     let store = &workspace.store;
     let explanation = trial.explanation();
-    // The run's requests and faults. The list is empty if there are too many to read.
+    // The run's requests and faults. If there are too many to read, this list is empty, and only the faults are shown.
     let edits = trial.story();
     html! {
         <>
             { trial.failure.as_ref().and_then(|failure| anomaly(store, failure, explanation)) }
-            { trace(workspace, explanation) }
+            { findings_and_clues(workspace, explanation) }
             { actions(workspace, trial) }
             { section(store, "workspace.active-faults", &explanation.faults) }
             { logs(workspace, explanation) }
@@ -43,7 +43,8 @@ fn section(store: &Store, title: &'static str, lines: &[Text]) -> Option<Html> {
 
 /// Renders the name and the details of the failure's anomaly, if it has one.
 fn anomaly(store: &Store, failure: &Failure, explanation: &Explanation) -> Option<Html> {
-    // A failure that breaks one of Raft's rules is explained by state changes alone, without the nodes' final states.
+    // The title differs if the program has broken one of Raft's rules. In that case, the explanation lists
+    // the nodes' state changes (`raft_steps`) but not their final states (`raft_states`).
     let is_raft_rule = !explanation.raft_steps.is_empty() && explanation.raft_states.is_empty();
     let title = Text::key(if is_raft_rule { "workspace.raft-rule" } else { "workspace.anomaly" })
         .with("name", plain(failure.anomaly?));
@@ -65,7 +66,7 @@ fn detail(store: &Store, text: &Text) -> Html {
     html! { <li>{ with_operation_as_code.unwrap_or_else(|| sentence.into()) }</li> }
 }
 
-/// Returns the argument named `operation`, of the text or of a text nested in it.
+/// Returns the text's argument named `operation`. Nested texts are searched too.
 fn operation(text: &Text) -> Option<&str> {
     text.args.iter().find_map(|argument| match argument {
         ("operation", Arg::Plain(operation)) => Some(operation.as_str()),
@@ -75,7 +76,7 @@ fn operation(text: &Text) -> Option<&str> {
 }
 
 /// Renders the findings, and the events (clues) that led to them. The event in which a message was lost is highlighted.
-fn trace(workspace: &Rc<Workspace>, explanation: &Explanation) -> Html {
+fn findings_and_clues(workspace: &Rc<Workspace>, explanation: &Explanation) -> Html {
     let store = &workspace.store;
     let event = |clue: &Clue| {
         let class = (explanation.loss.as_ref() == Some(clue)).then_some("program-loss");
@@ -114,13 +115,14 @@ fn logs(workspace: &Rc<Workspace>, explanation: &Explanation) -> Option<Html> {
 fn actions(workspace: &Rc<Workspace>, trial: &Trial) -> Html {
     let store = &workspace.store;
     let loss = trial.explanation().loss.as_ref();
+    let stay_at_failure = |_: &Store| ();
     html! {
         <div class="actions">
             if let Some(&Clue { time, step, .. }) = loss {
                 { button(store, "button", "workspace.show-loss", open_run_and(workspace, move |store| go_to(store, time, step))) }
             }
             if trial.failure.as_ref().is_some_and(|failure| failure.at.is_some()) {
-                { button(store, "button", "workspace.show-failure", open_run_and(workspace, |_| ())) }
+                { button(store, "button", "workspace.show-failure", open_run_and(workspace, stay_at_failure)) }
             }
             { button(store, "button", "workspace.replay", open_run_and(workspace, replay)) }
         </div>

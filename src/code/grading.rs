@@ -30,8 +30,8 @@ pub(crate) async fn grade_programs(
         // Only the time inside tasks is counted, because a browser delays the timers of a hidden tab.
         let mut time_left_ms = grading.time_allowed().as_secs_f64() * 1_000.0;
         let row = loop {
-            // The engine limits the time of a whole task. Yielding first gives each program a task of its own, so
-            // that the time of the previous program does not count against it.
+            // The engine's time limit applies to a whole browser task. Yield first, to start a new task. Otherwise the
+            // time spent on the previous program would count against this program.
             TimeoutFuture::new(0).await;
             if !proceed(rows.len()) {
                 return Ok(None);
@@ -54,6 +54,7 @@ pub(crate) async fn grade_programs(
 /// if the engine cannot be loaded.
 pub(super) async fn partial_grade(challenge: &Challenge, passed: usize) -> Option<Grade> {
     let engine = bundle::load().await.ok()?;
+    // The baseline tests the challenge's starter program. Stages that the starter already passes earn no credit.
     let mut baseline = Baseline::new(challenge, &|source| Script::new(source, engine.clone())).ok()?;
     loop {
         TimeoutFuture::new(0).await;

@@ -41,10 +41,10 @@ enum Status {
 #[component]
 pub(crate) fn BankForm() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let topics = use_state_eq(|| addressed_topics(store).unwrap_or_else(|| Topic::ALL.to_vec()));
+    let topics = use_state_eq(|| topics_in_address(store).unwrap_or_else(|| Topic::ALL.to_vec()));
     let variants = use_state_eq(|| Bank::VARIANTS_DEFAULT);
     let status = use_state_eq(|| Status::Idle);
-    // Leaving the page cancels the download.
+    // Leaving the page drops the `CancelOnDrop`, which cancels the download.
     let token = use_ref(CancelOnDrop::default).token();
     let start = store.callback({
         let ids: Vec<String> = topics.iter().map(|topic| topic.id().to_owned()).collect();
@@ -105,10 +105,12 @@ pub(crate) fn BankForm() -> Html {
 }
 
 /// Returns the topics that the page's address names, if it names valid ones.
-fn addressed_topics(store: &Store) -> Option<Vec<Topic>> {
+fn topics_in_address(store: &Store) -> Option<Vec<Topic>> {
     let Address::Bank(quiz) = current_address(store)? else { return None };
-    // The bank only serves to parse the topics, so any number of variants and any seed will do.
-    let bank = Bank::new(&quiz.topics, 1, "").ok()?;
+    // This bank is created only to parse the topics, so the number of variants and the seed do not matter.
+    let variants = 1;
+    let seed = "";
+    let bank = Bank::new(&quiz.topics, variants, seed).ok()?;
     Some(bank.topics().to_vec())
 }
 
@@ -128,7 +130,7 @@ async fn save(store: &Store, mut bank: Bank, report: &dyn Fn(Status) -> bool) ->
         }
         TimeoutFuture::new(0).await;
     }
-    let (total, _) = bank.progress();
+    let (written, _total) = bank.progress();
     download("consistory-questions.xml", bank.finish().as_bytes(), "application/xml");
-    Ok(Status::Done(total))
+    Ok(Status::Done(written))
 }

@@ -8,7 +8,8 @@ use consistory_course::{LessonRecord, Step};
 use consistory_kernel::Time;
 use yew::prelude::*;
 
-/// Renders the step's slider, at a `position` if it has been moved. Without `on_move`, it is disabled.
+/// Renders the step's slider. `position` is `None` until the learner moves the slider. Without `on_move`, the slider
+/// is disabled.
 pub(super) fn slider(step: &Step, position: Option<usize>, on_move: Option<Callback<usize>>) -> Option<Html> {
     let slider = step.slider.as_ref()?;
     let position = position.unwrap_or(slider.initial);
@@ -31,7 +32,8 @@ pub(super) fn done_tasks(step: &Step, record: &LessonRecord) -> Vec<bool> {
     (0..step.tasks.len()).map(|index| record.tasks.contains(&step.task_key(index))).collect()
 }
 
-/// Renders the step's tasks, if it has any. They are blurred while a question is open, whose answer they may reveal.
+/// Renders the step's tasks, if it has any. The tasks are blurred while a question is open, because they may reveal
+/// the answer.
 pub(super) fn tasks(store: &Store, step: &Step, done: &[bool], is_blurred: bool) -> Option<Html> {
     (!step.tasks.is_empty()).then(|| html! {
         <div class={classes!("essay-tasks", is_blurred.then_some("essay-blurred"))}>
@@ -48,8 +50,10 @@ pub(super) fn tasks(store: &Store, step: &Step, done: &[bool], is_blurred: bool)
     })
 }
 
-/// Watches the run, and records each task once its condition holds. Only times from the step's `end` on count, or the
-/// learner could complete a task such as "no server leads" just by rewinding. Without an `end`, nothing is recorded.
+/// Watches the run, and records each task once its condition holds. Without an `end`, nothing is recorded.
+///
+/// The conditions are checked only once the run has reached `end`, the time at which the step ends. Otherwise the
+/// learner could complete a task such as "no server leads" just by rewinding.
 #[hook]
 pub(super) fn use_task_checks(store: &Store, step: &Step, record: &Record<LessonRecord>, end: Option<Time>) {
     let done = record.get().tasks;
@@ -57,14 +61,17 @@ pub(super) fn use_task_checks(store: &Store, step: &Step, record: &Record<Lesson
     let pending: Vec<_> = keyed.filter(|(key, _)| !done.contains(key)).collect();
     let store = store.clone();
     let record = record.clone();
-    // Unlike an effect, a memo drops the old subscription during the render, before another step's run is opened.
+    // The old subscription must end before another step's run is opened. A memo drops it during the render, whereas an
+    // effect would drop it too late.
     use_memo((pending, end), move |(pending, end)| {
         if pending.is_empty() {
             return None;
         }
         let end = (*end)?;
         let pending = pending.clone();
+        // Request a frame, so that the tasks are checked once even if the run is paused.
         store.request_frame();
+        // The closure below takes `store`, so the clock is borrowed from a clone.
         let clock_owner = store.clone();
         Some(clock_owner.clock().subscribe_ticks(move |now| {
             for (key, task) in &pending {

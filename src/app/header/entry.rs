@@ -33,7 +33,7 @@ impl Entry {
     /// The sections of the site.
     pub(super) const SECTIONS: [Self; 5] = [Self::Catalog, Self::Course, Self::Lab, Self::Code, Self::Checker];
 
-    /// Returns the callback that applies the entry.
+    /// Returns the callback that opens the entry's section, or executes its command.
     pub(super) fn onclick(self, store: &Store) -> Callback<MouseEvent> {
         store.callback(move |store, _| self.apply(store))
     }
@@ -56,6 +56,7 @@ impl Entry {
     /// Renders the entry as an item of the popover `menu`.
     pub(super) fn item(self, store: &Store, menu: &'static str) -> Html {
         let key = self.title_key(store);
+        // The entry that switches the language has its title in the other language.
         let lang = (self == Self::Language).then(|| store.word("header.language-tag"));
         let title = html! { <span {lang}>{ store.word(key) }</span> };
         menu_item(store, menu, key, self.is_current(store), self.onclick(store), item_content(title, None), &[])
@@ -109,8 +110,8 @@ impl Entry {
             Self::Catalog => open(Dialog::Catalog),
             Self::Course => store.open(COURSE),
             Self::Lab => {
-                // An experiment starts from the open run, which must not be that of a lesson or a program. The empty
-                // address opens the default run.
+                // An experiment starts from the open run, but must not start from a lesson or a program. In that case,
+                // open the default run first. Its address is empty.
                 if store.course().is_some() {
                     store.open("");
                 }

@@ -1,4 +1,4 @@
-//! Shows the names of the open protocol and scenario. Each name is the button of a menu for choosing another one.
+//! Shows the names of the open protocol and scenario. A click on a name opens a menu of the alternatives.
 
 use crate::store::Store;
 use crate::ui::lazy::{LazyId, lazy};
@@ -46,9 +46,10 @@ fn names(store: &Store, location: &Location) -> [String; 2] {
     [protocol, scenario]
 }
 
-/// Returns the title of the scenario or comparison, or `None` for a run of the user's that has no title.
+/// Returns the title of the scenario or comparison, or `None` if the user has made the run and given it no title.
 fn scenario_title(store: &Store, location: &Location) -> Option<Text> {
-    // The page may show only what one node knows. A scenario's title often names its fault, and would reveal more.
+    // When the user views the run as one node, the page hides everything that this node does not know. The scenario's
+    // title is hidden too, because it often names the fault.
     if let Some(viewer) = store.viewer()
         && !viewer.is_revealed
     {
@@ -58,7 +59,8 @@ fn scenario_title(store: &Store, location: &Location) -> Option<Text> {
         return Some(item.title.clone());
     }
     let title = store.read(|session| session.story().title)?;
-    (location.is_comparison || CustomText::is_custom(&title)).then_some(title)
+    let is_written_by_user = CustomText::is_custom(&title);
+    (location.is_comparison || is_written_by_user).then_some(title)
 }
 
 /// Returns the document title.

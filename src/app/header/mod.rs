@@ -38,7 +38,8 @@ pub(crate) struct HeaderProps {
 /// The header. Entries that do not fit in a narrow window move into its menu.
 #[component]
 pub(crate) fn Header(&HeaderProps { content }: &HeaderProps) -> Html {
-    // The header depends only on which run is open, and opening a run notifies every topic.
+    // The header must be rendered again when another run is opened. Opening a run notifies the watchers of all topics,
+    // so it is enough to watch one topic that rarely changes.
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     if store.settings().embedded {
         return Html::default();
@@ -84,7 +85,7 @@ pub(crate) fn Header(&HeaderProps { content }: &HeaderProps) -> Html {
     }
 }
 
-/// Renders the button that looks like the catalog's search field, and opens it.
+/// Renders a button that looks like a search field. A click on the button opens the catalog's search.
 fn search_button(store: &Store) -> Html {
     let title = store.word("header.search");
     html! {
@@ -99,9 +100,10 @@ fn search_button(store: &Store) -> Html {
     }
 }
 
-/// Renders the menu of the entries that the header bar shows neither as a link (`section_links`) nor as a button.
+/// Renders the menu with the entries that are not in the header bar itself. `section_links` are the links in the bar.
 fn more_menu(store: &Store, content: Content, layout: Layout, section_links: &[Entry]) -> Html {
     let is_phone = layout == Layout::Phone;
+    // A dialog's header is in the document together with the covered page's header, so their menus need different ids.
     let id = if content == Content::Dialog { "dialog-menu" } else { "more-menu" };
     let has_run = matches!(content, Content::Run | Content::Exercise { .. });
     let is_offered = |entry: &&Entry| match entry {
@@ -117,8 +119,9 @@ fn more_menu(store: &Store, content: Content, layout: Layout, section_links: &[E
         let items = entries.iter().filter(is_offered).map(|entry| entry.item(store, id));
         html! { <div class="menu-section">{ row(items.collect()) }</div> }
     };
+    let navigation: [&[Entry]; 3] = [&[Entry::Home], &Entry::SECTIONS, &[Entry::Search]];
     let items = row(vec![
-        group(&[&[Entry::Home][..], &Entry::SECTIONS, &[Entry::Search]].concat()),
+        group(&navigation.concat()),
         group(&[Entry::Share, Entry::Embed, Entry::Captions, Entry::Legend, Entry::Fullscreen]),
         group(&[Entry::Language, Entry::Theme, Entry::Help]),
     ]);

@@ -54,6 +54,7 @@ impl Painter {
         if frame.dragged.is_some() || has_unrouted_messages {
             return Extent { left: 0.0, right: layout.width };
         }
+        // The widths must be exactly equal, so their bits are compared.
         let is_same_width = self.view_width.to_bits() == layout.width.to_bits();
         let previous = if is_same_width { self.extent } else { Extent::NONE };
         self.painted_extent(frame).padded(MARGIN_IN_GLYPH_RADII * layout.glyph()).union(previous).within(layout.width)
@@ -62,9 +63,10 @@ impl Painter {
     fn painted_extent(&self, frame: &Frame<'_>) -> Extent {
         // The timers, and the arrows between rows, lie within the width of the cards.
         let cards = frame.layout.cards.iter().map(|(_, rect)| *rect);
-        // Each message has a track. The piece from 0 to 1 is its whole route.
+        // A track holds the route of one message. `piece(0.0, 1.0)` returns the points of the route from start to end.
         let routes = self.layer.tracks.iter().map(|track| Rect::around_points(&track.route.piece(0.0, 1.0)));
         let drawn_items = self.layer.drawing.items.iter().map(|item| item.bounds).filter(|bounds| bounds.width > 0.0);
+        // A mark is a message at its current position.
         let messages = self.marks.iter().map(|mark| mark.rect);
         // A sprite is an animated item of a transition between two figures. It is widest at phase 0, its start.
         let sprites = self.transitions.iter().flat_map(|running| running.transition.sprites(0.0));

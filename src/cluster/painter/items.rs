@@ -31,7 +31,7 @@ struct ConvertedText {
 }
 
 impl Converted {
-    pub(super) fn of(item: &Item, family: &str) -> Self {
+    pub(super) fn of(item: &Item, font_family: &str) -> Self {
         let shape = |shape: &Shape| ConvertedShape {
             path: Path2d::new_with_path_string(&shape.path).ok(),
             dashes: shape
@@ -47,7 +47,7 @@ impl Converted {
             };
             ConvertedText {
                 text: line.text.as_str().into(),
-                font: format!("{weight} {:.1}px {family}", line.font.size).into(),
+                font: format!("{weight} {:.1}px {font_family}", line.font.size).into(),
                 left: line.baseline.x - share_left_of_anchor * line.font.width(&line.text),
             }
         };
@@ -82,16 +82,16 @@ impl Painter {
         }
         for (shape, ConvertedShape { path, dashes }) in item.shapes.iter().zip(&converted.shapes) {
             let Some(path) = path else { continue };
-            if let Some((ink, fill_opacity)) = shape.fill {
-                self.ink.set_fill(self.palette.colour(ink));
+            if let Some((colour, fill_opacity)) = shape.fill {
+                self.ink.set_fill(self.palette.colour(colour));
                 context.set_global_alpha(fill_opacity * opacity);
                 context.fill_with_path_2d(path);
             }
-            if let Some((ink, width)) = shape.stroke {
-                self.ink.set_stroke(self.palette.colour(ink));
+            if let Some((colour, width)) = shape.stroke {
+                self.ink.set_stroke(self.palette.colour(colour));
                 context.set_global_alpha(shape.stroke_opacity * opacity);
                 context.set_line_width(width);
-                // The canvas converts the lengths to numbers, and ignores an invalid pattern.
+                // The lengths of the dashes are strings. The canvas converts them to numbers, and ignores invalid ones.
                 let _ = context.set_line_dash(dashes.as_ref().unwrap_or(&self.no_dash));
                 context.stroke_with_path(path);
             }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 
 const EXAMPLE: &str = include_str!("../../../starters/raft-report/example.txt");
 /// An example of the line with which a node prints its state.
-const RECORD: &str = r#"{"raft": 1, "members": 3, "seq": 7, "ms": 912.5, "role": "leader", "term": 2, "vote": 1, "from": 3, "entries": [[2, "x = 5"]], "commit": 2}"#;
+const STATE_LINE: &str = r#"{"raft": 1, "members": 3, "seq": 7, "ms": 912.5, "role": "leader", "term": 2, "vote": 1, "from": 3, "entries": [[2, "x = 5"]], "commit": 2}"#;
 /// For each programming language, its name and the code that prints a node's state.
 const SNIPPETS: [(&str, &str); 4] = [
     ("Go", include_str!("../../../starters/raft-report/report.go")),
@@ -76,7 +76,7 @@ pub(super) fn Introduction(IntroductionProps { open_button, on_read }: &Introduc
             <section>
                 <h2>{ store.word("log-page.own-title") }</h2>
                 <p>{ store.word("log-page.own") }</p>
-                <p><samp translate="no">{ RECORD }</samp></p>
+                <p><samp translate="no">{ STATE_LINE }</samp></p>
                 <p>{ with_code(&store.word("log-page.fields")) }</p>
                 { tabs(&row, &Callback::from(move |index| snippet_index.set(index)), html! { <CopyField ..snippet /> }) }
             </section>

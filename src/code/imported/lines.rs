@@ -34,7 +34,8 @@ pub(super) fn Panels(RunProps { run }: &RunProps) -> Html {
     tabs(&row, &Callback::from(move |index| selected.set(index)), content)
 }
 
-/// The log line of the latest event at the cursor, followed by the earlier lines of the same file.
+/// Shows the log line of the latest event up to the run's current time. The earlier lines of the same file follow it,
+/// newest first.
 #[component]
 fn Lines(RunProps { run }: &RunProps) -> Html {
     let store = &use_store(Watch::topics(Topics::FEED));

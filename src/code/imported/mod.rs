@@ -28,12 +28,13 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
-/// Files that have been read, or the reason why they have not.
+/// The contents of the user's files, or the error that prevented reading them.
 type Files = Result<Vec<LogFile>, SessionError>;
 
-/// The logs that are open, and the index of the run among them that is shown.
+/// The logs that are open. They may contain several runs.
 struct OpenLogs {
     logs: Rc<RaftLogs>,
+    /// The index of the displayed run in `logs.runs`.
     index: usize,
 }
 
@@ -102,12 +103,12 @@ pub(super) fn LogPage() -> Html {
     }
 }
 
-/// Returns the callback that reads files and passes them to `on_read`. Files that were dropped on another page are read
-/// at once.
+/// Returns the callback that reads files and passes them to `on_read`. If the user has come here by dropping files on
+/// another page, those files are read as soon as this page opens.
 #[hook]
 fn use_reader(store: &Store, on_read: Callback<Files>) -> Callback<Vec<File>> {
-    // The number of the latest request. The result of an older one is discarded: other files have been chosen since, or
-    // the page has been left.
+    // The number of the latest request. The result of an older request is discarded, because the user has since chosen
+    // other files or left the page.
     let latest = use_mut_ref(|| 0_u32);
     let on_files = Callback::from({
         let latest = latest.clone();
@@ -152,7 +153,8 @@ async fn read_all(files: Vec<File>) -> Files {
     Ok(logs)
 }
 
-/// Shows a run with generated captions. A guard refuses every edit, because a logged run cannot be changed.
+/// Shows a run, and has captions generated for it (`Narrate`). A guard refuses every edit, because a logged run cannot
+/// be changed.
 fn open(store: &Store, run: &LoggedRun) -> Result<(), SessionError> {
     let guard: Guard = Rc::new(|_, _| Some(Text::key("workspace.fixed")));
     store.show_in_course(run.open()?);
@@ -162,7 +164,7 @@ fn open(store: &Store, run: &LoggedRun) -> Result<(), SessionError> {
     Ok(())
 }
 
-/// Renders the name of the run, as a choice if there are several.
+/// Renders the name of the run. If the logs contain several runs, renders a drop-down list of them instead.
 fn run_choice(
     store: &Store,
     OpenLogs { logs, index }: &OpenLogs,
@@ -171,7 +173,7 @@ fn run_choice(
     if let [only] = &logs.runs[..] {
         return html! { <b class="log-name" translate="no">{ only.name() }</b> };
     }
-    let label = |run: &LoggedRun| format!("{} {}", verdict::sign(run), run.name());
+    let label = |run: &LoggedRun| format!("{} {}", verdict::symbol(run), run.name());
     let list = logs.runs.iter().enumerate().map(|(index, run)| (index.to_string(), label(run))).collect();
     let logs = logs.clone();
     let onchange =

@@ -1,4 +1,5 @@
-//! The verdict on a run that was read from log files, its leaders, and notes on what the logs do not show.
+//! Shows the verdict on a run that was read from log files. The run's leaders follow, and then notes on what the logs
+//! do not show.
 
 use crate::code::evidence::moment_button;
 use crate::code::results::list;
@@ -33,7 +34,7 @@ pub(super) fn Verdict(VerdictProps { run, line_notes }: &VerdictProps) -> Html {
     };
     let aliases: Vec<Text> = (0..run.names().nodes()).map(ProcessId).filter_map(alias).collect();
     html! {
-        // The tab stop lets keyboard users scroll it.
+        // The tab stop lets keyboard users scroll this section.
         <section class="program-text log-verdict" tabindex="0" aria-label={store.word("workspace.result")}>
             { heading(store, run) }
             { run.violation().map(|first| violation(store, first)) }
@@ -49,7 +50,7 @@ pub(super) fn Verdict(VerdictProps { run, line_notes }: &VerdictProps) -> Html {
 }
 
 /// Returns the symbol of a run's verdict: violated, undecided because no rule could be checked, or valid.
-pub(super) fn sign(run: &LoggedRun) -> char {
+pub(super) fn symbol(run: &LoggedRun) -> char {
     match run.violation() {
         Some(_) => '✕',
         None if run.checked_rules().is_empty() => '?',
@@ -81,7 +82,8 @@ fn violation(store: &Store, violation: &LoggedViolation) -> Html {
 }
 
 fn tenure_item(store: &Store, run: &LoggedRun, tenure: &Tenure) -> Html {
-    event(store, tenure.time, &tenure.text(run.names()), tenure.clock.clone())
+    let timestamp_in_log = tenure.clock.clone();
+    event(store, tenure.time, &tenure.text(run.names()), timestamp_in_log)
 }
 
 /// Renders an event with a button that seeks to it. `source` says where the event is in the logs.
@@ -98,7 +100,7 @@ fn event(store: &Store, time: Time, text: &Text, source: Option<String>) -> Html
     }
 }
 
-/// Scrolls to the top of the page, where a narrow layout has the run.
+/// Scrolls to the top of the page, because the narrow layout shows the run there.
 fn show_run() {
     if let Some(page) = web_sys::window().and_then(|window| window.document()?.query_selector(".log-page").ok()?) {
         page.set_scroll_top(0);

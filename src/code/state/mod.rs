@@ -1,7 +1,7 @@
 //! [`State`]: what one page of the editor knows, and how events change it. It needs no browser.
 //!
-//! The editor holds a program that the user writes. A test simulates many runs of the program, in stages that each have
-//! their own options. A shared program is one that has come from a link.
+//! The editor holds a program that the user writes. A test simulates many runs of the program. These runs are grouped
+//! into stages, and each stage has its own options. A shared program is a program that has come from a link.
 
 #[cfg(test)]
 mod tests;
@@ -65,13 +65,13 @@ pub(super) enum Wanted {
     Paused,
     /// A new paused run, with a notice that the text was replaced.
     Replaced,
-    /// A new paused run, unless a run of the editor's text is already open.
+    /// The open run, if it is a run of the editor's text. Otherwise a new paused run.
     Current,
     /// A new run that plays at once.
     Playing,
     /// The encoded run that the page's address contains.
     Shared(String),
-    /// The failed or recorded run that the Result tab shows, at its failure.
+    /// The failed or recorded run that the Result tab describes. The run opens at the moment of its failure.
     Outcome,
 }
 
@@ -79,7 +79,7 @@ pub(super) enum Wanted {
 pub(super) enum Event {
     EditorLoaded,
     Edited(String),
-    /// The text has come from a file, or was reset.
+    /// The editor's text has been replaced by the contents of a file, or has been reset to the starter program.
     Replaced,
     RecordSaved(ChallengeRecord),
     TabSelected(Tab),
@@ -99,7 +99,9 @@ pub(super) enum Event {
 #[derive(Clone)]
 pub(super) struct State {
     pub(super) address: Rc<Address>,
+    /// The user's stored progress for this page. Its field `attempt` holds the draft of the program.
     record: ChallengeRecord,
+    /// The editor's text.
     pub(super) source: String,
     /// The options of the next run. Outside a challenge, the test uses them too.
     pub(super) options: Options,
@@ -110,15 +112,16 @@ pub(super) struct State {
     pub(super) wanted: Option<(RequestId, Wanted)>,
     /// The store's id of the run that this page has opened.
     pub(super) run_id: Option<u32>,
-    /// Whether the program may be executed. A program from a link is not, until the user clicks Run or Test.
+    /// Whether the program may be executed. A shared program is executed only after the user has clicked Run or Test.
     is_trusted: bool,
     last_request: RequestId,
 }
 
 impl State {
-    /// Starts with the record's draft, if it has one.
+    /// Creates the state of a new page. The editor shows the draft stored in `record`, or else the starter program.
     pub(super) fn new(address: Rc<Address>, record: ChallengeRecord, language: Language) -> Self {
         let options = match &*address {
+            // A challenge starts with the options of its first stage.
             Address::Challenge(challenge) => challenge.stages().remove(0),
             Address::Shared { options, .. } => Options::clone(options),
             Address::Draft(workload) => workload.page_options(),
@@ -169,7 +172,8 @@ impl State {
             }
             Event::RunRequested => {
                 self.is_trusted = true;
-                self.want(self.shared_run().map_or(Wanted::Playing, Wanted::Shared));
+                let run = self.shared_run().map_or(Wanted::Playing, Wanted::Shared);
+                self.want(run);
             }
             Event::RunOpened { run_id } => self.run_id = Some(run_id),
             Event::TestRequested => self.begin_test(),
@@ -231,7 +235,8 @@ impl State {
         matches!(&*self.address, Address::Shared { source, .. } if *source == self.source)
     }
 
-    /// Returns the run in the address, unless its program or its options have been changed.
+    /// Returns the encoded run that a shared link contains. Returns `None` once the user has changed the link's program
+    /// or options.
     fn shared_run(&self) -> Option<String> {
         let Address::Shared { options, run, .. } = &*self.address else { return None };
         if **options == self.options && self.has_shared_source() { run.clone() } else { None }
@@ -246,8 +251,8 @@ impl State {
         self.wanted = Some((self.next_request(), run));
     }
 
-    /// Asks for a new run, but only if the program is trusted: even opening a paused run executes the program if the
-    /// run has scripted faults.
+    /// Asks for a new run, but only if the program is trusted. The check applies to paused runs too, because opening a
+    /// run with scripted faults executes the program.
     fn restart(&mut self, run: Wanted) {
         if self.is_trusted {
             self.want(run);

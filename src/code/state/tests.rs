@@ -8,7 +8,9 @@ struct Broken;
 
 impl Engine for Broken {
     fn start(&self, _limits: EngineLimits) -> Result<Box<dyn Interpreter>, Stop> {
-        Err(Stop::new("broken".to_owned(), String::new(), false))
+        let stack_trace = String::new();
+        let is_out_of_time = false;
+        Err(Stop::new("broken".to_owned(), stack_trace, is_out_of_time))
     }
 }
 
@@ -32,12 +34,14 @@ fn wanted_after(state: &mut State, event: Event) -> Option<Wanted> {
     if state.wanted == before { None } else { state.wanted.clone().map(|(_, run)| run) }
 }
 
-/// Starts a test, and returns the event of its end. The engine is broken, so the test passes only if `stages` is empty.
+/// Starts a test, and returns its `TestFinished` event without applying that event.
+/// The engine is broken, so the test passes only if `stages` is empty.
 fn start_test(state: &mut State, stages: &[Options]) -> Event {
     state.apply(Event::TestRequested);
     let script = Script::new(&state.source, Broken).unwrap();
     let mut test = Test::new(&script, stages);
-    test.advance(&|| false);
+    let never_pause = || false;
+    test.advance(&never_pause);
     Event::TestFinished(state.test_id().unwrap(), Outcome::Test(Box::new(test), script))
 }
 

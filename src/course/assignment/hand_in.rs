@@ -16,15 +16,18 @@ use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use yew::prelude::*;
 
-/// Renders the hand-in link and the button that saves it as a file. If an embedding learning platform receives the
-/// score (the URL has `graded`), the section is shown only if the assignment includes programs.
+/// Renders the hand-in link and the button that saves it as a file. A learning platform that embeds the page may
+/// receive the score directly. In that case, only an assignment with programs has this section.
 pub(super) fn section(store: &Store, assignment: &Assignment, record: &AssignmentRecord) -> Html {
-    if param("graded").is_some() && assignment.programs().next().is_none() {
+    let platform_receives_score = param("graded").is_some();
+    if platform_receives_score && assignment.programs().next().is_none() {
         return Html::default();
     }
     let hand_in = HandIn::new(assignment, record, &progress::read(store));
     let url = page_url() + &hand_in.link();
     let name = format!("{}-hand-in.txt", file_stem(&title(store, assignment)));
+    // Some applications cut long links off, so a long link is offered only as a file.
+    let is_short_enough = url.len() <= LINK_LONG;
     let content = format!("{url}\n");
     let save = Callback::from(move |_| _ = download(&name, content.as_bytes(), "text/plain"));
     html! {
@@ -33,7 +36,7 @@ pub(super) fn section(store: &Store, assignment: &Assignment, record: &Assignmen
             <p>{ store.word(if hand_in.is_empty() { "course.hand-in.empty" } else { "course.hand-in.says" }) }</p>
             { programs::unwritten(store, assignment) }
             if !hand_in.is_empty() {
-                if url.len() <= LINK_LONG {
+                if is_short_enough {
                     { copy_field("course-submission", ["course.submission", "share.copy-link"], String::new(), url) }
                 } else {
                     <p class="course-status">{ store.word("course.hand-in.long") }</p>
@@ -47,6 +50,7 @@ pub(super) fn section(store: &Store, assignment: &Assignment, record: &Assignmen
 /// The properties of [`HandInPage`].
 #[derive(PartialEq, Properties)]
 pub(in crate::course) struct HandInProps {
+    /// The hand-in, as its link encodes it.
     pub(in crate::course) packed: String,
 }
 

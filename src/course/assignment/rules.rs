@@ -15,7 +15,9 @@ pub(in crate::course) fn has_rule(store: &Store, rule: Rule) -> bool {
 /// Returns whether the page shows an item of an assignment that has any rule. Such an item offers neither its answer
 /// key nor a link that opens it outside the assignment.
 pub(in crate::course) fn is_restricted(store: &Store) -> bool {
-    current_assignment(store).is_some_and(|assignment| assignment.open.is_some() && !assignment.rules.is_empty())
+    let Some(assignment) = current_assignment(store) else { return false };
+    let shows_item = assignment.open.is_some();
+    shows_item && !assignment.rules.is_empty()
 }
 
 /// Returns a lesson's printed handout. In an assignment with rules, it has no answer key.
@@ -42,7 +44,7 @@ pub(super) fn explanation(store: &Store, assignment: &Assignment) -> Html {
     }
 }
 
-/// Renders the line that names the rules above an item.
+/// Renders the titles of the rules in one line. The line is shown above each item of the assignment.
 pub(super) fn reminder(store: &Store, assignment: &Assignment) -> Html {
     let titles: Vec<String> = assignment.rules.iter().map(|rule| store.word(rule.title())).collect();
     html! {

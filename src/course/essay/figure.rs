@@ -48,13 +48,14 @@ struct Rows {
     controls: Html,
     settings: Option<Html>,
     slider: Option<Html>,
-    /// The button that lies over the other rows while they are hidden.
+    /// While the figure is blurred to hide an outcome, this button lies over the rows and reveals them.
     cover: Option<Html>,
 }
 
 impl Rows {
     fn render(self, store: &Store, step: &Step, part: Part, frame: Viewport, stage: &NodeRef) -> Html {
-        // The figure sets `app-phone` itself, because in a static essay no ancestor has that class.
+        // The class `app-phone` selects the narrow styles. A static essay has no ancestor with that class, so the
+        // figure sets the class itself.
         let is_narrow = frame.width <= Column::Narrow.viewport().width;
         let class = classes!(
             "essay-figure",
@@ -78,7 +79,7 @@ impl Rows {
                     }
                 </div>
                 // `if let` keeps the number of children constant. With an `Option` as a child, Yew would recreate the
-                // stage element, whose visibility is being observed.
+                // stage element, and the visibility observer would keep watching the old element.
                 if let Some(cover) = self.cover {
                     { cover }
                 }
@@ -151,7 +152,8 @@ pub(super) fn LiveFigure(props: &FigureProps) -> Html {
     use_playback_in_view(store, &stage, if follows_new_answer { Zone::Visible } else { Zone::Middle });
     use_scrolling_into_view(store, &stage, follows_new_answer);
 
-    // If the step's clip has no duration, the scrubber covers the whole run up to that moment.
+    // The scrubber covers the clip. If the clip is a single instant, the scrubber covers the run from time 0 up to that
+    // instant.
     let span = player.span.clone().map(|span| if span.is_empty() { 0..span.end } else { span }).unwrap_or_default();
     // The phase is `Free` once the reader has changed the run, or has played beyond the clip's end.
     let is_changed = player.phase == Phase::Free;
@@ -166,12 +168,13 @@ pub(super) fn LiveFigure(props: &FigureProps) -> Html {
         store.apply(Command::Seek { to: start });
         store.update_view(ViewChange::Play(true));
     });
-    // Moving the slider also skips the question, like the button that asks for the outcome.
+    // Moving the slider stores its new position. It also skips the question, as the Skip button does.
     let on_move = on_skip.reform(move |position| state_handle.set(state.with_slider(position)));
     let on_skip = on_skip.reform(|_| ());
     let initial_slider = step.slider.as_ref().map(|slider| slider.initial);
     let on_reset = state.reset(initial_slider, is_changed).map(|reset| match reset {
         Reset::Slider(position) => on_move.reform(move |_| position),
+        // `finish` opens the clip again at its end, which discards the reader's changes.
         Reset::Run => player.finish,
     });
     let rows = Rows {
@@ -217,12 +220,13 @@ fn use_scrolling_into_view(store: &Store, stage: &NodeRef, is_wanted: bool) {
     });
 }
 
-/// Raises the playback speed. A fault that the reader causes has an effect only after a timeout, which would take long.
+/// Raises the playback speed. The nodes react to the reader's faults only after a timeout. At a low speed, the reader
+/// would wait a long time for that reaction.
 fn speed_up(store: &Store) {
     store.update_view(ViewChange::Speed(store.read_view(|view| view.speed).max(SPEED_LONG)));
 }
 
-/// Starts playback when the reader heals the network, which shows no effect until time passes.
+/// Starts playback when the reader heals the network, because healing has no visible effect while the run is paused.
 #[hook]
 fn use_playback_after_healing(store: &Store, is_changed: bool) {
     let heal_event = store.read_run(|run| {
@@ -237,7 +241,8 @@ fn use_playback_after_healing(store: &Store, is_changed: bool) {
     });
 }
 
-/// Renders the buttons that change the run, or the one that skips its open question.
+/// Renders the buttons that change the run. While the question is open, `on_skip` is given, and a Skip button replaces
+/// those buttons. `on_reset` is `None` if there is nothing to reset.
 fn actions(
     store: &Store,
     part: Part,
@@ -249,7 +254,7 @@ fn actions(
         <div class="essay-actions">
             { speed_selector(store) }
             if let Some(on_skip) = on_skip {
-                // A figure of an outcome has this button on its cover instead.
+                // A step may have a separate figure for the outcome. The Skip button then lies over that figure.
                 if part == Part::Whole {
                     { button(store, "button", "course.essay.skip", on_skip) }
                 }
@@ -279,8 +284,9 @@ fn use_playback_in_view(store: &Store, stage: &NodeRef, zone: Zone) {
             store.update_view(ViewChange::Play(false));
             return;
         }
-        // Resume only if playback has a pause ahead, such as the end of the clip.
-        if is_suspended.take() && store.clock().pace().next_pause(&store).is_some() {
+        // Resume only if playback will stop again by itself, for example at the end of the clip.
+        let was_suspended = is_suspended.take();
+        if was_suspended && store.clock().pace().next_pause(&store).is_some() {
             store.update_view(ViewChange::Play(true));
         }
     });

@@ -39,8 +39,9 @@ pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &E
         let lesson = lesson.clone();
         move |_, printer| handout::lesson(&lesson, printer)
     });
-    // The glossary terms in a text depend on the protocol of its store's run. Texts outside the figures use the page's
-    // store, so the lesson's first run is opened there.
+    // Which glossary terms are marked in a text depends on the protocol of the open run. Texts outside the figures look
+    // for that run in the page's store, so open the lesson's first run there. A memo does this before the texts are
+    // rendered.
     use_memo(lesson.steps[0].clip.clone(), |clip| {
         store.pointing().set_vocabulary(Vocabulary::default());
         if let Ok((run, end)) = clip.open_at_end() {
@@ -57,8 +58,8 @@ pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &E
         let article = article.clone();
         move |(step, _)| _ = scroll_to(&article, step)
     });
-    // The link to the step-by-step version of the lesson names the first step explicitly. Otherwise that version would
-    // start after the steps that the reader has only scrolled past.
+    // The link to the step-by-step version of the lesson names the first step explicitly. Without a step in the link,
+    // that version would skip every step that is recorded as seen. Merely scrolling past a step records it as seen.
     let step_by_step = Address::Document(origin.clone(), Some(lesson.steps[0].id.clone()));
     let ending_props = LessonProps { lesson: lesson.clone(), address: Some(address.clone()), step: 0, on_step };
     html! {

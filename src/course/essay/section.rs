@@ -1,7 +1,7 @@
 //! A step as a section of an essay: its text, figure, question, outcome, conclusion, tasks and charts.
 //!
 //! A section is "live" while its runs are simulated, which is while it is near the view. A "sweep" is a chart of many
-//! runs under different parameters. The `Column` says whether the essay has its narrow or its wide layout.
+//! runs under different parameters. A `Column` says whether the essay has its narrow or its wide layout.
 
 use super::figure::{self, LiveFigure};
 use super::state::{QuestionPosition, QuestionState, Skipped};
@@ -43,7 +43,8 @@ pub(super) struct SectionProps {
     /// The index of the reader's answer.
     pub(super) chosen: Option<usize>,
     pub(super) done_tasks: Vec<bool>,
-    /// Whether the page opens here, so that the size of this step's figure is needed in the first frame.
+    /// Whether the page opens at this section. The section is then live from the first render, because the size of its
+    /// figure is needed at once.
     pub(super) is_first: bool,
 }
 
@@ -53,10 +54,11 @@ impl SectionProps {
     }
 }
 
-/// A section. While it is live, the texts up to the question use the store of the first figure, and the later texts
-/// that of the second figure, so that their words link to the right picture.
+/// The section of one step. Words in its texts link to things in a figure, through the store that is provided as their
+/// context. The texts up to the question get the first figure's store. The later texts get the second figure's store.
 #[component]
 pub(super) fn Section(props: &SectionProps) -> Html {
+    // The store of the whole page. Each live figure has a separate store.
     let page = &use_store(Watch::VIEW);
     let step = props.step();
     let node = use_node_ref();
@@ -71,10 +73,10 @@ pub(super) fn Section(props: &SectionProps) -> Html {
             }
         }
     });
-    // A section with sweeps stays live for good. The sweeps use the last figure's store, and would lose their results
-    // if that store were dropped.
-    let has_sweeps = use_latch(is_near && !step.sweeps.is_empty());
-    let is_live = (is_near && step.shows_run()) || has_sweeps;
+    // Once a section with sweeps has been near the view, it stays live. The sweeps use the last figure's store, and
+    // would lose their results if that store were dropped.
+    let are_sweeps_loaded = use_latch(is_near && !step.sweeps.is_empty());
+    let is_live = (is_near && step.shows_run()) || are_sweeps_loaded;
     let first_store = use_figure_store(page, step, is_live);
     let second_store = use_figure_store(page, step, is_live && Part::second_of(step).is_some());
     let column = if page.read_view(|view| view.layout) == Layout::Phone { Column::Narrow } else { Column::Wide };
@@ -113,7 +115,7 @@ pub(super) fn Section(props: &SectionProps) -> Html {
                 { controls::tasks(page, step, &props.done_tasks, is_question_open) }
                 for sweep in &step.sweeps {
                     <div class={classes!("essay-sweep", is_question_open.then_some("essay-blurred"))}>
-                        if has_sweeps {
+                        if are_sweeps_loaded {
                             <ContextProvider<Sweep> context={sweep.clone()}>{ lazy(LazyId::LessonSweep) }</ContextProvider<Sweep>>
                         }
                     </div>
@@ -149,7 +151,7 @@ fn use_question(props: &SectionProps, prompt: &NodeRef, is_section_visible: bool
     (question, on_skip)
 }
 
-/// Returns whether a condition has ever held.
+/// Returns whether `holds` has been true in this render or in any earlier render.
 #[hook]
 fn use_latch(holds: bool) -> bool {
     let has_held = use_ref(|| Cell::new(false));
@@ -168,7 +170,8 @@ fn store_or(figure: &FigureStore, fallback: &Store) -> Store {
     }
 }
 
-/// Returns the store of a step's figure while the figure is live. The store follows the settings and the layout of the page.
+/// Returns the store of a step's figure while the figure is live. Changes of the page's settings and layout are copied
+/// to that store.
 #[hook]
 fn use_figure_store(page: &Store, step: &Step, is_live: bool) -> Rc<FigureStore> {
     let layout = page.read_view(|view| view.layout);
@@ -190,8 +193,8 @@ fn use_figure_store(page: &Store, step: &Step, is_live: bool) -> Rc<FigureStore>
     store
 }
 
-/// Returns the viewport of a step's figure. A static essay provides it. Otherwise it is measured when the figure
-/// first becomes live, which is before the figure scrolls into view.
+/// Returns the viewport of a step's figure. A static essay already knows the viewport. In other essays, the viewport
+/// is computed when the figure first becomes live, shortly before it scrolls into view.
 #[hook]
 fn use_frame(props: &SectionProps, column: Column, is_live: bool) -> Viewport {
     let sizes = use_context::<KnownSizes>();
@@ -216,7 +219,8 @@ struct SequenceSlot {
 }
 
 impl SequenceSlot {
-    /// Draws the diagram, or an empty picture of its height. While the section is live, the store must have the step's run.
+    /// Draws the diagram while the section is live. Otherwise returns an empty picture of the same size.
+    /// `store` translates the diagram's texts, so the step's run must be open in it while the section is live.
     fn draw(&self, store: &Store) -> Schematic {
         match self.sequence.get().and_then(Option::as_ref) {
             Some(sequence) if self.is_live => sequence.draw(self.width, &|text| store.text(text)),

@@ -8,9 +8,9 @@ use consistory_course::essay::Part;
 pub(super) enum Skipped {
     #[default]
     No,
-    /// A link has jumped over the question. It opens again when the reader returns to it from above.
+    /// A link has jumped over the question. The question opens again when the reader scrolls back up to it.
     ByLink,
-    /// The reader has scrolled past the question, or asked for its outcome. It stays closed.
+    /// The reader has scrolled past the question, or asked for its outcome. The question stays closed.
     ByReader,
 }
 
@@ -91,7 +91,8 @@ impl FigureState {
         self.part == Part::Outcome && question == QuestionState::Open
     }
 
-    /// Returns whether the figure is the outcome of an answer that the reader has just given. It then scrolls into view.
+    /// Returns whether the figure is the outcome of an answer that the reader has just given. Such a figure scrolls
+    /// into view.
     pub(super) fn follows_new_answer(self, question: QuestionState) -> bool {
         self.part == Part::Outcome && question == QuestionState::Answered && !self.was_answered
     }

@@ -1,5 +1,5 @@
 //! Makes a static essay interactive. Its HTML has a pre-rendered "still" body and the lesson's Markdown. This module
-//! renders a "live" body from the Markdown, and replaces the still one with it.
+//! renders a "live" body from the Markdown, which then replaces the still body.
 
 use super::section::KnownSizes;
 use crate::app::{current_layout, listen_to_size, printing};
@@ -23,19 +23,21 @@ use yew::prelude::*;
 /// How long the live body stays hidden, in milliseconds. This gives its figures time to be drawn before it is shown.
 const HIDDEN_MS: u32 = 200;
 
-/// Downloads the essay's language and protocols, and mounts the live body. Returns `None` if the still one stays.
+/// Downloads the essay's language and protocols, and mounts the live body. Returns `None` if any of this fails. The
+/// still body then stays in place.
 pub(crate) async fn start(library: Library, loader: Loader, components: ComponentLoader) -> Option<()> {
     let window = web_sys::window()?;
-    let page = window.document()?;
-    let still = page.query_selector(".essay-still").ok()??;
-    let live = page.query_selector(".essay-live").ok()??;
+    let dom = window.document()?;
+    let still = dom.query_selector(".essay-still").ok()??;
+    let live = dom.query_selector(".essay-live").ok()??;
     let document = Document::parse(&live.get_attribute("data-source")?).ok()?;
-    let language = language_of(&page.document_element()?.get_attribute("lang")?);
+    let language = language_of(&dom.document_element()?.get_attribute("lang")?);
     let protocols = document.protocols();
     loader.prefetch(&protocols);
     if !loader.load_language(language).await {
         return None;
     }
+    // `missing` returns an error that lists the protocols that are not loaded yet, and `with_protocols` loads them.
     loader.with_protocols(|| missing(&protocols)).await.ok()?;
 
     let has_formulas = document.has_formulas();
@@ -122,8 +124,8 @@ fn height_of(section: &Element, selector: &str) -> Option<f64> {
     section.query_selector(selector).ok()??.get_attribute("data-height")?.parse().ok()
 }
 
-/// Removes the still body, and scrolls so that the section being read stays in place. Stored answers can make the live
-/// sections above it taller than the still ones.
+/// Removes the still body, and scrolls so that the section being read stays in place. Scrolling is needed because
+/// live sections show the reader's stored answers, and so can be taller than still sections.
 fn replace(still: &Element, live: &Element) {
     let old = sections(still);
     let new = sections(live);

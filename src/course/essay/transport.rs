@@ -12,7 +12,7 @@ use std::ops::Range;
 use yew::prelude::*;
 
 /// The scrubber's last position. 100 is the default `max` of a range input.
-const POSITIONS: Time = 100;
+const LAST_POSITION: Time = 100;
 
 /// The properties of [`Transport`].
 #[derive(PartialEq, Properties)]
@@ -31,11 +31,11 @@ pub(super) fn Transport(TransportProps { span, on_replay }: &TransportProps) -> 
     latest_reached.set(latest_reached.get().max(now));
     let start = span.start.min(now);
     let length = span.end.max(latest_reached.get()) - start;
-    // Rounded to the nearest position. An empty span counts as finished.
-    let position = ((now - start) * POSITIONS + length / 2).checked_div(length).unwrap_or(POSITIONS);
+    // Adding `length / 2` rounds to the nearest position. If the length is 0, the scrubber is at its last position.
+    let position = ((now - start) * LAST_POSITION + length / 2).checked_div(length).unwrap_or(LAST_POSITION);
     let oninput = store.callback(move |store, event: InputEvent| {
         if let Ok(position) = input_value(&event).parse::<Time>() {
-            store.navigate(Command::Seek { to: start + length * position / POSITIONS });
+            store.navigate(Command::Seek { to: start + length * position / LAST_POSITION });
         }
     });
     let has_event_buttons = false;

@@ -19,7 +19,8 @@ pub(super) enum Zone {
 }
 
 impl Zone {
-    /// Returns the CSS margin that grows or shrinks the view to this zone.
+    /// Returns the CSS margin that grows or shrinks the view to this zone. The values are for the top, the sides and
+    /// the bottom, as percentages of the view's size. A negative value shrinks the view.
     fn margin(self) -> &'static str {
         match self {
             Self::Near => "50% 0%",
@@ -46,7 +47,8 @@ pub(super) fn use_zone(node: &NodeRef, zone: Zone) -> Option<bool> {
     *is_within
 }
 
-/// Scrolls down until the bottom of an element is in view. `scrollIntoView` would also scroll a host page.
+/// Scrolls down until the bottom of an element is in view. `scrollIntoView` would also scroll the page that embeds
+/// the essay.
 pub(super) fn scroll_down_to(element: &Element, behavior: ScrollBehavior) -> Option<()> {
     let root = element.owner_document()?.document_element()?;
     let scroller = scroller(element);

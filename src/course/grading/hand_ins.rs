@@ -1,5 +1,5 @@
-//! Grades hand-ins, which are the links or files that hold a student's work on a whole assignment. Also renders their
-//! scores, their items and the most common wrong answers.
+//! Grades hand-ins, which are the links or files that hold a student's work on a whole assignment. Also renders a
+//! student's score, the student's result for each item of the assignment, and the class's most common wrong answers.
 
 use crate::course::document::load_protocols;
 use crate::course::markup::out_of;
@@ -50,7 +50,8 @@ pub(super) async fn grade(
         // Programs are graded separately, by code that is downloaded on first use.
         let mut programs = Vec::new();
         for (challenge, program) in grader.programs(submission) {
-            let grade_programs = (store.loader().programs)().await.ok_or_else(download_failed)?;
+            let load_program_grader = store.loader().programs;
+            let grade_programs = load_program_grader().await.ok_or_else(download_failed)?;
             let Some(rows) = grade_programs(&[challenge], &[program], &|_| proceed(done)).await? else {
                 return Ok(None);
             };

@@ -11,7 +11,7 @@ use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use yew::prelude::*;
 
-/// The handle of the file that is graded, and of the user's choices on how to read it.
+/// The state that holds the uploaded file, and the teacher's choices on how to read that file.
 type InputHandle = UseStateHandle<Option<Input>>;
 
 /// Renders the notes on what was guessed and skipped, and the controls. Students are identified by a column if the
@@ -42,7 +42,8 @@ pub(super) fn report(store: &Store, upload: &Upload, input: &InputHandle) -> Htm
     }
 }
 
-/// Renders the controls for a file that could not be read. They undo the teacher's choices, which may be the cause.
+/// Renders the controls for a file that could not be read. The teacher's own choices may have caused the error, so
+/// these controls let the teacher correct or reset the choices.
 pub(super) fn after_error(store: &Store, input: &InputHandle) -> Html {
     let chosen = current_choices(input);
     html! {
@@ -54,9 +55,12 @@ pub(super) fn after_error(store: &Store, input: &InputHandle) -> Html {
     }
 }
 
-/// Renders the choice of the column with the submitted links. The option with the empty value leaves the choice to the
-/// automatic detection, which may grade several columns together ("joined").
+/// Renders the drop-down list that chooses the column with the submitted links.
+///
+/// The option whose value is empty means "detect automatically". Detection may decide to grade several columns
+/// together. The sheet then has "joined" columns.
 fn link_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
+    // Offer detection if no single column describes its result, or if the teacher has overridden it.
     let offers_detection = sheet.has_joined_columns() || current_choices(input).column.is_some();
     let detected = offers_detection.then(|| (String::new(), store.word("course.grading.detected")));
     let columns = column_options(store, sheet, sheet.link_columns()).chain(detected).collect();
@@ -71,6 +75,7 @@ fn link_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
 }
 
 fn student_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
+    // Any column without links could identify the students.
     let candidates = sheet.plain_columns();
     if candidates.is_empty() {
         return Html::default();
@@ -116,7 +121,7 @@ fn entered(event: &Event) -> Option<String> {
     (!value.trim().is_empty()).then_some(value)
 }
 
-/// Returns a handler that changes the choices, which grades the file again.
+/// Returns an event handler that changes the teacher's choices with `apply`. After a change, the file is graded again.
 fn change<E: 'static>(input: &InputHandle, apply: fn(&mut Choices, &E)) -> Callback<E> {
     let input = input.clone();
     Callback::from(move |event| {

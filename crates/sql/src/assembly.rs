@@ -1,12 +1,13 @@
 //! Assembles a script from its statements: the tables, the rest of the setup, and the statements of the sessions.
 //!
 //! The *setup* creates and fills the tables before the sessions start.
+//! A *block* is a transaction of several statements, such as those between `BEGIN` and `COMMIT`.
 //! A *mark* is a name such as `T1` that assigns a statement to a session.
 
 use crate::blocks::Blocks;
 use crate::errors::{Engine, Result, about, limit, quote, unsupported};
 use crate::names::Mark;
-use crate::script::{FIRST, SESSIONS_MAX, Script, Statement};
+use crate::script::{FIRST as SETUP_CLIENT, SESSIONS_MAX, Script, Statement};
 use crate::source::{Source, reading_notes};
 use crate::translate::{Translated, Translation, is_definition, translate};
 use consistory_kernel::ProcessId;
@@ -50,7 +51,7 @@ pub(crate) struct Assembly {
     /// The statements that create the tables.
     creations: Vec<Statement>,
     tables: Tables,
-    /// Whether the script has created a table of its own, which replaces the initial tables.
+    /// Whether the script has created a table of its own, which replaces the tables given to [`Self::new`].
     has_own_tables: bool,
     script: Script,
     blocks: Blocks,
@@ -63,18 +64,25 @@ pub(crate) struct Assembly {
 }
 
 impl Assembly {
-    /// Starts with the statements that create and fill the tables of a run, or else with the empty table `t(k, v)`.
+    /// `setup` creates and fills the tables that the script can use. If it creates no table, the script gets the
+    /// default table `t(k, v)`.
     pub(crate) fn new(engine: Engine, setup: Vec<language::Statement>) -> Self {
         let mut tables = Tables::new(engine == Engine::MySql);
-        let (rows, mut creations): (Vec<_>, Vec<_>) = setup.into_iter().partition(language::Statement::uses_rows);
+        let (row_statements, mut creations): (Vec<_>, Vec<_>) =
+            setup.into_iter().partition(language::Statement::uses_rows);
         if creations.is_empty() {
             creations.push(language::Statement::Create(Schema::default().into()));
         }
         creations.retain(|creation| tables.accept(creation).is_ok());
         let implied =
-            |statements: Vec<_>| statements.into_iter().map(|typed| Statement::implied(FIRST, typed)).collect();
-        let script =
-            Script { engine, setup: implied(rows), statements: Vec::new(), sessions: SESSIONS_MIN, notes: Vec::new() };
+            |statements: Vec<_>| statements.into_iter().map(|typed| Statement::implied(SETUP_CLIENT, typed)).collect();
+        let script = Script {
+            engine,
+            setup: implied(row_statements),
+            statements: Vec::new(),
+            sessions: SESSIONS_MIN,
+            notes: Vec::new(),
+        };
         Self {
             engine,
             creations: implied(creations),
@@ -88,6 +96,7 @@ impl Assembly {
         }
     }
 
+    /// Translates and adds all statements, and returns the finished script.
     pub(crate) fn read(mut self, sources: &[Source]) -> Result<Script> {
         if sources.is_empty() {
             return Err(SessionError::new(Text::key("sql.empty")));
@@ -106,21 +115,17 @@ impl Assembly {
             return Ok(());
         }
         let Translation { result, mut notes } = translate(source, self.engine, &self.tables)?;
-        let client = session.map_or(FIRST, |session| ProcessId(session.into()));
-        // A transaction has no snapshot yet if no query has followed its `BEGIN`.
-        let mut latest_first = self.script.statements.iter().rev().filter(|earlier| earlier.client == client);
-        let last_begin_or_query = latest_first.find(|earlier| earlier.typed.is_begin() || earlier.typed.uses_rows());
-        let lacks_snapshot = last_begin_or_query.is_some_and(|earlier| earlier.typed.is_begin());
-        let is_in_block = session.is_some() && self.blocks.open().any(|open| open == client);
+        let client = session.map_or(SETUP_CLIENT, |session| ProcessId(session.into()));
         // In `PostgreSQL`, the first query of a transaction takes the snapshot, even if it only selects a constant.
-        // Anywhere else, such a query has no effect.
-        let would_take_snapshot = is_in_block && lacks_snapshot && self.engine != Engine::MySql;
+        // Anywhere else, a query like `SELECT 1` has no effect.
+        let would_take_snapshot = session.is_some() && self.engine != Engine::MySql && self.awaits_first_query(client);
         match result {
             Translated::Statement(language::Statement::SelectConstant) if !would_take_snapshot => {
                 self.leave_out(source);
             }
             Translated::Irrelevant => self.leave_out(source),
             Translated::Timeout => self.script.notes.push(Text::key("sql.note.timeout")),
+            // `SET GLOBAL` is supported only in the setup.
             Translated::Global(typed) if session.is_none() => {
                 return self.add_to_setup(Statement::written(source, client, typed, notes));
             }
@@ -149,7 +154,7 @@ impl Assembly {
                     self.script.setup.clear();
                 }
                 let definition = language::Statement::Define(table.into());
-                self.creations.push(Statement::written(source, FIRST, definition, notes));
+                self.creations.push(Statement::written(source, SETUP_CLIENT, definition, notes));
                 self.define_tables()?;
             }
             Translated::Add(addition) => {
@@ -158,6 +163,7 @@ impl Assembly {
                 addition.apply(table);
                 self.define_tables()?;
             }
+            // A script cannot drop a table that it has created. Any other `DROP TABLE` is ignored.
             Translated::Drop(names)
                 if self.has_own_tables && names.iter().any(|name| self.declared_table(name).is_some()) =>
             {
@@ -168,6 +174,14 @@ impl Assembly {
         Ok(())
     }
 
+    /// Returns whether a client is in a block, but has sent no query since its `BEGIN`.
+    fn awaits_first_query(&self, client: ProcessId) -> bool {
+        let is_in_block = self.blocks.open().any(|open| open == client);
+        let mut latest_first = self.script.statements.iter().rev().filter(|earlier| earlier.client == client);
+        let last_begin_or_query = latest_first.find(|earlier| earlier.typed.is_begin() || earlier.typed.uses_rows());
+        is_in_block && last_begin_or_query.is_some_and(|earlier| earlier.typed.is_begin())
+    }
+
     fn leave_out(&mut self, source: &Source) {
         self.left_out.push(quote(source.text()));
     }
@@ -176,7 +190,8 @@ impl Assembly {
     /// deleted rows.
     fn are_tables_frozen(&self) -> bool {
         let locks_or_changes_rows = |statement: &Statement| {
-            statement.typed.uses_rows() && statement.typed.inserted_rows() == 0 && !statement.is_plain_read()
+            let is_insert = statement.typed.inserted_rows() > 0;
+            statement.typed.uses_rows() && !is_insert && !statement.is_plain_read()
         };
         self.blocks.open().next().is_some() || self.script.statements.iter().any(locks_or_changes_rows)
     }
@@ -218,6 +233,7 @@ impl Assembly {
         let is_first_of_session = self.script.statements.iter().all(|earlier| earlier.client != statement.client);
         if is_first_of_session {
             for setting in &self.settings {
+                // This call only lets `blocks` see the setting, which may turn autocommit off.
                 self.blocks.commits_before(statement.client, &setting.typed);
                 self.script.statements.push(Statement { client: statement.client, ..setting.clone() });
             }
@@ -240,12 +256,13 @@ impl Assembly {
             let key = if others.is_empty() { "sql.note.left_out" } else { "sql.note.left_out_several" };
             script.notes.push(Text::key(key).with("sql", plain(first)).with("count", count(others.len())));
         }
-        // A single statement is already a transaction of its own.
         let needs_empty_transaction = script.setup.is_empty() && !script.statements.is_empty();
+        // A setup of one statement needs no `BEGIN` and `COMMIT`, because that statement is a transaction by itself.
         if script.setup.len() > 1 || needs_empty_transaction {
-            script.setup.insert(0, Statement::implied(FIRST, language::Statement::Begin(None)));
-            script.setup.push(Statement::implied(FIRST, language::Statement::Commit));
+            script.setup.insert(0, Statement::implied(SETUP_CLIENT, language::Statement::Begin(None)));
+            script.setup.push(Statement::implied(SETUP_CLIENT, language::Statement::Commit));
         }
+        // Each `CREATE` carries the number of sessions, which is known only now. Its scenario text changes with it.
         for creation in &mut creations {
             match &mut creation.typed {
                 language::Statement::Define(table) => Rc::make_mut(table).sessions = script.sessions,

@@ -117,6 +117,7 @@ fn outline(table: &TableDefinition) -> String {
     format!("{}({})", table.name, columns.join(", "))
 }
 
+/// Returns an error with the engine's `message`, and the [`outline`] of the relevant tables as a hint.
 fn with_table(key: &'static str, message: String, table: &str) -> SessionError {
     SessionError::new(Text::key(key).with("message", Arg::Plain(message)).with("table", Arg::Plain(table.to_owned())))
 }
@@ -141,8 +142,8 @@ pub(crate) fn about(key: &'static str, sql: impl Display) -> SessionError {
 }
 
 /// Returns an error that names a limit.
-pub(crate) fn limit(key: &'static str, most: usize) -> SessionError {
-    SessionError::new(Text::key(key).with("most", count(most)))
+pub(crate) fn limit(key: &'static str, max: usize) -> SessionError {
+    SessionError::new(Text::key(key).with("most", count(max)))
 }
 
 pub(crate) fn unsupported(sql: impl Display) -> SessionError {

@@ -5,8 +5,8 @@
 //! Each SQL statement is translated into a typed statement, which is the same for `PostgreSQL` and `MySQL`, and has a
 //! single canonical form in the scenario language. A run and its link therefore need no full SQL parser.
 //!
-//! A [`Script`] becomes a whole scenario, [`prompt`] reads what is typed into an open run, and [`results`] lists what
-//! the sessions have seen.
+//! A [`Script`] becomes a whole scenario, [`prompt`] reads what the user enters in an open run, and [`results`] lists
+//! what the sessions have seen.
 
 #![forbid(unsafe_code)]
 

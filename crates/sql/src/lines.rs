@@ -5,6 +5,10 @@
 //! - A *mention* is a sentence about a session, such as `-- T2 cannot see this`. It is used as a mark only where there
 //!   is no other.
 //! - An *instant* is a comment such as `-- t1` that denotes a point in time, and not a session.
+//! - A *title* is a name on a line of its own. It is the mark of the lines below it.
+//!
+//! The input is a list of [`Piece`]s, the lines of SQL that were extracted from the pasted text. The tokenizer has read
+//! one line for each piece.
 
 use crate::errors::{Result, at};
 use crate::names::{Label, Mark, Name, Style};
@@ -25,7 +29,7 @@ pub(crate) struct Line<'a> {
     pub(crate) piece: &'a Piece,
     /// Its tokens after any mark. A line without a statement has none.
     pub(crate) code: &'a [TokenWithSpan],
-    /// The mark before its statements. On a line without statements, this is a heading for the lines below.
+    /// The mark before its statements. On a line without statements, this is a title for the lines below.
     pub(crate) leading: Option<Mark>,
     /// The mark in a comment after its statements.
     pub(crate) trailing: Option<Mark>,
@@ -55,7 +59,7 @@ pub(crate) fn is_blank(token: &TokenWithSpan) -> bool {
     matches!(token.token, Token::Whitespace(_))
 }
 
-/// Returns the piece that a line of the tokenizer's text was made from.
+/// Returns the piece for a token's line number, which counts from 1.
 pub(crate) fn piece_at(pieces: &[Piece], line: u64) -> &Piece {
     let number = usize::try_from(line).unwrap_or(usize::MAX);
     &pieces[number.clamp(1, pieces.len()) - 1]
@@ -63,11 +67,12 @@ pub(crate) fn piece_at(pieces: &[Piece], line: u64) -> &Piece {
 
 /// Groups the tokens into lines, and finds the marks of each line.
 pub(crate) fn read<'a>(tokens: &'a [TokenWithSpan], pieces: &'a [Piece]) -> Result<Vec<Line<'a>>> {
-    let mut written = Vec::new();
+    let mut raw_lines = Vec::new();
     let mut comments = Vec::new();
     let mut is_within_statement = false;
     for tokens in tokens.chunk_by(|one, other| one.span.start.line == other.span.start.line) {
         let piece = piece_at(pieces, tokens[0].span.start.line);
+        // This piece cannot continue the previous statement, even if the semicolon is missing.
         if piece.is_first {
             is_within_statement = false;
         }
@@ -78,12 +83,12 @@ pub(crate) fn read<'a>(tokens: &'a [TokenWithSpan], pieces: &'a [Piece]) -> Resu
         if let Some(last) = line.code.iter().rfind(|token| !is_blank(token)) {
             is_within_statement = last.token != Token::SemiColon;
         }
-        written.push(line);
+        raw_lines.push(line);
         comments.push(tokens.iter().find_map(comment_of));
     }
-    forget_instants(&mut written);
-    let convention = Convention::of(&written);
-    Ok(written.iter().zip(comments).map(|(line, comment)| Line { comment, ..convention.apply(line) }).collect())
+    forget_instants(&mut raw_lines);
+    let convention = Convention::of(&raw_lines);
+    Ok(raw_lines.iter().zip(comments).map(|(line, comment)| Line { comment, ..convention.apply(line) }).collect())
 }
 
 /// Ignores the comments `t1`, `t2`, … if they are instants: there are at least three, none is repeated, and the
@@ -104,7 +109,7 @@ fn forget_instants(lines: &mut [RawLine<'_>]) {
 
 impl<'a> RawLine<'a> {
     fn read(piece: &'a Piece, tokens: &'a [TokenWithSpan], is_within_statement: bool) -> Self {
-        // The piece stands for prose that names a session.
+        // The piece replaces dropped prose such as "In session 2, run this". Treat the name in that prose as a title.
         if let Some(Hint::Title(name) | Hint::Subject(name)) = piece.hint {
             return Self { piece, code: &[], prefix: None, comment: Some(Label::Bare(name)) };
         }
@@ -129,10 +134,11 @@ impl<'a> RawLine<'a> {
             let comment = code.iter().filter_map(comment_of).find_map(Label::read);
             return Self { piece, code: if code.iter().all(is_blank) { &[] } else { code }, prefix, comment };
         }
-        // A title such as `Session 1` need not be in a comment. But within a statement, a single word is the name of a
-        // table or a column.
+        // The whole line may be a title such as `Session 1`, without being a comment.
         let text = text_of(code);
-        let may_be_title = !is_within_statement || text.trim().contains(' ') || !text.is_ascii();
+        // Within a statement, however, a single ASCII word such as `t1` is the name of a table or a column.
+        let is_single_ascii_word = text.is_ascii() && !text.trim().contains(' ');
+        let may_be_title = !(is_within_statement && is_single_ascii_word);
         match Label::read(&text) {
             Some(title @ (Label::Bare(_) | Label::Columns)) if may_be_title && !text.contains(['(', ')']) => {
                 Self { piece, code: &[], prefix: None, comment: Some(title) }
@@ -179,6 +185,7 @@ fn text_of(tokens: &[TokenWithSpan]) -> String {
 fn read_prefix(code: &[TokenWithSpan], is_within_statement: bool) -> Option<(Name, &[TokenWithSpan])> {
     let is_end = |token: &TokenWithSpan| match token.token {
         Token::Colon => true,
+        // Within a statement, `t1 >` is a comparison and `[t1]` is a subscript.
         Token::Gt | Token::RBracket => !is_within_statement,
         _ => false,
     };
@@ -194,8 +201,8 @@ fn read_prefix(code: &[TokenWithSpan], is_within_statement: bool) -> Option<(Nam
 struct Convention {
     /// The style of the names that count as marks, or `None` if the script has no marks.
     style: Option<Style>,
-    /// Whether a sentence on a line of its own is a mark, because the script has no better ones.
-    has_sentences_as_titles: bool,
+    /// Whether a mention on a line of its own serves as a title. This is only the case in a script without marks.
+    has_mentions_as_titles: bool,
     /// Whether only prose names the sessions. Prose mixes styles: `session 1` here, and `the second terminal` there.
     is_in_prose: bool,
 }
@@ -205,7 +212,7 @@ impl Convention {
         let certain: Vec<Name> = lines.iter().filter_map(RawLine::certain).collect();
         if let Some(style) = usual_style(&certain) {
             let is_in_prose = lines.iter().all(|line| line.certain().is_none() || line.piece.hint.is_some());
-            return Self { style: Some(style), has_sentences_as_titles: false, is_in_prose };
+            return Self { style: Some(style), has_mentions_as_titles: false, is_in_prose };
         }
         // There are no certain marks, so fall back on the mentions.
         let mentions: Vec<Name> = lines.iter().filter_map(RawLine::mention).collect();
@@ -216,39 +223,42 @@ impl Convention {
         let style = usual_style(&mentions).filter(|style| *style == Style::STANDARD || names_several_sessions(style));
         let on_own_line = lines.iter().filter(|line| line.code.is_empty() && line.mention().is_some()).count();
         let are_half_on_own_line = 2 * on_own_line >= mentions.len();
-        Self { style, has_sentences_as_titles: are_half_on_own_line, is_in_prose: false }
+        Self { style, has_mentions_as_titles: are_half_on_own_line, is_in_prose: false }
     }
 
     /// Decides which of a line's names are marks under this convention.
-    fn apply<'a>(&self, written: &RawLine<'a>) -> Line<'a> {
+    fn apply<'a>(&self, raw: &RawLine<'a>) -> Line<'a> {
         let follows_convention =
             |name: Name| Some(name.style) == self.style || name.mark == Mark::Either || self.is_in_prose;
         let as_mark = |name: Name| follows_convention(name).then_some(name.mark);
         // Prose such as "in another session" is ignored if the script itself has marks like `T1`.
-        let switch = match written.piece.hint {
+        let switch = match raw.piece.hint {
             Some(Hint::Switch(switch)) if self.style != Some(Style::STANDARD) || self.is_in_prose => Some(switch),
             _ => None,
         };
-        let name_in_comment = written.comment.and_then(Label::certain);
-        let mention = written.mention().and_then(as_mark);
+        let name_in_comment = raw.comment.and_then(Label::certain);
+        let mention = raw.mention().and_then(as_mark);
         let mut line = Line {
-            piece: written.piece,
-            code: written.code,
-            leading: written.prefix.map(|name| name.mark),
+            piece: raw.piece,
+            code: raw.code,
+            leading: raw.prefix.map(|name| name.mark),
             trailing: None,
             mention: None,
             remark: name_in_comment.filter(|name| as_mark(*name).is_none()).map(|name| name.mark),
             switch,
             comment: None,
             is_standard: self.style == Some(Style::STANDARD),
-            is_guess: self.has_sentences_as_titles && mention.is_some(),
+            is_guess: self.has_mentions_as_titles && mention.is_some(),
         };
-        if !written.code.is_empty() {
+        if !raw.code.is_empty() {
+            // The comment is about the statements on this line.
             line.trailing = name_in_comment.and_then(as_mark);
             line.mention = mention;
-        } else if self.has_sentences_as_titles {
+        } else if self.has_mentions_as_titles {
+            // The line is only a comment, and the script uses mentions as titles.
             line.leading = mention.filter(|mark| *mark != Mark::Either);
         } else {
+            // The line has no statement. A name makes it a title, but a mention is only a remark.
             line.leading = line.leading.or(name_in_comment.and_then(as_mark));
             line.remark = line.remark.or(mention);
         }

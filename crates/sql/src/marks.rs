@@ -13,15 +13,15 @@ pub(crate) fn mark_first_transaction(sources: &mut [Source]) {
     let verbs: Vec<String> = sources[..first_marked].iter().map(Source::verb).collect();
     let has_session_one = sources.iter().any(|source| source.mark == Some(Mark::Session(1)));
 
-    // Look for a `BEGIN` after the last `CREATE`. If session 1 has marks elsewhere, the transactions that have already
-    // ended belong to the setup too.
+    // Look for a `BEGIN` after the last `CREATE`. If session 1 has marks elsewhere, an unmarked transaction that ends
+    // before the first mark is part of the setup, so the search starts after that transaction.
     let mut search_start = verbs.iter().rposition(|verb| verb == "create").map_or(0, |last| last + 1);
     if has_session_one && let Some(last_end) = sources[..first_marked].iter().rposition(Source::ends_transaction) {
         search_start = search_start.max(last_end + 1);
     }
     let Some(begin) = (search_start..first_marked).find(|index| sources[*index].is_begin()) else { return };
     let belongs_to_session_one = match sources[first_marked].mark {
-        // A `BEGIN` followed by insertions may belong to the setup, even though it is never committed.
+        // If insertions follow the `BEGIN`, it may be part of a setup that lacks its `COMMIT`.
         Some(Mark::Session(1)) => !verbs[begin..].iter().any(|verb| verb == "insert"),
         // The text switches to session 2, so it was in session 1 before.
         Some(Mark::Session(2)) => true,
@@ -78,8 +78,8 @@ pub(crate) fn count_from_one(sources: &mut [Source]) {
     }
 }
 
-/// Expands the blocks of statements that the text says to run in both sessions. Such a block is marked as session 1,
-/// and is now followed by a copy for session 2.
+/// Expands the blocks of statements that the text says to run in both sessions. Each block is already marked as
+/// session 1. This function inserts a copy for session 2 after it.
 pub(crate) fn with_copies(sources: &[Source]) -> Vec<Source> {
     let mut all = Vec::new();
     for block in sources.chunk_by(|one, other| one.is_for_both && other.is_for_both) {

@@ -76,6 +76,7 @@ impl Style {
     pub(crate) const STANDARD: Self = Self { noun: "t", is_lettered: false };
 }
 
+/// The name of a session: which session it denotes, and how it is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Name {
     pub(crate) mark: Mark,
@@ -114,7 +115,7 @@ impl Label {
         let (name, rest) = read_introduced(text)?;
         // The titles of columns may each be a comment, as in `-- T1      -- T2`.
         let has_second_comment = rest.starts_with("  ") && rest.trim_start().starts_with("-- ");
-        // The Chinese "in" follows the name.
+        // In Chinese, the word for "in" comes after the name: `事务一中` means "in transaction 1".
         let rest = rest.strip_prefix('中').unwrap_or(rest).trim_start();
         let is_only_decoration = |text: &str| undecorated(text).trim_matches([':', '.', '。']).is_empty();
         if is_only_decoration(rest) {
@@ -141,8 +142,10 @@ impl Label {
         Some(if is_sentence { Self::Mention(name) } else { Self::Remarked(name) })
     }
 
-    /// Returns whether this label can be the mark after the number of a step. A lone letter, a `T` or a user cannot: in
-    /// `T1: user 2`, the mark is `T1` and the rest is a remark.
+    /// Returns whether this label can be the mark that follows a step number, as `Session A` does in `t3: Session A`.
+    ///
+    /// Names like `A`, `T2` and `user 2` are too ambiguous for that. For example, `T1: user 2` is the mark `T1` with a
+    /// remark about a user.
     fn may_follow_step(self) -> bool {
         self.certain().is_some_and(|name| !["", "t", "user"].contains(&name.style.noun))
     }
@@ -199,6 +202,7 @@ pub(crate) fn read_name(text: &str) -> Option<(Name, &str)> {
         let (noun, rest) = NOUNS.into_iter().find_map(|noun| Some((noun, strip(rest, noun)?)))?;
         (Name { mark: Mark::Session(number), style: Style { noun, is_lettered: false } }, rest)
     } else {
+        // The empty noun matches a letter that stands alone, as in `A:`.
         NOUNS.into_iter().chain([""]).find_map(|noun| read_id(noun, strip(text, noun)?))?
     };
     let ends_at_word_boundary = !rest.starts_with(|next: char| next.is_ascii_alphanumeric());
@@ -207,6 +211,7 @@ pub(crate) fn read_name(text: &str) -> Option<(Name, &str)> {
 
 /// Reads the number or the letter after a noun.
 fn read_id<'a>(noun: &'static str, after: &'a str) -> Option<(Name, &'a str)> {
+    // The noun is a word unless it is empty or one of the letters `t`, `s` and `c`.
     let is_word = noun.len() > 1;
     let text = if is_word { after.trim_start_matches([' ', '#', '_', '-']) } else { after };
     // `Transaction T1` has its number after a second noun.
@@ -224,11 +229,13 @@ fn read_id<'a>(noun: &'static str, after: &'a str) -> Option<(Name, &'a str)> {
         return Some((numbered(number), rest));
     }
     let letter = *text.as_bytes().first()?;
-    // A lower-case letter counts only if it is apart from the noun: `cond` is not connection D.
+    // A lower-case letter must be set apart from the noun, so that `cond` is not read as connection D. After a Chinese
+    // noun, the change of script sets the letter apart.
     let has_separator = text.len() < after.len();
     let is_apart = has_separator || !noun.is_ascii();
     let letter = if is_apart { letter.to_ascii_uppercase() } else { letter };
-    // A noun of one letter takes only numbers, or else `TA` and `SE` would be names.
+    // The letters A to F denote the sessions 1 to 6. They cannot follow a one-letter noun: otherwise an abbreviation
+    // such as `SE` would be read as session E.
     let is_session_letter = noun.len() != 1 && (b'A'..=b'F').contains(&letter);
     is_session_letter.then(|| (lettered(letter - b'A' + 1), &text[1..]))
 }

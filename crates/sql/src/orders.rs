@@ -82,7 +82,7 @@ struct Prefix {
     happened: [Option<usize>; 3],
 }
 
-/// A search through all orders, which proceeds in steps.
+/// A search through all orders, which the caller drives by calling [`Self::advance`] repeatedly.
 pub struct Orders {
     /// The script with only its setup.
     setup: Script,
@@ -115,14 +115,16 @@ impl Orders {
                 }
                 // Drop the timeout or cancellation, because in another order the lock may be released in time.
                 language::Statement::Query(ref query) if query.until.is_some() => {
-                    let patient = Query { until: None, ..Query::clone(query) };
-                    statements.push(Statement::implied(statement.client, language::Statement::Query(patient.into())));
+                    let without_timeout = Query { until: None, ..Query::clone(query) };
+                    statements
+                        .push(Statement::implied(statement.client, language::Statement::Query(without_timeout.into())));
                 }
                 _ => statements.push(statement.clone()),
             }
             // This call only serves to track which transactions are open.
             blocks.commits_before(statement.client, &statement.typed);
         }
+        // Drop the plain reads at the end, provided that the script leaves no transaction open.
         let is_final_query = |last: &mut Statement| last.is_plain_read() && blocks.open().next().is_none();
         while statements.pop_if(is_final_query).is_some() {}
         let count_without_commits = statements.len();
@@ -234,8 +236,8 @@ impl Orders {
             let order = [&prefix.order[..], &[session]].concat();
             // After the last statement, all queued statements need time to run.
             let is_last = order.len() == self.sessions.iter().map(Vec::len).sum::<usize>();
-            let wait = if is_last { rest_after(order.len()) } else { 0 };
-            world.run_to(Moment::after(world.time() + INTERVAL + wait), journal);
+            let queue_time = if is_last { rest_after(order.len()) } else { 0 };
+            world.run_to(Moment::after(world.time() + INTERVAL + queue_time), journal);
             let mut happened = prefix.happened;
             for trouble in Trouble::ALL.into_iter().filter(|trouble| Console::new(&world).has_had(*trouble)) {
                 happened[trouble as usize].get_or_insert(order.len());

@@ -1,6 +1,6 @@
 //! Splits the lines below titles such as `Session 1      Session 2` into cells, by their positions.
 //!
-//! A *run* is a stretch of text on one line that is set apart from its neighbours by a tab or several spaces.
+//! A *segment* is a stretch of text on one line that is set apart from its neighbours by a tab or several spaces.
 
 use super::Place;
 use super::markdown::fence;
@@ -15,7 +15,7 @@ use unicode_width::UnicodeWidthChar;
 
 /// How many characters to the left or right of its column's start a text may begin.
 const TOLERANCE: usize = 2;
-/// The number of spaces that always separates two runs.
+/// The number of spaces that always separates two segments.
 const SEPARATING_GAP: usize = 2;
 /// The tab widths that are tried, in this order.
 const TAB_WIDTHS: [usize; 2] = [8, 4];
@@ -23,7 +23,7 @@ const TAB_WIDTHS: [usize; 2] = [8, 4];
 pub(super) const COLUMNS_MAX: usize = 8;
 
 /// A stretch of a line that has a tab or several spaces on both sides.
-struct Run {
+struct Segment {
     /// The position on the screen at which it starts.
     position: usize,
     /// The byte offset of its start in the line.
@@ -32,39 +32,41 @@ struct Run {
     end: usize,
 }
 
-/// Splits a line into runs. A single space separates two runs only if it follows a semicolon and the second run starts
-/// exactly below a title.
-fn runs(line: &str, tab_width: usize, title_positions: &[usize]) -> Vec<Run> {
-    let mut runs: Vec<Run> = Vec::new();
+/// Splits a line into segments. A single space separates two segments only if it follows a semicolon and the
+/// second segment starts exactly below a title.
+fn segments(line: &str, tab_width: usize, title_positions: &[usize]) -> Vec<Segment> {
+    let mut segments: Vec<Segment> = Vec::new();
     let mut position = 0;
     let mut gap = SEPARATING_GAP;
-    for (offset, next) in line.char_indices() {
-        let width = if next == '\t' { tab_width - position % tab_width } else { next.width().unwrap_or(0) };
-        if next.is_whitespace() {
-            gap += if next == '\t' { SEPARATING_GAP } else { width };
+    for (offset, character) in line.char_indices() {
+        let width = if character == '\t' { tab_width - position % tab_width } else { character.width().unwrap_or(0) };
+        if character.is_whitespace() {
+            gap += if character == '\t' { SEPARATING_GAP } else { width };
         } else {
-            let is_apart = |run: &Run| {
+            let is_apart = |segment: &Segment| {
                 gap >= SEPARATING_GAP
-                    || (gap == 1 && line[..run.end].ends_with(';') && title_positions.contains(&position))
+                    || (gap == 1 && line[..segment.end].ends_with(';') && title_positions.contains(&position))
             };
-            match runs.last_mut().filter(|run| !is_apart(run)) {
-                Some(run) => run.end = offset + next.len_utf8(),
-                None => runs.push(Run { position, start: offset, end: offset + next.len_utf8() }),
+            match segments.last_mut().filter(|segment| !is_apart(segment)) {
+                Some(segment) => segment.end = offset + character.len_utf8(),
+                None => segments.push(Segment { position, start: offset, end: offset + character.len_utf8() }),
             }
             gap = 0;
         }
         position += width;
     }
     // Ignore a time axis that is drawn as an arrow down the left side.
-    if runs.first().is_some_and(|first| ["|", "v", "V", "↓"].contains(&&line[first.start..first.end])) {
-        runs.remove(0);
+    if segments.first().is_some_and(|first| ["|", "v", "V", "↓"].contains(&&line[first.start..first.end])) {
+        segments.remove(0);
     }
-    runs
+    segments
 }
 
 /// Returns the screen positions and the texts of the titles in a line.
 fn titles_of(line: &str, tab_width: usize) -> (Vec<usize>, Vec<String>) {
-    let all = runs(line, tab_width, &[]).into_iter().map(|run| (run.position, line[run.start..run.end].to_owned()));
+    let all = segments(line, tab_width, &[])
+        .into_iter()
+        .map(|segment| (segment.position, line[segment.start..segment.end].to_owned()));
     all.filter(|(_, title)| title.contains(char::is_alphanumeric)).unzip()
 }
 
@@ -75,22 +77,22 @@ pub(super) fn is_title_line(line: &str) -> bool {
         && !titles.iter().any(|title| has_statement(title))
 }
 
-/// Returns the table that `lines` begin with, if any. `number` is the line number of the first line.
-pub(super) fn table(lines: &[&str], number: usize) -> Result<Option<Table>> {
+/// Returns the table that `lines` begin with, if any. `line_number` is the number of the first line.
+pub(super) fn table(lines: &[&str], line_number: usize) -> Result<Option<Table>> {
     if !is_title_line(lines[0]) {
         return Ok(None);
     }
     let rows = lines[1..].iter().take_while(|line| !ends_table(line)).count();
     let lines = &lines[..=rows];
-    with_tab_width(lines, number, TAB_WIDTHS[0]).or_else(|_| with_tab_width(lines, number, TAB_WIDTHS[1]))
+    with_tab_width(lines, line_number, TAB_WIDTHS[0]).or_else(|_| with_tab_width(lines, line_number, TAB_WIDTHS[1]))
 }
 
 /// Returns whether a line cannot be a row: it is a code fence, or names a session in another way.
 fn ends_table(line: &str) -> bool {
     let text = folded(line);
-    // A leading `t1:` or a bare `T1` does not name a session here, because a table may have a column of times.
+    // A table may have a column of times, so a leading `t1:` does not count as the name of a session.
     let has_mark = after_mark(&text).is_some_and(may_begin) && Prompt::read(line).is_none() && !text.starts_with('t');
-    // A name counts if it has a whole word, as `Session 1` does, or is in a comment.
+    // A bare `T1` may be a time as well. A name counts only with a whole word (`Session 1`) or in a comment (`-- T1`).
     let is_spelled_out = |name: Name| name.style.noun.len() > 1 || text.starts_with(['-', '#']);
     let is_name = matches!(Label::read(&text), Some(Label::Bare(name)) if is_spelled_out(name));
     let is_title = is_name && !text.starts_with(char::is_whitespace);
@@ -98,36 +100,41 @@ fn ends_table(line: &str) -> bool {
 }
 
 /// Reads the table with one tab width. Returns `None` if fewer than two columns have statements.
-fn with_tab_width(lines: &[&str], number: usize, tab_width: usize) -> Result<Option<Table>> {
+fn with_tab_width(lines: &[&str], line_number: usize, tab_width: usize) -> Result<Option<Table>> {
     let (positions, titles) = titles_of(lines[0], tab_width);
-    let runs_by_line: Vec<Vec<Run>> = lines.iter().map(|line| runs(line, tab_width, &positions)).collect();
+    let segments_by_line: Vec<Vec<Segment>> = lines.iter().map(|line| segments(line, tab_width, &positions)).collect();
     // The rows below the titles, without borders, each with the index of its line.
-    let rows = || runs_by_line.iter().enumerate().skip(1).filter(|(index, _)| !is_rule(lines[*index]));
+    let rows = || segments_by_line.iter().enumerate().skip(1).filter(|(index, _)| !is_rule(lines[*index]));
 
     // First find where each column starts. A title may be centred, so a column starts where its statements do.
     let mut starts: Vec<Option<usize>> = vec![None; titles.len()];
-    // The last row that is certainly in the table. An unindented statement outside a transaction may already follow it.
+    // The last row that is certainly in the table. A statement at the left margin is doubtful if it is outside a
+    // transaction, because it may be ordinary SQL below the table.
     let mut last_row = 0;
     // Whether the session of the leftmost column has an open transaction.
     let mut is_first_in_transaction = false;
     // The columns before that of the first session hold times or step numbers.
     let first_session = titles.iter().position(|title| session(title).is_some()).unwrap_or(0);
-    for (index, run) in rows().flat_map(|(index, row)| row.iter().map(move |run| (index, run))) {
-        let text = &lines[index][run.start..run.end];
+    for (index, segment) in rows().flat_map(|(index, row)| row.iter().map(move |segment| (index, segment))) {
+        let text = &lines[index][segment.start..segment.end];
         if !has_statement(text) && !may_begin(text) {
             continue;
         }
-        let nearest =
-            (first_session..titles.len()).min_by_key(|column| positions[*column].abs_diff(run.position)).unwrap_or(0);
-        let start = *starts[nearest].get_or_insert(run.position);
-        let is_left_of_title = run.position.min(start) + TOLERANCE < positions[nearest];
-        let is_out_of_line = start.abs_diff(run.position) > 2 * TOLERANCE;
-        // Such a statement lies between two columns, and could belong to either.
+        let nearest = (first_session..titles.len())
+            .min_by_key(|column| positions[*column].abs_diff(segment.position))
+            .unwrap_or(0);
+        let start = *starts[nearest].get_or_insert(segment.position);
+        let leftmost = start.min(segment.position);
+        let is_left_of_title = leftmost + TOLERANCE < positions[nearest];
+        let is_out_of_line = start.abs_diff(segment.position) > 2 * TOLERANCE;
+        // If a column's statements start left of its title and are not aligned with each other, one of them may belong
+        // to the previous column.
         if nearest > first_session && is_left_of_title && is_out_of_line {
-            return Err(Place::of(number + index).error("sql.unclear_column", text));
+            return Err(Place::of(line_number + index).error("sql.unclear_column", text));
         }
-        starts[nearest] = Some(start.min(run.position));
-        let is_indented = run.position > TOLERANCE && first_session == 0;
+        starts[nearest] = Some(leftmost);
+        // Indentation proves nothing if a column of times comes first, since every statement is then indented.
+        let is_indented = segment.position > TOLERANCE && first_session == 0;
         if nearest > first_session || is_indented || is_first_in_transaction || is_end(text) {
             last_row = index;
         }
@@ -139,16 +146,19 @@ fn with_tab_width(lines: &[&str], number: usize, tab_width: usize) -> Result<Opt
         return Ok(None);
     }
 
-    // The table ends at the next empty line. Then assign each run to a column, and join the runs of one cell.
+    // The table ends at the first empty line after `last_row`.
     let length = (last_row..lines.len()).find(|index| lines[*index].trim().is_empty()).unwrap_or(lines.len());
+
+    // Assign each segment to a column. Neighbouring segments in the same column form one cell.
     let column_start = |column: usize| starts[column].map_or(positions[column], |start| start.min(positions[column]));
-    let column_of =
-        |run: &Run| (0..titles.len()).rfind(|column| column_start(*column) <= run.position + TOLERANCE).unwrap_or(0);
+    let column_of = |segment: &Segment| {
+        (0..titles.len()).rfind(|column| column_start(*column) <= segment.position + TOLERANCE).unwrap_or(0)
+    };
     let mut cells = Vec::new();
     for (index, row) in rows().take_while(|(index, _)| *index < length) {
         for part in row.chunk_by(|one, other| column_of(one) == column_of(other)) {
             let text = lines[index][part[0].start..part[part.len() - 1].end].to_owned();
-            let place = Place { line: number + index, column: lines[index][..part[0].start].chars().count() };
+            let place = Place { line: line_number + index, column: lines[index][..part[0].start].chars().count() };
             cells.push(Cell { column: column_of(&part[0]), place, text });
         }
     }

@@ -6,7 +6,7 @@ use super::rewrite::Numbered;
 #[derive(Default)]
 struct Table {
     /// The number of the line on which the current row begins.
-    number: usize,
+    row_line: usize,
     /// The cells of the current row so far.
     cells: Vec<String>,
     is_in_cell: bool,
@@ -22,9 +22,9 @@ impl Table {
         }
     }
 
-    fn begin_cell(&mut self, number: usize) {
+    fn begin_cell(&mut self, line_number: usize) {
         if self.cells.is_empty() {
-            self.number = number;
+            self.row_line = line_number;
         }
         self.cells.push(String::new());
         self.is_in_cell = true;
@@ -32,8 +32,8 @@ impl Table {
 
     /// Returns the current row as a line with bars, unless it has no cells, and starts a new row.
     fn end_row(&mut self) -> Option<Numbered> {
-        let Self { number, cells, .. } = core::mem::take(self);
-        (!cells.is_empty()).then(|| Numbered { number, text: format!("| {} |", cells.join(" | ")) })
+        let Self { row_line, cells, .. } = core::mem::take(self);
+        (!cells.is_empty()).then(|| Numbered { number: row_line, text: format!("| {} |", cells.join(" | ")) })
     }
 }
 
@@ -47,6 +47,7 @@ pub(super) fn with_bars(lines: Vec<Numbered>) -> Vec<Numbered> {
     let mut rewritten = Vec::new();
     let mut open: Option<Table> = None;
     for line in lines {
+        // Find where the table starts in this line. A table that is already open continues from the first character.
         let start = if open.is_some() { Some(0) } else { table_start(&line.text) };
         let Some(start) = start else {
             rewritten.push(line);

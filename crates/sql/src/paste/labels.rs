@@ -30,8 +30,7 @@ const INDENT_MIN: usize = 16;
 #[derive(PartialEq, Eq)]
 struct Prefix {
     text: String,
-    /// Whether it is the title of a client's prompt, as `shop` is in `shop=#`. The closing signs are then not in
-    /// `text`.
+    /// Whether the prefix is a client's prompt. For the prompt `shop=#`, `text` is only `shop`.
     is_prompt: bool,
 }
 
@@ -48,15 +47,17 @@ impl Prefix {
             let is_unnamed = prompt.name.is_none() && has_code(prompt.input);
             return is_unnamed.then(|| Self { text: prompt.title.to_owned(), is_prompt: true });
         }
+        // Comments, table rows and decorations have no prefix. Neither does a line that starts with its statement.
         if line.starts_with(['-', '#', '/', '|', '*', '=']) || may_begin(line) || has_code(line) {
             return None;
         }
         // The prefix ends at the first of these signs that a statement follows.
         let mut ends = head(line).match_indices(['>', ':', '：', '$', '#', ']']).map(|(at, sign)| at + sign.len());
         let text = &line[..ends.find(|end| has_code(&line[*end..]))?];
-        let is_short = text.split_whitespace().count() <= WORDS_MAX && !text.contains(['`', '\'', '|', '<', '\t']);
+        let is_short = text.split_whitespace().count() <= WORDS_MAX;
+        let has_markup_or_quote = text.contains(['`', '\'', '|', '<', '\t']);
         let has_mark = matches!(Label::read(&folded(text)), Some(Label::Bare(_)));
-        (is_short && !has_mark).then(|| Self { text: text.to_owned(), is_prompt: false })
+        (is_short && !has_markup_or_quote && !has_mark).then(|| Self { text: text.to_owned(), is_prompt: false })
     }
 
     /// Returns the session number that the prefix contains: as a name, as its only digit, or as a letter from A to D.
@@ -67,8 +68,9 @@ impl Prefix {
             return Some(number);
         }
         let words = || self.text.split(|next: char| !next.is_alphanumeric());
-        // In `1:` or `[1] A:`, the digit is the number of a step.
-        let is_step = words().any(|word| word.len() == 1) && self.text.ends_with([':', '：', ']']);
+        // A digit that stands alone, as in `1:` or `[1] A:`, numbers a step and not a session.
+        let has_lone_character = words().any(|word| word.len() == 1);
+        let is_step = has_lone_character && self.text.ends_with([':', '：', ']']);
         if !is_step && let Some(digit) = only_digit(&self.text) {
             return Some(digit);
         }
@@ -82,11 +84,15 @@ impl Prefix {
         let Some(rest) = line.trim_start().strip_prefix(&self.text) else { return };
         let begins_statement = may_begin(rest.trim_start());
         *line = match session {
+            // The prompt `shop=#` becomes `T1=#`.
             Some(session) if self.is_prompt && rest.starts_with(|next: char| !next.is_alphanumeric()) => {
                 format!("T{session}{rest}")
             }
+            // The prompt has no session, or it only begins like this prefix, as `shop2=#` does.
             _ if self.is_prompt => return,
+            // `[alice] BEGIN` becomes `T1> BEGIN`.
             Some(session) if begins_statement => format!("T{session}> {rest}"),
+            // The prefix has no session, or the line begins no statement.
             _ => rest.to_owned(),
         };
     }
@@ -104,7 +110,8 @@ pub(super) fn name_prefixes(lines: &mut [Numbered]) {
         }
         uses.push(position);
     }
-    // There are two ways to give each prefix a session: by the number in it, or in order of appearance if it recurs.
+    // There are two ways to give each prefix a session. The first uses the number in the prefix. The second numbers
+    // the prefixes in order of appearance, and ignores any prefix that occurs only once.
     let by_number: Vec<Option<u8>> = prefixes.iter().map(Prefix::number).collect();
     let is_repeated = |position: usize| uses.iter().filter(|used| **used == position).count() > 1;
     let by_appearance: Vec<Option<u8>> =
@@ -125,6 +132,7 @@ pub(super) fn name_prefixes(lines: &mut [Numbered]) {
     for (position, prefix) in prefixes.iter().enumerate() {
         let session = sessions.as_ref().and_then(|sessions| sessions[position]);
         let is_only_prompt = prefixes.len() == 1 && prefix.text.ends_with(['>', '$', '#']);
+        // `Table:` is a label that `mysql` prints in the result of `SHOW CREATE TABLE`.
         let is_meaningless = is_only_prompt || prefix.text == ">" || prefix.text == "Table:";
         if session.is_some() || is_meaningless {
             for line in &mut *lines {
@@ -148,9 +156,8 @@ fn heading_label(lines: &[Numbered], index: usize) -> Option<String> {
     let is_name = line.ends_with(':') && is_capitalised(label) && label.chars().all(char::is_alphabetic);
     let is_numbered =
         line.starts_with(['-', '#']) && only_digit(label).is_some() && label.contains(char::is_alphabetic);
-    let names_no_session =
-        label.split(|next: char| !next.is_alphabetic()).any(|word| is_among(word, NON_SESSION_NOUNS));
-    let is_label = (is_name || is_numbered) && !names_no_session && label.split(' ').count() <= 2;
+    let has_other_noun = label.split(|next: char| !next.is_alphabetic()).any(|word| is_among(word, NON_SESSION_NOUNS));
+    let is_label = (is_name || is_numbered) && !has_other_noun && label.split(' ').count() <= 2;
     (is_label && may_begin(lines.get(index + 1)?.text.trim())).then(|| label.to_owned())
 }
 
@@ -168,20 +175,22 @@ pub(super) fn name_headings(lines: &mut [Numbered]) {
             labels.push(label);
         }
     }
-    let [(first, _), .., (last, _)] = &headings[..] else { return };
-    let [one, other, ..] = &labels[..] else { return };
-    let are_alike = one.replace(char::is_numeric, "") == other.replace(char::is_numeric, "");
-    let is_concurrent = are_alike
+    let [(first_line, _), .., (last_line, _)] = &headings[..] else { return };
+    let [first_label, second_label, ..] = &labels[..] else { return };
+    let differ_only_in_number = first_label.replace(char::is_numeric, "") == second_label.replace(char::is_numeric, "");
+    // The transactions overlap if each heading is followed by a `BEGIN`, and nothing ends before the last heading.
+    let is_concurrent = differ_only_in_number
         && headings.iter().all(|(index, _)| is_begin(&lines[index + 1].text))
-        && !lines[*first..*last].iter().any(|line| is_end(&line.text));
+        && !lines[*first_line..*last_line].iter().any(|line| is_end(&line.text));
     let has_names = || lines.iter().any(|line| !names_in(head(&line.text)).is_empty());
-    let do_alternate = turns.len() > labels.len();
-    if !(do_alternate || is_concurrent) || has_names() {
+    let has_recurring_label = turns.len() > labels.len();
+    if !(has_recurring_label || is_concurrent) || has_names() {
         return;
     }
     for (index, label) in &headings {
         let session = match only_digit(label) {
-            Some(digit) if are_alike => usize::from(digit),
+            Some(digit) if differ_only_in_number => usize::from(digit),
+            // Otherwise the labels are numbered from 1, in order of appearance.
             _ => labels.iter().take_while(|earlier| **earlier != label).count() + 1,
         };
         lines[*index].text = format!("-- Session {session}");
@@ -204,21 +213,24 @@ pub(super) fn name_indented(lines: &mut Vec<Numbered>) {
         (start >= INDENT_MIN && line.text.is_ascii() && (is_begin(code) || is_end(code))).then_some(start)
     };
     let Some(start) = lines.iter().find_map(right_start) else { return };
-    let is_left = |line: &Numbered| !line.text.starts_with("    ") && is_begin(line.text.trim());
+    // A `BEGIN` that is indented by fewer than four spaces is in the left column.
+    let is_left_begin = |line: &Numbered| !line.text.starts_with("    ") && is_begin(line.text.trim());
     let has_other_layout = |line: &Numbered| {
         let is_marked = after_mark(line.text.trim()).is_some_and(may_begin) || line.text.contains("-- T");
         is_marked || is_title_line(&line.text) || line.text.contains(['|', '│']) || Prompt::read(&line.text).is_some()
     };
-    let Some(first) = lines.iter().position(is_left) else { return };
+    let Some(first) = lines.iter().position(is_left_begin) else { return };
     if lines.iter().any(has_other_layout) {
         return;
     }
     let is_title = |line: &Numbered| matches!(Label::read(&line.text), Some(Label::Bare(_)));
+    // With more than two titles, the text already names its sessions by titles.
     if lines.iter().filter(|line| is_title(line)).count() <= 2 {
         // Replace any stray titles of the two sessions with one line that has each title above its column.
         for line in lines.iter_mut().filter(|line| is_title(line)) {
             line.text.clear();
         }
+        // Pad the first title with spaces, so that the second title starts above the right column.
         let titles = Numbered { number: lines[first].number, text: format!("{:start$}Session 2", "Session 1") };
         lines.insert(first, titles);
     }

@@ -23,6 +23,8 @@ pub(super) enum Listing {
 impl Listing {
     /// Returns the part that the next line, `text`, is in. Returns `None` if that line is no longer in the listing.
     pub(super) fn after_line(self, text: &str) -> Option<Self> {
+        // A deadlock's log quotes each thread's statement. A quoted statement must not be run again, so it does not end
+        // the listing. A line that ends with `;` is taken for real input, unless it directly follows the thread's line.
         let is_quoted_in_log = self == Self::Thread || (self == Self::Statement && !text.ends_with(';'));
         let is_new_statement = may_begin(after_mark(text).unwrap_or(text)) && !is_quoted_in_log;
         // An empty field of a row, such as `c1:`, looks like the title of a session.
@@ -31,13 +33,12 @@ impl Listing {
         if is_new_statement || is_new_session || text.starts_with("-- ") || output::is_count(text) {
             return None;
         }
-        Some(if text.contains(" thread id ") || text.contains(") TRANSACTION:") {
-            Self::Thread
-        } else if self != Self::Fields && !output::begins_listing(text) {
-            Self::Statement
-        } else {
-            Self::Fields
-        })
+        if text.contains(" thread id ") || text.contains(") TRANSACTION:") {
+            return Some(Self::Thread);
+        }
+        // The quotation starts below the thread's line, and lasts until the next section of the log begins.
+        let is_in_quotation = matches!(self, Self::Thread | Self::Statement) && !output::begins_listing(text);
+        Some(if is_in_quotation { Self::Statement } else { Self::Fields })
     }
 }
 
@@ -56,7 +57,10 @@ pub(super) fn after_step(text: &str) -> Option<(u32, &str)> {
     may_begin(after_mark(code).unwrap_or(code)).then_some((number, code))
 }
 
-/// Removes a prefix from a line. `start` is that prefix as it appears in the folded and trimmed line.
+/// Removes the prefix `start` from a line as it was pasted.
+///
+/// `start` comes from a normalised copy of the line, which has ASCII punctuation, no indentation and no invisible
+/// characters. Its bytes may therefore differ from those in `line`, so this function counts visible characters.
 pub(super) fn without_start<'a>(line: &'a str, start: &str) -> &'a str {
     let mut visible =
         line.char_indices().filter(|(_, next)| !INVISIBLE.contains(next)).skip_while(|(_, next)| next.is_whitespace());
@@ -65,7 +69,7 @@ pub(super) fn without_start<'a>(line: &'a str, start: &str) -> &'a str {
 
 /// Refuses the commands of `psql` that run statements, or change how they run.
 pub(super) fn check_command(text: &str, place: Place) -> Result<()> {
-    // `begins_with` compares words, and a backslash counts as a word of its own.
+    // `begins_with` treats a backslash as a word of its own, so the command `\i` is written `\ i` here.
     let has_effect = ["\\ i", "\\ ir", "\\ include", "\\ copy", "\\ set autocommit"]
         .iter()
         .any(|command| begins_with(text, command));

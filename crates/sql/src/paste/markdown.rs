@@ -58,11 +58,13 @@ fn without_tags(cell: &str) -> String {
 /// a line of its own.
 fn unwrapped(text: &str) -> String {
     let text = text.trim();
+    // Remove the opening `**` of bold text, and replace the closing `**` with a space.
     let text = text.strip_prefix("**").map_or(text.to_owned(), |rest| rest.replacen("**", " ", 1));
     let inner = text.trim_start_matches('`');
     let delimiter = &text[..text.len() - inner.len()];
     // Backticks around a single word are the quotes of a name in `MySQL`.
     let is_name = inner.split('`').next().is_some_and(|span| !span.contains(' ') && !may_begin(span));
+    // Code is enclosed in one to three backticks.
     if is_name || !(1..=3).contains(&delimiter.len()) {
         return text;
     }
@@ -76,11 +78,14 @@ pub(super) fn with_comment(line: &str) -> String {
     let brackets = [('(', ')'), ('（', '）'), ('[', ']'), ('【', '】')];
     let parts = brackets.iter().find_map(|(open, close)| line.trim_end().strip_suffix(*close)?.rsplit_once(*open));
     let is_remark = |(code, remark): &(&str, &str)| {
-        let is_apart = code.ends_with(' ') || !remark.is_ascii();
+        // Text outside ASCII is usually Chinese, which is prose and has no space before a bracket.
+        let is_foreign = !remark.is_ascii();
+        // The space rules out a call such as `count(id)`.
+        let is_apart = code.ends_with(' ') || is_foreign;
         // The brackets must hold a short outcome such as `blocked`, or prose, and not a part of the statement.
         let is_short = is_outcome(remark) && !remark.contains(['=', '<', '>', '_', ',']);
-        let is_prose =
-            (is_wordy(remark) || mentions_wait(remark) || !remark.is_ascii()) && !remark.contains(['\'', '"']);
+        let is_prose = (is_wordy(remark) || mentions_wait(remark) || is_foreign) && !remark.contains(['\'', '"']);
+        // Require an operator or a `)` before the brackets, to rule out the column list in `INSERT INTO t (blocked)`.
         let is_complete = code.contains(['=', '<', '>', '*', ')']) && Progress::is_complete(code);
         is_apart && (is_short || is_prose) && is_complete && !code.contains("--")
     };
@@ -99,7 +104,7 @@ pub(super) fn prose_line(line: &str) -> String {
     };
     let start = folded(before);
     // Only a step number or a session's name may precede the code.
-    let is_number_or_mark = !start.contains(char::is_alphabetic) || after_mark(start.trim()) == Some("");
+    let is_number_or_mark = !start.contains(char::is_alphabetic) || after_mark(start.trim()).is_some_and(str::is_empty);
     let is_code = !code.contains('`') && (may_begin(code) || Prompt::read(code).is_some());
     if is_number_or_mark && is_code { format!("{before}{code}") } else { line.to_owned() }
 }
@@ -110,5 +115,6 @@ pub(super) fn fence(line: &str) -> Option<&str> {
     // Five or more tildes are a horizontal line, and not a fence.
     let rest = line.strip_prefix("```").or_else(|| line.strip_prefix("~~~").filter(|rest| !rest.starts_with("~~")))?;
     let language = rest.trim_start_matches(['`', '~']).trim();
+    // Further backticks or a semicolon show that the line is inline code.
     (!language.contains(['`', ';'])).then_some(language)
 }

@@ -41,7 +41,7 @@ pub(crate) use signs::{engine_of, has_mysql_prompt_or_upsert};
 pub(crate) struct Place {
     /// The first line has the number 1.
     line: usize,
-    /// The number of characters before it.
+    /// The number of characters that precede this place on its line.
     column: usize,
 }
 
@@ -55,7 +55,7 @@ impl Place {
         Self { column: self.column + text.chars().count() - rest.chars().count(), ..self }
     }
 
-    /// Returns the location of a column in a text that begins here.
+    /// Converts a column that is relative to this place into a location in the pasted text. Column 1 is this place.
     pub(crate) fn locate(self, column: u64) -> Location {
         Location::new(self.line as u64, self.column as u64 + column)
     }
@@ -101,13 +101,13 @@ impl Answer {
 }
 
 /// Removes a byte order mark, and converts all line endings to line feeds.
-fn line_feeds(typed: &str) -> String {
-    typed.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
+fn line_feeds(pasted: &str) -> String {
+    pasted.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
 }
 
 /// Returns the statements and their comments, in the order in which they run.
-pub(crate) fn read(typed: &str, engine: Engine) -> Result<Vec<Piece>> {
-    let numbered = rewrite::lines(&line_feeds(typed));
+pub(crate) fn read(pasted: &str, engine: Engine) -> Result<Vec<Piece>> {
+    let numbered = rewrite::lines(&line_feeds(pasted));
     // Maps the number of a rewritten line (from 1) back to its number in the pasted text.
     let original_number = |line: usize| numbered.get(line.wrapping_sub(1)).map_or(line, |rewritten| rewritten.number);
     let lines: Vec<&str> = numbered.iter().map(|line| line.text.as_str()).collect();
@@ -128,7 +128,7 @@ fn read_lines(lines: &[&str], engine: Engine) -> Result<Vec<Piece>> {
     // A fence with a language opens a block. If an odd number of fences precede the first such fence, the text began
     // within a block.
     let first_opening = lines.iter().filter_map(|line| fence(line)).position(|language| !language.is_empty());
-    let starts_in_block = first_opening.is_some_and(|count| count % 2 == 1);
+    let starts_in_block = first_opening.is_some_and(|fences_before| fences_before % 2 == 1);
     let context = if is_post && !starts_in_block { Context::Prose } else { Context::Script };
     let mut reader = Reader { engine, is_post, stream: Stream::new(engine, context), sheet: Sheet::new(lines) };
     let mut index = 0;
@@ -139,7 +139,7 @@ fn read_lines(lines: &[&str], engine: Engine) -> Result<Vec<Piece>> {
 }
 
 /// Returns whether a line belongs to a script, a transcript or a table, and not to a program.
-fn is_of_script(line: &str) -> bool {
+fn looks_like_sql(line: &str) -> bool {
     let text = folded(line);
     let code = shape::after_mark(text.trim()).unwrap_or(&text);
     let has_prompt = Prompt::read(line).is_some_and(|prompt| shape::may_begin(prompt.input));
@@ -181,12 +181,13 @@ impl Reader {
     /// block if that is a program in another language.
     fn read_fence(&mut self, language: &str, lines: &[&str]) -> Result<usize> {
         let is_opening = self.stream.context == Context::Prose || !language.is_empty();
+        // A block is read as a transcript. A closing fence leads back to prose, but only in a post.
         let next_context = if is_opening || !self.is_post { Context::Transcript } else { Context::Prose };
         self.stream.leave_block(next_context)?;
         let length = lines[1..].iter().position(|line| fence(line).is_some()).map_or(lines.len(), |end| end + 1);
         // People often label SQL with another language, so the content must be checked too.
         let is_program = !language.is_empty() && !language.to_ascii_lowercase().contains("sql");
-        let skips_block = is_program && !lines[1..length].iter().any(|line| is_of_script(line));
+        let skips_block = is_program && !lines[1..length].iter().any(|line| looks_like_sql(line));
         Ok(if skips_block { length } else { 1 })
     }
 
@@ -197,7 +198,7 @@ impl Reader {
         }
         if let Some(length) = output::result_length(lines) {
             self.stream.close()?;
-            // The result's rows do not matter, only that the statement has been answered.
+            // The result's rows do not matter, so the answer is recorded with an empty text.
             self.stream.note_answer("", Place::of(number), &mut self.sheet);
             return Ok(Some(length));
         }
@@ -211,6 +212,7 @@ impl Reader {
         let Some(table) = table else { return Ok(None) };
         self.stream.close()?;
         if tables::has_sessions(&table.titles) {
+            // The table names its own sessions, so earlier prose and prompts no longer apply.
             self.stream.note_title();
         }
         table.read(self.engine, &mut self.sheet)?;
@@ -220,9 +222,10 @@ impl Reader {
     /// Reads the result of `SHOW CREATE TABLE`, which ends with the line that closes its parenthesis.
     fn read_shown_table(&mut self, statement: &str, lines: &[&str], number: usize) -> Result<usize> {
         self.stream.close()?;
-        // A table that the text has already created is read only to find its end.
-        let mut unused = Sheet::default();
-        let sheet = if self.sheet.note_shown(statement) { &mut self.sheet } else { &mut unused };
+        let is_new_table = self.sheet.note_shown(statement);
+        // If the text has already created this table, the result is read only to find its end, and then discarded.
+        let mut discarded = Sheet::default();
+        let sheet = if is_new_table { &mut self.sheet } else { &mut discarded };
         let mut stream = Stream::new(self.engine, Context::Script);
         let mut length = 0;
         for line in std::iter::once(&statement).chain(&lines[1..]).take_while(|line| fence(line).is_none()) {

@@ -61,8 +61,8 @@ pub(super) fn begins_listing(text: &str) -> bool {
 /// Returns whether a line is the tag that `psql` prints after a statement beginning with `verb`. Most tags look like
 /// statements.
 pub(super) fn is_tag(text: &str, verb: &str) -> bool {
-    // The verbs of the statements that have this tag, separated by spaces. `COMMIT` of a failed transaction prints
-    // `ROLLBACK`.
+    // `verbs` lists the verbs that produce this tag, separated by spaces. Letter case is ignored, so some tags serve as
+    // their own verb. Committing a failed transaction prints `ROLLBACK`.
     let verbs = match text {
         "BEGIN" | "SET" | "SAVEPOINT" | "RELEASE" | "ANALYZE" | "VACUUM" => text,
         "COMMIT" => "commit end",
@@ -76,7 +76,7 @@ pub(super) fn is_tag(text: &str, verb: &str) -> bool {
     is_among(verb, verbs)
 }
 
-/// Returns whether a line is only the border of a table.
+/// Returns whether a line is a *rule*: a horizontal border of a table, such as `----+----`.
 pub(super) fn is_rule(line: &str) -> bool {
     let is_drawing = |next: char| ('─'..='╿').contains(&next);
     let has_stroke = line.contains(['-', '=', '─', '━', '═']);
@@ -88,6 +88,7 @@ pub(super) fn result_length(lines: &[&str]) -> Option<usize> {
     let [titles, rule, rows @ ..] = lines else { return None };
     // The lines of a result are indented, so only an unindented line can be a statement.
     let is_statement = |line: &str| !line.starts_with(' ') && (may_begin(line) || line.trim_end().ends_with(';'));
+    // A first line with `>` or `#` is a prompt, and not the titles of a result.
     if !is_rule(rule) || is_rule(titles) || is_statement(titles) || titles.contains(['>', '#']) {
         return None;
     }

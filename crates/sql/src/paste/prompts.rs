@@ -25,7 +25,7 @@ impl<'a> Prompt<'a> {
     /// Reads the prompt at the start of a line, such as `shop=#`, `mysql>` or `T1>`, if there is one.
     pub(super) fn read(line: &'a str) -> Option<Self> {
         let line = line.trim_start();
-        // A `#` ends a prompt only after `=` or a transaction's status sign, unlike that in `Terminal #1>`.
+        // A prompt ends with `>`, or with `#` as in `shop=#` and `shop=*#`. The `#` in `Terminal #1>` does not end it.
         let is_end = |(offset, sign): &(usize, &str)| *sign == ">" || line[..*offset].ends_with(['=', '*', '!', '?']);
         let (end, _) = head(line).match_indices(['>', '#']).find(is_end)?;
         let input = &line[end + 1..];
@@ -35,12 +35,12 @@ impl<'a> Prompt<'a> {
         let title = database.unwrap_or(start).trim();
         let is_plain = |next: char| next.is_ascii_alphanumeric() || " _-.@:[](){}/#".contains(next);
         let name = name_in(title);
-        let is_named = matches!(Label::read(title), Some(Label::Bare(_)));
+        let is_only_name = matches!(Label::read(title), Some(Label::Bare(_)));
         let word_count = title.split_whitespace().count();
         let is_comment = title.starts_with(['-', '#', '/']);
         // In `SELECT a > 1`, the `>` is an operator.
         let is_statement = may_begin(title) && word_count > 1;
-        let has_plausible_title = is_named || title.chars().all(is_plain);
+        let has_plausible_title = is_only_name || title.chars().all(is_plain);
         if is_comment || is_statement || !has_plausible_title {
             return None;
         }
@@ -50,12 +50,15 @@ impl<'a> Prompt<'a> {
         // As in `MariaDB [shop]`.
         let has_database = title.ends_with(']') && title.contains(" [");
         let is_short_custom_prompt = (has_user || has_database) && word_count <= CUSTOM_WORDS_MAX;
-        // An arm with the value `None` accepts the prompt without knowing its engine. Only the last arm rejects it.
+        let is_short_mysql_prompt = is_mysql && (word_count <= MYSQL_WORDS_MAX || title.contains('['));
         let engine = match database {
+            // A bare `=>` or `=#` does not reveal the engine.
             Some(_) if title.is_empty() => None,
             Some(_) if word_count == 1 || name.is_some() || has_user => Some(Engine::Postgres),
-            None if is_mysql && (word_count <= MYSQL_WORDS_MAX || title.contains('[')) => Some(Engine::MySql),
-            None if is_named || is_among(title, "psql sql") || is_short_custom_prompt => None,
+            None if is_short_mysql_prompt => Some(Engine::MySql),
+            // Prompts such as `T1>`, `sql>` and `root@host>` do not reveal the engine either.
+            None if is_only_name || is_among(title, "psql sql") || is_short_custom_prompt => None,
+            // Anything else is not a prompt.
             _ => return None,
         };
         Some(Self { title, name, engine, input })
@@ -68,13 +71,15 @@ fn name_in(title: &str) -> Option<Name> {
         Some(Label::Bare(name)) => Some(name),
         _ => None,
     };
-    // A name in brackets counts only if it has a whole word, because the `t1` in `MariaDB [t1]` is a database.
-    let is_spelled_out = |name: &Name| name.style.noun.len() > 1 && !["user", "mysql"].contains(&name.style.noun);
+    // The name precedes the last word, as in `T1 mysql`.
     let leading = || title.rsplit_once([' ', ']', ')', ':', '-', '_', '@']).and_then(|(first, _)| bare(first));
+    // The name follows the first word, as in `mysql T1`.
     let trailing = || {
         let (_, last) = title.split_once([' ', '-', '_', ':'])?;
         if last.contains(['[', '(']) { None } else { bare(last) }
     };
+    // The name is in brackets. It must have a whole word, because the `t1` in `MariaDB [t1]` is a database.
+    let is_spelled_out = |name: &Name| name.style.noun.len() > 1 && !["user", "mysql"].contains(&name.style.noun);
     let enclosed = || title.split(['[', ']', '(', ')', '{', '}']).filter_map(bare).find(is_spelled_out);
     bare(title).or_else(leading).or_else(trailing).or_else(enclosed)
 }
@@ -82,8 +87,8 @@ fn name_in(title: &str) -> Option<Name> {
 /// Returns what follows a continuation prompt, such as `->`, `'>`, `shop-#` or `shop(*#`.
 pub(super) fn after_continuation<'a>(line: &'a str, title: &str) -> Option<&'a str> {
     let line = line.trim_start();
-    // The prompt consists of an optional title, a sign for what is still open, an optional sign for the status of the
-    // transaction, and `>` or `#`.
+    // `shop(*#` has all four possible parts. `shop` is the optional title. `(` shows what is still open, such as a
+    // parenthesis or a quote. `*` is the optional status of the transaction. `#` or `>` ends the prompt.
     let rest = line.strip_prefix(title).unwrap_or(line).strip_prefix(['-', '(', '\'', '"', '`', '$', '*', '/'])?;
     let input = rest.trim_start_matches(['*', '!', '?']).strip_prefix(['>', '#'])?;
     Some(input.strip_prefix(' ').unwrap_or(input))

@@ -36,7 +36,7 @@ pub(crate) fn hint_after(mut hint: Option<Hint>, line: &str) -> Option<Hint> {
     {
         return Some(Hint::Title(name));
     }
-    // `S1: …` is a title, but `T1: …` may be a point in time.
+    // A line that begins with `S1:` or `C1:` is a title. `T1:` does not count, because it may be a point in time.
     if let Some((start, _)) = line.split_once(':')
         && let Some(Label::Bare(name)) = Label::read(start)
         && name.style.noun.len() == 1
@@ -54,12 +54,14 @@ pub(crate) fn hint_after(mut hint: Option<Hint>, line: &str) -> Option<Hint> {
     hint
 }
 
-/// Combines the hint so far with that of the next sentence. The later hint normally wins. But only a title replaces a
-/// title, and a title followed by a sentence about another session is unclear.
+/// Combines the hint so far with the hint of the next sentence. The later hint normally wins.
 fn combined(earlier: Option<Hint>, later: Option<Hint>) -> Option<Hint> {
     match (earlier, later) {
         (_, Some(Hint::Title(_))) => later,
+        // The title names one session, but the sentence is about a different session.
         (Some(Hint::Title(name)), Some(Hint::Subject(other))) if name.mark != other.mark => Some(Hint::Unclear),
+        // The earlier hint stays in three cases: an unclear sentence follows a switch, the earlier hint is a title, or
+        // the sentence gives no hint.
         (Some(Hint::Switch(_)), Some(Hint::Unclear)) | (Some(Hint::Title(_)), _) | (_, None) => earlier,
         _ => later,
     }
@@ -84,6 +86,7 @@ fn hint_of(sentence: &str) -> Option<Hint> {
     {
         return Some(Hint::Switch(Switch::Both));
     }
+    // Find the word before the name, such as `in` in `in the second session`.
     let words_before = words(before).map(|(_, word)| word).filter(|word| !is_among(word, "the ,"));
     let preposition = words_before.last().unwrap_or_default();
     // The session is where something is done: `in session 2`. The Chinese characters mean "in" and "to".
@@ -93,18 +96,22 @@ fn hint_of(sentence: &str) -> Option<Hint> {
     let is_early = before.chars().count() <= if before.is_ascii() { EARLY_IN_ENGLISH } else { EARLY_IN_CHINESE };
     let is_only_session = names.iter().all(|(_, other)| other.mark == name.mark);
     let is_awaited = is_among(preposition, "for") && mentions_wait(before);
-    // The session is not the one that acts: `blocked by session 2`. The Chinese characters end "by", "wait" and
-    // "block".
+    // The session is not the one that acts: `blocked by session 2`. In Chinese, the preceding word is then
+    // `被` ("by"), `等待` ("wait for") or `阻塞` ("block"). Only its last character is compared.
     let is_object = is_among(preposition, "by of with than until blocks unblocks")
         || is_awaited
         || preposition.ends_with(['被', '待', '塞']);
-    let is_titled = before.is_empty() && Label::read(sentence).and_then(Label::certain).is_some();
+    // The sentence begins with a name and punctuation, as in `Session 2, second attempt`.
+    let begins_with_title = before.is_empty() && Label::read(sentence).and_then(Label::certain).is_some();
+    // A sentence without a final period is more likely to be a heading than an explanation.
     let has_period = sentence.ends_with('.');
+    // For example, `In session 2, run this.` An instruction may name a second session only if it has no period.
     let is_instruction = is_place && is_early && (is_only_session || !has_period);
     let ends_with_name = read_name(&sentence[offset..]).is_some_and(|(_, rest)| rest.is_empty());
+    // For example, `Session 2 inserts a row:`, `Now session 2 reads`, or `The same query is then run in session 2`.
     let introduces_statement =
         sentence.ends_with(':') || (is_early && !has_period) || (ends_with_name && is_among(preposition, "in on for"));
-    Some(if is_instruction || is_titled {
+    Some(if is_instruction || begins_with_title {
         Hint::Title(name)
     } else if is_only_session && !is_object && introduces_statement {
         Hint::Subject(name)
@@ -117,8 +124,8 @@ fn hint_of(sentence: &str) -> Option<Hint> {
 /// and not an instruction.
 fn hint_without_name(sentence: &str) -> Option<Hint> {
     const NOUNS: &str = "session terminal transaction connection window client console instance";
-    /// The greatest index of the word at which the phrase of an instruction may begin.
-    const LEAD_WORDS_MAX: usize = 3;
+    /// In an instruction, at most this many words precede a phrase such as `in another session`.
+    const PHRASE_START_MAX: usize = 3;
     /// A sentence of at most this many words is a title, such as `Another session:`.
     const TITLE_WORDS_MAX: usize = 3;
 
@@ -134,14 +141,14 @@ fn hint_without_name(sentence: &str) -> Option<Hint> {
             && is_among(words[1], "both each")
             && is_among(words[2].trim_end_matches('s'), NOUNS)
     };
-    // An instruction has the phrase near its start, or ends with a colon.
-    let is_lead = |position: usize| position <= LEAD_WORDS_MAX || sentence.ends_with(':');
-    // A title such as `Both sessions:`.
+    // A phrase at this position is an instruction if it is near the start, or if the sentence ends with a colon.
+    let is_instruction_at = |position: usize| position <= PHRASE_START_MAX || sentence.ends_with(':');
+    // A title such as `Both sessions:` is checked as if it read `in both sessions`.
     let is_plural_title = matches!(tokens[..], [both, nouns] | [both, nouns, ":"] if is_both(&["in", both, nouns]));
     // The Chinese for "in both connections", "sessions", "windows" and "terminals". `执行` means "run".
     let has_both_in_chinese =
         ["在两个连接", "在两个会话", "在两个窗口", "在两个终端"].iter().any(|phrase| sentence.contains(phrase));
-    if tokens.windows(3).position(is_both).is_some_and(is_lead)
+    if tokens.windows(3).position(is_both).is_some_and(is_instruction_at)
         || is_plural_title
         || (has_both_in_chinese && sentence.contains("执行"))
     {
@@ -157,12 +164,12 @@ fn hint_without_name(sentence: &str) -> Option<Hint> {
             return None;
         }
         let is_place = before.last().is_some_and(|last| is_among(last, "in on from to open start"));
-        let is_instruction = (is_place && is_lead(before.len() - 1)) || tokens.len() <= TITLE_WORDS_MAX;
+        let is_instruction = (is_place && is_instruction_at(before.len() - 1)) || tokens.len() <= TITLE_WORDS_MAX;
         let switch = if is_the { Switch::TheOther } else { Switch::Another };
         return Some(if is_instruction { Hint::Switch(switch) } else { Hint::Unclear });
     }
-    // The Chinese for "in another" and "open another".
     let has = |phrases: &[&str]| phrases.iter().any(|phrase| sentence.contains(phrase));
+    // These Chinese phrases mean "in another" or "open another".
     if has(&["在另一", "在另外一", "开另一", "开启另一", "开另外", "开启另外", "另开", "新开", "再开"])
     {
         return Some(Hint::Switch(Switch::Another));
@@ -212,7 +219,8 @@ fn only_resembles_name(name: Name, written: &str, rest: &str) -> bool {
     let is_instant = noun == "t" && rest.trim_start().starts_with('时');
     // In `gives the transaction a snapshot`, the `a` is an article, and not the letter of a session.
     let ends_in_article = written.ends_with(" a") && rest.starts_with(' ');
-    // In `事务一致性`, the character for "one" begins another word.
+    // `事务一致性` ("transaction consistency") begins with `事务一` ("transaction 1"). The characters below all form
+    // common words with `一`.
     let ends_within_word =
         written.ends_with('一') && rest.starts_with(['致', '个', '直', '旦', '样', '般', '定', '起', '次', '下']);
     has_vague_noun || is_table || is_instant || ends_in_article || ends_within_word

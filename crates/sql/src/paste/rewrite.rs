@@ -18,9 +18,9 @@ pub(super) struct Numbered {
 
 /// Splits a text into lines, and applies all rewrites.
 pub(super) fn lines(text: &str) -> Vec<Numbered> {
-    let typed = (1..).zip(text.lines()).map(|(number, line)| Numbered { number, text: line.to_owned() });
+    let pasted = (1..).zip(text.lines()).map(|(number, line)| Numbered { number, text: line.to_owned() });
     let mut lines = Vec::new();
-    for Numbered { number, text } in html::with_bars(typed.collect()) {
+    for Numbered { number, text } in html::with_bars(pasted.collect()) {
         lines.extend(parts(without_frame(&text)).into_iter().map(|part| Numbered { number, text: part.to_owned() }));
     }
     labels::name_prefixes(&mut lines);
@@ -63,6 +63,7 @@ fn parts(line: &str) -> Vec<&str> {
             continue;
         }
         let rest = &line[offset + 1..];
+        // In a transcript, a prompt or output can follow a `;` or a `)`, but not a period.
         let is_transcript = has_prompt && character != '.' && follows_in_transcript(rest.trim_start());
         if is_transcript || (rest.starts_with(char::is_alphabetic) && is_attached_title(rest, character)) {
             parts.push(&line[start..=offset]);
@@ -86,6 +87,7 @@ fn follows_in_transcript(rest: &str) -> bool {
 fn is_attached_title(rest: &str, previous: char) -> bool {
     let text = folded(head(rest));
     let Some((name, after)) = read_name(&text) else { return false };
+    // The title must be capitalised and unabbreviated: `Session 2` counts, but `session 2` and `Conn 2` do not.
     let is_spelled_out = name.style.noun.len() > ABBREVIATION_BYTES_MAX && !text.starts_with(char::is_lowercase);
     let has_space = text[..text.len() - after.len()].contains(' ');
     let is_title = if previous == ';' { after.starts_with(':') || has_space } else { has_space };

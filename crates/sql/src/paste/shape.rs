@@ -82,6 +82,7 @@ pub(super) fn is_end(text: &str) -> bool {
 /// Returns the entry of [`VERBS`] that a text begins with.
 fn verb(text: &str) -> Option<&'static str> {
     let first = word(text, 0);
+    // `is_among` is only a cheap first test, which spares splitting the text into words for every verb.
     VERBS.split(',').find(|verb| is_among(first, verb) && begins_with(text, verb))
 }
 
@@ -99,6 +100,8 @@ pub(crate) fn mentions_wait(text: &str) -> bool {
 
 /// Returns whether a text has several words that only prose has, before any literal or comment.
 pub(super) fn is_wordy(text: &str) -> bool {
+    // Cut the text at the first literal, quoted name, semicolon or comment. A `'` opens a literal only after a space,
+    // `(` or `=`. Anywhere else it may be an apostrophe.
     let mut start = text;
     for sign in [" '", "\"", ";", "#", "--", "/*", "('", "='"] {
         if let Some((before, _)) = start.split_once(sign) {
@@ -115,10 +118,12 @@ pub(super) fn is_misspelled(text: &str) -> bool {
         let same = |(one, other): &(u8, u8)| one == other;
         let common_prefix = verb.bytes().zip(typed.bytes()).take_while(same).count();
         let common_suffix = verb.bytes().rev().zip(typed.bytes().rev()).take_while(same).count();
+        // The number of letters between the common prefix and the common suffix: 2 for `selcet` and `select`.
         let differing = verb.len().max(typed.len()).saturating_sub(common_prefix + common_suffix);
         let is_swap = differing == 2
             && verb.len() == typed.len()
             && verb.as_bytes()[common_prefix] == typed.as_bytes()[common_prefix + 1];
+        // The verb itself is not a misspelling, and neither is a longer word such as `updates`.
         (differing <= 1 || is_swap) && !typed.starts_with(verb)
     };
     ["begin", "commit", "rollback", "select", "insert", "update", "delete"].into_iter().any(is_near)
@@ -127,34 +132,43 @@ pub(super) fn is_misspelled(text: &str) -> bool {
 /// Returns whether a line is prose regardless of its context: it begins with a character outside ASCII, or is written
 /// like a sentence.
 pub(super) fn is_sentence(text: &str) -> bool {
+    let is_image = text.starts_with("![");
+    let is_foreign = text.starts_with(|first: char| !first.is_ascii());
+    let is_explanation = is_wordy(text) && !text.ends_with(';');
+    if is_image || is_foreign || is_explanation {
+        return true;
+    }
+    // The remaining signs of prose are weaker. They do not count in a line with a semicolon, an operator or a comment.
     let has_code = text.contains([';', '=', '*']) || text.contains("--") || text.contains(" #");
+    // For example, `Update results:`. The colon counts as the third word.
     let is_title = text.ends_with(':') && is_capitalised(text) && has_words(text, 3);
+    // At least three words precede the punctuation. Chinese has no spaces, so its words are not counted.
     let ends_like_sentence = text.ends_with(['.', ':', '?', '!', '。']) && (has_words(text, 4) || !text.is_ascii());
+    // For example, `Update the row`.
     let is_instruction = is_capitalised(text) && is_among(word(text, 1), PROSE_WORDS);
     let is_long = is_capitalised(text) && verb(text).is_none() && text.split(' ').count() > LONG_LINE_WORDS;
-    let is_image = text.starts_with("![");
-    let is_explanation = is_wordy(text) && !text.ends_with(';');
-    let is_foreign = text.starts_with(|first: char| !first.is_ascii());
-    is_image
-        || is_foreign
-        || is_explanation
-        || (!has_code && (is_title || ends_like_sentence || is_instruction || is_long))
+    !has_code && (is_title || ends_like_sentence || is_instruction || is_long)
 }
 
+/// Returns whether the first word is written like `Select`, and not like `SELECT` or `select`.
 pub(super) fn is_capitalised(text: &str) -> bool {
     text.starts_with(char::is_uppercase) && word(text, 0).contains(char::is_lowercase)
 }
 
 /// Returns whether a line among prose is the first of a statement.
 pub(super) fn begins_among_prose(text: &str) -> bool {
+    // For example, `commit` or `START TRANSACTION`.
     let is_short = !is_capitalised(text) && verb(text).is_some() && text.split(' ').count() <= SHORT_STATEMENT_WORDS;
-    let is_ended = text.split_once(';').is_some_and(|(code, _)| code.is_ascii() && !is_wordy(code));
-    let is_plain = may_begin(text) && ((is_short && text.is_ascii()) || is_ended);
-    let has_code = text.is_ascii() || text.contains([';', '\'', '=']) || text.contains("--");
-    is_plain || (has_code && is_statement(text))
+    let has_code_before_semicolon = text.split_once(';').is_some_and(|(code, _)| code.is_ascii() && !is_wordy(code));
+    if may_begin(text) && ((is_short && text.is_ascii()) || has_code_before_semicolon) {
+        return true;
+    }
+    // Chinese prose often begins with a quoted statement. A line that is not all ASCII therefore needs SQL punctuation.
+    let may_be_code = text.is_ascii() || text.contains([';', '\'', '=']) || text.contains("--");
+    may_be_code && is_statement(text)
 }
 
-/// Returns whether a text stands for a statement without spelling it, like `w(x, 1)` or `提交`.
+/// Returns whether a text stands for a statement without spelling it, like `w(x, 1)` or `提交` ("commit").
 pub(super) fn is_paraphrase(text: &str) -> bool {
     let operation = word(text, 0).trim_end_matches(|last: char| last.is_ascii_digit());
     let is_notation = is_among(operation, "r w read write") && is_among(word(text, 1), "( [");
@@ -213,13 +227,19 @@ pub(crate) fn is_statement(text: &str) -> bool {
 
 /// Returns whether a line that begins no statement has SQL in it, so that it must not be dropped.
 pub(super) fn has_sql(text: &str) -> bool {
+    // For example, `WHERE id = 1` or `VALUES (1, 2)`.
     let has_clause = words(text).any(|(_, word)| is_among(word, "where values set")) && text.contains(['=', '(']);
     let is_locking = ["for update", "for share", "lock in"].iter().any(|clause| begins_with(text, clause));
+    // A sentence may quote SQL and still be dropped. It has prose punctuation or prose words, and no final semicolon.
     let is_explanation =
         (text.ends_with(['.', ':', '。']) && !text.contains(';')) || (is_wordy(text) && !text.ends_with(';'));
-    let has_end = text.ends_with(';') && text.is_ascii();
+    let ends_like_statement = text.ends_with(';') && text.is_ascii();
     !is_explanation
-        && (has_end || has_clause || is_locking || text.contains("* from") || find_statement(text).is_some())
+        && (ends_like_statement
+            || has_clause
+            || is_locking
+            || text.contains("* from")
+            || find_statement(text).is_some())
 }
 
 /// Returns what follows a mark such as `T1:`, `[T1]` or `/* T1 */`.
@@ -275,9 +295,9 @@ impl Progress {
 
     /// Returns whether the statement cannot end here, because a parenthesis is open or its last word needs another.
     pub(super) fn is_unfinished(&self) -> bool {
-        // There are two exceptions: `FOR UPDATE`, and a column called `key`, `value` or `level`, except in
-        // `FOR NO KEY`.
+        // `UPDATE` normally needs another word, but not in `FOR UPDATE`.
         let has_locking_clause = self.last == "update" && self.has("for");
+        // In a query, `key`, `value` and `level` may be column names. But `FOR NO KEY` still lacks its `UPDATE`.
         let is_column = is_among(&self.last, "key value level") && self.first == "select" && !self.has("no");
         self.depth > 0 || (is_among(&self.last, UNFINISHED) && !has_locking_clause && !is_column)
     }
@@ -287,13 +307,18 @@ impl Progress {
         let is_insert = is_among(&self.first, "insert replace");
         match verb(text) {
             None => false,
-            // In each of the following cases, the verb may also be a clause of the current statement.
+            // The verb begins the main statement after `WITH …` or `EXPLAIN`.
             Some("select" | "insert" | "update" | "delete") if is_among(&self.first, "with explain") => false,
+            // `INSERT INTO t` continues with `SELECT`, unless it already has its rows.
             Some("select") if is_insert => self.has("values select set"),
+            // `CREATE TABLE t` continues with `SELECT`, unless it already has its columns.
             Some("select") if self.first == "create" => self.has("("),
+            // An `UPDATE` has only one `SET` clause.
             Some("set") if self.first == "update" => self.has("set"),
+            // `INSERT` and `ALTER` have clauses with these verbs, so only an unmistakable statement ends them.
             Some("set") if is_insert => is_statement(text),
             Some("set" | "drop" | "alter") if self.first == "alter" => is_statement(text),
+            // `END` may close a `CASE`.
             Some("end") => !self.has("case"),
             Some(_) => true,
         }

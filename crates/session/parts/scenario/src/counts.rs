@@ -1,7 +1,10 @@
 //! Expectations that count what has happened since the previous step of the walkthrough: `event` and `message`.
 //!
-//! Unlike the [observations](crate::observations), they do not need the history checker, which the page downloads on
-//! demand.
+//! Each `say` statement of the script adds a step to the walkthrough. A `StepId`, in contrast, numbers the events that
+//! the kernel has processed.
+//!
+//! Unlike the [observations](crate::observations), these expectations do not need the history checker, which the page
+//! downloads on demand.
 
 use crate::execute::message_kind;
 use crate::expected;
@@ -23,7 +26,7 @@ pub(crate) const KEYWORDS: [&str; 2] = [EVENT, MESSAGE];
 const EVENT_FORM: &str = "event KEY [by n1] [term=2] [count 1..3]";
 const MESSAGE_FORM: &str = "message KIND [in-flight|lost] [from n1] [to n2] [count 1..3]";
 
-/// The last two points of a run at which the script had a `say` statement, which adds a step to the walkthrough.
+/// The positions of the walkthrough's last two steps in the run.
 #[derive(Default)]
 pub(crate) struct WalkthroughSteps {
     last: Point,
@@ -33,12 +36,13 @@ pub(crate) struct WalkthroughSteps {
 #[derive(Clone, Copy, Default, PartialEq)]
 struct Point {
     time: Time,
-    steps: u32,
+    /// The number of events that the kernel has processed.
+    event_count: u32,
 }
 
 impl Point {
     fn of(world: &AnyWorld) -> Self {
-        Self { time: world.time(), steps: world.steps().0 }
+        Self { time: world.time(), event_count: world.steps().0 }
     }
 }
 
@@ -55,15 +59,16 @@ impl WalkthroughSteps {
     /// an expectation counts the same events whether it is written directly before or directly after that `say`.
     pub(crate) fn since(&self, world: &AnyWorld) -> StepId {
         let previous = if self.last == Point::of(world) { self.before_last } else { self.last };
-        StepId(previous.steps)
+        StepId(previous.event_count)
     }
 }
 
 /// The stage of its flight that a message must be in to be counted.
 #[derive(Clone, Copy, PartialEq)]
 enum Stage {
+    /// The message is still on its way.
     InFlight,
-    /// Those whose flight has ended with a step of this kind.
+    /// The message has been delivered (`StepKind::Deliver`) or lost (`StepKind::Lose`).
     Ended(StepKind),
 }
 
@@ -127,8 +132,8 @@ fn count_events(timeline: &Recording, since: StepId, key: Token<'_>, filter: &Fi
     }
     let names = timeline.names();
     let mut count = 0;
-    // The facts of the filter whose names occur in some event with this key. Single events may lack a fact, so a name
-    // is reported as unknown only if no event has it.
+    // A mistyped fact, such as `idx=2`, is an error too. But a fact may be missing from some events, so it counts as
+    // mistyped only if no event with this key has it. `seen_facts` collects the filter's facts that some event has.
     let mut seen_facts = Vec::new();
     let mut has_occurred = false;
     for step in (since.0..timeline.world().steps().0).map(StepId) {
@@ -144,6 +149,7 @@ fn count_events(timeline: &Recording, since: StepId, key: Token<'_>, filter: &Fi
             for token in &filter.facts {
                 let (name, value) = token.text.split_once('=').unwrap_or_default();
                 let fact = facts.iter().find(|(fact_name, _)| *fact_name == name);
+                // For a successful operation, `value=7` refers to the value that the operation returned.
                 let text = match stage {
                     Some(OperationStage::Ended(Outcome::Ok(reply))) if name == "value" => {
                         Some(returned_text(timeline, reply))
@@ -185,12 +191,13 @@ fn count_messages(
     let kind_name = timeline.spec.kind_name(kind);
     let counts_responses = kind == Body::CLIENT_KIND && name.text.eq_ignore_ascii_case(RESPONSE);
     let counts_requests = kind == Body::CLIENT_KIND && !counts_responses;
-    let nodes = timeline.world().node_count();
+    let node_count = timeline.world().node_count();
     let mut count = 0;
     let mut count_if_matching = |kind: u8, from: ProcessId, to: ProcessId| {
         // Requests and responses share one kind. A request goes to a node, and a response to a client.
+        let is_to_node = to.0 < node_count;
         let has_kind = match kind {
-            Body::CLIENT_KIND if to.0 < nodes => counts_requests,
+            Body::CLIENT_KIND if is_to_node => counts_requests,
             Body::CLIENT_KIND => counts_responses,
             peer_kind => timeline.spec.kind_name(peer_kind) == kind_name,
         };
@@ -209,6 +216,7 @@ fn count_messages(
         Stage::Ended(end) => {
             let records = (since.0..timeline.world().steps().0).filter_map(|step| timeline.record(StepId(step)));
             for record in records.filter(|record| record.kind == end) {
+                // The record has the message's kind in `detail`, its sender in `peer` and its receiver in `actor`.
                 count_if_matching(record.detail, record.peer, record.actor);
             }
         }
@@ -229,7 +237,7 @@ pub(crate) fn range_of<T: Copy + FromStr + PartialOrd>(
     all: RangeInclusive<T>,
 ) -> Option<RangeInclusive<T>> {
     let (low, high) = text.split_once("..").unwrap_or((text, text));
-    let end = |text: &str, open| if text.is_empty() { Some(open) } else { text.parse().ok() };
-    let range = end(low, *all.start())?..=end(high, *all.end())?;
+    let bound = |text: &str, default| if text.is_empty() { Some(default) } else { text.parse().ok() };
+    let range = bound(low, *all.start())?..=bound(high, *all.end())?;
     (!range.is_empty()).then_some(range)
 }

@@ -14,7 +14,8 @@ const REACHES: &str = "reaches";
 /// The words with which these expectations begin.
 pub(crate) const KEYWORDS: [&str; 3] = [CRASHED, PAUSED, REACHES];
 
-/// Evaluates an expectation that starts with one of [`KEYWORDS`]. Returns whether it holds, and a sentence that says so.
+/// Evaluates an expectation that starts with one of [`KEYWORDS`]. Returns whether it holds, and a sentence that
+/// describes the actual state of the node or link.
 pub(crate) fn evaluate(
     timeline: &Recording,
     keyword: Token<'_>,

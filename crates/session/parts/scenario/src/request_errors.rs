@@ -1,4 +1,4 @@
-//! Finds the named error of a client's operation.
+//! Finds the kind of error, such as `deadlock`, with which a client's operation has failed.
 //!
 //! The error is reported by a note with the facts `client` and `error`. The value of `error` is the translation key
 //! `PROTOCOL.error.KIND`. The kernel writes such a note for every `Cx::reply_error`.
@@ -8,7 +8,7 @@ use consistory_kernel::{Fact, NoteRecord, OperationStage, StepId};
 use consistory_protocol_api::{AnySpec, Recording};
 use consistory_views::history::OperationEvent;
 
-/// Returns the kinds of error that a protocol names.
+/// Returns the kinds of error for which a protocol has translations.
 pub(crate) fn known_errors(spec: &AnySpec) -> Vec<&'static str> {
     spec.words.iter().flat_map(|words| words.en.entries()).filter_map(|(key, _)| kind_of(key)).collect()
 }
@@ -37,6 +37,7 @@ pub(crate) fn last_error(timeline: &Recording, end: &OperationEvent) -> Option<&
     None
 }
 
+/// Returns the `KIND` in a key of the form `PROTOCOL.error.KIND`.
 fn kind_of(key: &'static str) -> Option<&'static str> {
     key.split_once(".error.").map(|(_, kind)| kind)
 }

@@ -1,7 +1,7 @@
-//! The values that a caption or an expectation takes from its run: `say KEY votes=$majority`, `expect message Ack count $others`.
+//! Fills in the variables of captions and expectations with values from the run.
 //!
-//! A word that begins with `$` is called a *source*. Executing a `say` replaces each source by its value, as in
-//! `KEY votes=3`. Saved runs and printed scenarios keep that form.
+//! A *variable* begins with `$`, as in `say KEY votes=$majority` or `expect message Ack count $others`. Executing the
+//! `say` turns its caption into `KEY votes=3`. Saved runs and printed scenarios contain the value, not the variable.
 
 use crate::parse::{Expected, Line, Token};
 use crate::transcript::fact_text;
@@ -20,22 +20,23 @@ pub(crate) struct RunValues<'a> {
 }
 
 impl RunValues<'_> {
-    /// Replaces the sources in a caption by their values. Returns `None` if one has no value.
+    /// Replaces the variables in a caption by their values. Returns `None` if a variable has no value.
     pub(crate) fn caption(&self, caption: &str) -> Result<Option<String>, SessionError> {
         let mut resolved = String::new();
         let mut rest = caption;
         while let Some((before, after)) = rest.split_once("=$") {
-            let source = after.split(' ').next().unwrap_or_default();
-            let Some(value) = self.value(source)? else { return Ok(None) };
+            let variable = after.split(' ').next().unwrap_or_default();
+            let Some(value) = self.value(variable)? else { return Ok(None) };
             resolved.extend([before, "=", &without_unit(&value)]);
-            rest = &after[source.len()..];
+            rest = &after[variable.len()..];
         }
         Ok(Some(resolved + rest))
     }
 
-    /// Replaces the sources in an expectation by their values, and checks it. Returns `Ok(None)` if it is met,
+    /// Replaces the variables in an expectation by their values, and checks it. Returns `Ok(None)` if it is met,
     /// `Ok(Some(_))` with the reason if it is not met, and `Err` if it is invalid.
     pub(crate) fn check(&self, expected: &Expected<'_>, line: &Line<'_>) -> Result<Option<SessionError>, SessionError> {
+        // Only `expect CONDITION` (`So`) and `expect not CONDITION` (`Not`) can have variables.
         let (Expected::So(condition) | Expected::Not(condition)) = expected else {
             return expect::check(self.timeline, self.since, expected, line);
         };
@@ -45,33 +46,33 @@ impl RunValues<'_> {
         expect::check_condition(self.timeline, self.since, &condition, is_negated, line)
     }
 
-    /// Replaces the source in a word such as `$nodes`, `$majority..` or `term=$raft.leader:term`. A source without a
-    /// value stays as it is.
+    /// Replaces the variable in a word such as `$nodes`, `$majority..` or `term=$raft.leader:term`. A variable
+    /// without a value stays as it is.
     fn word(&self, word: &str) -> Result<String, SessionError> {
         let Some((before, after)) = word.split_once('$') else { return Ok(word.to_owned()) };
-        let (source, rest) = after.split_at(after.find("..").unwrap_or(after.len()));
-        Ok(self.value(source)?.map_or_else(|| word.to_owned(), |value| format!("{before}{value}{rest}")))
+        let (variable, rest) = after.split_at(after.find("..").unwrap_or(after.len()));
+        Ok(self.value(variable)?.map_or_else(|| word.to_owned(), |value| format!("{before}{value}{rest}")))
     }
 
-    /// Returns the value of a source, which is `metric:NAME`, `count:KEY`, `KEY:FACT` or the name of a setting.
-    fn value(&self, source: &str) -> Result<Option<String>, SessionError> {
-        Ok(match source.split_once(':') {
+    /// Returns the value of a variable, which is `metric:NAME`, `count:KEY`, `KEY:FACT` or a name without a colon.
+    fn value(&self, variable: &str) -> Result<Option<String>, SessionError> {
+        Ok(match variable.split_once(':') {
             Some(("metric", name)) => observations::metric_text(self.timeline, name)?,
             Some(("count", key)) => Some(self.count(key).to_string()),
             Some((key, fact)) => latest_fact(self.timeline, key, fact),
-            None => setting(self.setup, self.timeline, source),
+            None => simple_value(self.setup, self.timeline, variable),
         })
     }
 
-    /// Counts the events with a key since the previous step.
+    /// Counts the events with a key since the walkthrough's previous step.
     fn count(&self, key: &str) -> usize {
         let steps = (self.since.0..self.timeline.world().steps().0).map(StepId);
         steps.flat_map(|step| self.timeline.journal_of(step).notes_of(step)).filter(|note| note.key == key).count()
     }
 }
 
-/// Returns the value of a source without a colon: the time, a number derived from the cluster's size, or a parameter.
-fn setting(setup: &AnySetup, timeline: &Recording, name: &str) -> Option<String> {
+/// Returns the value of a variable without a colon: the time, a number derived from the cluster's size, or a parameter.
+fn simple_value(setup: &AnySetup, timeline: &Recording, name: &str) -> Option<String> {
     let world = timeline.world();
     let servers = setup.nodes - setup.spec.control_nodes();
     match name {
@@ -81,7 +82,8 @@ fn setting(setup: &AnySetup, timeline: &Recording, name: &str) -> Option<String>
         "majority" => Some((servers / 2 + 1).to_string()),
         _ => match setup.spec.parameters().iter().find(|parameter| parameter.name == name) {
             Some(parameter) => Some(parameters::value_text(parameter.kind, &parameter.get(&world.any_config()))),
-            None => parameters::values(setup).into_iter().find(|(common, _)| *common == name).map(|(_, value)| value),
+            // Fall back on the settings that every protocol has, such as `nodes`.
+            None => parameters::values(setup).into_iter().find(|(setting, _)| *setting == name).map(|(_, value)| value),
         },
     }
 }
@@ -98,7 +100,7 @@ fn latest_fact(timeline: &Recording, key: &str, name: &str) -> Option<String> {
     })
 }
 
-/// Writes a duration, or a range of them, in whole milliseconds. The unit is left out, because the caption's
+/// Writes a duration, or a range of them, rounded to milliseconds. The unit is left out, because the caption's
 /// template supplies it in its own language. Any other value is returned unchanged.
 fn without_unit(value: &str) -> String {
     if let Some((low, high)) = value.split_once("..") {

@@ -44,7 +44,7 @@ pub async fn checkpoint() {
     poll_fn(pause_once).await;
 }
 
-/// Ends the current slice if it is full. A loop over single events calls this after each.
+/// Ends the current slice if it is full. Call this after each event when executing events one by one.
 pub async fn after_event(world: &AnyWorld) {
     if world.steps().0.is_multiple_of(SLICE_EVENTS) {
         checkpoint().await;
@@ -62,8 +62,8 @@ pub async fn advance(timeline: &mut Recording, to: Time) {
 /// Moves the cursor to a moment.
 pub async fn seek(timeline: &mut Recording, moment: Moment) {
     if moment.time > timeline.tip().time() + 1 {
-        // The moment has not been simulated yet. Move to the tip (which seeking a nonexistent step does), and simulate
-        // in slices until just before the moment's time. The final seek then has little left to do.
+        // The moment has not been simulated yet. Simulate in slices until one microsecond before the moment, so that
+        // the final seek has little left to do. Seeking `StepId::NONE` moves the cursor to the last simulated event.
         timeline.seek_step(StepId::NONE);
         advance(timeline, moment.time - 1).await;
     }

@@ -39,7 +39,7 @@ fn narrate(run: &LiveRun, events: u32) -> Narrator {
 }
 
 #[test]
-fn a_situation_is_named_only_in_runs_in_which_it_occurs() {
+fn terms_such_as_split_vote_appear_only_in_runs_that_they_describe() {
     let cases = [
         ("raft/split-vote", "split vote"),
         ("raft/stale-leader", "n1 is a stale leader"),
@@ -70,8 +70,9 @@ fn a_situation_is_named_only_in_runs_in_which_it_occurs() {
 #[test]
 fn a_node_that_knows_the_decision_needs_no_quorum() {
     for protocol in ["paxos", "majority-vote"] {
-        let misses_quorum = |before: &str| {
-            let script = format!("protocol {protocol}\nset nodes=3 clients=1\n{before}\ncrash n2\ncrash n3\nrun 2s");
+        let misses_quorum = |before_crashes: &str| {
+            let script =
+                format!("protocol {protocol}\nset nodes=3 clients=1\n{before_crashes}\ncrash n2\ncrash n3\nrun 2s");
             step_texts(&open_text(&script)).concat().contains("there is no quorum")
         };
         assert!(misses_quorum("run 500ms"), "{protocol}");
@@ -87,13 +88,14 @@ fn hopeless_elections_are_summarised_whatever_the_portion_size() {
     assert_eq!(narrator.steps(), narrate(&run, u32::MAX).steps());
     let later = narrator.steps().iter().filter(|step| step.time > 100 * MS);
     let first_election = later.clone().next().expect("an election").time;
-    let first = english(&run, &Text::key("plain").with("text", Arg::Time(first_election)));
+    // The template `plain` prints only its argument, so this formats the time as the steps do.
+    let first_time = english(&run, &Text::key("plain").with("text", Arg::Time(first_election)));
     let obstacle = "n3 needs a quorum of 2, but cannot reach n1 and n2 (beyond the partition).";
     assert_eq!(
         later.map(|step| english(&run, &step.text())).collect::<Vec<_>>(),
         [
             format!("n3 starts an election for term 2: its election timeout has elapsed. {obstacle}"),
-            format!("n3 has started 4 elections since {first}. {obstacle}")
+            format!("n3 has started 4 elections since {first_time}. {obstacle}")
         ]
     );
     assert_eq!(narrator.ending(&run), Some(Ending::Repetition));
@@ -122,6 +124,7 @@ fn a_waiting_client_its_log_entry_and_a_lost_message_are_explained() {
     wait(&mut run, REQUEST_ARRIVED_MS);
     let reason = "n1 needs a quorum of 2, but cannot reach n2 (crashed) or n3 (beyond the partition).";
     assert_eq!(why(&run, Selection::Process(CLIENT)), reason);
+    // The write has index 2, because the leader's log begins with a no-op.
     let written_entry_on_n1 = Selection::Entry(ProcessId(0), 2);
     assert_eq!(why(&run, written_entry_on_n1), reason);
     let n3 = ProcessId(2);
@@ -135,12 +138,13 @@ fn a_waiting_client_its_log_entry_and_a_lost_message_are_explained() {
 #[test]
 fn a_refused_vote_says_why() {
     let run = open_text("protocol raft\nset nodes=3 latency=const:10ms\ntimeout n1\ntimeout n2\nrun 15ms\ncursor 15ms");
+    // A negative response is drawn with a minus sign.
     let refusal = run.scene().flights.iter().find(|flight| flight.sign == Sign::Minus).expect("a refusal").id;
     assert!(why(&run, Selection::Message(refusal)).contains("it has already voted for"));
 }
 
 #[test]
-fn outcomes_report_the_blocking_that_the_figure_draws() {
+fn the_outcome_of_a_replay_reports_a_blocked_participant() {
     let is_blocked = |fault: &str| {
         let run = open_text(&format!(
             "protocol two-phase-commit\nclient c1 txn write x 1, write y 1\nawait voted 1 within 1s\n{fault}\nrun 1ms"
@@ -165,7 +169,8 @@ fn removing_a_fault_removes_it_from_the_reason() {
     for blamed in ["or n2 (crashed, and beyond the partition).", "or n2 (beyond the partition)."] {
         let reason = why(&run, Selection::Process(CLIENT));
         assert!(reason.ends_with(blamed), "{reason}");
-        run.revise(run.action_list().own[0].removal).expect("the fault can be removed");
+        let user_actions = run.action_list().own;
+        run.revise(user_actions[0].removal).expect("the fault can be removed");
     }
     assert!(step_texts(&run).concat().contains("c1 gets its result"));
 }
@@ -221,25 +226,27 @@ fn the_present_state_names_all_waiting_clients_and_the_last_loss() {
     let failing = state("protocol leases\npartition {lock}");
     assert!(failing.contains("Acquire message from") && failing.contains("to lock was lost at"), "{failing}");
     // A message to rm1 is lost in the partition, but a later one arrives, so the loss is no longer mentioned.
-    let repeated =
+    let healed =
         state("protocol saga\npartition {rm1}\nclient c1 txn write x 5, write y 6\nat 500ms heal\nat 800ms crash rm1");
-    assert!(!repeated.contains("was lost"), "{repeated}");
+    assert!(!healed.contains("was lost"), "{healed}");
 }
 
 #[test]
-fn steps_go_on_between_a_violation_and_a_later_action() {
+fn the_events_between_a_violation_and_a_later_crash_are_narrated() {
     let steps = step_texts(&open_text(
         "protocol raft\nset nodes=3 latency=const:10ms\nmutant vote-twice\ntimeout n1\nat 1ms timeout n2\nat 400ms crash n3\nrun 1ms",
     ));
     let violation = steps.iter().position(|step| step.contains("violated")).expect("two nodes lead");
+    // The walkthrough must not jump from the violation straight to the crash at 400 ms.
     assert!(!steps[violation + 1].contains("crashes"), "{steps:#?}");
 }
 
 #[test]
 fn a_transaction_is_told_apart_from_a_later_one() {
     let first = "protocol two-phase-commit\nset clients=2\nclient c1 txn write x 1, write y 1\nrun 30ms";
-    let has_earlier =
+    // Once a second transaction has begun, the steps call the first one "an earlier transaction".
+    let mentions_earlier =
         |rest: &str| step_texts(&open_text(&format!("{first}\n{rest}run 1s"))).concat().contains("an earlier tr");
-    assert!(has_earlier("client c2 txn write x 2, write y 2\n"));
-    assert!(!has_earlier(""));
+    assert!(mentions_earlier("client c2 txn write x 2, write y 2\n"));
+    assert!(!mentions_earlier(""));
 }

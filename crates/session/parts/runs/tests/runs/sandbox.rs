@@ -1,4 +1,5 @@
-//! A user's actions take a run over from its script, and can be removed, undone and narrated.
+//! Tests a user's actions in a scripted run. An action drops the script's future edits that conflict with it.
+//! Actions can also be removed, undone and narrated.
 
 use consistory_kernel::{Edit, MS, ProcessId, Time};
 use consistory_scene::diagram::Arrangement;
@@ -60,6 +61,7 @@ fn counts(run: &LiveRun) -> Counts {
 #[test]
 fn an_action_drops_the_scripted_faults_and_the_scripted_requests_of_its_client() {
     let mut run = open_text(SCRIPT);
+    // The action list is empty until the user has acted.
     assert_eq!(counts(&run), Counts { own: 0, upcoming: 0, dropped: 0 });
     act(&mut run, "pause n2");
     assert_eq!(statements(&run), ["pause n2", "client c1 write x 1", "client c2 write y 1"]);
@@ -77,7 +79,7 @@ fn an_action_drops_the_scripted_faults_and_the_scripted_requests_of_its_client()
 }
 
 #[test]
-fn a_setting_drops_nothing_and_a_full_takeover_drops_everything() {
+fn changing_a_setting_keeps_the_script_and_a_full_takeover_drops_it() {
     let mut run = open_text(SCRIPT);
     let setting = EditCommand::Set { name: "loss".to_owned(), value: "1%".to_owned() };
     run.act(run.new_action(), setting, Takeover::Conflicting).expect("loss can change");
@@ -123,7 +125,7 @@ fn removing_an_action_gives_the_run_without_it() {
 }
 
 #[test]
-fn a_fault_keeps_its_message_when_an_earlier_action_is_removed() {
+fn the_same_request_stays_held_when_an_earlier_action_is_removed() {
     let mut run = open_text(SCRIPT);
     act(&mut run, "client c1 write x 5");
     wait(&mut run, 90);
@@ -133,6 +135,7 @@ fn a_fault_keeps_its_message_when_an_earlier_action_is_removed() {
     wait(&mut run, 100);
     run.revise(run.action_list().own[0].removal).expect("it replays");
     let Some((.., Edit::Message(held, _))) = run.timeline().edits().last() else { panic!("the fault is gone") };
+    // Without c1's write, fewer messages have been sent, so c2's request has a different id.
     assert_ne!(*held, request);
     let c2 = ProcessId(4);
     assert_eq!(run.scene().flight(*held).map(|flight| flight.from), Some(c2));
@@ -142,16 +145,17 @@ fn a_fault_keeps_its_message_when_an_earlier_action_is_removed() {
 fn checkpoints_undo_and_redo_each_action() {
     let mut run = open_address("#/p/raft/stale-leader?t=100ms").session;
     let state = |run: &LiveRun| (run.digest(), run.now(), statements(run), counts(run), run.interrupted_at());
-    let mut earlier = Vec::new();
-    for (action, pause) in [("crash n2", 0), ("crash n3", 40), ("client c1 write x 7", 300)] {
-        earlier.push((run.checkpoint(), state(&run)));
+    let mut history = Vec::new();
+    for (action, wait_ms) in [("crash n2", 0), ("crash n3", 40), ("client c1 write x 7", 300)] {
+        history.push((run.checkpoint(), state(&run)));
         act(&mut run, action);
-        wait(&mut run, pause);
+        wait(&mut run, wait_ms);
     }
-    // Each pass restores the checkpoints in reverse, and collects new ones, so the second pass reverses the first.
+    // The first pass undoes the actions, latest first, and takes a new checkpoint before each undo. The second pass
+    // restores those new checkpoints, which redoes the actions.
     for _ in ["undo", "redo"] {
-        for (checkpoint, expected) in std::mem::take(&mut earlier).into_iter().rev() {
-            earlier.push((run.checkpoint(), state(&run)));
+        for (checkpoint, expected) in std::mem::take(&mut history).into_iter().rev() {
+            history.push((run.checkpoint(), state(&run)));
             run.restore(checkpoint);
             assert_eq!(state(&run), expected);
         }
@@ -180,7 +184,8 @@ fn a_new_client_is_on_the_chosen_side_even_if_the_partition_does_not_list_it() {
 fn a_link_keeps_edited_captions_and_the_arrangement() {
     let mut run = open_text(SCRIPT);
     act(&mut run, "crash n3");
-    // The scenario's own crash of n3 then does not apply.
+    // Bring back the scripted faults that the action has dropped. The scripted crash of n3 will be skipped, because n3
+    // has already crashed.
     run.revise(Revision::RestoreAll).expect("it replays");
     let lines: Vec<_> = steps_until(&run, 600 * MS).iter().map(Step::line).collect();
     run.adopt_steps(&lines, &|language, text| sentence(language, text, &|id| id.to_string()));
@@ -198,7 +203,10 @@ fn a_link_keeps_edited_captions_and_the_arrangement() {
     for copy in [shared, saved] {
         assert_eq!(copy.current_step().map(|step| english(&step)).as_deref(), Some(typed));
         assert_eq!(copy.story().lines.last().map(|line| line.time), lines.last().map(|line| line.time));
-        assert!(copy.story().lines[0].time > 0 && copy.interrupted_at().is_none());
+        // The deleted caption at time 0 has not come back.
+        assert!(copy.story().lines[0].time > 0);
+        // The captions cover the user's crash of n3, so that action does not interrupt the walkthrough.
+        assert!(copy.interrupted_at().is_none());
         assert_eq!(copy.diagram(None).and_then(|diagram| diagram.arrangement()), Some(Arrangement::Ring));
     }
     run.edit_caption(CaptionEdit::DeleteUnedited);
@@ -206,7 +214,7 @@ fn a_link_keeps_edited_captions_and_the_arrangement() {
 }
 
 #[test]
-fn forms_propose_an_unused_value_and_a_minority_around_the_leader() {
+fn a_suggested_write_has_a_new_value_and_a_suggested_partition_puts_the_leader_in_the_minority() {
     let mut run =
         open_text("protocol raft\nset nodes=5 clients=1 latency=const:10ms\ntimeout n2\nrun 100ms\ncursor 100ms");
     act(&mut run, "client c1 write x 1");

@@ -137,13 +137,14 @@ fn processes_keep_their_names_and_missing_ones_are_listed() {
 #[test]
 fn a_changed_setting_holds_for_the_whole_run() {
     let original = open_live("protocol raft\nat 10ms set loss=50%\nat 20ms mutant vote-twice\ncursor 30ms");
-    let shown = |run: &LiveRun| {
+    let shown_loss = |run: &LiveRun| {
         let control = Control::named(run, None, "loss").expect("every run has it");
         control.values[control.current].text.clone()
     };
-    assert_eq!(shown(&original), "50%");
+    assert_eq!(shown_loss(&original), "50%");
     let replayed = replay(&original, "loss", "5%");
-    assert_eq!(shown(&replayed.run), "5%");
+    assert_eq!(shown_loss(&replayed.run), "5%");
+    // The script's `set loss=50%` is skipped, because it would override the new value.
     assert_eq!(replayed.skipped.len(), 1);
     assert_eq!(replay(&original, "vote-twice", "off").skipped, []);
 }
@@ -165,8 +166,9 @@ fn held_entry() -> LiveRun {
 }
 
 #[test]
-fn a_fault_follows_its_message_in_time() {
-    // The message is still held at 265 ms if it is in flight then. Otherwise it is held as soon as it is sent.
+fn a_message_is_held_even_if_the_replay_sends_it_at_another_time() {
+    // The original run holds the message at 265 ms. A replay keeps that time if the message is in flight at 265 ms.
+    // Otherwise the replay holds the message as soon as it is sent.
     for (name, value, held_at) in
         [("latency", "const:2ms", 252), ("latency", "const:30ms", 280), ("nodes", "5", 265), ("heartbeat", "7ms", 265)]
     {
@@ -194,11 +196,12 @@ fn a_fault_follows_its_message_in_time() {
 fn a_run_can_be_reopened_with_other_settings_and_without_message_ids() {
     let original = held_entry();
     let overrides = Overrides { settings: vec![("nodes".to_owned(), "5".to_owned())], ..Overrides::default() };
-    let swept = open_run(Source::Address(&link(&original)), &overrides).expect("it opens").session;
-    assert_eq!(statements(&swept)[1], "at 250ms client c1 via n1 write x 1");
-    let by_route = open_live(&text_without_message_ids(&original).expect("it has faults on messages"));
+    let with_five_nodes = open_run(Source::Address(&link(&original)), &overrides).expect("it opens").session;
+    assert_eq!(statements(&with_five_nodes)[1], "at 250ms client c1 via n1 write x 1");
+    // This text identifies the held message by its sender, receiver and kind.
+    let without_ids = open_live(&text_without_message_ids(&original).expect("it has faults on messages"));
     assert_eq!(
-        statements(&by_route)[2..],
+        statements(&without_ids)[2..],
         ["at 265ms hold n1 -> n3 AppendEntries", "at 300ms release n1 -> n3 AppendEntries"]
     );
 }
@@ -233,16 +236,18 @@ fn a_replay_without_changes_is_the_same_run() {
 
 #[test]
 fn every_protocol_has_key_settings_that_change_an_outcome() {
-    let mut indifferent = Vec::new();
+    let mut settings_without_effect = Vec::new();
     for protocol in IDS {
         let original = open_live(&introduction_address(protocol));
+        // The protocol's inspector lists its key settings and key metrics.
         let inspector = consistory_resources::registry::answers(protocol).expect("it is linked");
         let controls = Control::key_settings(&original, None);
         // The introductory scenario of `placement` sets the servers' ring positions itself, so it ignores `points`.
         let is_ignored = |name| (*protocol, name) == ("placement", "points");
-        let shown =
+        let offered_settings =
             inspector.key_settings().iter().filter(|setting| !setting.is_lesson_only && !is_ignored(setting.name));
-        assert!((1..=3).contains(&controls.len()) && controls.len() == shown.count(), "{protocol}");
+        assert!((1..=3).contains(&controls.len()), "{protocol}");
+        assert_eq!(controls.len(), offered_settings.count(), "{protocol}");
         // `bytes` is measured for every run, and is not one of the protocol's own metrics.
         for id in inspector.key_metrics().iter().filter(|id| **id != "bytes") {
             assert!(original.figures().iter().any(|metric| metric.id() == *id), "{protocol}: {id}");
@@ -253,11 +258,14 @@ fn every_protocol_has_key_settings_that_change_an_outcome() {
                 assert_eq!(Actions::of(&original).check(&Changes::default().with(control.name, &value.text)), Ok(()));
             }
             if !scenarios_of(protocol).any(|item| changes_outcome(item.id, &control)) {
-                indifferent.push(format!("{protocol} {}", control.name));
+                settings_without_effect.push(format!("{protocol} {}", control.name));
             }
         }
     }
-    assert!(indifferent.is_empty(), "these make no difference in any scenario: {indifferent:?}");
+    assert!(
+        settings_without_effect.is_empty(),
+        "these make no difference in any scenario: {settings_without_effect:?}"
+    );
 }
 
 fn changes_outcome(scenario: &str, control: &Control) -> bool {
@@ -274,6 +282,8 @@ fn changes_outcome(scenario: &str, control: &Control) -> bool {
 fn a_replay_keeps_the_original_times_if_an_await_of_the_script_would_time_out() {
     let original = open_live("#/p/paxos-commit/votes-survive");
     let times = |run: &LiveRun| run.timeline().attempts().iter().map(|attempt| attempt.moment.time).collect::<Vec<_>>();
+    // The script uses `await` to wait for an event that does not happen with `fast=on`. Opening the scenario with that
+    // setting therefore shifts the later actions. A replay keeps the actions at their original times instead.
     assert_ne!(times(&open_live("#/p/paxos-commit/votes-survive?fast=on")), times(&original), "its script waits");
     assert_eq!(times(&replay(&original, "fast", "on").run), times(&original));
 }
@@ -287,7 +297,8 @@ fn a_long_replay_is_cut_into_short_slices() {
         let mut simulation = pin!(actions.replay(&changes, Position::of(&original)));
         let slices = std::iter::repeat_with(|| next_slice(simulation.as_mut())).take_while(Option::is_none).count();
         // On average, a slice has fewer than 500 events.
-        assert!(slices * 500 > original.timeline().tip().steps().0 as usize, "{source}: {slices}");
+        let events = original.timeline().tip().steps().0 as usize;
+        assert!(events < slices * 500, "{source}: {slices}");
     }
 }
 
@@ -307,6 +318,7 @@ fn two_rows_open_side_by_side_and_can_be_shared() {
         open_text(&pair.scenario_text().replace('\n', "\r\n")).expect("its text opens").session.digest(),
         pair.digest()
     );
+    // A comparison of links needs exactly two links.
     assert!(open_text("versus links\n#/p/raft").is_err_and(|error| error.text.key == "problem.contest.links"));
 }
 

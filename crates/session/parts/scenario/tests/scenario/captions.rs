@@ -1,5 +1,8 @@
-//! Checks that a caption takes its values from the run, and that the messages that it mentions are still drawn at its
-//! step after they have been delivered or lost.
+//! Checks two features of captions:
+//!
+//! - A caption takes its values from the run.
+//! - If a caption mentions a kind of message, such as `RequestVote`, the diagram still shows those messages after they
+//!   have been delivered or lost.
 
 use consistory_scene::{Delivery, Text};
 use consistory_session::{Command, EditCommand, Session, ViewState, codec, open, open_saved, open_scenario};
@@ -54,20 +57,22 @@ fn a_dollar_word_is_replaced_by_its_value_at_the_time_of_the_caption() {
 }
 
 #[test]
-fn a_mentioned_message_is_drawn_only_at_the_first_step_after_it() {
+fn a_past_message_is_drawn_only_while_the_next_caption_mentions_it() {
     // Returns the state of each RequestVote message that is drawn: first the one to n2, and then the one to n3.
     let requests = |script: &str| -> Vec<Delivery> {
-        let mut messages = open_scenario(&format!("{ELECTION}{script}")).expect(script).session.messages(true);
+        let with_ended = true;
+        let mut messages = open_scenario(&format!("{ELECTION}{script}")).expect(script).session.messages(with_ended);
         messages.retain(|message| message.flight.name == Text::plain("RequestVote"));
         messages.sort_by_key(|message| message.flight.to);
         messages.iter().map(|message| message.delivery).collect()
     };
-    let named = "at 90ms say zh \"n1 发送了RequestVote。\"";
-    assert_eq!(requests(&format!("{named}\ncursor 90ms")), [Delivery::Arrived, Delivery::Lost]);
-    // The cursor has left the step.
-    assert_eq!(requests(&format!("{named}\ncursor 91ms")), []);
-    // Another step lies between the messages and the step that mentions them.
-    assert_eq!(requests(&format!("at 80ms say en \"Elected.\"\n{named}\ncursor 90ms")), []);
+    // The caption means "n1 has sent RequestVote". In Chinese, no spaces surround the name of the message.
+    let mention = "at 90ms say zh \"n1 发送了RequestVote。\"";
+    assert_eq!(requests(&format!("{mention}\ncursor 90ms")), [Delivery::Arrived, Delivery::Lost]);
+    // Nothing is drawn once the cursor has moved past the caption's time.
+    assert_eq!(requests(&format!("{mention}\ncursor 91ms")), []);
+    // Nothing is drawn if another caption comes between the messages and the mention.
+    assert_eq!(requests(&format!("at 80ms say en \"Elected.\"\n{mention}\ncursor 90ms")), []);
     // The name must be a whole word.
     assert_eq!(requests("at 90ms say en \"A RequestVoteReply.\"\ncursor 90ms"), []);
     // Messages that are still in flight are drawn only once.

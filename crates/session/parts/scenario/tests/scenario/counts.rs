@@ -4,7 +4,7 @@ use consistory_session::words::{Language, sentence};
 use consistory_session::{Overrides, SessionError, Source, open_run, open_scenario, scenario};
 use consistory_session_testing::check_scenario;
 
-/// n1 is elected at 40 ms. In the second step, c1's write is replicated to n2 and is lost on its way to n3.
+/// n1 is elected at 40 ms. After the caption, c1's write is replicated to n2 and is lost on its way to n3.
 const TWO_STEPS: &str = r#"protocol raft
 set nodes=3 clients=1 latency=const:10ms heartbeat=1s election_timeout=5s..6s
 at 20ms timeout n1
@@ -37,6 +37,7 @@ fn an_expectation_counts_since_the_previous_step() {
         ("event raft.append.accepted by n2 leader=n1", true),
         ("event raft.append.accepted by n3", false),
         ("event raft.election count 0", true),
+        // This is the key of the event for a message that is lost on a cut link.
         ("event kernel.lost.wall to=n3", true),
         ("event ok by c1 count ..1", true),
         ("event failed", false),
@@ -57,8 +58,8 @@ fn an_expectation_counts_since_the_previous_step() {
     ] {
         // A `say` directly before or after the expectation must not change what it counts.
         for (before, after) in [("", ""), ("", "say en \"Written.\""), ("say en \"Written.\"\nsay en \"Again.\"", "")] {
-            for (not, holds) in [("", holds), ("not ", !holds)] {
-                let text = format!("{TWO_STEPS}{before}\nexpect {not}{expectation}\n{after}");
+            for (negation, holds) in [("", holds), ("not ", !holds)] {
+                let text = format!("{TWO_STEPS}{before}\nexpect {negation}{expectation}\n{after}");
                 assert_eq!(unmet(&text).expect(&text).is_none(), holds, "{text}");
             }
         }
@@ -91,8 +92,8 @@ fn outside_of_a_script_the_whole_run_counts() {
 }
 
 #[test]
-fn a_mistake_is_an_error_and_not_an_event_that_never_happened() {
-    for (expectation, remedy) in [
+fn a_mistyped_expectation_is_an_error_even_if_negated() {
+    for (expectation, error_part) in [
         ("event raft.committedd", "raft.committed"),
         ("event paxos.accepted", "the key of an event"),
         ("event raft.committed idx=2", "a value of this event"),
@@ -105,7 +106,7 @@ fn a_mistake_is_an_error_and_not_an_event_that_never_happened() {
         ("outcome c1 failed deadlock", "does not name its errors"),
     ] {
         let error = unmet(&format!("{TWO_STEPS}expect not {expectation}")).expect_err(expectation);
-        assert!(error.contains(remedy), "{expectation}: {error}");
+        assert!(error.contains(error_part), "{expectation}: {error}");
     }
 }
 

@@ -1,4 +1,5 @@
-//! Names the faults and settings by which a run is outside its protocol's assumptions.
+//! Explains a violation that happens by design: which faults and settings of the run break the assumptions of its
+//! protocol.
 //!
 //! A protocol only reports whether its guarantees hold for a given setup. Such a setup is called *safe*. The settings
 //! that are to blame are found by asking the protocol whether similar setups are safe, so the explanation always agrees
@@ -30,12 +31,13 @@ const ASSUMPTIONS: [(Fault, &str); 9] = [
 ];
 
 impl LiveRun {
-    /// Describes each assumption that the run had exceeded when it violated the property with this id. The result is
-    /// empty unless the property is violated by design at the cursor.
+    /// Describes each assumption that the run had broken by the time it violated `property`, given by its id. The
+    /// result is empty unless the property is violated at the cursor, and that violation is by design.
     pub fn exceeded_assumptions(&self, property: &str) -> Vec<Text> {
         let Some(world) = self.world_at_expected_violation(property) else { return Vec::new() };
         let mut sentences: Vec<Text> =
             ASSUMPTIONS.iter().filter_map(|(fault, key)| excess_fault(&self.timeline, &world, *fault, key)).collect();
+        // Several kinds of fault can break the same assumption. Each assumption is named once.
         sentences.dedup_by_key(|sentence| sentence.key);
         // Settings can be to blame only if the property has a caveat, which says when it is not guaranteed. A property
         // without a caveat is violated by design only after a disk has been lost.
@@ -60,13 +62,14 @@ impl LiveRun {
             self.setup.spec.properties.iter().enumerate().find(|(_, property)| property.id == id)?;
         let violation =
             self.timeline.world().violations().iter().find(|violation| usize::from(violation.property) == number)?;
-        // There is a caveat only if the violation happened outside the protocol's assumptions.
+        // `beyond` returns `None` if the violation happened within the protocol's assumptions, and so is not by design.
         panels::beyond(&self.timeline, property, number)?;
         self.timeline.world_after(violation.step)
     }
 }
 
-/// Describes the first fault of a kind up to `world`, unless the protocol tolerates that kind.
+/// Describes the first fault of the kind `fault` in the history of `world`. Returns `None` if there was no such fault,
+/// or if the protocol tolerates that kind.
 fn excess_fault(timeline: &Recording, world: &AnyWorld, fault: Fault, key: &'static str) -> Option<Text> {
     if timeline.spec.tolerates(fault) || !world.faults().contains(fault) {
         return None;
@@ -91,27 +94,24 @@ fn excess_settings(setup: &AnySetup, world: &AnyWorld) -> Option<Text> {
     if setup.spec.promises(setup) {
         return None;
     }
-    let described = parameters::describe(setup, world);
+    let run_parameters = parameters::describe(setup, world);
     let defaults = setup.spec.defaults();
+    // Start from a safe setup: the defaults, with one parameter changed if the defaults themselves are unsafe.
     let mut safe = if setup.spec.promises(&defaults) {
         defaults
     } else {
-        described.iter().find_map(|parameter| repaired(&defaults, parameter))?
+        run_parameters.iter().find_map(|parameter| repaired(&defaults, parameter))?
     };
     // Copy the run's values into the safe setup, one parameter at a time, as long as it stays safe. The search restarts
     // after each change, because one value may allow another that was unsafe before. The parameters that remain
     // uncopied are to blame.
-    let mut uncopied: Vec<&ParameterInfo> = described.iter().collect();
-    while let Some((index, closer)) = uncopied
-        .iter()
-        .enumerate()
-        .find_map(|(index, parameter)| Some((index, safely_changed(&safe, parameter.name, &parameter.value)?)))
-    {
+    let mut uncopied: Vec<&ParameterInfo> = run_parameters.iter().collect();
+    while let Some((index, still_safe)) = first_safe_copy(&safe, &uncopied) {
         uncopied.remove(index);
-        safe = closer;
+        safe = still_safe;
     }
     // The unsafe setups that differ from the safe one in a single setting.
-    let mut broken: Vec<AnySetup> =
+    let mut unsafe_setups: Vec<AnySetup> =
         uncopied.iter().filter_map(|parameter| changed(&safe, parameter.name, &parameter.value)).collect();
     // The latencies of single links are not parameters, so they are tried separately.
     let mut slow_link = None;
@@ -121,18 +121,29 @@ fn excess_settings(setup: &AnySetup, world: &AnyWorld) -> Option<Text> {
         if !setup.spec.promises(&slower) {
             let link = Text::key("assumption.link").with("from", Arg::Process(*from)).with("to", Arg::Process(*to));
             slow_link = Some(link.with("value", plain(latency_text(latency))));
-            broken.push(slower);
+            unsafe_setups.push(slower);
             break;
         }
     }
     // An assumption may relate two settings, such as a timeout and the latency. Both are named, since changing either
-    // would satisfy it.
+    // would satisfy the assumption. So a parameter is also named if changing it can make an unsafe setup safe.
     let is_involved = |parameter: &&ParameterInfo| {
-        uncopied.contains(parameter) || broken.iter().any(|setup| repaired(setup, parameter).is_some())
+        uncopied.contains(parameter) || unsafe_setups.iter().any(|setup| repaired(setup, parameter).is_some())
     };
-    let involved = described.iter().filter(is_involved).map(ParameterInfo::setting);
+    let involved = run_parameters.iter().filter(is_involved).map(ParameterInfo::setting);
     let settings = list(slow_link.into_iter().chain(involved))?;
     Some(Text::key("assumption.settings").with("settings", nested(settings)))
+}
+
+/// Finds the first of `candidates` whose value can be copied into `safe` without making that setup unsafe. Returns the
+/// candidate's index and the changed setup.
+fn first_safe_copy(safe: &AnySetup, candidates: &[&ParameterInfo]) -> Option<(usize, AnySetup)> {
+    for (index, parameter) in candidates.iter().enumerate() {
+        if let Some(still_safe) = safely_changed(safe, parameter.name, &parameter.value) {
+            return Some((index, still_safe));
+        }
+    }
+    None
 }
 
 /// Tries to make a setup safe by giving one parameter an extreme value. Returns the first safe result.
@@ -144,6 +155,7 @@ fn repaired(setup: &AnySetup, parameter: &ParameterInfo) -> Option<AnySetup> {
             vec![duration_text(min), duration_text(max)]
         }
         ParameterType::Ratio { max } => vec![percent_text(0), percent_text(max)],
+        // Only a very fast network is tried, with a latency of one microsecond.
         ParameterType::Latency => vec![latency_text(&Latency::Constant(1))],
     };
     extremes.iter().find_map(|value| safely_changed(setup, parameter.name, value))

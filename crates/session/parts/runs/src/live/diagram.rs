@@ -10,19 +10,19 @@ use consistory_scene::diagram::{Alert, AlertAge, Arrangement, ClientQueue, Diagr
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
-/// The name of the optional detail that consists of the alert.
+/// A figure can leave out *optional details*, each of which has a name. This name stands for the alert.
 const VIOLATION: &str = "violation";
-/// The name of the optional detail that consists of the diagram's own note.
+/// The optional detail that stands for the diagram's note, which is the sentence below the diagram.
 const CAPTION: &str = "caption";
-/// The name of the optional detail that marks the links that have their own latency.
+/// The optional detail that stands for the marks on links with a custom latency.
 pub(super) const LATENCIES: &str = "latencies";
 
-/// The last diagram that was built, and the last alert, which takes a replay to build.
+/// Caches the latest diagram. The alert is cached separately, because building an alert replays part of the run.
 #[derive(Default)]
 pub(super) struct DiagramCache {
     key: Option<DiagramKey>,
     diagram: Option<Rc<Diagram>>,
-    /// The arrangement of the first diagram. The run keeps it, whatever happens later.
+    /// The arrangement (ring or rows) of the first diagram that was built. All later diagrams of the run reuse it.
     arrangement: Option<Arrangement>,
     alert: Option<(AlertKey, Option<Alert>)>,
     caption: Option<Caption>,
@@ -78,7 +78,8 @@ impl LiveRun {
         cache.key = None;
     }
 
-    /// For a diagram that changes with time alone, returns the number of its refresh intervals that have elapsed.
+    /// Some diagrams change as time passes, even without events, and are rebuilt at a fixed interval. Returns the
+    /// number of intervals that have elapsed, or `None` for any other diagram.
     pub(super) fn diagram_tick(&self) -> Option<u64> {
         Some(self.timeline.world().time() / self.timeline.spec.diagram_interval()?)
     }
@@ -97,9 +98,9 @@ impl LiveRun {
             return cache.diagram.clone();
         }
         let hidden = timeline.hidden_details();
-        let has_alert = hidden.iter().all(|detail| detail != VIOLATION);
+        let is_alert_hidden = hidden.iter().any(|detail| detail == VIOLATION);
         let diagram = timeline.spec.diagram_without(timeline, selected, hidden).map(|diagram| {
-            let alert = if has_alert { cache.alert(timeline) } else { None };
+            let alert = if is_alert_hidden { None } else { cache.alert(timeline) };
             let diagram = diagram.alert(alert).queues(queues(timeline.world()));
             let arrangement = *cache.arrangement.get_or_insert_with(|| self.arrangement(&diagram));
             let diagram = diagram.arranged(arrangement);
@@ -118,8 +119,8 @@ impl LiveRun {
         cache.diagram.clone()
     }
 
-    /// Returns the arrangement that the gallery prescribes for its scenario. Any other run has the arrangement that its
-    /// link stores, or else the one that the diagram chooses.
+    /// Chooses how the nodes are arranged. For a gallery scenario, the gallery decides. Any other run uses the
+    /// arrangement stored in its link, or else the diagram's default.
     fn arrangement(&self, diagram: &Diagram) -> Arrangement {
         match self.origin.item {
             Some(item) if opens_as_ring(item.id) => Arrangement::Ring,
@@ -142,7 +143,8 @@ impl DiagramCache {
     }
 }
 
-/// Classifies how much has happened between a violation and the cursor.
+/// Classifies how much has happened between a violation and the cursor. The alert is outdated after an edit, earlier
+/// once time has passed, and superseded once one of the violation's nodes has taken another step.
 fn age(timeline: &Recording, violation: &Violation) -> AlertAge {
     if is_acted_on_after(timeline, violation.step) {
         return AlertAge::Outdated;
@@ -160,7 +162,7 @@ fn age(timeline: &Recording, violation: &Violation) -> AlertAge {
     age
 }
 
-/// Returns, for each busy client, the number of its queued requests and of the attempts at its current request.
+/// Returns two counts for each busy client: the requests in its queue, and its attempts at the current request.
 fn queues(world: &AnyWorld) -> Vec<ClientQueue> {
     let queue = |id| {
         let client = world.client(id)?;
@@ -170,9 +172,10 @@ fn queues(world: &AnyWorld) -> Vec<ClientQueue> {
     clients.filter_map(queue).collect()
 }
 
-/// Returns the violation that the diagram shows. That is the first violation of a property that a disabled rule
-/// protects, since it shows why the rule is needed. Otherwise it is the first violation, since later ones are usually
-/// its consequences.
+/// Returns the violation that the diagram shows.
+///
+/// If a rule is disabled, a violation of the property that this rule protects is preferred, because it shows why the
+/// rule is needed. Otherwise the first violation is chosen, because later violations usually follow from it.
 pub(super) fn main_violation(timeline: &Recording) -> Option<&Violation> {
     main_violation_in(timeline.spec, timeline.world())
 }
@@ -209,6 +212,8 @@ fn worded_alert(spec: &AnySpec, world: Option<&AnyWorld>, violation: &Violation)
     let property = spec.properties.get(usize::from(violation.property))?;
     let about_property =
         |key| Text::key(key).with("property", Arg::Word(property.name)).with("time", Arg::Time(violation.time));
+    // This short sentence is used if the protocol has no alert for the violation. Otherwise the closure below replaces
+    // it with a sentence that includes the protocol's details.
     let mut sentence = about_property("diagram.violated_at");
     let alert = match world.and_then(|world| spec.violation(world, violation)) {
         Some(alert) => alert.reworded(|detail| {

@@ -67,7 +67,8 @@ impl LargeQueries for LiveRun {
     }
 
     fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
-        scene_builder::large_cluster_by(self.answers()?, self.timeline.world(), aspect)
+        let inspector = self.answers()?;
+        scene_builder::large_cluster_by(inspector, self.timeline.world(), aspect)
     }
 
     fn link(&self, view: ViewState, codec: Codec) -> String {

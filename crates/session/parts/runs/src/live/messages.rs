@@ -12,7 +12,7 @@ use consistory_protocol_api::scene_builder::draw_flight;
 use consistory_scene::figure::LABELLED_MESSAGES_MAX;
 use consistory_scene::{Arg, Delivery, Fate, Loss, Message, Text, separates};
 
-/// The longest exchange that counts as routine, in steps from its timer.
+/// An exchange counts as routine only if its chain of causes, back to a timer or a boot, has at most this many steps.
 const ROUTINE_STEPS_MAX: usize = 4;
 
 /// Returns the label of each message in flight, or nothing if there are too many to read.
@@ -31,16 +31,19 @@ pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
     let mut messages: Vec<Message> =
         world.flights().map(|flight| describe(timeline, world, flight, flight.cause)).collect();
     let sides = sides(world);
-    for (Message { flight, loss, .. }, in_kernel) in messages.iter_mut().zip(world.flights()) {
+    // Mark the messages that are going to be lost. `flight` is the drawn form of `kernel_flight`.
+    for (Message { flight, loss, .. }, kernel_flight) in messages.iter_mut().zip(world.flights()) {
         // A message that was sent before a partition is lost when it is due, unless the partition has healed by then.
         if flight.fate == Fate::Travelling && !world.network().can_reach(flight.from, flight.to) {
             flight.fate = Fate::Doomed { at: flight.arrives_at };
         }
-        // `wall` is set if a partition or a cut link is the cause.
-        let is_dropped = matches!(in_kernel.fate, consistory_kernel::Fate::Doomed { wall: false, .. });
+        // The kernel sets `wall` if a partition or a cut link drops the message, and clears it for a random loss.
+        let is_random_loss = matches!(kernel_flight.fate, consistory_kernel::Fate::Doomed { wall: false, .. });
         let is_down = world.process(flight.to).is_some_and(|receiver| receiver.status == ProcessStatus::Crashed);
         *loss = match flight.fate {
-            Fate::Doomed { .. } if !is_dropped && separates(&sides, flight.from, flight.to) => Some(Loss::Partition),
+            Fate::Doomed { .. } if !is_random_loss && separates(&sides, flight.from, flight.to) => {
+                Some(Loss::Partition)
+            }
             Fate::Doomed { .. } => Some(Loss::Network),
             Fate::Travelling if is_down => Some(Loss::Receiver),
             Fate::Travelling | Fate::Held { .. } => None,
@@ -61,14 +64,17 @@ pub(super) fn just_ended(timeline: &Recording, limit: usize) -> Vec<Message> {
     ended(timeline, &ends)
 }
 
-/// Describes messages that were in flight together, given the steps that delivered or lost them, the latest first. The
-/// journal does not keep their contents, so this replays the run from a keyframe.
+/// Describes messages that have been delivered or lost. `ends` lists the steps that delivered or lost them, the latest
+/// first. All of the messages must have been in flight at the same time.
+///
+/// The journal does not keep the contents of messages, so this function replays the run from a keyframe.
 pub(super) fn ended(timeline: &Recording, ends: &[(StepId, StepRecord)]) -> Vec<Message> {
     // In the world just before the earliest of these steps, all of the messages are still in flight.
     let before = ends.last().and_then(|(earliest, _)| timeline.world_after(StepId(earliest.0.checked_sub(1)?)));
     let Some(before) = before else { return Vec::new() };
     let describe_end = |(step, record): &(StepId, StepRecord)| {
-        let flight = before.flights().find(|flight| flight.id == MessageId(record.item))?;
+        let message_id = MessageId(record.item);
+        let flight = before.flights().find(|flight| flight.id == message_id)?;
         let mut message = describe(timeline, &before, flight, *step);
         message.delivery = Delivery::Arrived;
         if record.kind == StepKind::Lose {
@@ -129,7 +135,7 @@ pub fn label(timeline: &Recording, world: &AnyWorld, flight: &Flight) -> Text {
         Body::Request { op, .. } => spec.request_label(op),
         Body::Response { serial, answer } => match (answer, answer.error()) {
             (_, Some(error)) => Text::key(error.word),
-            (Response::Done(reply), None) => invoked(timeline, flight.to, *serial)
+            (Response::Done(reply), None) => invoked_operation(timeline, flight.to, *serial)
                 .map_or_else(|| Text::key("message.response"), |op| spec.response_label(op, reply)),
             (Response::Redirect(Some(node)), None) => Text::key("diagram.redirect").with("node", Arg::Process(*node)),
             (Response::Redirect(None), None) => Text::key("diagram.redirect.unknown"),
@@ -138,8 +144,9 @@ pub fn label(timeline: &Recording, world: &AnyWorld, flight: &Flight) -> Text {
     }
 }
 
-/// Returns a client's operation. It comes from the journal, because a response can outlast the client's wait for it.
-fn invoked(timeline: &Recording, client: ProcessId, serial: u32) -> Option<&Opaque> {
+/// Returns the operation that `client` invoked under the number `serial`. The operation is looked up in the journal,
+/// because the client may already have stopped waiting for it while the response is still in flight.
+fn invoked_operation(timeline: &Recording, client: ProcessId, serial: u32) -> Option<&Opaque> {
     let steps = timeline.world().steps();
     let segments = timeline.path().into_iter().rev();
     let latest_first =

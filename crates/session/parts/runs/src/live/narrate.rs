@@ -23,7 +23,8 @@ impl LiveRun {
             end: Some(self.timeline.tip().moment()),
             ..Origin::default()
         };
-        // The run's edits become the script that the new walkthrough describes.
+        // The baseline is the run that the walkthrough describes. From now on, that is the current branch with all its
+        // edits.
         let applied = self.timeline.edits().map(|(_, moment, edit)| (moment, edit));
         let edits = applied.chain(self.timeline.scheduled(self.timeline.current()));
         self.baseline =

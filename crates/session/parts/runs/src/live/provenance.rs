@@ -1,4 +1,5 @@
-//! What a replay under other settings inherits from its run, besides the actions: the scenario, title and narration.
+//! A run can be replayed under other settings. [`Provenance`] holds what the replay inherits from the original run
+//! besides the actions: the gallery scenario, the title and the narration.
 
 use super::baseline::{Baseline, Edits};
 use super::run::{LiveRun, Origin};
@@ -14,7 +15,8 @@ use consistory_scenario::slices;
 /// Where a run came from.
 pub(crate) struct Provenance {
     item: Option<&'static GalleryItem>,
-    /// The edits and the end of the gallery scenario, unless the run was opened from an encoded link.
+    /// What the gallery scenario's script did. This is `None` if there is no gallery scenario, or if the run's edits
+    /// came from an encoded link.
     script: Option<ScriptRun>,
     /// The custom title and narration, in the encoding that links use.
     encoded_narration: String,
@@ -65,11 +67,12 @@ impl LiveRun {
 }
 
 impl Provenance {
-    /// Returns the end of the gallery scenario, if `edits` are exactly its edits.
+    /// Returns the time at which the gallery scenario ends. Returns `None` unless `edits` are exactly the scenario's
+    /// edits.
     pub(crate) fn script_end<'a>(&self, edits: impl Iterator<Item = &'a (Moment, Edit)>) -> Option<Time> {
         let script = self.script.as_ref()?;
-        let identity = |(moment, edit): &(Moment, Edit)| (moment.time, edit.digest());
-        script.edits.iter().map(identity).eq(edits.map(identity)).then_some(script.end)
+        let time_and_digest = |(moment, edit): &(Moment, Edit)| (moment.time, edit.digest());
+        script.edits.iter().map(time_and_digest).eq(edits.map(time_and_digest)).then_some(script.end)
     }
 
     /// Returns the gallery scenario's own setup.
@@ -77,38 +80,41 @@ impl Provenance {
         walkthrough::original_setup(self.item?, spec)
     }
 
-    /// Executes the gallery scenario. Returns `None` if there is none, or if one of its statements does not apply. Also
-    /// returns `None` if an `await` timed out and postponed the later actions, since the runs are then not comparable.
+    /// Executes the gallery scenario with the settings in `overrides`.
+    ///
+    /// Returns `None` if there is no gallery scenario, or if one of its statements does not apply. Also returns `None`
+    /// if an `await` timed out and postponed the later actions, since the new run is then not comparable with the
+    /// original.
     pub(crate) async fn execute(
         &self,
         spec: &'static AnySpec,
         overrides: &Overrides,
     ) -> Result<Option<LiveRun>, SessionError> {
         let Some(item) = self.item else { return Ok(None) };
-        let Some((run, unmet)) = walkthrough::scenario_run(item, spec, overrides).await? else { return Ok(None) };
-        let has_timed_out = unmet.iter().any(|problem| problem.kind() == ErrorKind::AwaitTimedOut);
+        let Some((run, problems)) = walkthrough::scenario_run(item, spec, overrides).await? else { return Ok(None) };
+        let has_timed_out = problems.iter().any(|problem| problem.kind() == ErrorKind::AwaitTimedOut);
         let last_time = |edits: &Edits| edits.last().map(|(moment, _)| moment.time);
         let is_postponed =
             self.script.as_ref().is_some_and(|script| last_time(&run.baseline.edits) > last_time(&script.edits));
         Ok(if has_timed_out && is_postponed { None } else { Some(run) })
     }
 
-    /// Turns the timeline of a replay into the run that its link would open. `has_other_settings` says whether the
-    /// replay's settings differ from those of the original run.
+    /// Builds a run from the timeline of a replay. Sharing the replay as a link and opening that link gives the same
+    /// run. `has_other_settings` says whether the replay's settings differ from the original run's.
     pub(crate) async fn assemble(
         &self,
         setup: AnySetup,
         has_other_settings: bool,
         timeline: Recording,
     ) -> Result<LiveRun, SessionError> {
-        let (mut title, mut custom) = payload::decode_narration(&self.encoded_narration)?;
-        if has_other_settings && !custom.is_empty() {
+        let (mut title, mut custom_captions) = payload::decode_narration(&self.encoded_narration)?;
+        if has_other_settings && !custom_captions.is_empty() {
             // A custom walkthrough may be false under other settings, and cannot be checked, so it is discarded.
             title = None;
-            custom.clear();
+            custom_captions.clear();
         }
         let edits = timeline.attempts().iter().map(|attempt| (attempt.moment, attempt.edit.clone())).collect();
-        let (captions, baseline) = walkthrough::of_link(self.item, &setup, custom, &edits).await?;
+        let (captions, baseline) = walkthrough::of_link(self.item, &setup, custom_captions, &edits).await?;
         let end = Some(timeline.tip().moment());
         let origin = Origin { item: self.item, title, link_edits: Some(edits), end, ..Origin::default() };
         Ok(LiveRun::new(setup, timeline, origin, captions, baseline))

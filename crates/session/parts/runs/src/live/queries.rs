@@ -1,4 +1,5 @@
-//! Assembles the answers to a live run's queries that draw on several of its parts.
+//! Implements the queries that combine several parts of a live run: its link, its events, its scenario text, the cached
+//! contents of its panels, and the notices about its settings.
 
 use super::panel_cache::cursor;
 use super::run::LiveRun;
@@ -16,7 +17,8 @@ use consistory_scene::{BarChart, Board, Curve, FeaturedPath, Matrix};
 use consistory_views::events::{self, Event};
 
 impl LiveRun {
-    /// Returns the gallery address if the run is an unchanged scenario, and otherwise its encoded form.
+    /// Returns a link to the run. An unchanged gallery scenario gets its short address, such as `#/p/ID?t=TIME`. Any
+    /// other run is encoded in full.
     pub(super) fn share_link(&self, view: ViewState, codec: Codec) -> String {
         let overrides_fit_address = || self.origin.overrides.iter().all(|(_, value)| fits_query(value));
         match self.origin.item {
@@ -29,8 +31,8 @@ impl LiveRun {
                 let separator = if query.is_empty() { "" } else { "?" };
                 format!("#/p/{}{separator}{}", item.id, query.join("&"))
             }
-            item => {
-                let scenario = item.map(|item| item.id);
+            _ => {
+                let scenario = self.origin.item.map(|item| item.id);
                 let run = payload::encode_run(&self.setup, &self.timeline, scenario, self.end(), view);
                 format!("#/s/{}", codec.encode(&RunV2 { run, words: self.custom_narration() }))
             }
@@ -56,7 +58,8 @@ impl LiveRun {
         scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &captions)
     }
 
-    /// Returns the steps of the walkthrough, including the violations after the cursor.
+    /// Returns the steps of the walkthrough. A run without a narration lists its edits and violations as steps. Here,
+    /// that list also includes the violations after the cursor.
     pub(super) fn steps_to_tip(&self) -> Vec<WalkthroughLine> {
         let mut story = self.story();
         if self.lists_edits() {
@@ -67,7 +70,8 @@ impl LiveRun {
 
     /// Returns the log matrix at the cursor.
     pub(super) fn cached_matrix(&self) -> Option<Matrix> {
-        // `answers` returns the protocol's inspector, which is loaded lazily. Nothing is cached until it is there.
+        // The matrix needs the protocol's inspector, which is loaded lazily. `answers` returns `None` until the
+        // inspector has loaded, and nothing must be cached before then.
         self.answers()?;
         self.panel_cache.matrix.get(cursor(&self.timeline), || commits::matrix(&self.timeline))
     }
@@ -98,7 +102,8 @@ impl LiveRun {
         self.panel_cache.bar_chart.get(cursor(&self.timeline), || inspector.bar_chart(self.timeline.world()))
     }
 
-    /// Returns the notices for the parameters at the cursor and the edits before it.
+    /// Returns the notices about the run's settings. They are based on the parameter values at the cursor, and on the
+    /// edits before the cursor.
     pub(super) fn notices_at_cursor(&self) -> Vec<SettingNotice> {
         let world = self.timeline.world();
         let setup = AnySetup { config: world.any_config(), ..self.setup.clone() };
@@ -121,8 +126,9 @@ impl LiveRun {
 fn curve(inspector: &AnyInspector, timeline: &Recording) -> Option<Curve> {
     let curve_in = |world| inspector.curve(world, timeline.world().time());
     let mut curve = curve_in(timeline.tip())?;
-    // A series loses points as it grows, but always has its latest point. So the value at the cursor is taken from the
-    // world at the cursor, provided that its series has the same description.
+    // A long series is thinned out, so the curve of the whole branch may have no point at the cursor. The latest point
+    // of a series is always kept, so the curve of the world at the cursor supplies the missing point. The two curves
+    // must measure the same thing, which is checked by comparing their descriptions (`says`).
     let at_cursor = curve_in(timeline.world()).filter(|at_cursor| at_cursor.says == curve.says);
     if let Some(&(exact_time, exact_value)) = at_cursor.as_ref().and_then(|at_cursor| at_cursor.measured.last()) {
         let index = curve.measured.partition_point(|(time, _)| *time < exact_time);

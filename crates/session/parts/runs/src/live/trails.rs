@@ -1,5 +1,7 @@
-//! If the caption of a walkthrough step mentions a kind of message, the latest messages of that kind are drawn even
-//! though they have already been delivered or lost. Such a message is called a *trail*.
+//! Adds *trails* to the main view. A trail is a message that is still drawn although it has been delivered or lost.
+//! When the caption of a walkthrough step mentions a kind of message, the latest messages of that kind become trails.
+//!
+//! In this file, a *step* is a step of the walkthrough. A [`StepId`] or a [`StepRecord`] refers to a simulated *event*.
 
 use super::messages;
 use super::run::LiveRun;
@@ -9,7 +11,7 @@ use consistory_resources::gallery;
 use consistory_scenario::Caption;
 use consistory_scene::{Message, Text};
 
-/// How many events before a step are searched for its messages.
+/// The search for trails looks at no more than this many events before the cursor.
 const SEARCHED_MAX: usize = 4_096;
 /// The maximum number of trails for one kind of message.
 const TRAILS_MAX: usize = 8;
@@ -50,21 +52,23 @@ impl LiveRun {
     }
 }
 
-/// Returns whether a caption has a name, or its plural, as a word.
+/// Returns whether `caption` contains `name` as a whole word, with or without a plural "s".
 fn mentions(caption: &str, name: &str) -> bool {
     let mut words = caption.split(|character: char| !character.is_ascii_alphanumeric());
     words.any(|word| matches!(word.strip_prefix(name), Some("" | "s")))
 }
 
-/// Returns the steps that delivered or lost the last message of a kind, and the messages of that kind that were in
-/// flight together with it. There is one step for each link, the latest first.
+/// Finds the events that delivered or lost the latest messages of the kind `name`, no earlier than `since`. The result
+/// covers the last such message, and the messages that were in flight together with it. It has at most one event for
+/// each link, the latest first.
 fn latest_ends(timeline: &Recording, name: &str, since: Time) -> Vec<(StepId, StepRecord)> {
     let mut ends: Vec<(StepId, StepRecord)> = Vec::new();
-    for step in (0..timeline.world().steps().0).rev().take(SEARCHED_MAX).map(StepId) {
-        let Some(record) = timeline.record(step).filter(|record| record.time >= since) else { break };
-        // A message that ended before a later one was sent was not in flight together with it.
-        let precedes_a_send = ends.iter().any(|(_, later)| later.cause >= step);
-        if ends.len() == TRAILS_MAX || precedes_a_send {
+    for event in (0..timeline.world().steps().0).rev().take(SEARCHED_MAX).map(StepId) {
+        let Some(record) = timeline.record(event).filter(|record| record.time >= since) else { break };
+        // `cause` is the event that sent a message. Stop on reaching the sending of a message that has been found,
+        // because no message that ended earlier was in flight together with it.
+        let has_reached_a_send = ends.iter().any(|(_, later)| later.cause >= event);
+        if ends.len() == TRAILS_MAX || has_reached_a_send {
             break;
         }
         let is_same_link = |later: &StepRecord| later.peer == record.peer && later.actor == record.actor;
@@ -72,7 +76,7 @@ fn latest_ends(timeline: &Recording, name: &str, since: Time) -> Vec<(StepId, St
             && timeline.spec.kind_name(record.detail) == Some(name)
             && !ends.iter().any(|(_, later)| is_same_link(later))
         {
-            ends.push((step, *record));
+            ends.push((event, *record));
         }
     }
     ends

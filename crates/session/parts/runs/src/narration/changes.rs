@@ -2,6 +2,8 @@
 //!
 //! A step has one sentence for the change, and may have a second one that gives a reason. A *note* is a journal entry
 //! in which a node records what it has done. A protocol's [`StepRule`]s say which notes become steps.
+//!
+//! The kernel uses the word "step" for an event, so a [`StepId`] or a [`StepRecord`] refers to an event.
 
 use super::facts::{Change, ChangeKind, Reason};
 use super::folding::{Attempts, Fold, Folding, ToldNote, Topic};
@@ -19,7 +21,7 @@ use consistory_resources::words::args::{nested, plain};
 use consistory_scene::{Arg, Emphasis, Text};
 use consistory_views::feed::{edit_text, kind_name, note_text};
 
-/// A change whose reason is still to be found, once the other events of its time have happened.
+/// A change that may become a step. Its reason is looked up later, after all events with the same time have happened.
 pub(super) struct Candidate {
     pub(super) change: Change,
     pub(super) question: Question,
@@ -73,13 +75,14 @@ impl Candidate {
             Question::Suspicion(suspect) => Some(present.suspicion(process, *suspect)),
             Question::NextRequest => present.dequeued(process),
             Question::Command => present.stopped(process),
-            Question::Wait(request) => present.wait(request),
+            Question::Wait(request) => present.why_waiting(request),
             Question::Loss(to) => present.unreachable(process, [*to]),
         }
     }
 }
 
-/// Describes an edit, given the world before it. Returns `None` for an edit that only accompanies another.
+/// Describes an edit, given the world before the edit. Returns `None` for an auxiliary edit that gets no step, such as
+/// setting how long a client waits.
 pub(super) fn action_text(spec: &'static AnySpec, names: Names, world: &AnyWorld, edit: &Edit) -> Option<Text> {
     // Some edits have a more specific wording than the one in the event feed.
     let specific = match edit {
@@ -125,8 +128,8 @@ pub(super) fn replaced(mut text: Text, name: &'static str, value: Arg) -> Text {
     text.with(name, value)
 }
 
-/// Returns the sentence for a note, with the wording that its rule prescribes. If the rule replaces an opaque code by
-/// words, the sentence has those words.
+/// Returns the sentence for a note, with the wording that `rule` prescribes. The rule may replace an opaque code in the
+/// note with words, such as a transaction id with "the transaction".
 pub(super) fn worded(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, rule: &StepRule) -> Text {
     let text = Text { key: rule.wording, ..note_text(spec, journal, note) };
     match rule.replacement {
@@ -142,7 +145,7 @@ pub(super) struct Event<'a> {
     pub(super) step: StepId,
     pub(super) record: StepRecord,
     /// Whether the run has too many requests to give each its own step.
-    pub(super) has_load: bool,
+    pub(super) has_many_requests: bool,
 }
 
 impl Event<'_> {
@@ -169,7 +172,8 @@ impl Event<'_> {
         action
     }
 
-    /// Returns the change that random fault injection or a flapping link has made, with the id of its note.
+    /// If this event is a random fault or a change of a flapping link, returns the id of its note and its candidate
+    /// step.
     pub(super) fn random_fault(&self) -> Option<(&'static str, Candidate)> {
         let is_fault = |note: &&NoteRecord| matches!(note.mark, Some(MarkKind::Fault | MarkKind::Network));
         let note = self.journal.notes_of(self.step).iter().find(is_fault)?;
@@ -191,7 +195,7 @@ impl Event<'_> {
         if note.key == notes::WRITES_LOST {
             return Some(StepRule::event(note.key).worded("step.writes_lost"));
         }
-        // For a protocol without rules, each of its own notes that has a mark on the timeline becomes a step.
+        // If the protocol has no rules, a note becomes a step if the protocol recorded it and the timeline marks it.
         if rules.is_empty() && note.mark.is_some() && !notes::is_from_kernel(note.key) {
             return Some(StepRule::event(note.key));
         }
@@ -204,23 +208,24 @@ impl Event<'_> {
         let mut facts = self.journal.facts_of(note);
         // Notes that differ only in their times count as the same.
         facts.retain(|(_, fact)| !matches!(fact, Fact::Time(_)));
+        // Attempts are folded below. Any other note is left out if it repeats an earlier step.
+        let is_attempt = matches!(rule.meaning, Meaning::Attempt { .. });
+        if !is_attempt && !folding.admits_note(ToldNote { id: note.key, node: actor, facts: facts.clone() }, rule) {
+            return None;
+        }
         let question = match rule.meaning {
-            Meaning::Attempt { repeated } => {
+            Meaning::Attempt { repeated: summary_key } => {
                 let is_hopeless = || self.present.hindrance(actor, RUN_START).is_some();
                 match folding.attempt(note.key, actor, self.record.time, is_hopeless) {
                     Fold::Tell => Question::Hindrance,
                     Fold::Summarise(Attempts { count, first }) => {
                         let kind = ChangeKind::Repeated { note: note.key, count, since: folding.since };
-                        let text = node_text(repeated, actor).with("count", number(count));
+                        let text = node_text(summary_key, actor).with("count", number(count));
                         let text = Text::key("step.since").with("time", Arg::Time(first)).with("text", nested(text));
                         return Some(self.candidate(actor, kind, text, Question::Hindrance));
                     }
                     Fold::Omit => return None,
                 }
-            }
-            // Any other note is left out if it is a repetition. If not, the arms below apply.
-            _ if !folding.admits_note(ToldNote { id: note.key, node: actor, facts: facts.clone() }, rule) => {
-                return None;
             }
             Meaning::Suspicion { suspect } => match facts.iter().find(|(name, _)| *name == suspect) {
                 Some((_, Fact::Process(other))) => Question::Suspicion(*other),
@@ -236,12 +241,13 @@ impl Event<'_> {
     /// operation as it was before the event.
     pub(super) fn at_client(&self, request: &Request, folding: &mut Folding) -> Option<Candidate> {
         let state = self.present.world.client(request.client)?;
-        let about =
+        let operation_text =
             |key| node_text(key, request.client).with("operation", nested(self.present.spec.caption(&request.op)));
         let why_waiting = || Question::Wait(request.clone());
         let earlier_count = self.journal.operations_before(self.step).len();
-        let events_of_step = &self.journal.operations()[earlier_count..];
-        let Some(OperationStage::Ended(outcome)) = events_of_step.first().map(|event| &event.stage) else {
+        let new_stage = self.journal.operations()[earlier_count..].first().map(|event| &event.stage);
+        let Some(OperationStage::Ended(outcome)) = new_stage else {
+            // The operation has not ended, so the event matters only if it is a retry.
             let pending = state.pending.as_ref()?;
             let is_retry = self.record.kind == StepKind::Client && pending.attempts > request.attempts;
             if !is_retry || !folding.admits_retry(request.client, state.serial) {
@@ -249,12 +255,12 @@ impl Event<'_> {
             }
             let mut just_sent = self.present.world.flights().filter(|flight| flight.cause == self.step);
             let is_broadcast = just_sent.any(|flight| flight.to != pending.asked);
-            let text = about(if is_broadcast { "step.retries_all" } else { "step.retries" })
+            let text = operation_text(if is_broadcast { "step.retries_all" } else { "step.retries" })
                 .with("to", Arg::Process(pending.asked));
             return Some(self.candidate(request.client, ChangeKind::Retried, text, why_waiting()));
         };
         let topic = if matches!(outcome, Outcome::Ok(_)) { Topic::Success } else { Topic::Failure };
-        let is_one_of_many = self.has_load || state.workload.is_some();
+        let is_one_of_many = self.has_many_requests || state.workload.is_some();
         if is_one_of_many && !folding.admits(topic) {
             return None;
         }
@@ -263,19 +269,19 @@ impl Event<'_> {
                 let text = node_text("step.completes", request.client).with("from", Arg::Process(self.record.peer));
                 (text.with("result", nested(self.present.spec.answered(&request.op, reply))), Question::NextRequest)
             }
-            Outcome::Failed => (about("step.fails"), Question::NextRequest),
-            Outcome::Unknown => (about("step.gives_up"), why_waiting()),
+            Outcome::Failed => (operation_text("step.fails"), Question::NextRequest),
+            Outcome::Unknown => (operation_text("step.gives_up"), why_waiting()),
         };
         Some(self.candidate(request.client, ChangeKind::Completed, text, question))
     }
 
-    /// Returns the loss of a message between nodes. A protocol with a quorum tolerates single losses, so they get no
-    /// step.
+    /// Returns the candidate step if this event loses a message between two nodes. Losses get no steps if the protocol
+    /// has a quorum, because it then tolerates single losses.
     pub(super) fn loss(&self, folding: &mut Folding) -> Option<Candidate> {
         let StepRecord { kind, detail: message_kind, actor: receiver, peer: sender, cause, .. } = self.record;
         let is_periodic = self.journal.step(cause).is_some_and(|sent| sent.kind == StepKind::Timer);
-        let is_loss = kind == StepKind::Lose && message_kind != Body::CLIENT_KIND;
-        if !is_loss || self.present.quorum().is_some() || !folding.admits_loss(receiver, is_periodic) {
+        let is_loss_between_nodes = kind == StepKind::Lose && message_kind != Body::CLIENT_KIND;
+        if !is_loss_between_nodes || self.present.quorum().is_some() || !folding.admits_loss(receiver, is_periodic) {
             return None;
         }
         let text = node_text("step.lost", sender).with("to", Arg::Process(receiver));

@@ -1,16 +1,21 @@
-//! Tracks opaque codes in notes, such as transaction ids. A step shows words in place of such a code, and the words
-//! differ for the newest code and for earlier ones.
+//! Tracks opaque codes in notes, such as transaction ids. A step of the walkthrough shows words in place of a code: for
+//! example, "the transaction" for the newest id and "an earlier transaction" for any other id.
 
 use consistory_kernel::{Fact, Journal, NoteRecord};
 use consistory_protocol_api::steps::StepRule;
 
-/// The codes that a run has noted, in the order of their first notes.
+/// The codes in a run's notes, in the order in which they first appeared.
 #[derive(Default)]
 pub(super) struct Codes(Vec<Fact>);
 
 impl Codes {
     /// Records a note's code, if it has one. Returns whether that code is older than the newest code seen so far.
-    pub(super) fn note_has_older_code(&mut self, journal: &Journal, note: &NoteRecord, rules: &[StepRule]) -> bool {
+    pub(super) fn record_and_check_if_older(
+        &mut self,
+        journal: &Journal,
+        note: &NoteRecord,
+        rules: &[StepRule],
+    ) -> bool {
         // The rules name the fact whose value is the code.
         let Some((code_name, _)) = rules.iter().find_map(|rule| rule.replacement) else { return false };
         let Some((_, code)) = journal.facts_of(note).into_iter().find(|(fact_name, _)| *fact_name == code_name) else {

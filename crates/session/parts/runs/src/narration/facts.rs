@@ -1,4 +1,5 @@
-//! The facts from which a step's sentences are made.
+//! The data from which the sentences of a generated walkthrough are made. A [`StepId`] identifies a simulated event,
+//! not a [`Step`] of the walkthrough.
 
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_protocol_api::steps::Situation;
@@ -67,7 +68,8 @@ pub enum ChangeKind {
     Situation(&'static str),
     /// The protocol's [goal](consistory_protocol_api::steps::Goal) has been reached.
     Goal,
-    /// The mutant with this index disables a rule of the protocol that would have changed the outcome of the event.
+    /// A disabled rule of the protocol would have changed the outcome of the event. The number is the index of the
+    /// mutant that disables the rule.
     RuleSkipped(u8),
     /// The property with this index has been violated.
     Violation(u8),
@@ -79,11 +81,11 @@ pub enum ChangeKind {
 pub enum Reason {
     /// A process cannot exchange messages with some nodes.
     Unreachable(Obstacles),
-    /// A node needs a quorum of this size, and cannot reach one.
+    /// The obstacles keep a node from reaching a quorum. The number is the quorum's size.
     LacksQuorum(Obstacles, u16),
-    /// No node can reach a quorum of this size.
+    /// No node can reach a quorum. The number is the quorum's size.
     NoQuorum(u16),
-    /// Only these nodes can form a quorum of this size.
+    /// Only these nodes can form a quorum. The number is the quorum's size.
     Quorum(Vec<ProcessId>, u16),
     /// A node is suspected of having failed. The obstacles between the suspecting node and the suspect show whether the
     /// suspicion is right.
@@ -107,11 +109,12 @@ pub enum Reason {
     Likewise(Vec<ProcessId>),
     /// The client has another request in progress.
     Busy(ProcessId),
-    /// A message from one process to another has been lost, by chance or by a fault that has ended.
+    /// A message from the first process to the second has been lost. The loss was random, or the fault that caused it
+    /// has since been repaired.
     Lost(ProcessId, ProcessId),
-    /// A message from one process to another is being held.
+    /// A message from the first process to the second is being held.
     Held(ProcessId, ProcessId),
-    /// A message from one process to another is on its way.
+    /// A message from the first process to the second is on its way.
     InFlight(ProcessId, ProcessId),
     /// The node has received a request, and has crashed without responding.
     Forgotten(ProcessId),
@@ -129,7 +132,7 @@ pub enum Reason {
     Faults(Faults),
     /// All nodes are running and connected.
     Healthy,
-    /// The rule that the mutant with this id disables would have acted.
+    /// A rule would have acted, but the mutant with this id disables it.
     RuleSkipped(&'static str),
 }
 

@@ -1,4 +1,5 @@
-//! Keeps a walkthrough from repeating itself, by counting what it has *told* (given a step) since the last action.
+//! Keeps a walkthrough from repeating itself. Something is *told* if it gets a step of the walkthrough. This module
+//! counts what has been told since the last action, which is a fault, a repair or a request.
 //!
 //! An *attempt* is something that a node may try again and again, such as an election. Repeated attempts are *folded*
 //! into one summary.
@@ -10,15 +11,15 @@ use consistory_protocol_api::steps::StepRule;
 const TOLD_MAX: u32 = 3;
 /// When a node has made this many attempts, one step summarises them. Its later attempts are left out.
 const FOLDED_AT: u32 = 4;
-/// After an action, the protocol's goal (such as convergence) is evaluated at this many consecutive opportunities.
-/// Later evaluations are rarer, because each can take a pass over all data.
+/// The protocol's goal, such as convergence, is evaluated whenever the narrator asks, up to this many times after each
+/// action. Later evaluations are rarer, because each can take a pass over all data.
 const GOAL_CHECKS: u32 = 256;
 
 /// What a step can be about.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Topic {
     Note(&'static str),
-    /// The summaries of the attempts with this note.
+    /// A summary of repeated attempts. The string is the id of the note that each attempt records.
     Summary(&'static str),
     Situation(&'static str),
     /// The operations of workloads that have succeeded.
@@ -68,7 +69,7 @@ pub(super) struct Folding {
     losses_since_action: Vec<ProcessId>,
     /// The retried operations, by client and serial number.
     retries: Vec<(ProcessId, u32)>,
-    /// How often the goal could have been evaluated.
+    /// How often [`Self::is_goal_due`] has been called.
     goal_checks: u32,
     /// Whether anything has been left out since the last step.
     pub(super) has_omitted: bool,
@@ -89,7 +90,8 @@ impl Folding {
         }
     }
 
-    /// Resets the counts for a new request. The faults are the same, so a periodic message's loss is not told again.
+    /// Resets the counts when a new request starts. Only `losses_since_fault` is kept: a request does not change the
+    /// faults, so the loss of a periodic message such as a heartbeat is not worth telling again.
     pub(super) fn start_request(&mut self, since: StepId) {
         *self = Self { losses_since_fault: std::mem::take(&mut self.losses_since_fault), ..Self::new(since) };
     }
@@ -104,21 +106,22 @@ impl Folding {
         is_admitted
     }
 
-    /// Like [`Self::admits`], for a note. The note is also omitted if the same note of another node has been told,
-    /// unless its rule asks for a step for each node.
+    /// Like [`Self::admits`], for a note. A note is also omitted if another node's identical note has been told. A rule
+    /// can turn this off with `is_per_node`.
     pub(super) fn admits_note(&mut self, note: ToldNote, rule: &StepRule) -> bool {
-        let is_known = !rule.is_per_node
+        let is_told_for_other_node = !rule.is_per_node
             && self.notes.iter().any(|told| told.id == note.id && told.facts == note.facts && told.node != note.node);
-        self.has_omitted |= is_known;
-        let is_admitted = !is_known && self.admits(Topic::Note(note.id));
+        self.has_omitted |= is_told_for_other_node;
+        let is_admitted = !is_told_for_other_node && self.admits(Topic::Note(note.id));
         if is_admitted {
             self.notes.push(note);
         }
         is_admitted
     }
 
-    /// Like [`Self::admits`], for a lost message. A loss is told once for each receiver and action. The loss of a
-    /// periodic message is told again only after a fault or repair.
+    /// Like [`Self::admits`], for a message that was lost on its way to `to`. Between two actions, at most one loss is
+    /// told for each receiver. If the message is periodic, the loss is told again only after a fault or repair, and not
+    /// after a request.
     pub(super) fn admits_loss(&mut self, to: ProcessId, is_periodic: bool) -> bool {
         let told = if is_periodic { &self.losses_since_fault } else { &self.losses_since_action };
         let is_admitted = !told.contains(&to) && self.admits(Topic::Loss);
@@ -138,7 +141,8 @@ impl Folding {
         is_admitted
     }
 
-    /// Returns whether the goal should be evaluated now. After the first [`GOAL_CHECKS`] times, the intervals double.
+    /// Returns whether the goal should be evaluated now. The first [`GOAL_CHECKS`] calls return `true`. After that, a
+    /// call returns `true` only if its number is a power of two.
     pub(super) fn is_goal_due(&mut self) -> bool {
         self.goal_checks = self.goal_checks.saturating_add(1);
         self.goal_checks <= GOAL_CHECKS || self.goal_checks.is_power_of_two()

@@ -23,14 +23,15 @@ use std::collections::VecDeque;
 
 /// How many events before the cursor, and after it, are narrated at most.
 const WINDOW: u32 = 20_000;
-/// Replaces [`WINDOW`] for a recorded run, in which every event yields a step. The narrator looks further ahead only
-/// while it has found no step after the cursor.
+/// The smaller window for a recorded run, in which every event yields a step. If there is no step after the cursor yet,
+/// the narrator still looks up to [`WINDOW`] events ahead.
 const RECORDED_WINDOW: u32 = 500;
-/// How long the narrator looks for a further step, counted from the cursor or the last step, whichever is later.
+/// The narrator stops looking for a further step after this much virtual time without one. The time is counted from the
+/// cursor or the last step, whichever is later.
 pub(super) const QUIET: Time = 5_000 * MS;
 
-/// If a script has at most this many requests, all of them are narrated. If it has more, only the first few are, as for
-/// a workload.
+/// If a script has at most this many requests, every request gets a step. In a longer script, only the first few
+/// requests get steps.
 const REQUESTS_MAX: usize = 40;
 
 /// Returns the steps of the current branch from its start up to a time.
@@ -40,15 +41,16 @@ pub fn steps_until(run: &LiveRun, time: Time) -> Vec<Step> {
     narrator.steps
 }
 
-/// Returns the generated `steps` that come after the end of the run's written walkthrough.
+/// A run may have a *written* walkthrough, from its scenario or from a user. Returns the part of the generated `steps`
+/// that comes after the end of the written walkthrough.
 pub fn unwritten<'a>(run: &LiveRun, steps: &'a [Step]) -> &'a [Step] {
     let Some(from) = run.generated_from() else { return &[] };
     let later = &steps[steps.partition_point(|step| step.time < from)..];
     if from == 0 {
         return later;
     }
-    // The written walkthrough usually ends at an action. It has already described what happened just before that
-    // action, so steps with the same time are skipped up to the action.
+    // The written walkthrough usually ends because of an action at the time `from`. Other steps may have the same time
+    // and precede that action. They are skipped, because the written walkthrough already covers them.
     let mut at_same_time = later.iter().take_while(|step| step.time == from);
     let first_action = at_same_time.position(|step| step.change.kind == ChangeKind::Action);
     &later[first_action.unwrap_or(0)..]
@@ -86,8 +88,8 @@ pub struct Narrator {
     is_goal_pending: bool,
     /// Whether to keep only the steps that lead to a violation. A run with actions of the user keeps all its steps.
     focuses_on_violation: bool,
-    /// Whether the walkthrough has ended with a violation. No steps are added while this is set. A random fault clears
-    /// it.
+    /// Whether the walkthrough has ended with a violation. No steps are added while this flag is set. A later random
+    /// fault clears the flag.
     is_concluded: bool,
     /// The number of the script's requests, or 0 if the user has acted.
     scripted_requests: usize,
@@ -138,7 +140,8 @@ impl Narrator {
         (self.start.world.steps().0..=reach).contains(&cursor)
     }
 
-    /// Narrates up to the cursor, and at most `events` further. Returns whether it has looked far enough ahead.
+    /// Narrates up to the cursor, and then executes at most `events` more events. Returns `true` if the narrator has
+    /// looked far enough ahead, and `false` if this method should be called again.
     pub fn look_ahead(&mut self, run: &LiveRun, events: u32) -> bool {
         let cursor = run.timeline().world();
         let end = self.player.world.steps().max(cursor.steps()).0.saturating_add(events);
@@ -166,6 +169,7 @@ impl Narrator {
 
     /// Returns why no step follows [those so far](Self::steps), or `None` if one may.
     pub fn ending(&self, run: &LiveRun) -> Option<Ending> {
+        // The time of the last step or of the cursor, whichever is later.
         let latest = self.steps.last().map_or(0, |step| step.time).max(run.timeline().world().time());
         let next = self.player.next_time().filter(|next| *next <= TIME_MAX);
         let is_worth_awaiting = |next: Time| next <= latest + QUIET || self.is_recorded() || self.will_give_up();
@@ -181,6 +185,7 @@ impl Narrator {
         } else if self.folding.has_omitted {
             Ending::Repetition
         } else if next.is_none() && self.player.world.time() <= latest {
+            // Nothing has happened since `latest`, and nothing is scheduled.
             Ending::Idle
         } else {
             Ending::Routine
@@ -211,6 +216,7 @@ impl Narrator {
         // An edit is described with the world as it is before the edit.
         let text =
             self.player.due_edit().and_then(|(_, edit)| action_text(self.setup.spec, self.setup.names(), world, edit));
+        // Start a new journal from time to time, to bound its size.
         if self.journal.steps().len() >= RECENT_MAX as usize {
             self.journal = Journal::from_step(event_id);
         }
@@ -230,8 +236,10 @@ impl Narrator {
         let is_action = action.is_some();
         self.collect(event_id, action);
         let is_violation = self.player.world.violations().len() > known_violations;
-        let is_last_of_time = self.player.next_time() != Some(self.player.world.time());
-        if is_action || is_violation || is_last_of_time || self.player.due_edit().is_some() {
+        // Changes with the same time become steps together, after the last event of that time. They become steps
+        // earlier at an action or a violation, and just before an edit.
+        let is_last_at_this_time = self.player.next_time() != Some(self.player.world.time());
+        if is_action || is_violation || is_last_at_this_time || self.player.due_edit().is_some() {
             self.add_steps(event_id);
         }
         if is_violation {
@@ -250,28 +258,30 @@ impl Narrator {
             world: &self.player.world,
             recent: &self.recent,
         };
-        let has_load = self.scripted_requests > REQUESTS_MAX;
-        let event = Event { present, journal: &self.journal, step: event_id, record, has_load };
-        let is_part_of_load = has_load && matches!(action, Some((Edit::Invoke { .. }, _)));
+        let has_many_requests = self.scripted_requests > REQUESTS_MAX;
+        let event = Event { present, journal: &self.journal, step: event_id, record, has_many_requests };
+        let is_one_of_many_requests = has_many_requests && matches!(action, Some((Edit::Invoke { .. }, _)));
         let is_request = matches!(action, Some((Edit::Invoke { .. } | Edit::Order(_), _)));
         let mut changes = Vec::new();
         if let Some((edit, text)) = action
-            && (!is_part_of_load || self.folding.admits(Topic::Request))
+            && (!is_one_of_many_requests || self.folding.admits(Topic::Request))
         {
             changes.push(event.action(&edit, text));
         }
-        // A fault or repair starts a new period, in which repetitions are counted afresh.
-        let mut is_new_period = !changes.is_empty() && !is_part_of_load;
+        // Repetitions are counted within a *period*. Each action that gets a step starts a new period, unless the
+        // action is one of many requests.
+        let mut is_new_period = !changes.is_empty() && !is_one_of_many_requests;
         if record.kind == StepKind::Fault
             && let Some((note, fault)) = event.random_fault()
         {
-            // A flapping link is cut and repaired for ever, so its changes do not start new periods.
+            // A random fault also starts a new period. The exception is a flapping link, which is cut and repaired
+            // endlessly.
             is_new_period = ![notes::CUT, notes::CUT_ENDED].contains(&note);
             if is_new_period || self.folding.admits(Topic::Note(note)) {
                 changes.push(fault);
             }
         }
-        if is_request && !is_part_of_load {
+        if is_request && !is_one_of_many_requests {
             self.folding.start_request(event_id);
         } else if is_new_period {
             self.folding = Folding::new(event_id);
@@ -281,18 +291,23 @@ impl Narrator {
         }
         let rules = step_rules(self.inspector);
         for note in self.journal.notes_of(event_id) {
-            let has_older_code = self.codes.note_has_older_code(&self.journal, note, rules);
+            let has_older_code = self.codes.record_and_check_if_older(&self.journal, note, rules);
             let Some(mut rule) = event.rule_of(note) else { continue };
-            // For example, the step then says "an earlier transaction" instead of "the transaction".
-            if has_older_code && let Some((_, words)) = &mut rule.replacement {
-                *words = rule.earlier_words.unwrap_or(words);
+            // The rule replaces the note's code, such as a transaction id, with words. An older code gets different
+            // words: "an earlier transaction" instead of "the transaction".
+            if has_older_code
+                && let Some((_, words)) = &mut rule.replacement
+                && let Some(earlier_words) = rule.earlier_words
+            {
+                *words = earlier_words;
             }
             if rule.starts_period {
                 self.folding = Folding::new(event_id);
             }
             let note_change = event.note(note, &rule, &mut self.folding);
+            // If another node has recorded the same note at this time, the two nodes share one step.
             let is_same_note_of_other_node = |change: &Change| {
-                // The texts may differ in their first argument, which is the node.
+                // The first argument of a note's text is the node, so it is left out of the comparison.
                 let text = || worded(present.spec, &self.journal, note, &rule);
                 change.kind == ChangeKind::Note(note.key)
                     && change.process != note.actor
@@ -305,12 +320,13 @@ impl Narrator {
             }
         }
         changes.extend(event.loss(&mut self.folding));
+        // If the event happened at a client, compare the client's request before and after the event.
         if let Some(request) = self.requests.remove(&record.actor) {
             changes.extend(event.at_client(&request, &mut self.folding));
         }
         if let Some(request) = present.request(record.actor) {
             // A request that the client has just taken from its queue counts like a new request of the user.
-            let is_from_queue = !is_request && !has_load && request.invoked_at == record.time;
+            let is_from_queue = !is_request && !has_many_requests && request.invoked_at == record.time;
             if is_from_queue && present.world.client(record.actor).is_some_and(|client| client.workload.is_none()) {
                 self.folding.start_request(event_id);
             }
@@ -357,15 +373,20 @@ impl Narrator {
         self.steps.append(&mut steps);
     }
 
-    /// Mentions a situation as the second sentence of the last new step, if that step has no reason yet. A situation
-    /// that is new also replaces a less informative reason, or else gets a step of its own.
+    /// Mentions the nodes' situation, such as a split vote, in `steps`, which are the steps about to be added.
+    ///
+    /// The situation becomes the reason of the last step if that step can take it. Otherwise a new situation gets a
+    /// step of its own, and a known situation is left out.
     fn mention_situation(&mut self, situation: Situation, last: StepId, steps: &mut Vec<Step>) {
         let is_news =
             self.situation.as_ref() != Some(&situation) && self.folding.admits(Topic::Situation(situation.id));
         self.situation = Some(situation.clone());
         let was_just_told = self.steps.last().is_some_and(|step| matches!(step.reason, Some(Reason::Situation(_))));
         let can_take_situation = |step: &&mut Step| match step.reason {
+            // A known situation is repeated only for a note, and only if the previous step did not give a situation as
+            // its reason.
             None => is_news || (!was_just_told && matches!(step.change.kind, ChangeKind::Note(_))),
+            // A new situation is more informative than these reasons.
             Some(Reason::Down(_) | Reason::Paused(_) | Reason::Partitioned) => is_news,
             Some(_) => false,
         };
@@ -383,7 +404,8 @@ impl Narrator {
     fn mention_goal(&mut self, last: StepId, steps: &mut Vec<Step>) {
         let Some((goal, is_reached)) = self.present().goal() else { return };
         let was_pending = std::mem::replace(&mut self.is_goal_pending, !is_reached);
-        // A goal does not count crashed nodes, so a crash can reach it. That is not worth mentioning.
+        // Goals ignore crashed nodes. So crashing the one node that lags behind can satisfy a goal, which is not worth
+        // mentioning.
         let is_by_action = steps.iter().any(|step| step.change.kind == ChangeKind::Action);
         if !is_reached || !was_pending || is_by_action || !self.folding.admits(Topic::Goal) {
             return;
@@ -396,11 +418,11 @@ impl Narrator {
         }
     }
 
-    /// Adds one step for the new violations. `known` is the number of violations before the last event. If the run's
-    /// main violation is among the new ones, also analyses which steps have caused it.
-    fn add_violation(&mut self, known: usize) {
+    /// Adds one step for the violations of the last event. `known_count` is the number of violations before that event.
+    /// If the run's main violation is new, this also analyses which steps have caused it.
+    fn add_violation(&mut self, known_count: usize) {
         let world = &self.player.world;
-        let new = &world.violations()[known..];
+        let new = &world.violations()[known_count..];
         let main = main_violation_in(self.setup.spec, world)
             .filter(|main| new.iter().any(|violation| violation.property == main.property));
         let violation = main.unwrap_or(&new[0]);

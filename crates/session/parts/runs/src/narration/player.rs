@@ -15,7 +15,7 @@ pub(super) struct Player {
 pub(super) enum Played {
     Event,
     Edit(Edit),
-    /// It has passed over an edit that does not apply.
+    /// The player has skipped an edit that does not apply.
     Skipped,
 }
 
@@ -26,8 +26,8 @@ impl Player {
         let timeline = run.timeline();
         let start = || timeline.world_at(timeline.current(), Moment { time: 0, ties: 0 });
         let world = step.and_then(|step| timeline.world_after(step)).or_else(start)?;
-        let done = timeline.attempts().partition_point(|attempt| attempt.step < world.steps());
-        Some(Self { world, edits: run.all_edits().into_iter().skip(done).collect() })
+        let past_edit_count = timeline.attempts().partition_point(|attempt| attempt.step < world.steps());
+        Some(Self { world, edits: run.all_edits().into_iter().skip(past_edit_count).collect() })
     }
 
     pub(super) fn has_edits(&self) -> bool {
@@ -36,8 +36,8 @@ impl Player {
 
     /// Returns the next edit, if it precedes the next event.
     pub(super) fn due_edit(&self) -> Option<&(Moment, Edit)> {
-        let has_earlier_event = |moment: Moment| self.world.is_due(moment);
-        self.edits.front().filter(|(moment, _)| !has_earlier_event(*moment))
+        // `is_due` returns whether the world's next event precedes the moment.
+        self.edits.front().filter(|(moment, _)| !self.world.is_due(*moment))
     }
 
     /// Returns the time of the next event or edit.
@@ -55,7 +55,7 @@ impl Player {
         Some(if self.world.apply(&edit, journal).is_ok() { Played::Edit(edit) } else { Played::Skipped })
     }
 
-    /// Executes the steps before `step`.
+    /// Executes events and edits until `step` is the next step, or until nothing is left to execute.
     pub(super) fn play_to(&mut self, step: StepId, journal: &mut Journal) {
         while self.world.steps() < step && self.step(journal).is_some() {}
     }
@@ -64,8 +64,8 @@ impl Player {
     pub(super) fn enable_rule(&mut self, mutant: u8) {
         let enable = Edit::Rule(mutant, RuleState::On);
         for (moment, edit) in &mut self.edits {
-            // Enabling the rule is one more step at this time, so the later edits of this time come one step later.
-            // `ties` counts the steps with the same time that precede an edit.
+            // `ties` is the number of steps with the same time that precede an edit. Enabling the rule adds one step at
+            // the current time, so the remaining edits with this time have one more step before them.
             if moment.time == self.world.time() {
                 moment.ties = moment.ties.saturating_add(1);
             }

@@ -15,10 +15,10 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 pub(super) const RECENT_MAX: u32 = 4_000;
 /// The time to pass to [`Present::hindrance`] so that it considers all recent events.
 pub(super) const RUN_START: Time = 0;
-/// The greatest cluster size for which the protocol is asked about notable situations (such as a split vote) and about
-/// its goal. Each question takes a pass over all nodes, and is asked after each event.
+/// In a cluster with more nodes than this, the protocol is not asked about its goal or about notable situations, such
+/// as a split vote. Both questions are asked after each event, and each takes a pass over all nodes.
 const SITUATION_NODES_MAX: u16 = 64;
-/// The maximum number of nodes whose links [`Present::hindrance`] examines.
+/// [`Present::hindrance`] examines the links of at most this many nodes, and follows at most this many links of each.
 const FOLLOWED_MAX: usize = 8;
 
 /// Returns the rules that say which of a protocol's notes become steps. There are none if its inspector is not loaded.
@@ -26,10 +26,11 @@ pub(super) fn step_rules(inspector: Option<&AnyInspector>) -> &[StepRule] {
     inspector.map_or(&[], |inspector| inspector.step_rules())
 }
 
-/// A recent event, with the facts that only its notes record.
+/// A recent event: its record, and two facts that are extracted from its notes.
 #[derive(Clone, Copy)]
 pub(super) struct PastEvent {
     record: StepRecord,
+    /// The node that crashed in this event, if any.
     crashed: Option<ProcessId>,
     is_random_loss: bool,
 }
@@ -56,7 +57,7 @@ pub(super) struct Request {
     pub(super) op: Opaque,
 }
 
-/// A world with its protocol and its recent events.
+/// The present state of a run: the world, its protocol and its recent events. The methods derive [`Reason`]s from it.
 pub(super) struct Present<'a> {
     pub(super) spec: &'static AnySpec,
     pub(super) inspector: Option<&'static AnyInspector>,
@@ -112,6 +113,7 @@ impl Present<'_> {
         self.world.process(id).map_or(ProcessStatus::Absent, |process| process.status)
     }
 
+    /// Returns what keeps `from` from exchanging messages with the processes in `among`.
     pub(super) fn obstacles(&self, from: ProcessId, among: impl IntoIterator<Item = ProcessId>) -> Obstacles {
         let network = self.world.network();
         let others: Vec<ProcessId> = among.into_iter().filter(|id| *id != from).collect();
@@ -136,12 +138,12 @@ impl Present<'_> {
         quorum.members.nodes().filter(|id| obstacle(self.world, from, *id).is_none()).collect()
     }
 
-    /// Says why a running member cannot reach a quorum, if it cannot.
+    /// If `node` is a running member of the quorum and cannot reach enough members, says why. Otherwise returns `None`.
     pub(super) fn lacks_quorum(&self, node: ProcessId) -> Option<Reason> {
         let quorum = self.quorum()?;
         let is_running_member = quorum.members.nodes().any(|id| id == node) && self.status(node) == ProcessStatus::Up;
-        let is_short = is_running_member && self.reachable_members(node, quorum).len() < quorum.size.into();
-        is_short.then(|| Reason::LacksQuorum(self.obstacles(node, quorum.members.nodes()), quorum.size))
+        let reaches_too_few = is_running_member && self.reachable_members(node, quorum).len() < quorum.size.into();
+        reaches_too_few.then(|| Reason::LacksQuorum(self.obstacles(node, quorum.members.nodes()), quorum.size))
     }
 
     /// Says which nodes can still form a quorum. Returns `None` if all members can, or if cut links allow several
@@ -206,7 +208,7 @@ impl Present<'_> {
     }
 
     /// Iterates over the events from a time on, the latest first.
-    fn since(&self, time: Time) -> impl Iterator<Item = &PastEvent> {
+    fn events_since(&self, time: Time) -> impl Iterator<Item = &PastEvent> {
         self.recent.iter().rev().take_while(move |event| event.record.time >= time)
     }
 
@@ -230,9 +232,10 @@ impl Present<'_> {
         None
     }
 
-    /// Returns the nodes to or from which a node has had a message since a time, whether or not that has arrived.
+    /// Returns the nodes at either end of the messages that `node` has recently sent or been sent. These are the
+    /// messages in flight, and the messages that were delivered or lost at the time `since` or later.
     fn peers(&self, node: ProcessId, since: Time) -> BTreeSet<ProcessId> {
-        let records = self.since(since).map(|event| event.record);
+        let records = self.events_since(since).map(|event| event.record);
         let ended = records.filter(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose));
         let in_flight = self.world.flights().map(|flight| [flight.from, flight.to]);
         let links = ended.map(|record| [record.peer, record.actor]).chain(in_flight);
@@ -242,7 +245,7 @@ impl Present<'_> {
     }
 
     /// Says why a request has had no result.
-    pub(super) fn wait(&self, request: &Request) -> Option<Reason> {
+    pub(super) fn why_waiting(&self, request: &Request) -> Option<Reason> {
         match (self.wait_at_asked_nodes(request), self.remaining_quorum()) {
             // No other node could complete the request either.
             (Some(Reason::Unreachable(_)), no_quorum @ Some(Reason::NoQuorum(_))) => no_quorum,
@@ -256,12 +259,13 @@ impl Present<'_> {
         if self.status(asked) == ProcessStatus::Paused {
             return self.unreachable(client, [asked]);
         }
-        // The events are visited latest first, so `responded` and `crashed` hold what happened after the visited event.
+        // The loop visits the events after the time of the invocation, the latest first. So `responded` and `crashed`
+        // list the nodes that responded or crashed after the event being visited.
         let mut responded: Vec<ProcessId> =
             self.world.flights().filter(|flight| flight.to == client).map(|flight| flight.from).collect();
         let mut crashed = Vec::new();
         let mut reasons = Vec::new();
-        for event in self.since(invoked_at + 1) {
+        for event in self.events_since(invoked_at + 1) {
             crashed.extend(event.crashed);
             let StepRecord { kind, actor: receiver, peer: sender, .. } = event.record;
             let is_message = matches!(kind, StepKind::Deliver | StepKind::Lose);
@@ -274,7 +278,8 @@ impl Present<'_> {
             if is_response {
                 responded.push(node);
             } else if kind == StepKind::Deliver && !responded.contains(&node) {
-                // A node that has the request matters more than the attempts at other nodes.
+                // This node received the request and has not responded. That explains the wait better than anything
+                // that happened at other nodes.
                 return Some(self.unanswered(request, node, crashed.contains(&node)));
             }
             if kind == StepKind::Lose {
@@ -291,7 +296,7 @@ impl Present<'_> {
 
     /// Says why a node that has received a request has not responded.
     fn unanswered(&self, request: &Request, node: ProcessId, has_crashed: bool) -> Reason {
-        let lost = self.since(request.invoked_at).find(|event| event.is_random_loss);
+        let lost = self.events_since(request.invoked_at).find(|event| event.is_random_loss);
         if has_crashed && self.obstacles(request.client, [node]).cut_off.is_empty() {
             return Reason::Forgotten(node);
         }
@@ -305,7 +310,7 @@ impl Present<'_> {
 
     /// Iterates over the losses of messages between nodes, the latest first.
     fn losses(&self) -> impl Iterator<Item = StepRecord> {
-        let records = self.since(RUN_START).map(|event| event.record);
+        let records = self.events_since(RUN_START).map(|event| event.record);
         records.filter(|record| record.kind == StepKind::Lose && record.detail != Body::CLIENT_KIND)
     }
 
@@ -314,8 +319,8 @@ impl Present<'_> {
         self.losses().next().map(|lost| Reason::Lost(lost.peer, lost.actor))
     }
 
-    /// Returns the last loss that would happen again if its running sender repeated the message. A loss does not count once
-    /// a later message has taken the same link.
+    /// Returns the latest message loss whose cause still exists: the sender is running, but the receiver is down or
+    /// unreachable. A loss is ignored if a later message has been delivered on the same link.
     pub(super) fn lasting_loss(&self) -> Option<StepRecord> {
         let deliveries = self.recent.iter().map(|event| event.record).filter(|record| record.kind == StepKind::Deliver);
         let last_delivery: BTreeMap<_, _> =

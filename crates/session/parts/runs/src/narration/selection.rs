@@ -6,7 +6,7 @@ use super::reasons::{PastEvent, Present, RECENT_MAX, Request, step_rules};
 use super::wording::{followed_by, pair, processes, sentence};
 use crate::api::Session;
 use crate::live::LiveRun;
-use consistory_kernel::{Fate, Flight, MessageId, ProcessId, StepId, StepKind, notes};
+use consistory_kernel::{Fate, Flight, MessageId, ProcessId, StepId, StepKind, StepRecord, notes};
 use consistory_protocol_api::blocks::why::{comma_list, node_text};
 use consistory_resources::registry;
 use consistory_resources::words::args::nested;
@@ -31,10 +31,10 @@ pub fn answer(run: &LiveRun, selection: Selection) -> Option<Answer> {
         Selection::Process(id) => {
             let situation = present.situation().filter(|situation| situation.nodes.contains(&id));
             let reason = present.stopped(id).or_else(|| present.lacks_quorum(id)).or(situation.map(Reason::Situation));
-            explained(run, Subject::Node(id), reason.as_ref())
+            protocol_explanation(run, Subject::Node(id), reason.as_ref())
         }
         Selection::Entry(id, index) => {
-            explained(run, Subject::Entry(id, index.into()), present.lacks_quorum(id).as_ref())
+            protocol_explanation(run, Subject::Entry(id, index.into()), present.lacks_quorum(id).as_ref())
         }
         Selection::Message(id) => match present.world.flights().find(|flight| flight.id == id) {
             Some(flight) => Some(about_flight(run, present, flight)),
@@ -44,20 +44,21 @@ pub fn answer(run: &LiveRun, selection: Selection) -> Option<Answer> {
     })
 }
 
-/// Says what is still waiting at the cursor and why, or else which faults are in force.
+/// Summarises the state at the cursor. It describes the first of these that exists: a notable situation of the nodes,
+/// clients that are waiting, or the faults in force.
 pub fn present_state(run: &LiveRun) -> Text {
     with_present(run, |present| {
         if let Some(situation) = present.situation() {
             return followed_by(Reason::Situation(situation).text(), Some(&present.faults()));
         }
-        waiting_clients(present).unwrap_or_else(|| background_work(present))
+        waiting_clients(present).unwrap_or_else(|| faults_and_consequence(present))
     })
 }
 
 /// Names the clients whose requests are held up, with the reason for the first of them.
 fn waiting_clients(present: &Present<'_>) -> Option<Text> {
     let requests = present.world.process_ids().filter_map(|id| present.request(id));
-    let mut waiting = requests.filter_map(|request| Some((present.wait(&request)?, request)));
+    let mut waiting = requests.filter_map(|request| Some((present.why_waiting(&request)?, request)));
     let (reason, first) = waiting.next()?;
     let others: Vec<ProcessId> = waiting.map(|(_, request)| request.client).collect();
     let mut text = waiting_text(present, &first);
@@ -67,8 +68,9 @@ fn waiting_clients(present: &Present<'_>) -> Option<Text> {
     Some(followed_by(sentence(text), Some(&reason)))
 }
 
-/// Names the faults that are in force, and the work of the nodes that they prevent.
-fn background_work(present: &Present<'_>) -> Text {
+/// Names the faults that are in force, together with one consequence: an unmet goal of the protocol, a message that
+/// keeps being lost, or the nodes that can still form a quorum.
+fn faults_and_consequence(present: &Present<'_>) -> Text {
     let reason = present.held().unwrap_or_else(|| present.faults());
     if let Some((goal, is_reached)) = present.goal()
         && !is_reached
@@ -77,15 +79,18 @@ fn background_work(present: &Present<'_>) -> Text {
         let loss = if reason == Reason::Healthy { present.last_loss() } else { None };
         return followed_by(sentence(Text::key(goal.pending)), Some(&loss.unwrap_or(reason)));
     }
-    match (present.remaining_quorum(), present.lasting_loss()) {
-        (None, Some(lost)) => {
-            let is_to_client = false;
-            let kind = feed::kind_name(present.spec, lost.detail, is_to_client);
-            let text = node_text("step.end.failing", lost.peer).with("to", Arg::Process(lost.actor));
-            pair("step.sentences", reason.text(), sentence(text.with("kind", kind).with("time", Arg::Time(lost.time))))
-        }
-        (quorum, _) => followed_by(reason.text(), quorum.as_ref()),
+    let quorum = present.remaining_quorum();
+    if quorum.is_none()
+        && let Some(lost) = present.lasting_loss()
+    {
+        let StepRecord { peer: sender, actor: receiver, detail: message_kind, time, .. } = lost;
+        let is_to_client = false;
+        let kind = feed::kind_name(present.spec, message_kind, is_to_client);
+        let text = node_text("step.end.failing", sender).with("to", Arg::Process(receiver));
+        let loss_sentence = sentence(text.with("kind", kind).with("time", Arg::Time(time)));
+        return pair("step.sentences", reason.text(), loss_sentence);
     }
+    followed_by(reason.text(), quorum.as_ref())
 }
 
 fn is_client(run: &LiveRun, id: ProcessId) -> bool {
@@ -112,20 +117,20 @@ fn about_request(present: &Present<'_>, request: &Request) -> Answer {
         |flight: &&Flight| flight.fate == Fate::Travelling && [flight.from, flight.to].contains(&request.client);
     let travelling =
         present.world.flights().find(involves_client).map(|flight| Reason::InFlight(flight.from, flight.to));
-    let reason = present.wait(request).or(travelling);
+    let reason = present.why_waiting(request).or(travelling);
     Answer { state: sentence(waiting_text(present, request)), reason: reason.as_ref().map(Reason::text) }
 }
 
 /// Answers with the protocol's main claim about a node or a log entry. The reason is `obstacle` if there is one, and
 /// otherwise the first fact that supports the claim. Without a claim, the obstacle is the whole answer.
-fn explained(run: &LiveRun, subject: Subject, obstacle: Option<&Reason>) -> Option<Answer> {
+fn protocol_explanation(run: &LiveRun, subject: Subject, obstacle: Option<&Reason>) -> Option<Answer> {
     let obstacle = obstacle.map(Reason::text);
     let Some(explanation) = run.explain(subject).into_iter().next() else {
         return obstacle.map(|state| Answer { state, reason: None });
     };
-    // A fact about an empty list of nodes says nothing.
-    let no_nodes = comma_list(std::iter::empty());
-    let is_informative = |fact: &Text| fact.args.iter().all(|(_, arg)| *arg != no_nodes);
+    // Skip any fact that has an empty list of nodes as an argument, because it tells the user nothing.
+    let empty_list = comma_list(std::iter::empty());
+    let is_informative = |fact: &Text| fact.args.iter().all(|(_, arg)| *arg != empty_list);
     let fact = explanation.facts.into_iter().find(is_informative);
     let in_words = |text| sentence(without_codes(run, text));
     Some(Answer { state: in_words(explanation.claim), reason: obstacle.or(fact.map(in_words)) })
@@ -163,6 +168,7 @@ fn about_ended_message(run: &LiveRun, present: &Present<'_>, id: MessageId) -> O
     let mut records = recent_steps(run).rev().filter_map(|step| run.timeline().record(step));
     let record =
         records.find(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose) && record.item == id.0)?;
+    // In this record, `peer` is the sender, `actor` is the receiver and `detail` is the kind of the message.
     let kind = feed::kind_name(present.spec, record.detail, is_client(run, record.actor));
     let about = |key| about_message(key, [record.peer, record.actor], kind);
     Some(if record.kind == StepKind::Lose {
@@ -173,8 +179,8 @@ fn about_ended_message(run: &LiveRun, present: &Present<'_>, id: MessageId) -> O
     })
 }
 
-/// Says why a message was sent in the step `cause`. This quotes the sender's last note of that step, such as why it
-/// refuses a vote. Without a note, it names the event that the sender reacted to.
+/// Says why a message was sent in the step `cause`. The answer quotes the sender's last note of that step, such as its
+/// reason for refusing a vote. If there is no note, the answer names the event that the sender reacted to.
 fn why_sent(run: &LiveRun, cause: StepId) -> Option<Text> {
     let timeline = run.timeline();
     let journal = timeline.journal_of(cause);

@@ -1,6 +1,7 @@
 //! Finds the steps that lead to a violation, and the step at which a disabled rule would have prevented it.
 //!
-//! A *mutant* is a variant of a protocol in which one safety rule is disabled.
+//! A *mutant* is a variant of a protocol in which one safety rule is disabled. A *step* is a [`Step`] of the
+//! walkthrough, whereas a [`StepId`] identifies a simulated *event*, and `world.steps()` counts events.
 
 use super::changes::worded;
 use super::facts::{Change, ChangeKind, Reason, Step};
@@ -16,8 +17,8 @@ use std::collections::VecDeque;
 
 /// A walkthrough is shortened to about this many steps before its violation.
 const CAUSES_MAX: usize = 7;
-/// The minimum number of steps other than actions that the walkthrough keeps, however many actions there are.
-const EVENTS_MIN: usize = 3;
+/// Even if actions fill all of [`CAUSES_MAX`], the walkthrough has room for this many other steps.
+const OTHER_STEPS_MIN: usize = 3;
 /// The fewest actions that are worth folding into one step.
 const FOLDED_MIN: usize = 3;
 
@@ -46,7 +47,8 @@ impl<'a> Analysis<'a> {
         Self { setup, inspector, start, world, violation, journal }
     }
 
-    /// Inserts the step at which a disabled rule would have acted, if one would have prevented the violation.
+    /// Checks whether one of the disabled rules would have prevented the violation. If so, inserts a step for the event
+    /// at which that rule would have acted.
     pub(super) fn add_skipped_rule(&self, steps: &mut Vec<Step>) {
         let mut mutants = (0..).zip(self.setup.spec.mutants).filter(|(number, _)| self.world.has_mutant(*number));
         let skipped_rule_step = mutants.find_map(|(number, mutant)| {
@@ -54,7 +56,8 @@ impl<'a> Analysis<'a> {
             Some(Step { reason: Some(Reason::RuleSkipped(mutant.id)), ..step })
         });
         let Some(step) = skipped_rule_step else { return };
-        // The new step replaces any earlier step of its kind, and the steps for the notes of the same event.
+        // The new step replaces any existing step about a skipped rule. It also replaces the steps for the notes of the
+        // same event.
         steps.retain(|other| match other.change.kind {
             ChangeKind::RuleSkipped(_) => false,
             ChangeKind::Note(_) => other.change.event != step.change.event,
@@ -64,14 +67,16 @@ impl<'a> Analysis<'a> {
         steps.insert(index, step);
     }
 
-    /// Finds the last chance for a mutant's rule to act, by bisection. That is an event such that enabling the rule
-    /// just before the event prevents the violation, while enabling it just after the event does not.
+    /// Finds the last event at which a mutant's rule could have acted, and returns a step for that event. Enabling the
+    /// rule just before the event prevents the violation, while enabling it just after the event does not.
     fn skipped_rule(&self, mutant: u8) -> Option<Step> {
         let is_prevented = |player: &Player| {
             let mut trial = player.clone();
             trial.enable_rule(mutant);
             !self.recurs(trial)
         };
+        // Bisect. Enabling the rule in the state `early` prevents the violation. Enabling it after `late` events is too
+        // late.
         let mut early = self.start.clone();
         if !is_prevented(&early) {
             return None;
@@ -100,6 +105,7 @@ impl<'a> Analysis<'a> {
         let setup = AnySetup { mutants: other_mutants, ..self.setup.clone() };
         let mut trial = self.start.clone();
         trial.world = setup.world(&mut Journal::disabled()).ok()?;
+        // The trial's edits fit the freshly booted world only if the analysis itself starts right after the boot.
         let starts_at_boot = trial.world.steps() == self.start.world.steps();
         if !starts_at_boot || self.recurs(trial) {
             return None;
@@ -110,9 +116,9 @@ impl<'a> Analysis<'a> {
         Some(Step { time: 0, after: event, change, reason: None })
     }
 
-    /// Returns whether a variant of the run has violated the same property by the step of the original violation.
+    /// Plays `trial` as far as the original violation, and returns whether the same property is violated again.
     fn recurs(&self, mut trial: Player) -> bool {
-        // Enabling a rule takes one step, so the violation would come one step later.
+        // Enabling a rule counts as an event, so the violation would come one event later.
         trial.play_to(StepId(self.world.steps().0 + 1), &mut Journal::disabled());
         trial.world.violations().iter().any(|other| other.property == self.violation.property)
     }
@@ -153,26 +159,20 @@ impl<'a> Analysis<'a> {
         let is_cause = |change: &Change| frontier.get(&change.process).is_some_and(|last| change.event <= *last);
         steps.retain(|step| is_needed(step) || is_cause(&step.change));
         let needed = steps.iter().filter(|step| is_needed(step)).count();
-        let optional_max = CAUSES_MAX.saturating_sub(needed).max(EVENTS_MIN);
+        let optional_max = CAUSES_MAX.saturating_sub(needed).max(OTHER_STEPS_MIN);
         let mut excess = (steps.len() - needed).saturating_sub(optional_max);
-        // Drop the earliest optional steps. The first pass spares notes and completed operations.
-        for spares_notes in [true, false] {
-            steps.retain(|step| {
-                let is_spared = spares_notes && matches!(step.change.kind, ChangeKind::Note(_) | ChangeKind::Completed);
-                let is_kept = excess == 0 || is_needed(step) || is_spared;
-                if !is_kept {
-                    excess -= 1;
-                }
-                is_kept
-            });
-        }
+        // Drop the earliest optional steps. Notes and completed operations are the last to go.
+        let is_informative = |step: &Step| matches!(step.change.kind, ChangeKind::Note(_) | ChangeKind::Completed);
+        drop_earliest(steps, &mut excess, &|step| !is_needed(step) && !is_informative(step));
+        drop_earliest(steps, &mut excess, &|step| !is_needed(step));
         self.fold_first_actions(steps);
     }
 
-    /// Shortens a long walkthrough: its first actions become one step, which names the faults that they leave in force.
+    /// Shortens a long walkthrough by folding its first actions into one step. That step names the faults that are in
+    /// force after those actions.
     fn fold_first_actions(&self, steps: &mut Vec<Step>) {
         let leading = steps.iter().take_while(|step| step.change.kind == ChangeKind::Action).count();
-        // Folding this many steps into one would leave `CAUSES_MAX` steps.
+        // Fold no more steps than are needed to reach `CAUSES_MAX`. The `+ 1` is for the summary that replaces them.
         let folded_max = (steps.len() + 1).saturating_sub(CAUSES_MAX);
         let folded = leading.min(folded_max);
         if folded < FOLDED_MIN {
@@ -193,12 +193,13 @@ impl<'a> Analysis<'a> {
         summary.reason = Some(present.faults());
     }
 
-    /// Returns the causal past of the violation, as the last event of each process that belongs to it. The search
-    /// starts at the violation's nodes and at all clients, and follows messages backwards from receiver to sender.
+    /// Returns the causal past of the violation: for each process, its last event that happened before the violation.
+    /// The search starts at the violation's nodes and at all clients, and follows messages backwards from receiver to
+    /// sender.
     fn frontier(&self) -> Map<ProcessId, StepId> {
         let clients = self.world.process_ids().skip(self.setup.nodes.into());
-        let detecting = self.journal.step(self.violation.step).map(|record| record.actor);
-        let involved = self.violation.nodes.iter().copied().chain(detecting).chain(clients);
+        let actor_at_violation = self.journal.step(self.violation.step).map(|record| record.actor);
+        let involved = self.violation.nodes.iter().copied().chain(actor_at_violation).chain(clients);
         let mut frontier: Map<ProcessId, StepId> = involved.map(|id| (id, self.violation.step)).collect();
         for event in (self.journal.first().0..self.journal.end_step().0).rev().map(StepId) {
             let Some(record) = self.journal.step(event) else { continue };
@@ -211,4 +212,15 @@ impl<'a> Analysis<'a> {
         }
         frontier
     }
+}
+
+/// Removes up to `excess` droppable steps, the earliest first, and subtracts their number from `excess`.
+fn drop_earliest(steps: &mut Vec<Step>, excess: &mut usize, is_droppable: &dyn Fn(&Step) -> bool) {
+    steps.retain(|step| {
+        let is_dropped = *excess > 0 && is_droppable(step);
+        if is_dropped {
+            *excess -= 1;
+        }
+        !is_dropped
+    });
 }

@@ -9,7 +9,7 @@ use consistory_protocol_api::steps::Situation;
 use consistory_resources::words::args::{count, list, nested, plain};
 use consistory_scene::{Arg, Text};
 
-/// A long list of processes names only this many, and then says how many more there are.
+/// In a long list of processes, only this many are named. The list then says how many more there are.
 const NAMED_MAX: usize = 5;
 
 impl Step {
@@ -33,7 +33,8 @@ impl Step {
 }
 
 impl Ending {
-    /// Says that nothing more will happen, followed by the [present state](super::present_state).
+    /// Says why there is no further step. Some endings are followed by `state`, the text of the [present
+    /// state](super::present_state).
     pub fn text(self, state: Text) -> Text {
         let key = match self {
             Self::Idle => "step.end.idle",
@@ -43,7 +44,8 @@ impl Ending {
             Self::LastRecord => return Text::key("step.end.recorded"),
             Self::Halted => return Text::key("kernel.limit.says"),
         };
-        pair("step.sentences", Text::key(key).with("seconds", plain(QUIET / (1_000 * MS))), state)
+        let quiet_seconds = QUIET / (1_000 * MS);
+        pair("step.sentences", Text::key(key).with("seconds", plain(quiet_seconds)), state)
     }
 }
 
@@ -129,11 +131,11 @@ impl Obstacles {
     /// Returns the key of the sentence that says whether a suspicion is right. The obstacles must be those between the
     /// suspecting node and the one node that it suspects.
     fn suspicion_key(&self) -> &'static str {
-        let cut_off = if self.paused.is_empty() { "step.suspect.cut_off" } else { "step.suspect.paused_cut_off" };
+        let cut_off_key = if self.paused.is_empty() { "step.suspect.cut_off" } else { "step.suspect.paused_cut_off" };
         let cases = [
             (&self.crashed, "step.suspect.crashed"),
             (&self.absent, "step.suspect.absent"),
-            (&self.cut_off, cut_off),
+            (&self.cut_off, cut_off_key),
             (&self.paused, "step.suspect.paused"),
         ];
         cases.into_iter().find(|(nodes, _)| !nodes.is_empty()).map_or("step.suspect.running", |(_, key)| key)

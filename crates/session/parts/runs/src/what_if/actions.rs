@@ -75,20 +75,23 @@ impl Actions {
         changes.apply(&self.setup).map(drop)
     }
 
-    /// Returns the time at which outcomes are measured, given the run on the screen: the end of an unedited scenario, and
-    /// otherwise at least two seconds after the last action.
+    /// Returns the time at which outcomes are measured. For an unedited scenario, that is the scenario's end. Otherwise
+    /// it is two seconds after the last action, or as far as `shown` (the run on the screen) has been simulated,
+    /// whichever is later.
     pub fn end(&self, shown: &LiveRun) -> Time {
         let last = self.edits.last().map_or(0, |(moment, _)| moment.time);
         let settled = shown.timeline().tip().time().max(last + SETTLING_TIME).min(TIME_MAX);
         self.provenance.script_end(self.edits.iter()).unwrap_or(settled)
     }
 
-    /// Replays the actions until [`Self::end`], and moves the cursor to the first violation if there is one. An
-    /// unedited scenario runs for up to two more seconds while a client is waiting, because its end was chosen for its
-    /// original settings.
+    /// Replays the actions until [`Self::end`], and moves the cursor to the first violation if there is one.
+    ///
+    /// The end of an unedited scenario was chosen for its original settings, and may be too early for the new settings.
+    /// The scenario therefore runs for up to two more seconds while a client is waiting.
     pub async fn replay_to_result(&self, changes: &Changes, end: Time) -> Result<Replayed, SessionError> {
         let mut replayed = self.replay(changes, Position { cursor: end, step: None, end }).await?;
-        if self.provenance.script_end(self.edits.iter()).is_some() {
+        let is_unedited_scenario = self.provenance.script_end(self.edits.iter()).is_some();
+        if is_unedited_scenario {
             replayed.run.await_responses((end + SETTLING_TIME).min(TIME_MAX)).await;
         }
         let tip = replayed.run.timeline().tip();
@@ -97,7 +100,8 @@ impl Actions {
         Ok(replayed)
     }
 
-    /// Replays the actions with other settings. Execute it with [`super::complete`] or [`super::next_slice`].
+    /// Replays the actions with other settings. Drive the returned future with [`super::complete`] or
+    /// [`super::next_slice`].
     pub async fn replay(&self, changes: &Changes, position: Position) -> Result<Replayed, SessionError> {
         let setup = changes.apply(&self.setup)?;
         let mut replayed = match self.execute_script(changes, &setup).await? {
@@ -118,7 +122,8 @@ impl Actions {
         // A script that names a message by its id would hit an unrelated message under other settings.
         let names_message = self.edits.iter().any(|(_, edit)| matches!(edit, Edit::Message(..)));
         let unaffected = self.edits.iter().filter(|(_, edit)| changes.effect_on(&self.setup, edit) == Effect::None);
-        // The script can be used only if the edits that the changes leave alone are exactly the script's edits.
+        // Edits that assign a changed setting are ignored. The remaining edits must be exactly the script's edits, or
+        // else `script_end` returns `None`.
         if names_message || self.provenance.script_end(unaffected).is_none() {
             return Ok(None);
         }
@@ -136,17 +141,18 @@ impl Actions {
         Ok(Replayed { run, skipped })
     }
 
-    /// Performs the actions under a new setup, after copying the original setup's directives (its instructions for
-    /// single nodes) into it.
+    /// Performs the actions under the new `setup`. First, the original setup's directives (instructions for single
+    /// nodes) are copied into `setup`.
     async fn record(&self, changes: &Changes, setup: &mut AnySetup) -> Result<Recorded, SessionError> {
-        // A directive for a missing process is reported as an action at time 0.
-        let missing = translate::directives(&self.setup, setup).into_iter();
-        let mut skipped: Vec<Skipped> = missing.map(|text| Skipped::new(0, Text::plain(text), no_process())).collect();
+        // A directive for a node that the new setup lacks is reported as a skipped action at time 0.
+        let inapplicable_directives = translate::directives(&self.setup, setup).into_iter();
+        let mut skipped: Vec<Skipped> =
+            inapplicable_directives.map(|text| Skipped::new(0, Text::plain(text), missing_process_reason())).collect();
         let mut timeline = setup.record().map_err(edits::setup_error)?;
-        let mut plan = self.plan(changes, setup, &mut skipped).await?;
-        messages::time_faults(timeline.world().clone(), &mut plan).await;
+        let mut planned_actions = self.translate_edits(changes, setup, &mut skipped).await?;
+        messages::time_faults(timeline.world().clone(), &mut planned_actions).await;
         let mut performed = Plan::default();
-        for Planned { moment, action, description, author } in plan {
+        for Planned { moment, action, description, author } in planned_actions {
             advance(&mut timeline, moment).await;
             let edit = action.edit(timeline.world());
             if let Some(edit) = edit.clone() {
@@ -154,7 +160,7 @@ impl Actions {
             }
             let result = match edit {
                 Some(edit) => perform(&mut timeline, edit),
-                None => Err(no_message()),
+                None => Err(missing_message_reason()),
             };
             if let Err(reason) = result {
                 skipped.push(Skipped::new(moment.time, description, with_names(setup, &reason)));
@@ -170,7 +176,7 @@ impl Actions {
     }
 
     /// Translates the edits for the new setup. Adds the edits that cannot apply under it to `skipped`.
-    async fn plan(
+    async fn translate_edits(
         &self,
         changes: &Changes,
         new: &AnySetup,
@@ -178,8 +184,9 @@ impl Actions {
     ) -> Result<Vec<Planned>, SessionError> {
         let old = &self.setup;
         let start = old.world(&mut Journal::disabled()).map_err(edits::setup_error)?;
-        let mut plan = Vec::new();
-        // Maps each original edit, identified by its moment and digest, to the message that it was aimed at, if any.
+        let mut planned_actions = Vec::new();
+        // `targets` has an entry for each original edit, keyed by the edit's moment and digest. The value is the
+        // message that the edit was aimed at, or `None` if the edit hit no message.
         let identities = self.edits.iter().map(|(moment, edit)| (*moment, edit.digest()));
         let targets: BTreeMap<_, _> = identities.zip(messages::targets(start, &self.edits).await).collect();
         for Item { moment, edit, author } in self.plan.active() {
@@ -188,22 +195,25 @@ impl Actions {
             let action = match (changes.effect_on(old, edit), edit, target) {
                 (Effect::Redundant, ..) => continue,
                 (Effect::Overridden, ..) => Err(Text::key("replay.overridden")),
+                // A fault that hit a message in the original run is aimed at the corresponding message.
                 (Effect::None, Edit::Message(_, act), Some(Some(flight))) => {
                     let on_message = Text::key("replay.on-message").with("action", nested(description));
                     description = on_message.with("message", nested(message_title(old.spec, flight)));
-                    MessageFault::new(old, new, flight, *act).map(Action::OnMessage).ok_or_else(no_process)
+                    MessageFault::new(old, new, flight, *act).map(Action::OnMessage).ok_or_else(missing_process_reason)
                 }
                 // The message was not in flight in the original run either.
-                (Effect::None, Edit::Message(..), Some(None)) => Err(no_message()),
-                (Effect::None, ..) => translate::edit(old, new, edit).map(Action::Edit).ok_or_else(no_process),
+                (Effect::None, Edit::Message(..), Some(None)) => Err(missing_message_reason()),
+                (Effect::None, ..) => {
+                    translate::edit(old, new, edit).map(Action::Edit).ok_or_else(missing_process_reason)
+                }
             };
             let description = with_names(old, &description);
             match action {
-                Ok(action) => plan.push(Planned { moment: *moment, action, description, author: *author }),
+                Ok(action) => planned_actions.push(Planned { moment: *moment, action, description, author: *author }),
                 Err(reason) => skipped.push(Skipped::new(moment.time, description, reason)),
             }
         }
-        Ok(plan)
+        Ok(planned_actions)
     }
 }
 
@@ -228,8 +238,8 @@ impl Skipped {
     }
 }
 
-/// Moves the cursor to a moment, unless it is already past that moment. That can happen because the replay may have
-/// more events with the same time than the original run had.
+/// Moves the cursor forward to `moment`. The cursor may already be past that moment, because the replay may have more
+/// events with the same time than the original run had. In that case the cursor stays where it is.
 async fn advance(timeline: &mut Recording, moment: Moment) {
     if moment.time > timeline.world().time() || timeline.world().is_due(moment) {
         slices::seek(timeline, moment).await;
@@ -248,10 +258,10 @@ fn with_names(setup: &AnySetup, text: &Text) -> Text {
     resolve_names(text, &|id| setup.names().name(id))
 }
 
-fn no_process() -> Text {
+fn missing_process_reason() -> Text {
     Text::key("replay.no-process")
 }
 
-fn no_message() -> Text {
+fn missing_message_reason() -> Text {
     Text::key("replay.no-message")
 }

@@ -11,8 +11,9 @@ pub(super) const ON: &str = "on";
 /// The value of a rule that is disabled.
 pub(super) const OFF: &str = "off";
 
-/// New values by name, in the scenario language. Besides parameters, this can switch the protocol's safety rules `on`
-/// or `off`. The name of a rule is the id of the *mutant*, the variant of the protocol that lacks the rule.
+/// A list of setting names with their new values, both written as in the scenario language. A setting is a parameter,
+/// or a safety rule of the protocol that is `on` or `off`. A rule is named by the id of its *mutant*, the variant of
+/// the protocol that lacks the rule.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Changes(Vec<(String, String)>);
 
@@ -64,14 +65,15 @@ impl Changes {
         Ok(changed)
     }
 
-    /// Returns how these changes affect an edit. A changed setting holds for the whole run, so no edit may set it
-    /// again.
+    /// Returns how these changes affect an edit. A changed setting keeps its new value for the whole run, so an edit
+    /// that assigns that setting is left out.
     pub(super) fn effect_on(&self, setup: &AnySetup, edit: &Edit) -> Effect {
         let statement = scenario::statement(setup, edit);
         let assigned = match edit {
             Edit::Rule(number, state) => {
                 setup.spec.mutants.get(usize::from(*number)).map(|mutant| (mutant.id, rule_value(*state)))
             }
+            // An edit that assigns a parameter is printed as `set NAME=VALUE`.
             _ => statement.strip_prefix("set ").and_then(|setting| setting.split_once('=')),
         };
         let Some((name, value)) = assigned else { return Effect::None };

@@ -15,7 +15,7 @@ use consistory_resources::words::args::plain;
 use consistory_scenario::parameters::{ParameterInfo, ParameterType};
 use consistory_scene::Text;
 
-/// The values of a switch.
+/// The two choices of a switch: off and on. `ParameterKind::SWITCH` is always a `Choice`, so the second arm is unused.
 const SWITCH: &[Choice] = match ParameterKind::SWITCH {
     ParameterKind::Choice(choices) => choices,
     _ => &[],
@@ -64,8 +64,8 @@ pub struct ControlValue {
 }
 
 impl Control {
-    /// Returns the controls for the key settings of a run's protocol, except those that this run ignores. If the run is
-    /// a replay, the controls also offer the values that its `original` started with.
+    /// Returns the controls for the key settings of a run's protocol, except for settings that have no effect in this
+    /// run. If the run is a replay, each control also offers the value that the `original` run started with.
     pub fn key_settings(run: &LiveRun, original: Option<&Actions>) -> Vec<Self> {
         let shown = declared_key_settings(run)
             .iter()
@@ -84,6 +84,7 @@ impl Control {
     /// Returns the control of any parameter or rule, or `None` if the run has none of this name.
     pub fn named(run: &LiveRun, original: Option<&Actions>, name: &str) -> Option<Self> {
         let mut parameter = run.parameters().into_iter().chain(rules(run)).find(|parameter| parameter.name == name)?;
+        // For a replay, the offered values are based on the value that the original run started with.
         let initial = changes::values(original.map_or(run.setup(), |original| &original.setup));
         let (_, at_start) = initial.into_iter().find(|(other, _)| *other == name)?;
         parameter.at_start = at_start;
@@ -105,10 +106,11 @@ impl Control {
             ParameterType::Choice { choices } => (ControlKind::Choice, choice_values(choices, &offered)),
             _ => (ControlKind::Scale, scale_values(&parameter.kind, offered)),
         };
-        // An edit assigns this setting if a change of the setting would affect that edit.
-        let any_change = Changes::default().with(name, &parameter.value);
+        // Find out whether any edit of the run assigns this setting. `effect_on` reports an effect for exactly the
+        // edits that assign a changed setting, so it is called with a dummy change.
+        let dummy_change = Changes::default().with(name, &parameter.value);
         let is_assigned =
-            run.timeline().edits().any(|(.., edit)| any_change.effect_on(run.setup(), edit) != Effect::None);
+            run.timeline().edits().any(|(.., edit)| dummy_change.effect_on(run.setup(), edit) != Effect::None);
         let is_rule = rules(run).any(|rule| rule.name == name);
         let current = values.iter().position(|value| value.text == parameter.value)?;
         Some(Self {
@@ -125,6 +127,7 @@ impl Control {
     /// Returns its values as the axis of a sweep, such as `acks=0,1,all`.
     pub fn sweep_axis(&self) -> String {
         if self.is_rule {
+            // `mutant=ID` disables the rule, and `mutant=-ID` enables it.
             return format!("mutant={0},-{0}", self.name);
         }
         let values: Vec<&str> = self.values.iter().map(|value| value.text.as_str()).collect();
@@ -167,6 +170,7 @@ fn scale_values(kind: &ParameterType, mut offered: Vec<String>) -> Vec<ControlVa
     let magnitude = |text: &str| match kind {
         ParameterType::Number { .. } => text.parse().ok(),
         ParameterType::Ratio { .. } => parse_ratio(text).map(u64::from),
+        // A constant latency is written as in `const:10ms`.
         _ => parse_duration(text.trim_start_matches("const:")),
     };
     // A single quantity has one bound, and a range such as `5ms..10ms` has two.
@@ -203,7 +207,8 @@ pub fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
             let start = start.parse().unwrap_or(min);
             let counts_processes = ["nodes", "servers", "clients"].contains(&parameter.name);
             let numbers = if counts_processes {
-                // Only offer more processes, because the run's actions may name any of the present ones.
+                // Never offer fewer processes, because the run's actions may name any existing process. Steps of two
+                // keep an odd cluster size odd.
                 [start, start + 2, start + 4]
             } else if start <= 3 {
                 [1, 2, 3]

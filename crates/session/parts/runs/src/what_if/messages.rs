@@ -62,8 +62,8 @@ struct Distance {
     has_other_content: bool,
     /// The difference between the times at which the two messages were sent.
     time: Time,
-    /// Whether only one of the two messages is a duplicate.
-    has_other_origin: bool,
+    /// Whether one of the two messages is a duplicate and the other is an original.
+    is_only_one_a_duplicate: bool,
     has_other_id: bool,
 }
 
@@ -106,14 +106,14 @@ impl MessageFault {
         Some(Distance {
             has_other_content,
             time: flight.sent_at.abs_diff(target.sent_at),
-            has_other_origin: flight.copy_of.is_some() != target.copy_of.is_some(),
+            is_only_one_a_duplicate: flight.copy_of.is_some() != target.copy_of.is_some(),
             has_other_id: flight.id != target.id,
         })
     }
 }
 
-/// Returns the message that each edit is aimed at, if any. The journal lacks messages that never arrive, so this
-/// executes the run again from `world`, its start.
+/// Returns, for each edit, the message that the edit is aimed at, if any. `world` is the start of the run. The run is
+/// executed again from there, because the journal lacks messages that never arrive.
 pub(super) async fn targets(mut world: AnyWorld, edits: &[(Moment, Edit)]) -> Vec<Option<Flight>> {
     // The run need not be executed beyond the last edit that is aimed at a message.
     let needed = edits.iter().rposition(|(_, edit)| matches!(edit, Edit::Message(..))).map_or(0, |last| last + 1);
@@ -133,10 +133,13 @@ pub(super) async fn targets(mut world: AnyWorld, edits: &[(Moment, Edit)]) -> Ve
     targets
 }
 
-/// Returns a run as a scenario whose faults name their messages by sender, recipient and kind, or `None` if it has no
-/// such faults. A sweep over settings needs this form, because under other settings an id would denote an unrelated
-/// message.
+/// Prints a run as a scenario in which faults identify their messages by sender, recipient and kind instead of by id.
+/// Returns `None` if no fault of the run uses a message id.
+///
+/// A sweep over settings needs this form, because under other settings an id would denote an unrelated message.
 pub fn text_without_message_ids(run: &LiveRun) -> Option<String> {
+    // An edit's statement ends its line of the scenario. The space and the newline prevent a match with part of another
+    // statement.
     let line_end = |edit: &Edit| format!(" {}\n", statement(run.setup(), edit));
     let mut text = None;
     for (step, _, edit) in run.timeline().edits() {
@@ -179,28 +182,33 @@ impl Trial {
         true
     }
 
-    /// Continues the trial to find the message that is closest to the target of the fault at `index`, and returns where
-    /// to apply the fault. That is its original moment if the message is in flight then, and otherwise the moment just
-    /// after the message is sent.
-    async fn meet(mut self, plan: &[Planned], index: usize, fault: &MessageFault) -> Option<Meeting> {
+    /// Continues the trial to find the message that is closest to the target of `fault`, which is `plan[index]`.
+    /// Returns where in the plan the fault should be applied to hit that message.
+    ///
+    /// The fault keeps its original moment if the message is in flight then. Otherwise the fault moves to the moment
+    /// just after the message is sent.
+    async fn find_placement(mut self, plan: &[Planned], index: usize, fault: &MessageFault) -> Option<Placement> {
         let original = plan[index].moment;
-        let mut best: Option<Meeting> = None;
+        let mut best: Option<Placement> = None;
         loop {
-            let is_original_place = self.next == index && !self.world.is_due(original);
-            let improves = |distance: Distance, best: Meeting| {
-                distance < best.distance || (is_original_place && distance == best.distance)
+            // The trial is at the original moment if the fault is the next action and no event precedes it.
+            let is_at_original_moment = self.next == index && !self.world.is_due(original);
+            // Between equally close messages, the original moment wins.
+            let improves = |distance: Distance, best: Placement| {
+                distance < best.distance || (is_at_original_moment && distance == best.distance)
             };
             if let Some((distance, _)) = fault.closest(&self.world)
                 && best.is_none_or(|best| improves(distance, best))
             {
-                let moment = if is_original_place { original } else { self.world.moment() };
-                best = Some(Meeting { distance, moment, index: self.next });
+                let moment = if is_at_original_moment { original } else { self.world.moment() };
+                best = Some(Placement { distance, moment, index: self.next });
             }
             let elapsed = self.world.time().saturating_sub(fault.target.sent_at);
-            // The best message is final once every message that is sent from now on must be further from the target.
+            // A message that is sent from now on differs from the target by at least `elapsed` in its time of sending.
+            // It cannot beat a message that has the target's content and a smaller difference.
             let is_final = best.is_some_and(|best| !best.distance.has_other_content && best.distance.time < elapsed);
-            let has_passed_original_place = self.next > index;
-            if (is_final && has_passed_original_place) || !self.step(plan, original.time + SHIFT_MAX) {
+            let has_passed_original_moment = self.next > index;
+            if (is_final && has_passed_original_moment) || !self.step(plan, original.time + SHIFT_MAX) {
                 return best;
             }
             slices::after_event(&self.world).await;
@@ -208,15 +216,16 @@ impl Trial {
     }
 }
 
-/// A place in the plan at which a corresponding message is in flight.
+/// A point in the plan at which a fault can be applied, because a corresponding message is in flight.
 #[derive(Clone, Copy)]
-struct Meeting {
+struct Placement {
     distance: Distance,
     moment: Moment,
-    /// The index of the first action after this place.
+    /// The index of the first action after this point.
     index: usize,
 }
 
+/// Returns the action's message fault, if it has one that has not been timed yet.
 fn untimed(planned: &Planned) -> Option<&MessageFault> {
     match &planned.action {
         Action::OnMessage(fault) if !fault.is_timed => Some(fault),
@@ -224,10 +233,11 @@ fn untimed(planned: &Planned) -> Option<&MessageFault> {
     }
 }
 
-/// Moves each fault to a moment at which its message is in flight, in the run that starts with `world`. They are timed
-/// in order, because a fault may be aimed at the retransmission that an earlier one causes.
+/// Moves each message fault in `plan` to a moment at which its message is in flight. `world` is the start of the new
+/// run. The faults are handled in order, because a fault may be aimed at a retransmission that an earlier fault causes.
 pub(super) async fn time_faults(world: AnyWorld, plan: &mut Vec<Planned>) {
-    // This trial stays at least `SHIFT_MAX` before the next fault, so moving that fault cannot change the trial's past.
+    // `settled` executes the part of the plan that can no longer change. It stops `SHIFT_MAX` before the next untimed
+    // fault, because the fault may move back that far.
     let mut settled = Trial { world, next: 0 };
     while let Some((index, fault)) =
         (settled.next..plan.len()).find_map(|index| Some((index, untimed(&plan[index])?.clone())))
@@ -235,12 +245,12 @@ pub(super) async fn time_faults(world: AnyWorld, plan: &mut Vec<Planned>) {
         while settled.step(plan, plan[index].moment.time.saturating_sub(SHIFT_MAX)) {
             slices::after_event(&settled.world).await;
         }
-        let meeting = settled.clone().meet(plan, index, &fault).await;
+        let placement = settled.clone().find_placement(plan, index, &fault).await;
         plan[index].action = Action::OnMessage(MessageFault { is_timed: true, ..fault });
-        if let Some(meeting) = meeting {
-            let moved = Planned { moment: meeting.moment, ..plan.remove(index) };
+        if let Some(placement) = placement {
+            let moved = Planned { moment: placement.moment, ..plan.remove(index) };
             // Removing the fault has shifted the later actions.
-            let new_index = if meeting.index > index { meeting.index - 1 } else { meeting.index };
+            let new_index = if placement.index > index { placement.index - 1 } else { placement.index };
             plan.insert(new_index, moved);
         }
         slices::checkpoint().await;

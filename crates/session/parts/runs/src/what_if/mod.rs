@@ -10,9 +10,11 @@
 //! # }
 //! ```
 //!
-//! An unedited gallery scenario is executed again, so that its `await` lines and its narration follow the new run. In
-//! any other run, each action keeps its time. `translate` finds the processes that an action refers to by their
-//! names, and `messages` finds the message that a fault is aimed at.
+//! An unedited gallery scenario is replayed by executing its script again, so that its `await` lines and its narration
+//! follow the new run. Any other run is replayed by repeating each action at its original time.
+//!
+//! Ids may differ in the replay. The module `translate` therefore matches processes by name, and `messages` finds the
+//! message that a fault is aimed at.
 //!
 //! `controls` describes the settings that the page offers, `table` chooses the values to compare, and `outcome`
 //! measures each replay.

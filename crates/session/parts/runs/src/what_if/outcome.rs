@@ -34,7 +34,7 @@ pub struct Outcome {
     pub end: Time,
 }
 
-/// A quantity that a run has spent or achieved.
+/// A measurement of a run, such as its latency or its number of messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Cost {
@@ -52,7 +52,7 @@ pub struct Finding {
     pub text: Text,
     /// Whether a result was wrong, or only late or missing.
     pub severity: Severity,
-    /// The metric of a sweep that counts the runs in which it occurs.
+    /// The name of the sweep metric that counts the runs with this finding, if there is such a metric.
     pub metric: Option<String>,
 }
 
@@ -102,9 +102,10 @@ impl Replayed {
 
 /// Returns the run's checks, made consistent with its diagram.
 ///
-/// Some checks report that a harmful state, such as a blocked participant, has been reached. The nodes may notice such
-/// a state only after a timeout, while the diagram shows it at once as a *situation* with the same id as the check. So
-/// the check also counts as reached if that situation held around one of the latest faults, or holds at the cursor.
+/// Some checks report that a harmful state, such as a blocked participant, has been reached. The nodes may notice the
+/// state only after a timeout. The diagram shows the state at once, as a *situation* with the same id as the check.
+/// This function therefore marks a check as reached if its situation holds at the cursor, or held just before or after
+/// one of the latest faults.
 fn checks_as_drawn(run: &LiveRun) -> Vec<Check> {
     let mut checks = run.checks();
     let is_unreached_harm = |check: &Check| check.harm.is_some() && check.state == CheckState::NotYet;
@@ -126,8 +127,8 @@ fn checks_as_drawn(run: &LiveRun) -> Vec<Check> {
     checks
 }
 
-/// Counts the writes whose client assumed success without a response, and that never reached a node. No node, and so no
-/// monitor, knows of them.
+/// Counts the fire-and-forget writes that never reached a node. The client of such a write assumes success without a
+/// response. No monitor can report the write as lost, because no node has seen it.
 fn undelivered_writes(run: &LiveRun) -> u64 {
     // Such a write is invoked and completed in the same step. First count those writes for each step. Then subtract the
     // messages sent in that step that have arrived or are still in flight.
@@ -161,6 +162,7 @@ fn finding(check: Check) -> Option<Finding> {
             let text = Text::key("outcome.violated").with("property", nested(check.name));
             Finding { text, severity: Severity::Damage, metric: metric("violated") }
         }
+        // A state that has been reached is a finding only if it is harmful.
         CheckState::Reached => Finding { severity: check.harm?, metric: metric("reached"), text: check.name },
         CheckState::NotYet | CheckState::Holds => return None,
     })

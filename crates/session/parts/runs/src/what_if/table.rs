@@ -35,15 +35,17 @@ impl Row {
     }
 }
 
-/// Returns the rows of the table, in groups. If there are exactly two controls of the same kind, which are not switches
-/// and have few values, the table has every combination of their values. Otherwise each control gets a group in which
-/// only its own value varies.
+/// Returns the rows of the table, in groups. Normally each control gets one group, in which only that control's value
+/// varies.
+///
+/// A table with exactly two controls may list every combination of their values instead. For that, the controls must be
+/// of the same kind, must not be switches, and must have few values.
 pub fn groups(controls: &[Control]) -> Vec<Group> {
     match controls {
         [outer, inner] if is_combined(outer, inner) => {
             let group_for_outer_value = |(index, value): (usize, &ControlValue)| Group {
                 shared: Some((outer.label.clone(), value.clone())),
-                ..group(inner, &choose(Changes::default(), outer, index))
+                ..group(inner, &with_value(Changes::default(), outer, index))
             };
             outer.values.iter().enumerate().map(group_for_outer_value).collect()
         }
@@ -60,13 +62,14 @@ fn is_combined(outer: &Control, inner: &Control) -> bool {
 fn group(control: &Control, shared: &Changes) -> Group {
     let row = |(index, value): (usize, &ControlValue)| Row {
         label: value.label.clone(),
-        changes: choose(shared.clone(), control, index),
+        changes: with_value(shared.clone(), control, index),
     };
     Group { shared: None, control: control.clone(), rows: control.values.iter().enumerate().map(row).collect() }
 }
 
-/// Adds a control's value to the changes, unless the run already has that value from start to end.
-fn choose(changes: Changes, control: &Control, index: usize) -> Changes {
+/// Adds the control's value at `index` to the changes. Nothing is added if the run already has that value from start to
+/// end.
+fn with_value(changes: Changes, control: &Control, index: usize) -> Changes {
     if index == control.current && !control.is_assigned {
         changes
     } else {

@@ -5,7 +5,7 @@ use consistory_kernel::{Edit, ProcessId};
 use consistory_protocol_api::AnySetup;
 use consistory_scenario as scenario;
 
-/// Returns the process of `new` that has the same name.
+/// Returns the id that the process `id` of `old` has in `new`, or `None` if `new` has no process of that name.
 pub(super) fn process(old: &AnySetup, new: &AnySetup, id: ProcessId) -> Option<ProcessId> {
     new.names().parse(new.clients, &old.names().name(id))
 }
@@ -29,7 +29,8 @@ fn partition(old: &AnySetup, new: &AnySetup, groups: &[Vec<ProcessId>]) -> Optio
     let remaining = |group: &Vec<ProcessId>| group.iter().filter_map(|id| process(old, new, *id)).collect();
     let mut sides: Vec<Vec<ProcessId>> = groups.iter().map(remaining).collect();
     sides.retain(|side| !side.is_empty());
-    // A partition needs two sides. If it listed only one, the unlisted processes are the other.
+    // A partition needs two sides. If the original listed only one side, the unlisted processes form the second side,
+    // so one listed side is enough.
     let sides_min = groups.len().min(2);
     if sides.len() < sides_min {
         return None;
@@ -43,14 +44,17 @@ fn partition(old: &AnySetup, new: &AnySetup, groups: &[Vec<ProcessId>]) -> Optio
     Some(Edit::Partition(sides))
 }
 
-/// Gives `new` the directives of `old`. Returns the statements of those that name a missing process.
+/// Copies the directives of `old` into `new`. A directive that names a process that `new` lacks is left out. Returns
+/// the text of each directive that was left out.
 pub(super) fn directives(old: &AnySetup, new: &mut AnySetup) -> Vec<String> {
     let mut missing = Vec::new();
     new.directives.clear();
     for (node, directive) in &old.directives {
         let (keyword, arguments) = old.spec.directive_text(directive);
         let words: Vec<&str> = arguments.split_whitespace().collect();
-        match process(old, new, *node).zip(new.spec.parse_directive(keyword, &words, new.names())) {
+        let new_node = process(old, new, *node);
+        let new_directive = new.spec.parse_directive(keyword, &words, new.names());
+        match new_node.zip(new_directive) {
             Some(translated) => new.directives.push(translated),
             None => missing.push(format!("{keyword} {} {arguments}", old.names().name(*node))),
         }

@@ -10,8 +10,9 @@ use consistory_session::{Command, LiveRun, Session, scenario};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The results that a step highlights, as [`discussed`] writes them. Each result's name is followed by one character
-/// per system: `+` for good, `-` for bad and `.` for neither.
+/// The results that a step highlights, in the format that [`discussed`] returns. Each result's name is followed by one
+/// character per system: `+` for good, `-` for bad and `.` for neither. For example, `lost_writes -++` means that the
+/// first of three systems does badly on lost writes, and the other two do well.
 const RESULTS: &[(&str, Time, &str)] = &[
     ("partition", 3_000, "lost_writes -++"),
     ("partition", 3_500, "latency_median_ms +.-"),
@@ -125,7 +126,10 @@ fn the_systems_are_in_the_states_that_the_walkthroughs_describe() {
             let live: &LiveRun = session.as_any().downcast_ref().expect("a single run");
             for expectation in *expectations {
                 // An invalid expectation is reported like an unmet one.
-                let error = scenario::expect(live.timeline(), expectation).unwrap_or_else(Some);
+                let error = match scenario::expect(live.timeline(), expectation) {
+                    Ok(failure) => failure,
+                    Err(invalid) => Some(invalid),
+                };
                 unmet.extend(error.map(|error| format!("{id} at {time} ms, system {system}, {expectation}: {error}")));
             }
         }
@@ -135,8 +139,13 @@ fn the_systems_are_in_the_states_that_the_walkthroughs_describe() {
 
 #[test]
 fn the_results_are_what_the_walkthroughs_say() {
-    let measured = RESULTS.iter().map(|&(id, time, _)| (id, time, discussed(&results_at(&mut bundled(id), time * MS))));
-    let wrong: Vec<_> = measured.zip(RESULTS).filter(|((.., measured), (.., claimed))| measured != claimed).collect();
+    let mut wrong = Vec::new();
+    for &(id, time, claimed) in RESULTS {
+        let measured = discussed(&results_at(&mut bundled(id), time * MS));
+        if measured != claimed {
+            wrong.push((id, time, measured, claimed));
+        }
+    }
     assert!(wrong.is_empty(), "{wrong:?}");
 }
 
@@ -166,12 +175,12 @@ fn the_latencies_of_locks_and_timestamps_are_what_the_walkthrough_says() {
 fn the_replicated_logs_behave_as_the_walkthrough_says() {
     let mut run = bundled("replicated-logs");
     // n1 crashes at 1 s, and n3 at 3.5 s. The systems are Raft, Multi-Paxos, Zab, Kafka and PBFT.
-    let [normal, after_first_crash, end] = [950, 3_400, 6_000].map(|time| {
+    let [before_crashes, after_first_crash, end] = [950, 3_400, 6_000].map(|time| {
         run.apply(Command::Seek { to: time * MS }).expect("a time");
         [0, 1, 2, 3, 4].map(|system| Measurement::of(&run.entries()[system]).summary)
     });
     // A write takes this many message delays of 10 ms.
-    assert_eq!(normal.map(|summary| summary.latency), [4, 4, 6, 4, 5].map(|delays| Some(delays * 10 * MS)));
+    assert_eq!(before_crashes.map(|summary| summary.latency), [4, 4, 6, 4, 5].map(|delays| Some(delays * 10 * MS)));
     // The crash of n3 interrupts only Zab and Kafka.
     assert_eq!(
         [0, 1, 2, 3, 4].map(|system| end[system].unavailable > after_first_crash[system].unavailable),

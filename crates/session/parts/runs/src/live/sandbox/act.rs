@@ -11,10 +11,10 @@ use consistory_scenario::edits;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Takeover {
-    /// The script's faults and repairs, and its requests from the client that the action uses. An action that only
-    /// changes a setting drops nothing.
+    /// Drops the script's faults and repairs. If the action uses a client, the script's requests from that client are
+    /// dropped too. An action that only changes a setting drops nothing.
     Conflicting,
-    /// The whole remaining script.
+    /// Drops the whole remaining script.
     Everything,
 }
 
@@ -39,13 +39,14 @@ impl Purpose {
             }
             // The ids of clients follow those of the nodes.
             Edit::Join(client) | Edit::Leave(client) if client.0 >= nodes => Self::Client(*client),
+            // An order carries either one of the protocol's own statements or a Byzantine fault.
             Edit::Order(_) if edit.byzantine_fault().is_none() => Self::Statement,
             Edit::Tune(..) | Edit::Rule(..) | Edit::Latency(_) => Self::Setting,
             _ => Self::Fault,
         }
     }
 
-    /// Returns whether an action with this purpose drops an edit of the script.
+    /// Returns whether a user's action with the purpose `self` drops a scripted edit with the purpose `scripted`.
     fn drops(self, scripted: Self) -> bool {
         match scripted {
             Self::Fault => self != Self::Setting,
@@ -56,8 +57,8 @@ impl Purpose {
 }
 
 impl LiveRun {
-    /// Edits the run at the cursor, as a part of the user's action `id`. If the user had actions after the cursor,
-    /// those are not carried over to the branch that this edit creates.
+    /// Edits the run at the cursor, as a part of the user's action `id`. Any actions of the user after the cursor are
+    /// left out of the branch that this edit creates.
     ///
     /// # Errors
     /// As for [`Command::Edit`](crate::Command::Edit).
@@ -68,7 +69,8 @@ impl LiveRun {
         for edit in self.edits_of(command)? {
             let purpose = if is_setting { Purpose::Setting } else { Purpose::of(&edit, nodes) };
             let mut plan = self.plan();
-            let mut future = Plan { items: plan.items.split_off(self.past_items(&plan)) };
+            let past_count = self.past_item_count(&plan);
+            let mut future = Plan { items: plan.items.split_off(past_count) };
             let moment = self.timeline.world().moment();
             self.timeline.edit(edit.clone()).map_err(|error| edits::edit_error(error, edits::limits(&edit)))?;
 

@@ -26,8 +26,8 @@ pub enum CaptionEdit {
 
 #[doc(hidden)]
 impl LiveRun {
-    /// Returns the time from which the current branch has no written steps, and so gets generated ones. Returns `None`
-    /// if the written steps describe the whole branch.
+    /// Returns the time at which generated steps take over from the written steps. Returns `None` if the written steps
+    /// describe the whole current branch.
     pub fn generated_from(&self) -> Option<Time> {
         let Some((time, last)) = self.captions.last() else { return Some(0) };
         // A narration that no longer matches its run ends with a caption that says so.
@@ -64,8 +64,8 @@ impl LiveRun {
         captions
     }
 
-    /// Makes the [captions of the steps](Self::step_captions) the run's own narration. This detaches the run from its gallery
-    /// scenario.
+    /// Replaces the run's narration with the result of [`Self::step_captions`], so that the user can edit every step.
+    /// This detaches the run from its gallery scenario.
     pub fn adopt_steps(&mut self, generated: &[WalkthroughLine], translate: &dyn Fn(Language, &Text) -> String) {
         let steps = self.step_captions(generated, translate);
         let captions: Narration = steps.into_iter().map(|(time, text)| (time, Caption::Own(text))).collect();
@@ -94,7 +94,8 @@ impl LiveRun {
             }
             CaptionEdit::Delete(time) => self.captions.retain(|(other, _)| *other != time),
             CaptionEdit::DeleteUnedited => {
-                // A caption that the user has typed has only one language, while those from `adopt_steps` have both.
+                // A caption that the user has typed is in one language. The captions from `adopt_steps` are in both
+                // English and Chinese.
                 self.captions.retain(|(_, caption)| matches!(caption, Caption::Own(text) if !text.is_bilingual()));
             }
         }
@@ -107,14 +108,17 @@ impl LiveRun {
 }
 
 impl LiveRun {
-    /// Simulates all edits, and at least up to a time, without moving the cursor. Edits that do not apply are removed,
-    /// because a narration ends where its run differs from its script.
+    /// Simulates up to the last edit or up to `until`, whichever is later, and leaves the cursor where it was.
+    ///
+    /// Edits that turn out not to apply are removed from the plan. Otherwise the run would differ from its script at
+    /// such an edit, and the narration would stop there.
     fn simulate_script(&mut self, until: Time) {
         let cursor = self.timeline.moment();
         let end = self.all_edits().last().map_or(until, |(moment, _)| moment.time.max(until));
         self.timeline.advance(end);
         let mut plan = self.plan();
-        // The timeline has one attempt for each item that is not dropped, in the same order.
+        // The timeline records one attempt to apply each item that is not dropped, in the order of the plan. So each of
+        // those items consumes the next attempt.
         let mut attempts = self.timeline.attempts().into_iter();
         plan.items.retain(|item| item.is_dropped() || attempts.next().is_some_and(|attempt| !attempt.is_skipped));
         self.follow(plan, self.timeline.moment());

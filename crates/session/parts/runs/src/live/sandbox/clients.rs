@@ -7,8 +7,8 @@ use consistory_protocol_api::AnySetup;
 use consistory_scenario::parameters::CLIENTS_MAX;
 
 impl LiveRun {
-    /// Returns a copy of the run that has one more client, together with the id of that client. If `beside` is given,
-    /// the client joins that node's side of the latest partition.
+    /// Returns a copy of the run that has one more client, together with the id of that client. If `beside` names a
+    /// node, the client is put on that node's side of the latest partition.
     ///
     /// Returns `None` if the run cannot have another client, or if its past would then be different.
     #[doc(hidden)]
@@ -20,13 +20,13 @@ impl LiveRun {
         let setup = AnySetup { clients: self.setup.clients + 1, ..self.setup.clone() };
         let mut plan = self.plan();
         if let Some(node) = beside {
-            let past_count = self.past_items(&plan);
+            let past_count = self.past_item_count(&plan);
             let mut latest_first = plan.items[..past_count].iter_mut().rev().filter(|item| !item.is_dropped());
             let sides = latest_first.find_map(|item| match &mut item.edit {
                 Edit::Partition(sides) => Some(sides),
                 _ => None,
             })?;
-            join(sides, client, node, setup.nodes);
+            add_to_side_of_node(sides, client, node, setup.nodes);
         }
         // The new run's script consists of all edits that are not the user's.
         let script = plan.items.iter().filter(|item| item.action().is_none());
@@ -35,11 +35,11 @@ impl LiveRun {
         let timeline = setup.record().ok()?;
         let mut run = Self::new(setup, timeline, origin, self.captions.clone(), self.baseline.clone());
         run.follow(plan, self.timeline.moment());
-        run.has_past_of(self).then_some((run, client))
+        run.has_same_past_as(self).then_some((run, client))
     }
 
     /// Returns whether both runs have had the same events up to their cursors.
-    fn has_past_of(&self, other: &Self) -> bool {
+    fn has_same_past_as(&self, other: &Self) -> bool {
         let event = |record: &StepRecord| (record.time, record.kind, record.actor, record.peer, record.detail);
         let is_same = |step| self.timeline.record(step).map(event) == other.timeline.record(step).map(event);
         let steps = self.timeline.world().steps();
@@ -49,7 +49,7 @@ impl LiveRun {
 
 /// Puts a client on the side of a node. The nodes that a partition does not list form an implicit side. If the node is
 /// among them, that side is made explicit.
-fn join(sides: &mut Vec<Vec<ProcessId>>, client: ProcessId, node: ProcessId, nodes: u16) {
+fn add_to_side_of_node(sides: &mut Vec<Vec<ProcessId>>, client: ProcessId, node: ProcessId, nodes: u16) {
     if let Some(side) = sides.iter_mut().find(|side| side.contains(&node)) {
         side.push(client);
         return;

@@ -48,7 +48,7 @@ impl LiveRun {
         if plan.items.iter().all(|item| item.author == Author::Script) {
             return list;
         }
-        let past_count = self.past_items(&plan);
+        let past_count = self.past_item_count(&plan);
         // The timeline has one attempt for each executed item, in the order of the plan. Dropped items have none, and
         // the attempts run out where the plan has not been simulated yet.
         let mut attempts = self.timeline.attempts().into_iter();
@@ -59,9 +59,10 @@ impl LiveRun {
             }
             let is_skipped = attempts.next().is_some_and(|attempt| attempt.is_skipped);
             if let Some(action_id) = item.action() {
-                // A user's action may consist of several edits, but is listed once. It is named after its request, if
-                // it has one.
+                // A user's action may consist of several edits, but is listed once. If one of the edits is a request,
+                // the action is named after that request.
                 let removal = Revision::Remove(action_id);
+                // `removal` contains the action's id, so equal removals mean the same action.
                 let is_already_listed = list.own.last().is_some_and(|last| last.removal == removal);
                 if !is_already_listed {
                     let mut parts = plan.items[index..].iter().take_while(|part| part.author == item.author);

@@ -64,7 +64,8 @@ impl Plan {
 }
 
 impl LiveRun {
-    /// Returns the edits that the current branch has attempted, followed by those that it has scheduled.
+    /// Returns all edits of the current branch: first the edits that have been attempted (applied or skipped), then the
+    /// edits that are scheduled for later.
     #[doc(hidden)]
     pub fn all_edits(&self) -> Edits {
         let attempted = self.timeline.attempts().into_iter().map(|attempt| (attempt.moment, attempt.edit));
@@ -90,7 +91,8 @@ impl LiveRun {
         plan
     }
 
-    /// Infers the authors by comparing edits with the script, for a branch that has no stored plan.
+    /// Builds a plan for a branch that has no stored plan. An edit that occurs in the script is attributed to the
+    /// script, and any other edit to the user.
     fn infer_plan(&self, edits: &Edits) -> Plan {
         let mut plan = Plan::default();
         for (number, (moment, edit)) in (0..).zip(edits) {
@@ -116,7 +118,7 @@ impl LiveRun {
 
     /// Returns how many items of the current branch's plan precede the cursor. A dropped item was never attempted, so
     /// its time decides whether it precedes the cursor.
-    pub(super) fn past_items(&self, plan: &Plan) -> usize {
+    pub(super) fn past_item_count(&self, plan: &Plan) -> usize {
         let world = self.timeline.world();
         let mut attempts = self.timeline.attempts();
         attempts.retain(|attempt| attempt.precedes(world.steps(), world.time()));

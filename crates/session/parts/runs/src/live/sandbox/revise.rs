@@ -23,7 +23,7 @@ pub enum Revision {
     RestoreAll,
 }
 
-/// The actions, narration and cursor of a run, to which it can return.
+/// A snapshot of a run's actions, narration and cursor. The run can be restored to it later.
 pub struct Checkpoint {
     branch: BranchId,
     plan: Plan,
@@ -62,7 +62,7 @@ impl LiveRun {
     /// If the run cannot be started again.
     pub fn revise(&mut self, revision: Revision) -> Result<(), SessionError> {
         let mut plan = self.plan();
-        let past_count = self.past_items(&plan);
+        let past_count = self.past_item_count(&plan);
         let script_items = plan.items.iter_mut().enumerate().filter(|(_, item)| item.action().is_none());
         for (index, item) in script_items {
             item.author = match revision {
@@ -77,6 +77,7 @@ impl LiveRun {
         }
         // Message ids shift in the changed run, so faults on single messages must find their targets again.
         if plan.active().any(|item| matches!(item.edit, Edit::Message(..))) {
+            // `complete` runs the asynchronous search to its end without yielding.
             plan = slices::complete(Actions::of(self).retargeted(plan))?;
         }
         self.follow(plan, self.timeline.moment());
@@ -85,21 +86,23 @@ impl LiveRun {
 }
 
 impl LiveRun {
-    /// Makes the run follow a plan: on the current branch if its past agrees with the plan, or else on a new branch.
+    /// Makes the run follow a plan, and moves the cursor to `cursor`. The run stays on the current branch if what has
+    /// been simulated agrees with the plan. Otherwise it gets a new branch.
     pub(super) fn follow(&mut self, plan: Plan, cursor: Moment) {
         let edits = plan.edits();
         let attempts = self.timeline.attempts();
-        // The number of leading attempts that are the same as the plan's edits.
+        // Count the edits at the start of the plan that the branch has already attempted, at the planned moments.
         let agreeing = attempts
             .iter()
             .zip(&edits)
-            .take_while(|(done, (moment, edit))| done.moment == *moment && done.edit.digest() == edit.digest())
+            .take_while(|(attempt, (moment, edit))| attempt.moment == *moment && attempt.edit.digest() == edit.digest())
             .count();
-        // The branch departs from the plan where it attempted another edit, or ran past a planned one.
-        let unwanted = attempts.get(agreeing).map(|attempt| attempt.moment);
-        let missed =
+        // After those edits, the branch can depart from the plan in two ways. It may have attempted an edit that is not
+        // the next planned edit. Or it may have been simulated beyond the moment of the next planned edit.
+        let unplanned_at = attempts.get(agreeing).map(|attempt| attempt.moment);
+        let missed_at =
             edits.get(agreeing).map(|(moment, _)| *moment).filter(|moment| *moment < self.timeline.tip().moment());
-        if let Some(departure) = unwanted.into_iter().chain(missed).min() {
+        if let Some(departure) = unplanned_at.into_iter().chain(missed_at).min() {
             // Branch off just before the time of the departure, or at the start if that time is zero.
             match departure.time.checked_sub(1) {
                 Some(before) => self.timeline.seek(Moment::after(before)),
@@ -107,9 +110,10 @@ impl LiveRun {
             }
             self.timeline.branch_off();
         }
-        let done = self.timeline.attempts().len().min(agreeing);
+        // A new branch may have fewer attempts than the old branch. Schedule every planned edit that it still lacks.
+        let attempted_count = self.timeline.attempts().len().min(agreeing);
         let branch = self.timeline.current();
-        self.timeline.schedule(branch, edits[done..].to_vec());
+        self.timeline.schedule(branch, edits[attempted_count..].to_vec());
         self.seek(cursor);
         self.keep_plan(plan);
     }

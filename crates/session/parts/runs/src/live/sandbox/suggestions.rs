@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 
 #[doc(hidden)]
 impl LiveRun {
-    /// Returns an example operation such as `write x 1`, with a value that tells it apart from the run's other requests.
+    /// Adapts an example operation so that its value differs from the run's other requests. For example, `write x 1`
+    /// becomes `write x 2` if the run already has `write x 1`. An operation that sets no number is returned as it is.
     pub fn distinct_operation(&self, example: &str) -> String {
         let operation_text = |(_, edit): (_, Edit)| match edit {
             Edit::Invoke { op, .. } => Some(self.setup.spec.op_text(&op)),
@@ -28,24 +29,30 @@ impl LiveRun {
         example.to_owned()
     }
 
-    /// Returns the two sides of a partition that isolates the leader, or else a candidate. The first side is the
-    /// largest possible minority. After the leader, it takes stopped nodes first, so that the second side keeps a
-    /// running majority. Returns `None` if there is no such node or no minority, or if the cluster is too large for
-    /// cards.
+    /// Proposes a partition that puts the leader into a minority, and returns the minority and the majority. If there
+    /// is no leader, a candidate takes the leader's place.
+    ///
+    /// The minority is as large as possible. It is filled with stopped nodes before running nodes, so that the other
+    /// side keeps a running majority.
+    ///
+    /// Returns `None` if there is neither a leader nor a candidate, if the cluster is too small to have a minority, or
+    /// if it is too large to show a card for each node.
     pub fn leader_partition(&self) -> Option<[Vec<ProcessId>; 2]> {
         let scene = self.scene();
         // The scene gives a leader's card strong emphasis, and a candidate's card tentative emphasis.
-        let running = |emphasis| scene.cards.iter().find(|card| card.emphasis == emphasis && card.status == Status::Up);
-        let leader = running(Emphasis::Strong).or_else(|| running(Emphasis::Tentative))?;
+        let running_card =
+            |emphasis| scene.cards.iter().find(|card| card.emphasis == emphasis && card.status == Status::Up);
+        let leader = running_card(Emphasis::Strong).or_else(|| running_card(Emphasis::Tentative))?;
         let mut members: Vec<&Card> = scene.cards.iter().filter(|card| card.status != Status::Absent).collect();
         // The leader comes first, then the stopped nodes, then the running ones. Within each group, the ids above the
         // leader's come before those below it. (`false` sorts before `true`.)
         members.sort_by_key(|card| (card.id != leader.id, card.status == Status::Up, card.id < leader.id));
-        let mut minority: Vec<ProcessId> = members.iter().map(|card| card.id).collect();
+        let mut ids: Vec<ProcessId> = members.iter().map(|card| card.id).collect();
         let minority_size = (members.len() - 1) / 2;
-        let mut others = minority.split_off(minority_size);
-        others.sort_unstable();
+        let mut majority = ids.split_off(minority_size);
+        majority.sort_unstable();
+        let minority = ids;
         let has_card_for_every_node = scene.crowd.is_none();
-        (!minority.is_empty() && has_card_for_every_node).then_some([minority, others])
+        (!minority.is_empty() && has_card_for_every_node).then_some([minority, majority])
     }
 }

@@ -1,7 +1,7 @@
 //! The Consistory page: opens the run that the URL names and shows it.
 //!
-//! **Library**, with two functions. The following program starts the page with additional protocols of your own.
-//! `cargo xtask serve --page` builds such a program:
+//! **Library**: its two functions are [`start`] and [`start_with`]. The following program starts the page with
+//! additional protocols of your own. `cargo xtask serve --page` builds such a program:
 //!
 //! ```no_run
 //! consistory_web::start_with(&[/* &mutex::SPEC */]);
@@ -52,7 +52,7 @@ pub fn start_with(protocols: &[&'static AnySpec]) {
         && let Some(history) = web_sys::window().and_then(|window| window.history().ok())
         && url::is_home()
     {
-        // If the browser refuses, the page opens its tour.
+        // If the browser refuses to change the URL, the page opens its tour instead.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&introduction_address(first.id)));
     }
     start();
@@ -66,7 +66,8 @@ pub fn start() {
         // There is no window in a web worker, which loads this same module.
         return spawn_local(split_points::become_worker());
     };
-    // Only a static essay (a pre-rendered lesson) refers to the simulator as another page.
+    // A static essay is a lesson that was pre-rendered as an HTML page of its own. It is recognised by the attribute
+    // that holds the simulator's URL, which no other page has.
     let is_static_essay = url::simulator().is_some();
     if is_static_essay {
         return spawn_local(split_points::start_static_essay());
@@ -74,7 +75,7 @@ pub fn start() {
     let settings = Settings::load(&window);
     settings.apply(&window);
     spawn_local(async move {
-        // Startup is split into short tasks.
+        // Yield to the browser, so that start-up does not block it for long.
         TimeoutFuture::new(0).await;
         // If the download fails, the page falls back to English.
         LOADER.load_language(settings.language).await;
@@ -96,9 +97,11 @@ async fn open_and_mount(window: &Window, library: Option<Library>, settings: Set
         }
     };
     let store = Store::new(opened, library, settings, app::current_layout(window), LOADER);
+    // The URL may ask to show the run as one node sees it.
     store.view_as_addressed(&fragment);
     match problem {
         Some(problem) => store.show_problem(problem),
+        // The embedding page is going to send a scenario. Until then, this attribute hides the default run.
         None if url::awaits_scenario() => {
             if let Some(root) = window.document().and_then(|document| document.document_element()) {
                 // Setting an attribute of the root element fails only for an invalid name.
@@ -124,7 +127,8 @@ async fn open_and_mount(window: &Window, library: Option<Library>, settings: Set
     store.request_frame();
 }
 
-/// Opens the run of the URL. If that fails, returns the default run and the error.
+/// Opens the run of the URL. If that fails, returns the default run together with the error. Returns `Err` only if
+/// the default run cannot be opened either.
 async fn open_or_default(
     fragment: &str,
     library: Option<Library>,

@@ -1,7 +1,7 @@
 //! Restores the answers that a host page has kept from earlier visits.
 //!
 //! The host page is the learning platform that embeds the course. A "state" is the text in which a learner's answers
-//! are encoded. It comes back either in the page's address or, later, in a message.
+//! are encoded. The host sends a state back either in the URL or, later, in a message.
 
 use super::{progress, score};
 use crate::store::Store;
@@ -9,12 +9,12 @@ use consistory_course::{Address, host_state};
 use std::cell::RefCell;
 
 thread_local! {
-    /// The states that have been restored. A state stays in the address, and restoring it again would bring back the
+    /// The states that have been restored. A state stays in the URL, and restoring it again would bring back the
     /// old answers after a retake.
     static RESTORED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Adds the answers in the address to the progress of an embed, once.
+/// Adds the answers in the URL to the learner's progress, if the course is embedded. Each state is added only once.
 pub(super) fn restore(store: &Store) {
     let Some(state) = store.course().and_then(|fragment| host_state::in_address(&fragment)) else { return };
     if store.settings().embedded {
@@ -22,20 +22,20 @@ pub(super) fn restore(store: &Store) {
     }
 }
 
-/// Adds a state that has arrived in a message, and shows the page again with it. Returns whether the state is new.
+/// Restores a state that has arrived in a message, and reopens the current lesson or quiz to show the answers.
+/// Returns `false` if the state was restored before.
 pub(super) fn resume(store: &Store, state: &str) -> bool {
-    let before = progress::read(store);
+    let progress_before = progress::read(store);
     if !add(store, state) {
         return false;
     }
     let Some(current) = super::current_address(store) else { return true };
+    let is_untouched = |page: &Address| host_state::of_page(&progress_before, page).is_empty();
     let page = match score::assigned(store) {
-        // If the learner has done nothing in the assigned lesson during this visit, open it by its assigned address
-        // instead of the current step's. It then continues at the first step that is not done.
-        Some(page @ Address::Document(..))
-            if page.key() == current.key() && host_state::of_page(&before, &page).is_empty() =>
-        {
-            page
+        // The learner is in the assigned lesson, but has answered nothing during this visit. The assigned address is
+        // opened instead of the current step, so that the lesson continues at its first unfinished step.
+        Some(assigned @ Address::Document(..)) if assigned.key() == current.key() && is_untouched(&assigned) => {
+            assigned
         }
         _ => current,
     };

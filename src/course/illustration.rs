@@ -16,10 +16,11 @@ pub(super) struct IllustrationProps {
 #[component]
 pub(super) fn IllustrationView(IllustrationProps { illustration }: &IllustrationProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    // Words in the lesson's text highlight the nodes that they name. Clear those names, since no run is shown here.
+    // The vocabulary links words in the lesson's text to the nodes of a run. No run is shown here, so it is cleared.
     use_effect_with(store.clone(), |store| store.pointing().set_vocabulary(Vocabulary::default()));
     let node = use_node_ref();
-    let size @ (width, _) = use_size(&node);
+    let size = use_size(&node);
+    let (width, _height) = size;
     let scale = use_font_scale(size);
     let schematic = illustration.draw(f64::from(width) / scale, &|text| store.text(text));
     let view_box = format!("0 0 {:.0} {:.0}", schematic.width, schematic.height);

@@ -22,13 +22,13 @@ pub(crate) struct Assigned {
     pub(crate) bar: Html,
     /// The link to what follows in the assignment.
     pub(crate) onward: Html,
-    /// Whether a learning platform stores the program. If the program is too large for that, `bar` shows a warning.
+    /// Whether a learning platform stores the program. `bar` warns if the program is too large to store.
     pub(crate) is_hosted: bool,
     /// Whether the assignment allows hints.
     pub(crate) has_hints: bool,
     /// Called when the challenge's record has changed.
     pub(crate) on_change: Callback<()>,
-    /// Called with the grade of a test in which only some stages have passed.
+    /// Called with the partial grade when the program passes only some stages of the challenge.
     pub(crate) on_partial: Callback<Grade>,
 }
 
@@ -42,11 +42,12 @@ pub(super) struct ProgramItemProps {
 #[component]
 pub(super) fn ProgramItem(&ProgramItemProps { challenge }: &ProgramItemProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
+    // `progress::read` returns a copy, so `remove` does not change the stored progress.
     let record = progress::read(store).challenges.remove(&program_key(challenge)).unwrap_or_default();
     let score = record.score();
     use_score_report(store, Some(Address::Program(challenge)), record, score);
-    let partial = use_state_eq(Grade::default);
-    use_grade_report(*partial);
+    let partial_grade = use_state_eq(Grade::default);
+    use_grade_report(*partial_grade);
     use_handout(store, move |_, printer| handout::program(challenge, printer));
     let rerender = use_force_update();
     let is_in_assignment = use_context::<Membership>().is_some();
@@ -57,7 +58,7 @@ pub(super) fn ProgramItem(&ProgramItemProps { challenge }: &ProgramItemProps) ->
         is_hosted: is_in_assignment && store.settings().embedded && param("graded").is_some(),
         has_hints: !assignment::has_rule(store, Rule::NoHints),
         on_change: use_callback((), move |(), ()| rerender.force_update()),
-        on_partial: use_callback(partial.setter(), |grade, partial| partial.set(grade)),
+        on_partial: use_callback(partial_grade.setter(), |grade, setter| setter.set(grade)),
     };
     html! { <ContextProvider<Assigned> {context}>{ lazy(LazyId::Code) }</ContextProvider<Assigned>> }
 }

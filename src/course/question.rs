@@ -5,31 +5,34 @@ use crate::store::Store;
 use consistory_course::Question;
 use yew::prelude::*;
 
-/// Renders the answers as buttons. `chosen` is the index of the learner's answer, and `shown` that of the answer whose
-/// explanation is shown. Once an explanation is shown, these two answers and the right one are marked as right or
-/// wrong.
+/// Renders the answers as buttons. `chosen` is the index of the learner's answer. `explained` is the index of the
+/// answer whose explanation is open.
+///
+/// While an explanation is open, the chosen, the explained and the correct answer are marked as right or wrong.
 pub(super) fn options(
     store: &Store,
     question: &Question,
     chosen: Option<usize>,
-    shown: Option<usize>,
+    explained: Option<usize>,
     on_choose: &Callback<usize>,
 ) -> Html {
     let buttons = question.answers.iter().enumerate().map(|(index, answer)| {
         let is_chosen = chosen == Some(index);
-        let is_shown = shown == Some(index);
-        let is_marked = shown.is_some() && (answer.is_correct || is_chosen || is_shown);
+        let is_explained = explained == Some(index);
+        let is_marked = explained.is_some() && (answer.is_correct || is_chosen || is_explained);
         let verdict = is_marked.then_some(answer.is_correct);
         option(store, inline(&answer.label), is_chosen, verdict, on_choose.reform(move |_| index))
     });
     html! { <div class="course-options">{ for buttons }</div> }
 }
 
-/// Renders the explanation of the answer that is `shown`, and that of the right one.
-pub(super) fn explanation(store: &Store, question: &Question, chosen: Option<usize>, shown: Option<usize>) -> Html {
-    let Some(shown) = shown else { return Html::default() };
-    let answer = &question.answers[shown];
-    let verdict = match (chosen == Some(shown), answer.is_correct) {
+/// Renders the explanation of the answer with the index `explained`. If that answer is wrong, the right answer and its
+/// explanation follow.
+pub(super) fn explanation(store: &Store, question: &Question, chosen: Option<usize>, explained: Option<usize>) -> Html {
+    let Some(explained) = explained else { return Html::default() };
+    let answer = &question.answers[explained];
+    let is_chosen = chosen == Some(explained);
+    let verdict = match (is_chosen, answer.is_correct) {
         (true, true) => "course.verdict.right",
         (true, false) => "course.verdict.wrong",
         (false, true) => "course.verdict.the-right",

@@ -62,10 +62,11 @@ pub(super) fn report(store: &Store, result: Score, state: &str) {
 }
 
 fn receive(store: &Store, state: &JsValue) {
-    // Runestone hands a state to its server as JSON text, so it may come back in that form.
+    // The state is either an object or JSON text, because Runestone hands states to its server as text.
     let json = if state.is_object() { JSON::stringify(state).ok().and_then(|json| text(&json)) } else { text(state) };
     let stored_state = with_exchange(|exchange| exchange.on_response(&json.unwrap_or_default())).flatten();
-    // Resuming renders the page again, which then sends its own report with the answers of both visits.
+    // `resume` renders the page again, and the page then sends a report with both the stored and the new answers. A
+    // report is needed here only if that does not happen.
     let is_shown_again = stored_state.is_some_and(|state| host_state::resume(store, &state));
     if !is_shown_again {
         send_report(store);
@@ -87,7 +88,7 @@ fn with_exchange<R>(call: impl FnOnce(&mut Exchange) -> R) -> Option<R> {
     EXCHANGE.with_borrow_mut(|exchange| exchange.as_mut().map(call))
 }
 
-/// Returns an id that differs from those of the host's other frames.
+/// Returns a message id. It is random, so that it does not collide with the ids of other frames in the host page.
 fn message_id() -> JsValue {
     format!("consistory-{}", Math::random().to_bits()).into()
 }

@@ -1,6 +1,7 @@
 //! The form that writes, changes and deletes the captions of a run's steps.
 //!
-//! A step is a moment of the run that has a caption. The cursor is the moment that the page shows.
+//! A step is a moment of the run that has a caption. The caption is either written by a person or generated
+//! from the run's events. The cursor is the moment that the page shows.
 
 use crate::i18n::{self, milliseconds};
 use crate::store::{Dialog, Store, ViewChange};
@@ -23,7 +24,7 @@ use yew::prelude::*;
 /// How many steps before the cursor, and how many after it, have a field.
 const NEIGHBOURS: usize = 30;
 
-/// The texts that the user has changed, by the time of their step. An empty one deletes the step.
+/// The texts that the user has changed, by the time of their step. An empty text deletes the step.
 type Drafts = BTreeMap<Time, String>;
 
 /// A step as it was when the form opened.
@@ -36,14 +37,16 @@ struct Row {
     is_at_cursor: bool,
 }
 
-/// A text field for each step, and an empty one if there is no step at the cursor.
+/// A text field for each step, and an empty field if there is no step at the cursor.
 #[component]
 pub(super) fn CaptionForm() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let rows = use_memo((), |()| rows(store));
     let drafts = use_state_eq(Drafts::new);
+    // Whether saving deletes all steps whose text the user has not written.
     let keeps_only_own = use_state_eq(|| false);
 
+    // `CustomText::typed` returns `None` for a blank text.
     let edit_of = |(time, text): (&Time, &String)| match CustomText::typed(store.language(), text) {
         Some(text) => CaptionEdit::Write(*time, text),
         None => CaptionEdit::Delete(*time),
@@ -53,8 +56,8 @@ pub(super) fn CaptionForm() -> Html {
         edits.push(CaptionEdit::DeleteUnedited);
     }
     let save = store.callback(move |store, next_dialog| spawn_local(apply(store.clone(), edits.clone(), next_dialog)));
-    let toggle = keeps_only_own.setter();
-    let onchange = Callback::from(move |event: Event| toggle.set(is_checked(&event)));
+    let checkbox_setter = keeps_only_own.setter();
+    let onchange = Callback::from(move |event: Event| checkbox_setter.set(is_checked(&event)));
     html! {
         <div class={classes!("caption-form", keeps_only_own.then_some("caption-only-own"))}>
             <p class="note">{ store.word("caption.how") }</p>
@@ -113,7 +116,7 @@ fn generated_lines(store: &Store) -> Vec<WalkthroughLine> {
 
 /// Returns a row for each step around the cursor. Captions that have the same time are joined into one row.
 fn rows(store: &Store) -> Vec<Row> {
-    // Called for its side effect: it generates the steps up to the cursor, which fast playback has left out.
+    // Fast playback generates no steps. This call catches up by generating them as far as the cursor.
     store.generated_position();
     let now = store.read(|session| session.now());
     let generated = generated_lines(store);
@@ -133,6 +136,7 @@ fn rows(store: &Store) -> Vec<Row> {
     if !rows.iter().any(|row| row.is_at_cursor) {
         rows.insert(cursor_index, Row { time: now, is_at_cursor: true, ..Row::default() });
     }
+    // Keep the row at the cursor and `NEIGHBOURS` rows on each side.
     rows.truncate(cursor_index + NEIGHBOURS + 1);
     rows.split_off(cursor_index.saturating_sub(NEIGHBOURS))
 }
@@ -141,7 +145,8 @@ fn rows(store: &Store) -> Vec<Row> {
 /// there is one.
 async fn apply(store: Store, edits: Vec<CaptionEdit>, next: Option<Dialog>) {
     let version = store.version();
-    // Unedited steps are stored in both languages. If this download fails, they are only in English.
+    // The steps that the user has not edited are stored in English and Chinese. If the download of the Chinese texts
+    // fails, they are stored only in English.
     store.loader().load_language(Language::Chinese).await;
     if store.version() != version {
         // The run has changed during the download, so the edits no longer apply.
@@ -149,6 +154,7 @@ async fn apply(store: Store, edits: Vec<CaptionEdit>, next: Option<Dialog>) {
     }
     let lines = generated_lines(&store);
     let names = store.read(i18n::process_names);
+    // The run also stores the diagram's current arrangement, so that its link opens with the same picture.
     let default_arrangement = store.read(|session| session.diagram(None)?.arrangement());
     let arrangement = store.read_view(|view| view.arrangement).or(default_arrangement);
     store.update_view(ViewChange::Play(false));

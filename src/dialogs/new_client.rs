@@ -1,4 +1,4 @@
-//! Offers to send a request from a new client, if the chosen one is busy or the network is partitioned.
+//! Offers to send a request from a new client, if the selected client is busy or the network is partitioned.
 
 use crate::store::Store;
 use consistory_kernel::ProcessId;
@@ -13,7 +13,7 @@ const NAMED_MAX: usize = 5;
 /// The nodes on one side of the partition. An empty side stands for the whole cluster, when there is no partition.
 pub(super) type Side = Vec<ProcessId>;
 
-/// Lists the first nodes of a side, unless it is empty.
+/// Lists the names of a side's first nodes. Returns `None` for an empty side.
 pub(super) fn side_names(store: &Store, side: &[ProcessId]) -> Option<Text> {
     let names = side.iter().take(NAMED_MAX).map(|id| Text::plain(store.process_name(*id)));
     let ellipsis = (side.len() > NAMED_MAX).then(|| Text::plain("…"));
@@ -52,8 +52,10 @@ pub(super) fn offer(store: &Store, scene: &Scene, client: ProcessId, send: &Call
     html! { <div class="new-clients">{ for sides.into_iter().map(button) }</div> }
 }
 
-/// Replays the run with one more client on `side`, and sends an operation from that client. The operation goes to
-/// `target` if that is on the same side, or else to the side's leader, or else to a running node.
+/// Replays the run with one more client on `side`, and sends an operation from that client.
+///
+/// The operation goes to `target` if that node is on `side`. Otherwise it goes to the side's leader, or to another
+/// running node.
 pub(super) fn send(
     store: &Store,
     side: &Side,
@@ -62,9 +64,9 @@ pub(super) fn send(
 ) -> Result<(), SessionError> {
     let scene = store.read(|session| session.scene());
     let is_on_side = |id: &ProcessId| side.is_empty() || side.contains(id);
-    let variant = store.read_run(|run| run.with_new_client(side.first().copied())).flatten();
-    let (variant, client) = variant.ok_or_else(|| SessionError::new(Text::key("request.no-new-client")))?;
-    let usual_target = variant.timeline().world().client(client).map(|state| state.target);
+    let replayed = store.read_run(|run| run.with_new_client(side.first().copied())).flatten();
+    let (new_run, client) = replayed.ok_or_else(|| SessionError::new(Text::key("request.no-new-client")))?;
+    let usual_target = new_run.timeline().world().client(client).map(|state| state.target);
     let running = scene.cards.iter().filter(|card| is_on_side(&card.id) && card.status == Status::Up);
     // Prefer the leader, and then the node that the client would contact anyway.
     let best = running.max_by_key(|card| {
@@ -73,5 +75,5 @@ pub(super) fn send(
         (is_leader, is_usual_target)
     });
     let target = target.filter(is_on_side).or(best.map(|card| card.id));
-    store.act_in(variant, EditCommand::Invoke { client, operation, target })
+    store.act_in(new_run, EditCommand::Invoke { client, operation, target })
 }

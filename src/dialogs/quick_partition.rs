@@ -24,10 +24,12 @@ pub(super) fn QuickPartition() -> Html {
     }
 }
 
-/// Renders the button. It closes the dialog, which covers the figure on a phone.
+/// Renders the button that cuts off the leader. A click also closes the dialog, because on a phone the dialog would
+/// hide the result.
 fn leader_button(store: &Store) -> Option<Html> {
-    let sides = store.read_run(LiveRun::leader_partition)??;
+    let sides = store.read_run(LiveRun::leader_partition).flatten()?;
     let [minority, others] = &sides;
+    // The minority lists the leader first.
     let (&leader, peers) = minority.split_first()?;
     let role = store.read(|session| session.scene()).card(leader)?.role.clone();
     let label = match side_names(store, peers) {

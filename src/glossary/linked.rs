@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Selects a linked word.
+/// The CSS selector of a linked word.
 const LINKED: &str = ".linked";
 
 /// The properties of [`LinkedText`].
@@ -21,7 +21,7 @@ pub(crate) struct LinkedTextProps {
     /// The class of the block around the text, or `None` for an inline text.
     #[prop_or_default]
     pub(crate) block_class: Option<&'static str>,
-    /// Renders the HTML once its words are marked.
+    /// Renders the HTML after the linked words and the terms have been marked in it.
     pub(crate) render: fn(&str) -> Html,
 }
 
@@ -34,8 +34,8 @@ impl PartialEq for LinkedTextProps {
 /// Renders a plain text, such as a step of a walkthrough.
 pub(crate) fn linked_sentence(text: &str) -> Html {
     let html = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-    // The `span` makes the text one node. Yew removes raw HTML by counting its top-level nodes, and a browser's page
-    // translation would replace bare text nodes.
+    // To remove raw HTML later, Yew relies on the number of its top-level nodes. A browser's page translator replaces
+    // text nodes, and so would break the removal. Inside a `span`, the text is one node that the translator keeps.
     let render: fn(&str) -> Html = |html| Html::from_html_unchecked(format!("<span>{html}</span>").into());
     html! { <LinkedText {html} {render} /> }
 }
@@ -48,7 +48,7 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
     let vocabulary = store.pointing().vocabulary();
     let protocol = store.read(|session| session.protocol());
     let marked = use_memo((props.html.clone(), vocabulary.clone(), protocol, store.language()), |_| {
-        let with_linked_words = link(&props.html, &vocabulary);
+        let with_linked_words = link_words(&props.html, &vocabulary);
         let html = TermLinker::for_protocol(terms(store.language()), protocol).link(&with_linked_words, markup);
         (props.render)(&html)
     });
@@ -61,15 +61,16 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
             let Some(words) = words else { return };
             for word in (0..words.length()).filter_map(|index| words.item(index)?.dyn_into::<Element>().ok()) {
                 let is_pointed = store.pointing().is_at(&targets_of(&word, &vocabulary));
-                // Fails only for an invalid name.
+                // Fails only if the attribute's name is invalid.
                 let _ = word.toggle_attribute_with_force("data-pointed", is_pointed);
             }
         }
     });
-    // A word that is replaced or removed gets no `pointerout`, so this effect's cleanup ends the highlight.
+    // A word gets no `pointerout` when the text is replaced or removed, so the effect's cleanup ends the highlight.
     use_effect_with((props.html.clone(), store.clone()), {
         let store = store.clone();
-        move |_| move || store.pointing().point_at_word(Vec::new())
+        let end_highlight = move || store.pointing().point_at_word(Vec::new());
+        move |_| end_highlight
     });
     let onpointerover = store.callback(|store, event: PointerEvent| {
         let word = event.target_dyn_into::<Element>().and_then(|target| target.closest(LINKED).ok().flatten());
@@ -90,7 +91,7 @@ fn targets_of(word: &Element, vocabulary: &Vocabulary) -> Vec<Target> {
 }
 
 /// Wraps the vocabulary's words in spans. Each thing is linked only in the first text node that mentions it.
-fn link(html: &str, vocabulary: &Vocabulary) -> String {
+fn link_words(html: &str, vocabulary: &Vocabulary) -> String {
     let mut linked_targets: Vec<Vec<Target>> = Vec::new();
     replace_text(html, |text, output| {
         let count_before_this_node = linked_targets.len();
@@ -127,7 +128,7 @@ mod tests {
         // This name also occurs in the entity `&amp;`, where it must not be linked.
         scene.cards[1].name = "amp".to_owned();
         let figure = Figure::new(&scene, None, Viewport::new(800.0, 600.0), "", &|text: &Text| text.key.to_owned());
-        let html = super::link("<p title=\"n1\"><code>n1</code> &amp; n1</p><p>n1</p>", &figure.vocabulary);
+        let html = super::link_words("<p title=\"n1\"><code>n1</code> &amp; n1</p><p>n1</p>", &figure.vocabulary);
         assert_eq!(
             html,
             "<p title=\"n1\"><code>n1</code> &amp; <span class=\"linked tone-neutral\">n1</span></p><p>n1</p>"

@@ -1,5 +1,5 @@
-//! A table of an experiment's results. A click on a number opens a run behind that number. The whole table is one tab
-//! stop, and the arrow keys move between its cells.
+//! A table of an experiment's results. A click on a number opens one of the runs that the number summarises.
+//! The whole table is one tab stop, and the arrow keys move between its cells.
 
 use crate::browser::focus;
 use crate::ui::hooks::{Watch, use_store};
@@ -8,7 +8,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The most columns that fit on a phone. With more, each row wraps there.
+/// The most columns that fit on a phone. In a table with more columns, each row wraps on a phone.
 const NARROW_COLUMNS_MAX: usize = 4;
 
 /// The properties of [`RunTable`].
@@ -28,8 +28,8 @@ pub(super) fn RunTable(RunTableProps { report, index, on_open }: &RunTableProps)
     let focused = use_state_eq(|| None);
     let table = &report.tables[*index];
     // The Tab key reaches the cell that last had the focus, or else the first cell that has a run.
-    let tab_stop =
-        table.cells_with_runs().find(|cell| Some(*cell) == *focused).or_else(|| table.cells_with_runs().next());
+    let last_focused = table.cells_with_runs().find(|cell| Some(*cell) == *focused);
+    let tab_stop = last_focused.or_else(|| table.cells_with_runs().next());
     let on_key = Callback::from({
         let report = report.clone();
         let body = body.clone();
@@ -48,6 +48,7 @@ pub(super) fn RunTable(RunTableProps { report, index, on_open }: &RunTableProps)
         let focused = focused.setter();
         html! {
             <td>
+                // In a wrapped row, the style sheet shows `data-name` above the value.
                 <span class="lab-column" aria-hidden="true" data-name={table.head[column].clone()}></span>
                 if let Some(pick) = *pick {
                     <button

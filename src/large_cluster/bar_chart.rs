@@ -7,8 +7,8 @@ use crate::ui::elements::tone_class;
 use consistory_scene::{Bar, BarChart};
 use yew::prelude::*;
 
-/// In a chart with at most this many bars, each bar shows its value and its node's name. In a larger chart, only the
-/// first bar shows its value.
+/// In a chart with at most this many bars, each bar shows its index, its node's name and its value. In a larger
+/// chart, only the first bar shows its value.
 const LABELLED_MAX: usize = 16;
 /// The maximum number of bars that are drawn. A chart with more shows an evenly spaced sample.
 const DRAWN_MAX: usize = 200;
@@ -16,9 +16,10 @@ const DRAWN_MAX: usize = 200;
 /// Renders the chart. A click on a bar selects its node.
 pub(super) fn bar_chart(store: &Store, chart: &BarChart) -> Html {
     let is_labelled = chart.bars.len() <= LABELLED_MAX;
-    let bar = |(index, bar): (usize, &Bar)| {
+    let render_bar = |(index, bar): (usize, &Bar)| {
         let name = store.process_name(bar.node);
         let value = number(i64::from(bar.value));
+        // `chart.scale` is the value of a bar of full height.
         let height = format!("height:{:.1}%", 100.0 * f64::from(bar.value) / f64::from(chart.scale));
         let node = bar.node;
         let onclick = store.callback(move |store, _| select(store, Some(node)));
@@ -38,7 +39,7 @@ pub(super) fn bar_chart(store: &Store, chart: &BarChart) -> Html {
     html! {
         <figure class={classes!("crowd-chart", is_labelled.then_some("crowd-chart-labelled"))}>
             <figcaption>{ store.text(&chart.title) }</figcaption>
-            <ol>{ for bars.enumerate().map(bar) }</ol>
+            <ol>{ for bars.enumerate().map(render_bar) }</ol>
             <p>{ store.text(&chart.axis) }</p>
         </figure>
     }

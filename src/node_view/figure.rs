@@ -11,7 +11,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What a figure re-renders on. That includes the clock, because the figure shows ages and timers.
+/// The changes that re-render a figure. They include the clock, because the figure shows ages and timers.
 const WATCH: Watch = Watch::topics(Topics::SCENE).and_clock().and_view();
 
 /// The properties of [`OwnView`] and [`ComparedViews`].
@@ -38,7 +38,7 @@ pub(super) fn use_history(store: &Store, node: ProcessId) -> Rc<RefCell<Option<H
 pub(super) fn OwnView(&ViewerProps { node }: &ViewerProps) -> Html {
     let store = &use_store(WATCH);
     let history = use_history(store, node);
-    // If the learner is asked what the node does with its next input, the view is the one for that question.
+    // A question may ask the learner what the node does with its next input. Such a question has a view of its own.
     let view_of = if store.is_at_decision() { History::view_of_decision } else { History::view };
     let view = store.read_run(|run| history.borrow().as_ref().map(|history| view_of(history, run))).flatten();
     view.map(|view| html! { <Figure {view} {node} /> }).unwrap_or_default()
@@ -51,7 +51,10 @@ pub(super) fn ComparedViews(&ViewerProps { node }: &ViewerProps) -> Html {
     let store = &use_store(WATCH);
     let histories = use_memo((store.run_id(), node), |_| RefCell::new(Vec::new()));
     let name = store.process_name(node);
-    let compared = store.read(|session| compare(session.as_contest()?.entries(), &name, &mut histories.borrow_mut()));
+    let compared = store.read(|session| {
+        let comparison = session.as_contest()?;
+        compare(comparison.entries(), &name, &mut histories.borrow_mut())
+    });
     let Some(Compared { views, distinction }) = compared else { return Html::default() };
     html! {
         <>
@@ -81,15 +84,16 @@ fn compare(entries: &[Entry], name: &str, histories: &mut Vec<History>) -> Optio
     let sessions: Vec<_> = entries.iter().map(|entry| entry.session.borrow()).collect();
     let runs: Vec<&LiveRun> = sessions.iter().filter_map(|session| session.as_any().downcast_ref()).collect();
     if histories.is_empty() {
-        *histories = runs.iter().map(|run| History::of(run, run.scene().viewer_named(name)?)).collect::<Option<_>>()?;
+        let history_in = |run: &LiveRun| History::of(run, run.scene().viewer_named(name)?);
+        *histories = runs.iter().copied().map(history_in).collect::<Option<_>>()?;
     }
     for (history, run) in histories.iter_mut().zip(&runs) {
         history.update(run);
     }
     let mut views: Vec<NodeView> = histories.iter().zip(&runs).map(|(history, run)| history.view(run)).collect();
     let distinction = match (&histories[..], entries) {
-        ([one, other], [first, second]) => {
-            Some(Distinction::of([(one, runs[0]), (other, runs[1])], [&first.name, &second.name]))
+        ([first_history, second_history], [first, second]) => {
+            Some(Distinction::of([(first_history, runs[0]), (second_history, runs[1])], [&first.name, &second.name]))
         }
         _ => None,
     };

@@ -1,4 +1,5 @@
-//! The run as one node sees it: its figure, toolbar, caption and timeline. [`consistory_node_view`] decides what it knows.
+//! The run as one node sees it: its figure, toolbar, caption and timeline.
+//! [`consistory_node_view`] decides what the node knows.
 
 mod figure;
 mod timeline;
@@ -18,7 +19,8 @@ use yew::prelude::*;
 
 const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/node_view_words.rs"));
 
-/// The least width, in unscaled CSS pixels, that has room for the node's view and the whole cluster side by side.
+/// The least width that has room for the node's view and the whole cluster side by side. It is in CSS pixels at the
+/// default font size.
 const BESIDE_WIDTH_MIN: f64 = 1_000.0;
 
 /// Registers the strings and the style sheet.
@@ -31,12 +33,12 @@ pub(crate) fn install() {
     });
 }
 
-/// The toolbar, and the figure of what the chosen node knows. If the user reveals the whole cluster, that is shown
-/// beside the figure, or instead of it in a narrow window.
+/// The toolbar, and the figure of what the chosen node knows. If the user reveals the whole cluster, the cluster is
+/// shown beside the figure, or instead of it in a narrow window.
 #[component]
 pub(crate) fn NodeStage() -> Html {
     let store: &Store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
-    let frame = use_context::<Framed>().and_then(|Framed(frame)| frame);
+    let fixed_viewport = use_context::<Framed>().and_then(|Framed(viewport)| viewport);
     let root = use_node_ref();
     let size @ (width, _) = use_size(&root);
     let has_room_for_both = f64::from(width) / use_font_scale(size) >= BESIDE_WIDTH_MIN;
@@ -54,7 +56,7 @@ pub(crate) fn NodeStage() -> Html {
                         <OwnView {node} />
                     }
                     if viewer.is_revealed {
-                        <div class="node-truth"><ClusterView {frame} /></div>
+                        <div class="node-truth"><ClusterView frame={fixed_viewport} /></div>
                     }
                 </div>
             }

@@ -23,6 +23,7 @@ use yew::prelude::*;
 #[component]
 pub(crate) fn NodeTimeline() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view().and_clock());
+    // Hooks must be called in every render, so node 0 stands in while no node is viewed.
     let node = store.viewer().map_or(ProcessId(0), |viewer| viewer.node);
     let history = use_history(store, node);
     let on_move = store.callback({
@@ -46,8 +47,9 @@ pub(crate) fn NodeTimeline() -> Html {
     });
     // Render nothing without the node's track, because `Track` would fall back to showing the whole run.
     let (Some(history), Some(node_track)) = (history.as_ref(), (*node_track).clone()) else { return Html::default() };
-    let caption = if store.is_at_decision() { History::caption_of_decision } else { History::caption };
-    let sentences = store.read_run(|run| caption(history, run)).unwrap_or_default();
+    // A question may ask the learner what the node does with its next input. Such a question has a caption of its own.
+    let caption_of = if store.is_at_decision() { History::caption_of_decision } else { History::caption };
+    let sentences = store.read_run(|run| caption_of(history, run)).unwrap_or_default();
     let sentences: Vec<String> = sentences.iter().map(|sentence| store.text(sentence)).collect();
     let separator = if store.language() == Language::Chinese { "" } else { " " };
     let is_playing = store.read_view(|view| view.playing);

@@ -17,15 +17,16 @@ use yew::prelude::*;
 
 /// Renders the toolbar. The calling component must re-render when the store's view changes.
 pub(super) fn toolbar(store: &Store, viewer: Viewer) -> Html {
-    // While a question is open, the whole cluster would give its answer away.
-    let may_reveal = store.read_view(|view| view.question.is_none());
+    // The toolbar is empty while a question is open, because a look at the other nodes would give the answer away.
+    let is_question_open = store.read_view(|view| view.question.is_some());
     let is_single_run = store.read(|session| session.as_contest().is_none());
     let toggled = Viewer { is_revealed: !viewer.is_revealed, ..viewer };
     let has_actions = viewer.is_revealed && store.is_full_page();
-    let dialog = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
+    let dialog_button = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
+    let leave = |store: &Store, _| store.view_as(None);
     html! {
         <div class="node-toolbar">
-            if may_reveal {
+            if !is_question_open {
                 <label>{ store.word("node-view.view-as") }{ node_choices(store, viewer) }</label>
                 if is_single_run {
                     <button type="button" class="button" aria-pressed={aria_bool(viewer.is_revealed)}
@@ -38,14 +39,14 @@ pub(super) fn toolbar(store: &Store, viewer: Viewer) -> Html {
                 }
                 if has_actions {
                     <div class="node-actions">
-                        { dialog("header.request", Dialog::Request) }
-                        { dialog("header.faults", Dialog::Faults) }
+                        { dialog_button("header.request", Dialog::Request) }
+                        { dialog_button("header.faults", Dialog::Faults) }
                         if let Some(parent) = store.read_run(parent_branch).flatten() {
                             { button(store, "button", "node-view.beside", store.callback(move |store, _| compare_with(store, parent))) }
                         }
                     </div>
                 }
-                { symbol_button(store, "button button-icon button-quiet node-leave", "node-view.leave", None, icon(Icon::Close), store.callback(|store, _| store.view_as(None))) }
+                { symbol_button(store, "button button-icon button-quiet node-leave", "node-view.leave", None, icon(Icon::Close), store.callback(leave)) }
             }
         </div>
     }
@@ -77,6 +78,7 @@ fn node_choices(store: &Store, viewer: Viewer) -> Html {
     let scene = store.read(|session| session.scene());
     let mut cards: Vec<_> = scene.cards.iter().collect();
     cards.sort_by_key(|card| card.id);
+    // A node's name is both the value and the label of its option.
     let names = cards.iter().map(|card| (card.name.clone(), card.name.clone())).collect();
     let onchange = store.callback(move |store, event: Event| {
         let node = store.read(|session| session.scene()).viewer_named(&input_value(&event));
@@ -85,12 +87,12 @@ fn node_choices(store: &Store, viewer: Viewer) -> Html {
     choices(None, Some(store.word("node-view.view-as")), names, &store.process_name(viewer.node), onchange)
 }
 
-/// Returns the branch from which the user's action has forked the current one.
+/// Returns the parent of the current branch. The parent shows the run without the user's action that forked it.
 fn parent_branch(run: &LiveRun) -> Option<BranchId> {
     run.timeline().branches().find(|branch| branch.id == run.timeline().current())?.parent
 }
 
-/// Opens a comparison of the current branch with another one, as the viewed node sees both.
+/// Opens a comparison of the current branch with `branch`. Both are shown as the viewed node sees them.
 fn compare_with(store: &Store, branch: BranchId) {
     let node = store.viewer().map(|viewer| viewer.node);
     let Some(saved) = store.snapshot() else { return };

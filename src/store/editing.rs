@@ -10,7 +10,7 @@ use consistory_session::{Command, EditCommand, LiveRun, Session, SessionError, T
 #[derive(Clone, Copy)]
 pub(super) struct CompoundAction {
     takeover: Takeover,
-    /// The action's id, once its first edit has been applied and the state before it recorded for Undo.
+    /// The action's id. It is `None` until the action's first edit has changed the run.
     id: Option<ActionId>,
 }
 
@@ -22,6 +22,7 @@ impl Store {
 
     /// Returns whether the run is shown by itself, on the full page or in an embed.
     pub(super) fn is_alone(&self) -> bool {
+        // A follower is the store of one run within a comparison.
         self.course().is_none() && !self.is_follower() && self.read(|session| session.as_contest().is_none())
     }
 
@@ -53,11 +54,13 @@ impl Store {
     }
 
     fn try_edit(&self, edit: EditCommand) -> Result<(), SessionError> {
+        // If this run is part of a comparison, the comparison handles the edit.
         let edit_handler = self.0.edit_handler.borrow().clone();
         if let Some(edit_handler) = edit_handler {
             edit_handler(edit);
             return Ok(());
         }
+        // The edit may be forbidden, for example while a question is open.
         self.check_guard(Some(&edit))?;
         let earlier_notices = self.read(|session| session.setting_notices());
         if self.is_full_page() {
@@ -65,8 +68,8 @@ impl Store {
         } else {
             self.apply_up_to_question(Command::Edit(edit))?;
         }
-        // Warn about new notices that are caused by a statement, such as one in SQL. A notice about a parameter is
-        // already shown in the parameters panel.
+        // A setting notice says that a parameter or a statement does not take effect as written. Only new notices about
+        // statements need a warning, because the parameters panel shows the notices about parameters.
         self.warn_about_settings(|notice| notice.is_statement && !earlier_notices.contains(notice));
         self.update_view(ViewChange::Edited(self.read(|session| session.now())));
         self.announce_change();
@@ -81,15 +84,18 @@ impl Store {
         let mut session = self.0.session.borrow_mut();
         let Some(run) = session.as_run_mut() else { return Ok(()) };
         // Only the first edit of an action saves a checkpoint for Undo.
-        let before = id.is_none().then(|| run.checkpoint());
+        let checkpoint = id.is_none().then(|| run.checkpoint());
         let id = id.unwrap_or_else(|| run.new_action());
         let step_before = run.step();
         let result = run.act(id, edit, takeover);
-        // A command of several edits may fail after the first, so Undo depends on whether the run has changed.
-        if let Some(before) = before
-            && run.step() != step_before
+        // `run.act` may fail halfway, after it has already changed the run. The checkpoint is therefore recorded
+        // whenever the run has changed, even if `result` is an error.
+        let has_changed = run.step() != step_before;
+        if let Some(checkpoint) = checkpoint
+            && has_changed
         {
-            self.0.undo.borrow_mut().record(State::Actions(Box::new(before)));
+            self.0.undo.borrow_mut().record(State::Actions(Box::new(checkpoint)));
+            // The remaining edits of a compound action reuse this id.
             let continued = if compound.is_some() { Some(CompoundAction { takeover, id: Some(id) }) } else { None };
             self.0.compound_action.set(continued);
         }
@@ -104,7 +110,7 @@ impl Store {
         result
     }
 
-    /// Switches to a variant of the run and acts in it. Undo returns to the present run.
+    /// Applies `edit` to `variant`, and shows `variant` in place of the current run. Undo brings the current run back.
     pub(crate) fn act_in(&self, mut variant: LiveRun, edit: EditCommand) -> Result<(), SessionError> {
         variant.act(variant.new_action(), edit, Takeover::Conflicting)?;
         let variation = self.variation();
@@ -122,7 +128,7 @@ impl Store {
         }
     }
 
-    /// Changes the run's actions or narration so that Undo takes it back. Returns `None` for a comparison.
+    /// Changes the run's actions or captions, and records the change for Undo. Returns `None` for a comparison.
     pub(crate) fn change_undoably<R>(&self, change: impl FnOnce(&mut LiveRun) -> R) -> Option<R> {
         let before = self.read_run(LiveRun::checkpoint)?;
         let result = self.write_run(change);

@@ -19,8 +19,10 @@ const EVENTS_PER_TASK: u32 = 2_000;
 pub(super) struct Generated {
     version: Version,
     narrator: Narrator,
-    /// The index of the step that the user has gone to. Several steps can describe the same state, so the cursor
-    /// alone does not identify it. The index after the last step means that the user has pressed Next there.
+    /// The index of the step that the user has gone to with Back or Next. Several steps can describe the same state,
+    /// so the cursor alone does not identify the step.
+    ///
+    /// If the user presses Next at the last step, this is the number of steps, which is one past the last index.
     chosen: Option<usize>,
     /// The task that continues to look ahead.
     task: Option<Timeout>,
@@ -45,6 +47,7 @@ impl Generated {
     fn position(&self, run: &LiveRun) -> Position {
         // Leave out the steps in the part of the run that has an author's captions.
         let steps = unwritten(run, self.narrator.steps());
+        // A step describes the state right after the event `step.after`. `run.step()` is the next event to happen.
         let reached_count = steps.partition_point(|step| step.after < run.step());
         let is_at_cursor = |step: &Step| {
             let next_event = StepId(step.after.0 + 1);
@@ -81,14 +84,15 @@ impl Store {
     pub(crate) fn generated_position(&self) -> Option<Position> {
         let (playing, speed) = self.read_view(|view| (view.playing, view.speed));
         // Return early if an author's captions cover the whole run.
-        self.read_run(LiveRun::generated_from)??;
+        self.read_run(LiveRun::generated_from).flatten()?;
+        // Speeds are indices into the list of speeds. `SPEED_LONG` is a tenth of real time.
         let is_too_fast = playing && speed > SPEED_LONG;
         let is_narrated = self.is_alone() || self.is_narrated_program();
         if is_too_fast || !is_narrated || !shows_steps(self) {
             return None;
         }
         let version = self.version()?;
-        let position = self.read_run(|run| self.look_ahead(run, version))??;
+        let position = self.read_run(|run| self.look_ahead(run, version)).flatten()?;
         // Playback hurries to the next step, unless the user has slowed it down to see every message.
         let may_hurry = playing && speed >= SPEED_DEFAULT && position.number > 0;
         if may_hurry && let Some(next) = &position.next {
@@ -97,6 +101,7 @@ impl Store {
         Some(position)
     }
 
+    /// Narrates a limited number of further events, and returns the cursor's position among the steps.
     fn look_ahead(&self, run: &LiveRun, version: Version) -> Option<Position> {
         let mut slot = self.0.generated.borrow_mut();
         let is_reusable = slot.as_ref().is_some_and(|cached| cached.version == version && cached.narrator.covers(run));
@@ -125,16 +130,19 @@ impl Store {
         let now = self.read(|session| session.now());
         let playing = self.read_view(|view| view.playing);
         // Back first returns to the current step if the cursor has moved beyond it.
-        let is_past = |step: &Step| step.time < now || position.is_past_end;
+        let is_behind_cursor = |step: &Step| step.time < now || position.is_past_end;
         let (number, target) = match direction {
             Direction::Forward => (position.number + 1, position.next),
-            Direction::Back if position.current.as_ref().is_some_and(is_past) => (position.number, position.current),
+            Direction::Back if position.current.as_ref().is_some_and(is_behind_cursor) => {
+                (position.number, position.current)
+            }
             Direction::Back => (position.number.saturating_sub(1), position.previous),
         };
         if let Some(generated) = self.0.generated.borrow_mut().as_mut() {
             generated.chosen = number.checked_sub(1);
         }
-        let jumps_without_playing = playing || !pauses_at_lines(self) || self.settings().reduced_motion;
+        let pauses_at_steps = pauses_at_lines(self);
+        let jumps_without_playing = playing || !pauses_at_steps || self.settings().reduced_motion;
         match target.map(|step| Goal { time: step.time, after: step.after }) {
             Some(goal) if goal.time > now && !jumps_without_playing => self.play_to(goal),
             Some(goal) => self.go_to(goal),
@@ -148,7 +156,8 @@ impl Store {
     fn last_written_step(&self) -> Time {
         let last = |run: &LiveRun| {
             let from = run.generated_from()?;
-            if run.step_count() == 0 {
+            let has_written_steps = run.step_count() > 0;
+            if !has_written_steps {
                 return None;
             }
             run.story().lines.iter().map(|line| line.time).rfind(|time| *time < from)

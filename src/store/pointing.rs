@@ -1,5 +1,5 @@
-//! Connects texts with the cluster view. It holds the words that name something in the view, and what the user points
-//! at, either in a text or in the view.
+//! Connects texts with the cluster view. A word in a text, such as "n1", can name things in the view. These things
+//! are the word's targets. Pointing at either the word or a target highlights both.
 
 use super::listeners::{Listeners, Subscription};
 use consistory_scene::figure::{Target, Vocabulary};
@@ -10,9 +10,9 @@ use std::rc::Rc;
 #[derive(Default)]
 pub(crate) struct Pointing {
     vocabulary: RefCell<Rc<Vocabulary>>,
-    /// What the word under the pointer names.
+    /// The targets of the word under the pointer.
     word: RefCell<Vec<Target>>,
-    /// What is under the pointer in the cluster view.
+    /// The targets that are under the pointer in the cluster view.
     element: RefCell<Vec<Target>>,
     listeners: Listeners<()>,
 }
@@ -23,12 +23,12 @@ impl Pointing {
         self.vocabulary.borrow().clone()
     }
 
-    /// Returns what the word under the pointer names.
+    /// Returns the targets of the word under the pointer.
     pub(crate) fn word(&self) -> Vec<Target> {
         self.word.borrow().clone()
     }
 
-    /// Returns whether the user points at any of `targets`, in the cluster view or in a text.
+    /// Returns whether the user points at a word with exactly these `targets`, or at any of them in the cluster view.
     pub(crate) fn is_at(&self, targets: &[Target]) -> bool {
         *self.word.borrow() == targets || self.element.borrow().iter().any(|target| targets.contains(target))
     }
@@ -42,7 +42,7 @@ impl Pointing {
         }
     }
 
-    /// Records what the word under the pointer names.
+    /// Records the targets of the word under the pointer.
     pub(crate) fn point_at_word(&self, targets: Vec<Target>) {
         self.set(&self.word, targets);
     }

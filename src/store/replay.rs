@@ -18,7 +18,7 @@ const TASK_MS: f64 = 30.0;
 #[derive(Default)]
 pub(super) struct Replays {
     latest: Option<Latest>,
-    /// The changes that are being computed.
+    /// The changed settings of the replay that is being computed.
     pending: Option<Rc<Changes>>,
 }
 
@@ -44,7 +44,9 @@ pub(crate) struct Variation {
 pub(crate) struct Version {
     run: u32,
     branch: BranchId,
+    /// The number of edits on the branch, whether applied, skipped or still scheduled.
     actions: usize,
+    /// The undo stacks' counter of changes.
     revision: u32,
 }
 
@@ -53,7 +55,7 @@ pub(crate) struct Version {
 pub(crate) enum Trigger {
     /// A setting's control. The cursor stays where it is.
     Control,
-    /// A drag that began in the run with this id. All its replays are undone together.
+    /// A drag of a slider, with the id of the run in which the drag began. All replays of a drag are undone together.
     Drag(u32),
     /// A row of the table of outcomes. The cursor moves to the result.
     Outcome,
@@ -125,12 +127,13 @@ impl Store {
         }
     }
 
-    /// Starts a replay, in place of one that is being computed. Returns the problem if a value is refused.
+    /// Starts a replay, and cancels any replay that is still being computed. Returns an error if a value is refused.
     pub(crate) fn try_replay(&self, changes: &Changes, trigger: Trigger) -> Result<(), SessionError> {
+        // Changing the run may be forbidden, for example while a question is open.
         self.check_guard(None)?;
         let Some(variation) = self.variation() else { return Ok(()) };
-        // The new changes are added to those that are still being computed. A row of the table of outcomes replaces
-        // them instead, because it lists all its differences from the run on the screen.
+        // The new changes are added to the pending changes. A row of the table of outcomes replaces the pending
+        // changes instead, because a row lists all its differences from the run on the screen.
         let pending = self.0.replays.borrow().pending.as_deref().cloned();
         let base = if trigger == Trigger::Outcome { None } else { pending };
         let request = Rc::new(base.unwrap_or_default().and(changes));
@@ -189,7 +192,7 @@ impl Store {
             match next_slice(simulation.as_mut()) {
                 Some(Err(problem)) if self.loader().load_missing(&problem).await => simulation.set(start()),
                 Some(result) => return is_wanted().then_some(result),
-                // `abs`, because the system's clock may be set back.
+                // The elapsed time is negative if the system's clock has been set back, hence the `abs`.
                 None if (js_sys::Date::now() - task_start).abs() >= TASK_MS => {
                     TimeoutFuture::new(0).await;
                     task_start = js_sys::Date::now();
@@ -200,12 +203,14 @@ impl Store {
         None
     }
 
+    /// Replaces the run on the screen with a finished replay. `new` describes the replay, and `old` the replaced run.
     fn show_replay(&self, run: LiveRun, new: Variation, old: Variation, trigger: Trigger) {
         let has_actions_ahead = run.timeline().world().edits() < run.timeline().tip().edits();
-        // Each replay gets a new run id. If the id differs from that at the drag's start, the drag has replayed before,
-        // and already has its entry for Undo.
-        let continues_drag = matches!(trigger, Trigger::Drag(first_run) if first_run != self.run_id());
-        let is_new_change = !(continues_drag && self.is_replay());
+        // A drag causes many replays, but only its first replay gets an entry for Undo. Every replay has a new run id.
+        // So the drag has replayed before if the current id is no longer the id at the drag's start.
+        let drag_has_replayed =
+            matches!(trigger, Trigger::Drag(start_run_id) if start_run_id != self.run_id()) && self.is_replay();
+        let is_new_change = !drag_has_replayed;
         let session = self.swap_run(Box::new(run), is_new_change);
         if is_new_change {
             self.0.undo.borrow_mut().record(State::Run { session, variation: Some(old), is_setting: true });
@@ -213,6 +218,7 @@ impl Store {
         if trigger == Trigger::Outcome {
             self.update_view(ViewChange::Play(false));
         } else if has_actions_ahead {
+            // Some actions lie after the cursor. As after an edit, the user must play the run to see their effect.
             self.update_view(ViewChange::Edited(self.read(|session| session.now())));
         }
         let is_undone = false;
@@ -227,18 +233,20 @@ impl Store {
             self.save();
         }
         self.dismiss_notices();
-        let stop = self.clock().pace().stop();
+        let pause_time = self.clock().pace().stop();
         let undo = self.0.undo.take();
         let replaced = self.replace(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
         self.0.undo.replace(undo);
-        self.clock().pace().set_stop(stop);
+        self.clock().pace().set_stop(pause_time);
         self.update_view(ViewChange::Arrange(view.arrangement));
         self.update_view(ViewChange::Detail(view.detail));
         self.update_view(ViewChange::LessonSettings(view.lesson_settings));
+        // `resumes` means that an open dialog has interrupted playback.
         self.update_view(ViewChange::Play(view.playing || view.resumes));
         if adds_history_entry {
             // Add a placeholder entry to the browser's history, which `save` fills in. `save` also reports any failure.
-            let _ = self.0.address.write("#", None, true);
+            let is_new_entry = true;
+            let _ = self.0.address.write("#", None, is_new_entry);
             self.save();
         }
         replaced

@@ -12,7 +12,7 @@ const RUNS_MAX: usize = 4;
 
 /// A state to return to.
 pub(super) enum State {
-    /// Other actions or captions in the same run.
+    /// The same run, with the actions and captions that it had at a checkpoint.
     Actions(Box<Checkpoint>),
     /// Another run, with all its branches.
     Run {
@@ -30,7 +30,7 @@ pub(super) struct UndoStacks {
     later: Vec<State>,
     /// A counter that increases with every change, Undo and Redo.
     pub(super) revision: u32,
-    /// The revision in which a pasted SQL script has replaced the run.
+    /// The value of `revision` right after a pasted SQL script last replaced the run.
     replaced_at: Option<u32>,
 }
 
@@ -47,11 +47,11 @@ impl UndoStacks {
 
     fn push(&mut self, direction: Direction, state: State) {
         self.revision = self.revision.wrapping_add(1);
-        self.toward(direction).push(state);
+        self.stack(direction).push(state);
     }
 
     /// Returns the stack that Undo (`Back`) or Redo (`Forward`) takes its states from.
-    fn toward(&mut self, direction: Direction) -> &mut Vec<State> {
+    fn stack(&mut self, direction: Direction) -> &mut Vec<State> {
         if direction == Direction::Back { &mut self.earlier } else { &mut self.later }
     }
 }
@@ -59,10 +59,10 @@ impl UndoStacks {
 impl Store {
     /// Returns whether there is a change to undo, or with [`Direction::Forward`] one to redo.
     pub(crate) fn can_undo(&self, direction: Direction) -> bool {
-        !self.0.undo.borrow_mut().toward(direction).is_empty()
+        !self.0.undo.borrow_mut().stack(direction).is_empty()
     }
 
-    /// Shows the run of a script in place of the present one, to which Undo returns.
+    /// Shows the run of a script in place of the current run. Undo brings the current run back.
     pub(crate) fn replace_by_script(&self, opened: Opened) {
         let variation = self.variation();
         self.update_view(ViewChange::Play(false));
@@ -95,7 +95,7 @@ impl Store {
         let save_for_reverse = |present| {
             self.0.undo.borrow_mut().push(if is_undo { Direction::Forward } else { Direction::Back }, present);
         };
-        let state = self.0.undo.borrow_mut().toward(direction).pop();
+        let state = self.0.undo.borrow_mut().stack(direction).pop();
         match state {
             Some(State::Actions(checkpoint)) => {
                 self.update_view(ViewChange::Play(false));
@@ -110,6 +110,7 @@ impl Store {
                 let has_own_history_entry = true;
                 let present_session = self.swap_run(session, has_own_history_entry);
                 save_for_reverse(State::Run { session: present_session, variation: present_variation, is_setting });
+                // The settings bar reports the replay as undone or redone.
                 if is_setting && let Some(variation) = variation {
                     self.remember(variation, is_undo);
                 }

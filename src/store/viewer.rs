@@ -21,7 +21,7 @@ impl Store {
         self.read_view(|view| view.viewer)
     }
 
-    /// Returns whether the page must show nothing that its viewer does not know.
+    /// Returns whether the page may show only what the viewer knows.
     pub(crate) fn hides_cluster(&self) -> bool {
         self.viewer().is_some_and(|viewer| !viewer.is_revealed)
     }
@@ -30,6 +30,7 @@ impl Store {
     pub(crate) fn is_at_decision(&self) -> bool {
         let is_deciding = self.viewer().is_some_and(|viewer| viewer.is_deciding);
         let question = self.read_view(|view| view.question);
+        // A question is stored as its position in the run. `steps` counts the events before that position.
         is_deciding && question.is_some_and(|asked_at| asked_at.steps == self.read(|session| session.step()))
     }
 
@@ -50,7 +51,8 @@ impl Store {
         self.view_as(self.read(|session| session.scene()).viewer_named(name));
     }
 
-    /// Shows the view of the node that the URL `fragment` names, or else of the one in an embed's parameter `as`.
+    /// Shows the view of the node that the URL `fragment` names. An embed may also name the node in its URL
+    /// parameter `as`.
     pub(crate) fn view_as_addressed(&self, fragment: &str) {
         let of_embed = || if self.settings().embedded { url::param("as") } else { None };
         if let Some(name) = viewer_of(fragment).or_else(of_embed) {

@@ -19,7 +19,7 @@ const UPCOMING_SHOWN: usize = 2;
 /// How many further actions each click on "more" lists.
 const PAGE: usize = 20;
 
-/// The list of actions. It appears with the first of them.
+/// The list of actions. It is hidden until there is an action, something to undo, or a walkthrough to return to.
 #[component]
 pub(crate) fn ActionBar() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view().and_clock());
@@ -99,8 +99,8 @@ fn caption_title(store: &Store) -> &'static str {
 fn show_latest(scroller: &NodeRef) {
     let Some(scroller) = scroller.cast::<Element>() else { return };
     let Some(list) = scroller.first_element_child() else { return };
-    // Scroll at least so far that the list of the user's actions ends within the first nine tenths of the visible
-    // width.
+    // The first list has the user's actions. Scroll until its end is visible, with a tenth of the visible width left
+    // over for what follows.
     let least_scroll = f64::from(list.scroll_width() - scroller.client_width() * 9 / 10);
     // Scroll on to the start of an item, so that none is cut off at the left.
     let start = list.get_bounding_client_rect().left();
@@ -140,7 +140,7 @@ fn chips(store: &Store, actions: &[ListedAction]) -> Html {
     actions.iter().map(chip).collect()
 }
 
-/// Renders the button that puts the scenario's dropped actions back. Its tooltip names the first of them.
+/// Renders the button that puts the scenario's dropped actions back. Its tooltip lists up to [`PAGE`] of them.
 fn restore_button(store: &Store, dropped: &[Text]) -> Option<Html> {
     let title = store.text(&list(dropped.iter().take(PAGE).cloned())?);
     let label = match dropped {
@@ -154,11 +154,11 @@ fn restore_button(store: &Store, dropped: &[Text]) -> Option<Html> {
     })
 }
 
-/// Renders Undo or Redo. It stays focusable when there is nothing left.
+/// Renders Undo or Redo. It stays focusable when there is nothing to undo or redo.
 fn undo_button(store: &Store, title: &'static str, direction: Direction) -> Html {
-    let is_disabled = (!store.can_undo(direction)).then_some("true");
+    let aria_disabled = (!store.can_undo(direction)).then_some("true");
     html! {
-        <button type="button" class="button button-small" aria-disabled={is_disabled} onclick={store.callback(move |store, _| store.undo(direction))}>
+        <button type="button" class="button button-small" aria-disabled={aria_disabled} onclick={store.callback(move |store, _| store.undo(direction))}>
             { store.word(title) }
         </button>
     }

@@ -8,28 +8,36 @@ use consistory_session::Direction;
 use consistory_session::narration::{Step, present_state};
 use consistory_session::words::args::nested;
 
-/// Returns the caption at the cursor. It is the latest step or, once the last step is over, the reason why no more
-/// follow.
+/// Returns the caption at the cursor, which is usually the text of the latest step.
+///
+/// The run's last step is "over" once it has been shown for a while, or once the user has pressed Next there. The
+/// caption then gives the "ending": the reason why no more steps follow.
 pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
     let position = store.generated_position()?;
     let now = store.read(|session| session.now());
     let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
     let current_step_time = position.current.as_ref().map_or(0, |step| step.time);
-    let has_been_shown_long_enough = current_step_time + last_step_stay(speed) < now;
+    let last_step_duration = last_step_stay(speed);
+    let has_been_shown_long_enough = current_step_time + last_step_duration < now;
     let is_last_step = position.next.is_none();
     let is_over = is_last_step && (position.is_past_end || has_been_shown_long_enough);
-    // Between steps, a diagram that shows a violation supplies the caption, because its sentence matches the picture.
+
+    // A diagram that shows a violation has its own sentence about it. Between steps, that sentence fits the picture
+    // better than an earlier step does. The caption's text is then `None`, so that the diagram's sentence is shown.
     let is_between_steps = position.current.as_ref().is_none_or(|step| step.time < now) && !position.is_past_end;
     let defers_to_diagram = is_between_steps && (is_over || !playing) && shows_violation(store);
+
     let step = if is_over || defers_to_diagram { None } else { position.current.as_ref() };
     let text = match (step, position.ending) {
         (Some(step), _) if playing || step.time == now => Some(step.text()),
+        // Playback is paused some time after the step, so the caption says when the step happened.
         (Some(step), _) => {
             Some(Text::key("story.earlier-step").with("time", Arg::Time(step.time)).with("step", nested(step.text())))
         }
         (None, Some(ending)) if is_over && !defers_to_diagram => Some(ending.text(store.read_run(present_state)?)),
         (None, _) => None,
     };
+
     let go = |direction| store.callback(move |store, _| store.move_by_generated_step(direction));
     let can_go_back = now > 0 || position.number > 1 || position.is_past_end;
     let has_ending_ahead = position.ending.is_some() && !is_over;

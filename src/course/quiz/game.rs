@@ -17,7 +17,8 @@ use yew::prelude::*;
 
 /// Returns the address of one game with a random seed.
 fn random_game_address(topic: Topic) -> Address {
-    Address::Quiz(practice(&single_game(topic)))
+    let seeded_quiz = practice(&single_game(topic));
+    Address::Quiz(seeded_quiz)
 }
 
 /// Returns a quiz whose only exercise is a game.
@@ -54,24 +55,30 @@ pub(in crate::course) struct OwnGameProps {
     pub(in crate::course) game: OwnGame,
 }
 
-/// The game of one node in a given run.
+/// A game in which the learner makes one node's decisions in a run of their own.
 #[component]
 pub(in crate::course) fn OwnGamePage(OwnGameProps { game }: &OwnGameProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
+    // `loading_page` is the placeholder to show until the protocol has been downloaded.
     let loading_page = use_protocols(store, vec![game.topic.protocol()]);
-    let exercises = use_memo((game.clone(), loading_page.is_none()), |(game, is_loaded)| {
-        is_loaded.then(|| game.exercise().map(|exercise| Rc::<[Exercise]>::from([exercise])))
+    let is_loaded = loading_page.is_none();
+    let exercises = use_memo((game.clone(), is_loaded), |(game, _)| {
+        if !is_loaded {
+            return None;
+        }
+        // The game is played as a quiz with a single exercise.
+        Some(game.exercise().map(|exercise| Rc::<[Exercise]>::from([exercise])))
     });
     // The node's name comes from the URL, so it is cut to 40 characters.
     let title = store.text(&Text::key("course.game.as").with("node", plain(format!("{:.40}", game.node))));
-    match Option::clone(&exercises) {
+    match (*exercises).clone() {
         None => loading_page.unwrap_or_default(),
         Some(Ok(exercises)) => {
             let address = Address::OwnGame(game.clone());
-            let again = single_game(game.topic);
+            let next_quiz = single_game(game.topic);
             html! {
                 <Study title={title.clone()} class={Some("course-guided course-quiz")}>
-                    <Exercises heading={title.clone()} {title} {address} {again} {exercises} />
+                    <Exercises heading={title.clone()} {title} {address} again={next_quiz} {exercises} />
                 </Study>
             }
         }

@@ -7,14 +7,22 @@ use consistory_course::exercise::{Harm, Mistake};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// The delay before the search, in milliseconds. The search blocks the page, which must first paint its status.
+/// The delay before the search, in milliseconds. The search blocks the browser, so the status "searching" must be
+/// painted first.
 const PAINT_MS: u32 = 30;
 
 /// The search for a run in which the learner's current mistake does harm, such as violating a safety property.
 pub(super) struct HarmSearch {
     mistake: Option<Mistake>,
-    /// The mistake whose search was last started, with the result once there is one.
-    started: UseStateHandle<Option<(Mistake, Option<Harm>)>>,
+    latest: UseStateHandle<Option<StartedSearch>>,
+}
+
+/// A search that the learner has started.
+#[derive(PartialEq)]
+struct StartedSearch {
+    mistake: Mistake,
+    /// The result, or `None` while the search is running.
+    harm: Option<Harm>,
 }
 
 /// How far a search has come.
@@ -28,21 +36,22 @@ enum Progress<'a> {
 #[hook]
 pub(super) fn use_harm_search(mistake: Option<Mistake>) -> HarmSearch {
     // The state is cleared whenever the mistake changes.
-    let started = use_state_eq(|| None);
+    let latest = use_state_eq(|| None);
     use_effect_with(mistake.clone(), {
-        let started = started.setter();
-        move |_| started.set(None)
+        let latest = latest.setter();
+        move |_| latest.set(None)
     });
-    HarmSearch { mistake, started }
+    HarmSearch { mistake, latest }
 }
 
 impl HarmSearch {
     fn progress(&self) -> Progress<'_> {
-        match self.started.as_ref().filter(|(started, _)| Some(started) == self.mistake.as_ref()) {
-            None => Progress::NotStarted,
-            Some((_, None)) => Progress::Searching,
-            Some((_, Some(harm))) => Progress::Done(harm),
+        let Some(search) = self.latest.as_ref() else { return Progress::NotStarted };
+        let is_for_current_mistake = Some(&search.mistake) == self.mistake.as_ref();
+        if !is_for_current_mistake {
+            return Progress::NotStarted;
         }
+        search.harm.as_ref().map_or(Progress::Searching, Progress::Done)
     }
 
     /// Returns the run in which the mistake does harm, once it has been found.
@@ -54,16 +63,16 @@ impl HarmSearch {
     /// Renders the button that starts the search, or its result.
     pub(super) fn render(&self, store: &Store) -> Html {
         let Some(mistake) = self.mistake.clone() else { return Html::default() };
-        let started = self.started.setter();
+        let latest = self.latest.setter();
         let start = store.callback(move |store, _| {
-            started.set(Some((mistake.clone(), None)));
+            latest.set(Some(StartedSearch { mistake: mistake.clone(), harm: None }));
             let store = store.clone();
             let mistake = mistake.clone();
-            let started = started.clone();
+            let latest = latest.clone();
             let search = move || match mistake.harm() {
-                Ok(harm) => started.set(Some((mistake, Some(harm)))),
+                Ok(harm) => latest.set(Some(StartedSearch { mistake, harm: Some(harm) })),
                 Err(problem) => {
-                    started.set(None);
+                    latest.set(None);
                     store.show_problem(problem);
                 }
             };

@@ -10,7 +10,7 @@ use crate::ui::hooks::{Watch, use_store};
 use web_sys::{DragEvent, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The key of each example's name, and its text.
+/// The example histories. Each is a pair: the translation key of its name, and the history's text.
 const EXAMPLES: [(&str, &str); 3] = [
     (
         "own.example-jepsen",
@@ -41,6 +41,7 @@ pub(crate) fn Checker() -> Html {
         }
     });
     html! {
+        // The browser allows a drop only where `dragover` is cancelled.
         <div class="checker" ondragover={|event: DragEvent| event.prevent_default()} {ondrop}>
             { form(store, &import, &field) }
             if let Some(result) = import.view(store) {

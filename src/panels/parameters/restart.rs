@@ -15,7 +15,7 @@ pub(super) fn restart(store: &Store, name: &str, value: &str) -> Result<(), Sess
 pub(super) fn restart_empty(store: &Store) -> Result<(), SessionError> {
     let text = store.read(|session| session.scenario_text());
     let header: String = text.split_inclusive('\n').filter(|line| is_header(line)).collect();
-    // The user has not seen this text, so a position in it would not help.
+    // An error is reported without its line and column, because the user has never seen the text of `header`.
     store.try_variant(&header).map_err(|problem| SessionError::new(problem.text))
 }
 

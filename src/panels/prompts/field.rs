@@ -1,6 +1,6 @@
-//! The text field of a prompt: its keys, its history, and the outcome of its last input.
+//! The text field of an SQL prompt. It handles key presses, recalls earlier inputs, and runs the input.
 //!
-//! The field is uncontrolled (Yew does not set its value), so that rendering cannot interrupt an input method.
+//! The field is uncontrolled (Yew does not set its value), so that rendering cannot interrupt an input method (IME).
 
 use crate::store::loader::{SqlReport, download_failed};
 use crate::store::{Store, ViewChange};
@@ -57,11 +57,12 @@ impl Field {
         self.status.borrow().clone()
     }
 
-    /// Starts to download the parser while the user types, and drops a message that is out of date.
+    /// Called when the field gets the focus. The parser's download starts, so that it proceeds while the user types.
+    /// The result of the previous input is cleared.
     pub(super) fn prepare(&self) {
         let download = (self.store.loader().sql)();
         spawn_local(async {
-            // A failure is reported when the input is run.
+            // A failed download is reported only later, when the input is run.
             download.await;
         });
         if matches!(self.status(), Status::Done(_)) {
@@ -99,17 +100,17 @@ impl Field {
         match event.key().as_str() {
             "Enter" => self.run(),
             "ArrowUp" if !before.contains(&newline) => self.recall_previous(),
-            "ArrowDown" if !after.contains(&newline) => self.recall(History::next),
+            "ArrowDown" if !after.contains(&newline) => self.show_recalled(History::next),
             _ => return,
         }
         event.prevent_default();
     }
 
     pub(super) fn recall_previous(&self) {
-        self.recall(|history, recall| history.previous(recall, &self.text()));
+        self.show_recalled(|history, recall| history.previous(recall, &self.text()));
     }
 
-    /// Runs the input. One that is refused stays in the field, to be corrected.
+    /// Runs the input. A refused input stays in the field, so that the user can correct it.
     pub(super) fn run(self: &Rc<Self>) {
         let text = self.text();
         if text.trim().is_empty() || matches!(self.status(), Status::Loading) {
@@ -120,8 +121,13 @@ impl Field {
         self.set_status(Status::Loading);
         let field = self.clone();
         spawn_local(async move {
-            let submit = (field.store.loader().sql)().await.ok_or_else(download_failed);
-            field.set_status(match submit.and_then(|submit| submit(&field.store, field.client, &text)) {
+            // The download yields the function that parses and runs SQL.
+            let download = (field.store.loader().sql)();
+            let result = match download.await {
+                Some(run_sql) => run_sql(&field.store, field.client, &text),
+                None => Err(download_failed()),
+            };
+            field.set_status(match result {
                 Ok(report) => {
                     // Remove only the submitted text, because the user may have typed more during the download.
                     let current_text = field.text();
@@ -139,7 +145,8 @@ impl Field {
         self.node.cast()
     }
 
-    fn recall(&self, step: impl FnOnce(&History, &mut Recall) -> Option<String>) {
+    /// Moves through the earlier inputs with `step`, and puts the input that it returns into the field.
+    fn show_recalled(&self, step: impl FnOnce(&History, &mut Recall) -> Option<String>) {
         if let Some(text) = HISTORY.with_borrow(|history| step(history, &mut self.recall.borrow_mut())) {
             self.show(&text);
             self.edited();

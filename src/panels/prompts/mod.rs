@@ -1,4 +1,4 @@
-//! A prompt for SQL below each client's column, in the box that the diagram reserves for it.
+//! The SQL prompts. The diagram has a column for each client, and reserves a box for the client's prompt below it.
 
 mod field;
 mod script;
@@ -19,7 +19,7 @@ use std::sync::Once;
 pub(crate) use submit::submit;
 use yew::prelude::*;
 
-/// The number of lines of a script that are shown at once.
+/// The greatest number of lines that a prompt shows at once.
 const ROWS_MAX: usize = 8;
 /// The least width of a column, in pixels, that has room for typing. A narrower prompt widens while it has any text.
 const ROOMY_WIDTH: f64 = 240.0;
@@ -27,6 +27,7 @@ const ROOMY_WIDTH: f64 = 240.0;
 /// The least width at which the script button shows its name instead of an icon.
 const LABELLED_WIDTH: f64 = 340.0;
 
+// The icons, as SVG paths.
 const SCRIPT_ICON: &str = "M3 4h6M7 8h6M3 12h6";
 const PREVIOUS_ICON: &str = "M8 13V3M4 7l4-4 4 4";
 const RUN_ICON: &str = "M13 3v6H3M6 6 3 9l3 3";
@@ -41,10 +42,11 @@ pub(crate) fn Prompts() -> Html {
         let _ = stylesheets::adopt(include_str!("../../../styles/prompts.css"));
     });
     let EditorBoxes(boxes) = use_context().expect("the cluster view provides the boxes of its editors");
+    // The prompts stand side by side. `row` is the box around all of them.
     let row = boxes.iter().map(|(_, rect)| *rect).reduce(Rect::union).unwrap_or_default();
-    let last = boxes.last().map(|(client, _)| *client);
+    let last_client = boxes.last().map(|(client, _)| *client);
     let prompt = |&(client, rect): &(ProcessId, Rect)| {
-        html! { <Prompt key={client.0} {client} {rect} {row} opens_script={Some(client) == last} /> }
+        html! { <Prompt key={client.0} {client} {rect} {row} opens_script={Some(client) == last_client} /> }
     };
     boxes.iter().map(prompt).collect()
 }

@@ -11,15 +11,19 @@ use consistory_sql::pasted::Pasted;
 use consistory_sql::prompt;
 use consistory_sql::results::{Console, Entry, console, describe, explain};
 
-/// Sends statements and shows their results at once, or opens the run of a script. Playback is paused afterwards.
+/// Runs the text that the user has entered at a client's prompt. Playback is paused afterwards.
+///
+/// Ordinary statements are sent in the current run, and their results are shown at once. A whole script, such as one
+/// with several sessions, gets a new run instead.
 pub(crate) fn submit(store: &Store, client: ProcessId, text: &str) -> Result<SqlReport, SessionError> {
+    // `Pasted::read` returns `None` unless the text is a whole script.
     if let Some(pasted) = store.read(|session| Pasted::read(session, text))? {
-        script::take(store, pasted);
+        script::run_or_review(store, pasted);
         return Ok(SqlReport { results: String::new(), is_queued: false, notes: String::new() });
     }
     let edits = store.read(|session| prompt::statements(session, client, text))?;
     store.update_view(ViewChange::Play(false));
-    let position = store.read(|session| console(session).map(Console::position))?;
+    let console_start = store.read(|session| console(session).map(Console::position))?;
     for edit in edits {
         let sent_at = store.read(|session| session.now());
         // A typed statement cancels everything that the scenario would still have done.
@@ -34,7 +38,7 @@ pub(crate) fn submit(store: &Store, client: ProcessId, text: &str) -> Result<Sql
     };
     store.read(|session| {
         let console = console(session)?;
-        let entries = console.entries_since(position);
+        let entries = console.entries_since(console_start);
         let results: Vec<String> = entries.iter().map(sentence).collect();
         let caveats = entries.iter().flat_map(|entry| &entry.caveats);
         let mut notes: Vec<String> = caveats.map(|caveat| store.text(&explain(*caveat))).collect();

@@ -14,23 +14,25 @@ use consistory_session::what_if::Control;
 use consistory_session::{Direction, Topics};
 use yew::prelude::*;
 
-/// The width that the buttons after the settings take, in unscaled CSS pixels.
+/// The width that the buttons after the settings take, in CSS pixels at the default font size.
 const BUTTONS_WIDTH: f64 = 130.0;
 /// The width of a setting on a phone, relative to its usual width.
 const PHONE_SCALE: f64 = 0.87;
 
-/// The protocol's key settings, or those that an embed or a lesson has chosen.
+/// The protocol's main settings, or the settings that an embed or a lesson has chosen.
 #[component]
 pub(crate) fn SettingsBar() -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let chosen = use_context::<ChosenSettings>();
+    // Only an embed or a lesson chooses its settings, and neither has side panels.
     let has_panels = chosen.is_none();
     let controls = use_controls(store, chosen.map(|ChosenSettings(names)| names).unwrap_or_default());
     let node = use_node_ref();
     let size @ (element_width, _) = use_size(&node);
     let bar_width = f64::from(element_width) / use_font_scale(size);
     let is_phone = store.read_view(|view| view.layout) == Layout::Phone;
-    // On a phone, the buttons are in the line above, and take no room from the settings.
+    // On a phone, the buttons are in the line above, and take no room from the settings. The settings are also drawn
+    // smaller there, which has the same effect as a wider bar.
     let room = if is_phone { bar_width / PHONE_SCALE } else { bar_width - BUTTONS_WIDTH };
     let fits = |controls: &[Control], is_compact| {
         controls.iter().map(|control| width(store, control, is_compact)).sum::<f64>() <= room
@@ -38,11 +40,11 @@ pub(crate) fn SettingsBar() -> Html {
     let is_compact = !fits(&controls, /* is_compact */ false);
     // Settings that do not fit are left out, because the panel of outcomes has them too. An embed or a lesson has no
     // panels, so there all settings are shown, in several lines if necessary.
-    let may_show = |count: &usize| {
+    let may_show_first = |count: &usize| {
         let is_first_on_phone = is_phone && *count == 1;
         is_first_on_phone || !has_panels || fits(&controls[..*count], is_compact)
     };
-    let shown_count = (1..=controls.len()).take_while(may_show).count();
+    let shown_count = (1..=controls.len()).take_while(may_show_first).count();
     let is_open = store.read_view(View::open_panel) == Some(Panel::Outcomes);
     let toggle = store.callback(move |store, _| store.choose_panel((!is_open).then_some(Panel::Outcomes)));
     let has_status = store.replay_status() != ReplayStatus::None || store.is_replaced_by_script();

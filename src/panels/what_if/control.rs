@@ -37,7 +37,7 @@ fn labels(store: &Store, control: &Control) -> Vec<String> {
 
 /// Chooses the widget for a setting whose values have these labels.
 fn widget(kind: ControlKind, labels: &[String], is_compact: bool) -> Widget {
-    // A few narrow buttons fit even in a compact bar, and replace a slider too.
+    // Up to four buttons with narrow labels fit even in a compact bar. They are also preferred to a slider.
     let has_small_buttons = labels.len() < BUTTONS_MAX && labels.iter().all(|label| text_width(label) <= NARROW_LABEL);
     let has_room_for_buttons = labels.len() <= BUTTONS_MAX && !is_compact;
     if kind == ControlKind::Switch {
@@ -53,8 +53,9 @@ fn widget(kind: ControlKind, labels: &[String], is_compact: bool) -> Widget {
     }
 }
 
-/// Returns whether a list shows the setting's name. A compact list omits it if any value is self-explanatory.
-fn has_list_label(labels: &[String], is_compact: bool) -> bool {
+/// Returns whether a drop-down list shows the setting's name. In a compact bar, the name is omitted if any value's
+/// label is self-explanatory.
+fn list_shows_name(labels: &[String], is_compact: bool) -> bool {
     !is_compact || labels.iter().all(|label| text_width(label) < SELF_EXPLANATORY_LABEL)
 }
 
@@ -66,7 +67,8 @@ pub(super) fn width(store: &Store, control: &Control, is_compact: bool) -> f64 {
     let field = match widget(control.kind, &labels, is_compact) {
         Widget::Buttons => labels.iter().map(padded).sum(),
         Widget::Slider => TRACK_WIDTH + widest,
-        Widget::List if !has_list_label(&labels, is_compact) => return widest + PADDING,
+        // No name is shown, so the list is the whole setting.
+        Widget::List if !list_shows_name(&labels, is_compact) => return widest + PADDING,
         Widget::Switch | Widget::List => widest,
     };
     padded(&short(store, &control.label)) + field
@@ -74,6 +76,7 @@ pub(super) fn width(store: &Store, control: &Control, is_compact: bool) -> f64 {
 
 /// Replays the run with the value that has this index, unless the run already has that value.
 fn choose(store: &Store, control: &Control, index: usize, trigger: Trigger) {
+    // A replay that is being computed may be about to change the value, so choosing the current value counts then.
     let is_already_shown = index == control.current && store.replay_status() != ReplayStatus::Computing;
     if let Some(value) = control.values.get(index)
         && !is_already_shown
@@ -90,7 +93,8 @@ pub(super) struct SettingProps {
     pub(super) is_compact: bool,
 }
 
-/// A setting with its label. It shows the value of the run on the screen, and replays the run with another.
+/// A setting with its label. It shows the value of the run on the screen, and replays the run when the user chooses
+/// another value.
 #[component]
 pub(super) fn Setting(SettingProps { control, is_compact }: &SettingProps) -> Html {
     let store = &use_store(Watch::VIEW);
@@ -113,7 +117,7 @@ pub(super) fn Setting(SettingProps { control, is_compact }: &SettingProps) -> Ht
         Widget::Buttons => html! { <>{ label }{ buttons(store, control, &on_choose) }</> },
         Widget::Slider => html! { <>{ label }<Slider control={control.clone()} /></> },
         Widget::List => {
-            let has_label = has_list_label(&labels, *is_compact);
+            let has_label = list_shows_name(&labels, *is_compact);
             let options = labels.into_iter().enumerate().map(|(index, label)| (index.to_string(), label)).collect();
             let current = control.current;
             let onchange = on_choose.reform(move |event: Event| input_value(&event).parse().unwrap_or(current));
@@ -150,7 +154,7 @@ struct SliderProps {
 #[derive(Default)]
 struct Thumb {
     /// The id of the run in which the current drag began. It lets Undo take back all replays of the drag at once.
-    first_run: Cell<Option<u32>>,
+    drag_start_run: Cell<Option<u32>>,
     /// The index of the value that the user has dragged the thumb to, until its replay has been computed.
     index: Cell<Option<usize>>,
 }
@@ -168,15 +172,15 @@ fn Slider(SliderProps { control }: &SliderProps) -> Html {
         let control = control.clone();
         store.callback(move |store, event: InputEvent| {
             let Ok(index) = input_value(&event).parse() else { return };
-            let first_run = thumb.first_run.get().unwrap_or(store.run_id());
-            thumb.first_run.set(Some(first_run));
+            let drag_start_run = thumb.drag_start_run.get().unwrap_or(store.run_id());
+            thumb.drag_start_run.set(Some(drag_start_run));
             thumb.index.set(Some(index));
-            choose(store, &control, index, Trigger::Drag(first_run));
+            choose(store, &control, index, Trigger::Drag(drag_start_run));
         })
     };
     // Ends the current drag. It is called on `change`, and also on `pointerdown`, because a drag that ends where it
     // began fires no `change` event.
-    let reset_drag = Callback::from(move |()| thumb.first_run.set(None));
+    let reset_drag = Callback::from(move |()| thumb.drag_start_run.set(None));
     let labels = labels(store, control);
     let current = labels[control.current].clone();
     html! {
@@ -189,8 +193,8 @@ fn Slider(SliderProps { control }: &SliderProps) -> Html {
                 aria-label={store.text(&control.label)}
                 aria-valuetext={current.clone()}
                 {oninput}
-                onchange={reset_drag.reform(drop)}
-                onpointerdown={reset_drag.reform(drop)}
+                onchange={reset_drag.reform(|_| ())}
+                onpointerdown={reset_drag.reform(|_| ())}
             />
             // The style sheet reserves the width of the longest value, so that nothing moves during a drag.
             <span class="setting-value" aria-hidden="true" data-longest={labels.into_iter().max_by_key(String::len)}>{ current }</span>

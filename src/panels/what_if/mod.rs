@@ -20,23 +20,26 @@ use yew::prelude::*;
 /// The greatest length of a value's label that counts as narrow, such as "all".
 const NARROW_LABEL: u32 = 3;
 
-/// Returns the controls of the settings in `names`. If `names` is empty, returns those of the protocol's main settings.
+/// Returns the controls of the settings in `names`. If `names` is empty, the protocol's main settings are used.
 /// The component is re-rendered when playback passes an edit of the run, because the edit may have changed a setting.
 #[hook]
 fn use_controls(store: &Store, names: Vec<String>) -> Rc<Vec<Control>> {
-    let applied_edits = |store: &Store| store.read_run(|run| run.timeline().world().edits());
+    let applied_edit_count = |store: &Store| store.read_run(|run| run.timeline().world().edits());
     let update = use_force_update();
-    use_memo(store.clone(), |store| {
+    // The memo keeps the subscription alive for as long as the component exists.
+    let _subscription = use_memo(store.clone(), |store| {
         let watched = store.clone();
-        let last_applied = Cell::new(applied_edits(store));
+        let last_count = Cell::new(applied_edit_count(store));
         store.subscribe_to(Topics::SCENE, move || {
-            let applied = applied_edits(&watched);
-            if last_applied.replace(applied) != applied {
+            let count = applied_edit_count(&watched);
+            if count != last_count.get() {
+                last_count.set(count);
                 update.force_update();
             }
         })
     });
-    use_memo((store.version(), applied_edits(store), names), |(.., names)| {
+    use_memo((store.version(), applied_edit_count(store), names), |(.., names)| {
+        // These are the user's actions as they were before any replay under other settings.
         let original_actions = store.variation().map(|variation| variation.actions);
         store.read_run(|run| Control::chosen(run, original_actions.as_deref(), names)).unwrap_or_default()
     })
@@ -45,11 +48,11 @@ fn use_controls(store: &Store, names: Vec<String>) -> Rc<Vec<Control>> {
 /// Returns a label without its explanation, which either follows a colon or is in brackets at the end.
 fn short(store: &Store, label: &Text) -> String {
     let text = store.text(label);
-    let has_remark = text.ends_with([')', '）']);
-    let ends_name = |character| match character {
+    let ends_with_bracket = text.ends_with([')', '）']);
+    let starts_explanation = |character| match character {
         ':' | '：' => true,
-        '(' | '（' => has_remark,
+        '(' | '（' => ends_with_bracket,
         _ => false,
     };
-    text.split(ends_name).next().unwrap_or_default().trim_end().to_owned()
+    text.split(starts_explanation).next().unwrap_or_default().trim_end().to_owned()
 }

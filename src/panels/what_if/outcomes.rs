@@ -26,46 +26,48 @@ const AXES_MAX: usize = 2;
 #[component]
 pub(crate) fn Outcomes() -> Html {
     static INSTALL: Once = Once::new();
-    // Fails only in browsers that are too old to start the page.
-    INSTALL.call_once(|| _ = stylesheets::adopt(include_str!("../../../styles/outcomes.css")));
+    INSTALL.call_once(|| {
+        // Fails only in browsers that are too old to start the page.
+        let _ = stylesheets::adopt(include_str!("../../../styles/outcomes.css"));
+    });
     let store = &use_store(Watch::topics(Topics::PARAMETERS.and(Topics::TIMELINE)).and_view());
     let controls = use_controls(store, Vec::new());
     let groups = groups(&controls);
     let variation = use_memo(store.version(), |_| store.variation());
-    // The scenario that the sweep runs: as text if possible, or else as a link.
-    let subject = use_memo(store.version(), |_| {
+    // The scenario that the sweep runs, usually as a link. A fault may name a message by its id, which would mean
+    // another message under other settings. Such a scenario is passed as a text without ids.
+    let scenario = use_memo(store.version(), |_| {
         store.read_run(text_without_message_ids).flatten().or_else(|| store.link()).unwrap_or_default()
     });
     let results = use_results(store, (*variation).as_ref(), &groups);
     let rows = || groups.iter().flat_map(|group| &group.rows);
     let is_busy = rows().any(|row| results.of(&row.changes).is_none());
     let outcomes: Vec<Outcome> = rows().filter_map(|row| results.of(&row.changes)?.ok()).collect();
-    // The end of the shortest run.
-    let end = outcomes.iter().map(|outcome| outcome.end).min();
+    let earliest_end = outcomes.iter().map(|outcome| outcome.end).min();
     let is_narrow = rows().all(|row| text_width(&short(store, &row.label)) <= NARROW_LABEL);
     let current = rows().find(|row| row.is_current()).and_then(|row| results.of(&row.changes)?.ok());
-    let table = Table { store, results: &results, outcomes: &outcomes, current, end };
-    let opener = |title, panel| {
+    let table = Table { store, results: &results, outcomes: &outcomes, current, end: earliest_end };
+    let panel_button = |title, panel| {
         button(store, "button button-small", title, store.callback(move |store, _| store.choose_panel(Some(panel))))
     };
     html! {
         <div class={classes!("outcomes", is_narrow.then_some("outcomes-narrow"))} aria-busy={aria_bool(is_busy)}>
             <h2 class="outcomes-title">{ store.word("what-if.title") }</h2>
-            <p class="note">{ end.map(|end| single_seed_note(store, &subject, sweep_axes(&controls, &results), &outcomes, end)) }</p>
+            <p class="note">{ earliest_end.map(|end| single_seed_note(store, &scenario, sweep_axes(&controls, &results), &outcomes, end)) }</p>
             for (index, group) in groups.iter().enumerate() {
                 { table.group(group, index == 0) }
             }
             <div class="actions">
                 { button(store, "button button-small", "what-if.share", store.action(ViewChange::Open(Dialog::Share))) }
-                { opener("what-if.parameters", Panel::Parameters) }
-                { opener("what-if.rules", Panel::Rules) }
+                { panel_button("what-if.parameters", Panel::Parameters) }
+                { panel_button("what-if.rules", Panel::Rules) }
             </div>
         </div>
     }
 }
 
-/// Returns the first settings as the axes of a sweep. Values under which some of the user's actions do not apply are
-/// left out.
+/// Returns the axes of a sweep: the first [`AXES_MAX`] settings that have several usable values. A value is usable if
+/// all of the user's actions can be applied under it.
 fn sweep_axes(controls: &[Control], results: &Results) -> Vec<String> {
     let axis = |mut control: Control| {
         control.values.retain(|value| {
@@ -83,15 +85,16 @@ fn sweep_axes(controls: &[Control], results: &Results) -> Vec<String> {
 }
 
 /// Says that each row is a single run, with a link to the sweep that measures the worst finding over many seeds.
-fn single_seed_note(store: &Store, subject: &str, axes: Vec<String>, outcomes: &[Outcome], end: Time) -> Html {
-    let mut measurable =
-        outcomes.iter().flat_map(|outcome| &outcome.findings).filter(|finding| finding.metric.is_some());
-    let first_damage = measurable.clone().find(|finding| finding.severity == Severity::Damage);
-    let worst = first_damage.or_else(|| measurable.next());
+fn single_seed_note(store: &Store, scenario: &str, axes: Vec<String>, outcomes: &[Outcome], end: Time) -> Html {
+    // A sweep can only measure a finding that has a metric. Damage is worse than any other finding.
+    let measurable =
+        || outcomes.iter().flat_map(|outcome| &outcome.findings).filter(|finding| finding.metric.is_some());
+    let first_damage = measurable().find(|finding| finding.severity == Severity::Damage);
+    let worst = first_damage.or_else(|| measurable().next());
     let address =
         Address::default().with("metric", worst.and_then(|finding| finding.metric.clone())).with("vary", axes);
     let longest = outcomes.iter().map(|outcome| outcome.end).max().unwrap_or(end);
-    let sweep = Subject::address_of(address, subject.to_owned(), longest).to_string();
+    let sweep = Subject::address_of(address, scenario.to_owned(), longest).to_string();
     let is_current_page = false;
     let caveat = Text::key("what-if.one-seed").with("seed", plain(store.read(|session| session.seed())));
     html! {

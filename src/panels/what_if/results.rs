@@ -1,4 +1,4 @@
-//! Computes the outcome of each row of the table in the background.
+//! Computes the outcome of each row of the "What if?" table in the background.
 
 use crate::browser::cancellation::{CancelOnDrop, CancellationToken};
 use crate::store::Store;
@@ -20,7 +20,7 @@ const BATCH_MS: f64 = 200.0;
 pub(super) struct Results(RefCell<Vec<(Changes, Result<Outcome, SessionError>)>>);
 
 impl Results {
-    /// Returns the outcome of a row, or why its run cannot start, or `None` while it is being computed.
+    /// Returns the outcome of a row, or `None` while it is being computed. An error says why the run cannot start.
     pub(super) fn of(&self, row: &Changes) -> Option<Result<Outcome, SessionError>> {
         self.0.borrow().iter().find(|(changes, _)| changes == row).map(|(_, result)| result.clone())
     }
@@ -39,8 +39,8 @@ struct Computation {
 pub(super) fn use_results(store: &Store, variation: Option<&Variation>, groups: &[Group]) -> Rc<Results> {
     let update = use_force_update();
     let is_shown = use_context::<IsShown>() != Some(IsShown(false));
-    // The time up to which the rows are simulated. Playback keeps extending the run, so this is updated only while
-    // paused, or the computation would restart in every frame.
+    // The time up to which the rows are simulated. A change of this time restarts the computation. Playback extends
+    // the run in every frame, so the time is updated only while playback is paused.
     let end = use_ref(|| Cell::new(None));
     if !store.read_view(|view| view.playing) {
         end.set(variation.and_then(|variation| store.read_run(|run| variation.actions.end(run))));
@@ -70,14 +70,15 @@ async fn compute(
     update: UseForceUpdateHandle,
 ) {
     let is_wanted = || !cancellation.is_cancelled();
-    let mut is_due = crate::workers::deadline(BATCH_MS);
+    let mut is_render_due = crate::workers::deadline(BATCH_MS);
     for row in rows.into_iter().filter(|row| results.of(&row.changes).is_none()) {
         TimeoutFuture::new(0).await;
+        // The row's changes come on top of the settings that the user has already changed.
         let changes = variation.changes.clone().and(&row.changes);
         let Some(result) = store.replay_to_result(&variation.actions, &changes, &is_wanted).await else { return };
         results.0.borrow_mut().push((row.changes, result.map(|mut replayed| replayed.outcome())));
-        if is_due() {
-            is_due = crate::workers::deadline(BATCH_MS);
+        if is_render_due() {
+            is_render_due = crate::workers::deadline(BATCH_MS);
             update.force_update();
         }
     }

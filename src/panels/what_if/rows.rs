@@ -28,17 +28,21 @@ pub(super) struct Table<'a> {
 }
 
 impl Table<'_> {
-    /// Renders the rows of one setting. The first group shows the outcome of the run on the screen in full. Later
-    /// groups replace that outcome with a short remark.
+    /// Renders the rows of one setting.
+    ///
+    /// Usually every group has a row for the run on the screen. Only the first group spells out that run's outcome. In
+    /// later groups, a row with the same outcome gets a short remark instead.
     pub(super) fn group(&self, group: &Group, is_first: bool) -> Html {
         let store = self.store;
-        // In a table that combines two settings, `shared` is the value that the other setting has in this group.
+        // A combined table has a row for each pair of values of two settings. The run on the screen occurs only once
+        // in such a table, so nothing is repeated.
         let is_combined = group.shared.is_some();
         let repeats_current_run = !is_first && !is_combined;
         let current_row = if repeats_current_run { group.rows.iter().find(|row| row.is_current()) } else { None };
-        let already_shown = current_row.and_then(|row| self.results.of(&row.changes)?.ok());
+        let outcome_in_first_group = current_row.and_then(|row| self.results.of(&row.changes)?.ok());
         let remark = |text: String| html! { <span class="outcome-costs">{ text }</span> };
-        let is_repeat = |outcome: &Outcome| already_shown.as_ref().is_some_and(|shown| shown.is_same_result(outcome));
+        let is_repeat =
+            |outcome: &Outcome| outcome_in_first_group.as_ref().is_some_and(|first| first.is_same_result(outcome));
         let content = |row: &Row| match self.results.of(&row.changes) {
             Some(Ok(outcome)) if !is_repeat(&outcome) => self.outcome(&outcome),
             Some(Ok(_)) => remark(store.word(if row.is_current() { "what-if.current" } else { "what-if.same" })),
@@ -49,10 +53,10 @@ impl Table<'_> {
             let notices = self.results.of(&row.changes)?.ok()?.notices;
             notices.into_iter().find(|notice| notice.subject == group.control.name).map(|notice| notice.effect)
         };
-        // A notice says what happens instead of the setting's usual effect. If every row has one, it explains why the
-        // rows do not differ, and is shown once above them.
-        let notice_of_every_row: Option<Vec<Text>> = group.rows.iter().map(notice).collect();
-        let common_notice = notice_of_every_row.and_then(|mut notices| notices.pop());
+        // A notice explains why the setting does not have its usual effect. If every row has a notice, that is why the
+        // rows do not differ. The last row's notice is then shown above them all.
+        let notices_if_all_have_one: Option<Vec<Text>> = group.rows.iter().map(notice).collect();
+        let common_notice = notices_if_all_have_one.and_then(|mut notices| notices.pop());
         let title = title(store, group);
         html! {
             <div role="group" aria-label={title.clone()}>
@@ -73,7 +77,8 @@ impl Table<'_> {
         let store = self.store;
         let longer =
             (Some(outcome.end) != self.end).then(|| Text::key("what-if.longer").with("time", Arg::Time(outcome.end)));
-        // A liveness property that does not hold yet is mentioned only if it holds in another row.
+        // `unreached` lists the liveness properties that do not hold yet. Such a property is mentioned only if another
+        // row has reached it.
         let is_reached_elsewhere = |name: &&Text| self.outcomes.iter().any(|other| !other.unreached.contains(name));
         let unreached = outcome.unreached.iter().filter(is_reached_elsewhere);
         let unreached = unreached.map(|name| Text::key("what-if.not-yet").with("property", nested(name.clone())));
@@ -105,7 +110,7 @@ impl Table<'_> {
         html! { <span class={classes!(severity, differs.then_some("outcome-differs"))}>{ self.store.text(&finding.text) }</span> }
     }
 
-    /// Renders a cost, which stands out if it differs from that of the run on the screen.
+    /// Renders a cost, which stands out if it differs from the same cost in the run on the screen.
     fn cost(&self, cost: &Cost) -> Html {
         let name = plain(short(self.store, &cost.name));
         let text = Text::key("what-if.cost").with("name", name).with("value", nested(cost.value.clone()));
@@ -114,12 +119,15 @@ impl Table<'_> {
     }
 }
 
-/// Returns a group's heading: the name of its setting or, if two settings are combined, the value of the other one.
+/// Returns a group's heading, which is usually the name of its setting.
+///
+/// In a table that combines two settings, one setting varies within the group. The other setting has the fixed value
+/// `group.shared`, and the heading names that value.
 fn title(store: &Store, group: &Group) -> String {
     let setting_name = short(store, &group.control.label);
     match &group.shared {
         None => setting_name,
-        // The value of a choice is understood without the setting's name.
+        // A named choice, unlike a number, is understood without the setting's name.
         Some((_, value)) if group.control.kind == ControlKind::Choice => short(store, &value.label),
         Some((label, value)) => {
             let text = Text::key("what-if.combined").with("other", plain(short(store, label)));
@@ -153,7 +161,7 @@ fn row_item(store: &Store, row: &Row, content: Html) -> Html {
     }
 }
 
-/// Opens the run on the screen beside the one with these changes.
+/// Opens the run on the screen beside a replay of it with these changes.
 async fn open_side_by_side(store: Store, changes: Changes) {
     let Some(variation) = store.variation() else { return };
     let version = store.version();

@@ -1,5 +1,7 @@
-//! The dialog for a pasted SQL script. It shows the script's "reading": its setup, and which session runs each
-//! statement. The user can correct the reading, run the script, or try all interleavings (orders) of its statements.
+//! The dialog for a pasted SQL script. It shows the script's "reading", which is how the parser has understood the
+//! script: the setup that creates the tables, and which database session (`T1`, `T2`, ...) runs each statement.
+//!
+//! The user can correct the reading, run the script, or try all interleavings (orders) of its statements.
 
 mod orders;
 mod statements;
@@ -22,40 +24,58 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 thread_local! {
-    /// The last script as the user wrote it, with the version of the run that was then on the screen.
-    static LAST: RefCell<Option<(Option<Version>, Pasted)>> = RefCell::default();
+    static LAST_SCRIPT: RefCell<Option<LastScript>> = RefCell::default();
 }
 
-/// Runs a pasted script. The dialog opens instead if the script's tables had to be guessed, if it may lack the marks
-/// that say which session runs each statement, or if it has an error.
-pub(super) fn take(store: &Store, pasted: Pasted) {
-    let needs_review = pasted.reading.has_proposal || pasted.reading.may_lack_marks();
+/// The script that the user has entered last.
+#[derive(Clone)]
+struct LastScript {
+    pasted: Pasted,
+    /// The version of the run that was on the screen when the script was remembered.
+    run_version: Option<Version>,
+}
+
+/// Runs a pasted script, or opens it in the dialog if the user should look at it first. That is the case if the script
+/// has an error, if its tables had to be guessed, or if it seems to lack session names such as `T1:`.
+pub(super) fn run_or_review(store: &Store, pasted: Pasted) {
+    let has_guessed_tables = pasted.reading.has_proposal;
+    let needs_review = has_guessed_tables || pasted.reading.may_lack_marks();
     let has_run = !needs_review && run(store, &pasted).is_ok();
     if !has_run {
-        LAST.set(Some((store.version(), pasted)));
+        LAST_SCRIPT.set(Some(LastScript { pasted, run_version: store.version() }));
         store.update_view(ViewChange::Open(Dialog::Script));
     }
 }
 
 fn run(store: &Store, pasted: &Pasted) -> Result<(), SessionError> {
-    show(store, &pasted.script()?, &pasted.overrides())?;
-    LAST.set(Some((store.version(), pasted.clone())));
+    show_run(store, &pasted.script()?, &pasted.overrides())?;
+    LAST_SCRIPT.set(Some(LastScript { pasted: pasted.clone(), run_version: store.version() }));
     Ok(())
 }
 
-fn show(store: &Store, script: &Script, overrides: &Overrides) -> Result<(), SessionError> {
+/// Replaces the run on the screen with the run of a script.
+fn show_run(store: &Store, script: &Script, overrides: &Overrides) -> Result<(), SessionError> {
     store.replace_by_script(pasted::open(script, overrides)?);
     Ok(())
 }
 
-/// Returns the last script if the run has not changed since, and otherwise the statements of the run.
-fn current(store: &Store) -> Result<Pasted, SessionError> {
-    match LAST.with_borrow(Clone::clone) {
-        Some((version, pasted)) if version == store.version() => Ok(pasted),
+/// Returns the script with which the dialog opens. It is the last script if the run has not changed since. Otherwise
+/// it is built from the run's statements.
+fn initial_script(store: &Store) -> Result<Pasted, SessionError> {
+    match LAST_SCRIPT.with_borrow(Clone::clone) {
+        Some(LastScript { pasted, run_version }) if run_version == store.version() => Ok(pasted),
         _ => store.read(Pasted::of_run),
     }
 }
 
+/// Parses a script, and checks its setup.
+fn check(pasted: &Pasted) -> Result<Rc<Script>, SessionError> {
+    let script = pasted.script()?;
+    script.check_setup(&pasted.overrides())?;
+    Ok(Rc::new(script))
+}
+
+/// The content of the dialog.
 #[component]
 pub(crate) fn ScriptEditor() -> Html {
     static INSTALL: Once = Once::new();
@@ -64,31 +84,31 @@ pub(crate) fn ScriptEditor() -> Html {
         let _ = stylesheets::adopt(include_str!("../../../../styles/script.css"));
     });
     let store = &use_store(Watch::SETTINGS);
-    let state = use_state(|| current(store).map(Rc::new));
+    // The script with the user's corrections so far.
+    let draft = use_state(|| initial_script(store).map(Rc::new));
     let is_searching = use_state_eq(|| false);
-    let checked = use_memo(state.as_ref().ok().map(|pasted| pasted.reading.clone()), |_| {
-        let pasted = state.as_ref().map_err(Clone::clone)?;
-        let script = pasted.script()?;
-        script.check_setup(&pasted.overrides())?;
-        Ok::<_, SessionError>(Rc::new(script))
+    let reading = draft.as_ref().ok().map(|pasted| pasted.reading.clone());
+    let checked = use_memo(reading, |_| match &*draft {
+        Ok(pasted) => check(pasted),
+        Err(problem) => Err(problem.clone()),
     });
-    let pasted = match &*state {
+    let pasted = match &*draft {
         Ok(pasted) => pasted.clone(),
         Err(problem) => return html! { <p class="note">{ store.problem_text(problem) }</p> },
     };
     let on_change = Callback::from({
-        let state = state.clone();
+        let draft = draft.clone();
         let pasted = pasted.clone();
         let is_searching = is_searching.clone();
         move |reading: Reading| {
             let mut next = (*pasted).clone();
             next.reading = reading;
             is_searching.set(false);
-            state.set(Ok(next.into()));
+            draft.set(Ok(next.into()));
         }
     });
-    let problem = Result::as_ref(&checked).err();
-    let searched_script = if *is_searching { Result::as_ref(&checked).ok() } else { None };
+    let problem = (*checked).as_ref().err();
+    let searched_script = if *is_searching { (*checked).as_ref().ok() } else { None };
     let faulty_index = problem.and_then(|problem| pasted.reading.index_at(problem.line?));
     let on_run = store.callback({
         let pasted = pasted.clone();
@@ -137,6 +157,7 @@ fn setup(store: &Store, pasted: &Pasted, on_change: &Callback<Reading>) -> Html 
     // A script without a setup of its own uses the tables of the current run. Their setup is shown read-only.
     let inherited = pasted.inherited_setup();
     let value = reading.setup.clone();
+    let is_editable = inherited.is_empty() || !value.is_empty();
     let oninput = on_change.reform(move |event: InputEvent| {
         let mut next = reading.clone();
         next.setup = event.target_unchecked_into::<HtmlTextAreaElement>().value();
@@ -145,7 +166,7 @@ fn setup(store: &Store, pasted: &Pasted, on_change: &Callback<Reading>) -> Html 
     html! {
         <>
             <label for="script-setup">{ store.word(title) }</label>
-            if inherited.is_empty() || !value.is_empty() {
+            if is_editable {
                 <textarea id="script-setup" class="input script-sql" rows={rows.to_string()} spellcheck="false" {value} {oninput} />
             } else {
                 <textarea id="script-setup" class="input script-sql" rows={ROWS_MIN.to_string()} readonly=true value={inherited} />

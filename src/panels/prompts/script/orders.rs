@@ -1,7 +1,7 @@
 //! The table that counts, for each isolation level, the orders (interleavings) of a script in which something goes
 //! wrong. A click on a count opens the shortest such order.
 
-use super::{close_after, show};
+use super::{close_after, show_run};
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::Text;
@@ -16,7 +16,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The approximate number of statements that the search executes in one task.
+/// The approximate number of statements that the search executes before it yields to the browser.
 const STEPS_PER_TASK: usize = 300;
 
 /// A script that is compared by pointer, which is cheap enough for a component's properties.
@@ -49,7 +49,7 @@ pub(super) fn AllOrders(props: &AllOrdersProps) -> Html {
             element.scroll_into_view();
         }
     });
-    // After each render, an unfinished search continues for one task, and then causes the next render.
+    // After each render, an unfinished search executes some more statements, and then causes the next render.
     use_effect({
         let search = search.clone();
         move || {
@@ -70,7 +70,7 @@ pub(super) fn AllOrders(props: &AllOrdersProps) -> Html {
     html! { <div ref={node} class="script-orders">{ content }</div> }
 }
 
-/// Runs the search for one task. An error replaces the search.
+/// Executes the search's next statements. If that fails, the error is stored in place of the search.
 fn continue_search(search: &Search) {
     let mut search = search.borrow_mut();
     if let Ok(orders) = &mut *search
@@ -99,7 +99,7 @@ fn table(store: &Store, orders: &Orders, search: &Search) -> Html {
                         <tr>
                             <th scope="row">{ store.text(&result.name()) }</th>
                             for trouble in Trouble::ALL {
-                                <td>{ cell(store, search, (level, result), trouble, result.tried == orders.total()) }</td>
+                                <td>{ cell(store, search, level, result, trouble, result.tried == orders.total()) }</td>
                             }
                         </tr>
                     }
@@ -114,13 +114,7 @@ fn table(store: &Store, orders: &Orders, search: &Search) -> Html {
 
 /// Renders how many orders have one kind of trouble at the isolation level with the index `level`. `is_done` says
 /// whether all orders have been tried at that level.
-fn cell(
-    store: &Store,
-    search: &Search,
-    (level, result): (usize, &LevelResult),
-    trouble: Trouble,
-    is_done: bool,
-) -> Html {
+fn cell(store: &Store, search: &Search, level: usize, result: &LevelResult, trouble: Trouble, is_done: bool) -> Html {
     let troubled_orders = result.findings[trouble as usize].count;
     if !is_done || troubled_orders == 0 {
         return html! { <span class={is_done.then_some("tone-good")}>{ if is_done { "0" } else { "…" } }</span> };
@@ -128,7 +122,11 @@ fn cell(
     let search = search.clone();
     let onclick = store.callback(move |store, _| {
         let shortest = search.borrow().as_ref().ok().and_then(|orders| orders.shortest(level, trouble));
-        close_after(store, shortest.map_or(Ok(()), |(script, overrides)| show(store, &script, &overrides)));
+        let opened = match shortest {
+            Some((script, overrides)) => show_run(store, &script, &overrides),
+            None => Ok(()),
+        };
+        close_after(store, opened);
     });
     let label = Text::key("sql.orders.open").with("count", count(troubled_orders));
     let label = label.with("trouble", nested(trouble_name(trouble))).with("level", nested(result.name()));

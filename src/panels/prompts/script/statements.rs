@@ -1,4 +1,4 @@
-//! The statements of a script in their order, each with its session and the buttons that move it.
+//! The statements of a script in their order, each with its database session and the buttons that move it.
 
 use crate::store::Store;
 use crate::ui::elements::{button, tone_class};
@@ -11,6 +11,7 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+// The icons, as SVG paths.
 const UP_ICON: &str = "M8 13V3M4 7l4-4 4 4";
 const DOWN_ICON: &str = "M8 3v10M4 9l4 4 4-4";
 const REMOVE_ICON: &str = "M4 4l8 8M12 4l-8 8";
@@ -56,9 +57,10 @@ pub(super) fn list(store: &Store, reading: &Reading, faulty: Option<usize>, on_c
 fn line(store: &Store, editor: &Rc<Editor>, index: usize, is_faulty: bool) -> Html {
     let lines = &editor.reading.lines;
     let Line { id, session, text, .. } = &lines[index];
-    let name = |key| store.text(&Text::key(key).with("number", count(index + 1)));
-    let sessions =
-        (1..=Reading::SESSIONS_MAX.max(*session)).map(|number| (number.to_string(), format!("T{number}"))).collect();
+    let numbered_label = |key| store.text(&Text::key(key).with("number", count(index + 1)));
+    // The list of choices always includes the statement's own session, even if its number is above the limit.
+    let last_session = Reading::SESSIONS_MAX.max(*session);
+    let sessions = (1..=last_session).map(|number| (number.to_string(), format!("T{number}"))).collect();
     let on_session = editor
         .on(move |lines, event: Event| lines[index].session = input_value(&event).parse().unwrap_or(FIRST_SESSION));
     let oninput = editor.on(move |lines, event: InputEvent| {
@@ -70,20 +72,21 @@ fn line(store: &Store, editor: &Rc<Editor>, index: usize, is_faulty: bool) -> Ht
         let onclick = is_enabled.then_some(onclick);
         let disabled = (!is_enabled).then_some("true");
         html! {
-            <button type="button" class="prompt-button" aria-label={name(key)} title={name(key)} aria-disabled={disabled} {onclick}>
+            <button type="button" class="prompt-button" aria-label={numbered_label(key)} title={numbered_label(key)} aria-disabled={disabled} {onclick}>
                 { shape("icon", icon) }
             </button>
         }
     };
+    // `Tone::epoch` picks a colour by number.
     let session_colour = tone_class(Tone::epoch((*session).into()));
     let is_removable = true;
     html! {
         <li key={*id} class={classes!("script-line", session_colour)} style={format!("--session:{indent}")}>
-            { choices(None, Some(name("sql.script.session")), sessions, &session.to_string(), on_session) }
+            { choices(None, Some(numbered_label("sql.script.session")), sessions, &session.to_string(), on_session) }
             <textarea
                 class="input script-sql"
                 rows="1"
-                aria-label={name("sql.script.statement")}
+                aria-label={numbered_label("sql.script.statement")}
                 aria-invalid={is_faulty.then_some("true")}
                 spellcheck="false"
                 autocapitalize="off"

@@ -12,8 +12,10 @@ const SCROLL_SPEED: f64 = 400.0;
 /// The frames are recorded in this many parts, because the whole essay would exceed the time limit of one script.
 const RECORDED_PARTS: u32 = 4;
 
-/// Runs on the list of essays. Returns the size of the largest essay after gzip, including its style sheets, font and
-/// script, and the URL of the essay with the most figures.
+/// A script for the page that lists the essays. It returns two values:
+///
+/// 1. The size of the largest essay after gzip, including its style sheets, font and script.
+/// 2. The URL of the essay with the most figures, which counts as the longest essay.
 const SURVEY: &str = "const done = arguments[0];
     const packed = async (url) =>
       (await new Response((await fetch(url)).body.pipeThrough(new CompressionStream('gzip'))).blob()).size;
@@ -54,6 +56,7 @@ pub(crate) fn read() {
     let browser = start();
     browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": RECORD_SHIFTS }));
     browser.load(&longest);
+    // Wait until the interactive essay has replaced the pre-rendered one. `.full-page` is a link to the simulator.
     wait_for(&browser, ".essay-live:only-child .full-page");
     let full_page_url =
         browser.execute("const link = document.querySelector('.full-page'); link.focus(); return link.href", &[]);
@@ -70,6 +73,7 @@ pub(crate) fn read() {
 
     let browser = start();
     Page::open(&browser, full_page_url.as_str().expect("a URL")).play();
+    // Let the run play for a while. The recorded frames are not needed.
     Frames::record(&browser, Duration::from_secs(10));
     print("essay_memory_of_one_run", renderer_peak_megabytes().unwrap_or(f64::NAN), "MB");
 }

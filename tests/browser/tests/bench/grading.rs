@@ -6,25 +6,29 @@ use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
 use serde_json::json;
 use std::time::Duration;
 
-/// Measures, for each built-in challenge, how long the page takes to grade the link of its unchanged run.
+/// Measures, for each built-in challenge, how long the page takes to grade a submission. The submitted link is the
+/// challenge's initial run, without any edits.
 pub(crate) fn links() {
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(15));
     let page = Page::open(&browser, &format!("{}?lang=en#/course/grade", site.address()));
-    // `call_on` waits for its element, so reading `tagName` is a way to wait until the element exists.
-    browser.call_on(".course-drop", "tagName");
+    // `call_on` waits until its element exists. The property that it then reads does not matter.
+    let wait_for_element = |selector: &str| {
+        browser.call_on(selector, "tagName");
+    };
+    wait_for_element(".course-drop");
     // The first two options of the list are not challenges.
     let ids = strings(
         &browser.execute("return [...document.querySelectorAll('option')].slice(2).map((one) => one.value)", &[]),
     );
     let time = |id: &String| {
         page.set_fragment(&format!("#/course/challenge/{id}"));
-        browser.call_on(".course-goals", "tagName");
+        wait_for_element(".course-goals");
         // Wait until the run is open and paused.
         page.position();
         let link = page.attribute("data-link");
         page.set_fragment("#/course/grade");
-        browser.call_on(".course-drop", "tagName");
+        wait_for_element(".course-drop");
         browser.execute_async(GRADE, &[json!(id), json!(link)]).as_f64().expect("a time in milliseconds")
     };
     let mut times: Vec<(f64, &String)> = ids.iter().map(|id| (time(id), id)).collect();

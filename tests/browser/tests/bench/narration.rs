@@ -9,7 +9,8 @@ use std::time::Duration;
 /// The number of events after which the frame rate is measured again.
 const LATE_EVENTS: u64 = 100_000;
 
-/// Crashes a running node. Returns the milliseconds until the generated caption has been painted.
+/// Crashes a running node. Returns the milliseconds until the generated caption has been painted. A timeout that is
+/// set during an animation frame fires after that frame's paint.
 const TIME_CRASH: &str = "const [done] = arguments;
     const buttons = [...document.querySelectorAll('.card-actions button')];
     const crash = buttons.find((button) => button.textContent === 'Crash');
@@ -22,6 +23,7 @@ const TIME_CRASH: &str = "const [done] = arguments;
     requestAnimationFrame(check);";
 
 fn time_crash(browser: &Browser) -> f64 {
+    // Focusing the card of a running node shows its Crash button.
     browser.call_on(".card-up", "focus()");
     browser.settle();
     browser.execute_async(TIME_CRASH, &[]).as_f64().expect("a time in milliseconds")
@@ -47,6 +49,7 @@ pub(crate) fn playback() {
     page.open_scenario(LONG_RUN);
     for (name, events) in [("early", 1), ("late", LATE_EVENTS)] {
         browser.select("Speed", "10×");
+        // Play in bursts of half a second until the run has enough events.
         while page.position().steps < events {
             page.play();
             Frames::record(&browser, Duration::from_millis(500));

@@ -1,4 +1,4 @@
-//! Benchmarks of imported logs, in the page and in the command.
+//! Benchmarks of importing the logs of a Raft implementation, in the page and in the CLI.
 
 use crate::laboratory::{command, wait_for};
 use crate::print;
@@ -12,7 +12,7 @@ use std::time::Instant;
 const NODES: usize = 5;
 const ROUNDS_PER_TERM: usize = 50;
 
-/// Drops a text as a file, and returns the milliseconds until the frame after its figure and its caption have appeared.
+/// Drops a text on the page as a log file. Returns the milliseconds until the run's figure and caption are painted.
 const TIME_DROP: &str = "const [text, done] = arguments, dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], 'test.log'));
     const start = performance.now();
@@ -28,7 +28,8 @@ fn log(records: usize) -> String {
         let round = number / NODES;
         let term = round / ROUNDS_PER_TERM + 1;
         let leader = term % NODES;
-        let node = (leader + number) % NODES;
+        let position_in_round = number % NODES;
+        let node = (leader + position_in_round) % NODES;
         let is_election = round.is_multiple_of(ROUNDS_PER_TERM);
         let role = match (node == leader, is_election) {
             (false, _) => "follower",
@@ -48,21 +49,25 @@ fn log(records: usize) -> String {
     (0..records).map(line).collect()
 }
 
+/// Measures how long the page takes to open a large log, and to seek in it.
 pub(crate) fn in_page() {
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium);
     Page::open(&browser, &format!("{}?lang=en#/code/logs", site.address()));
     wait_for(&browser, ".log-drop");
-    // Until the page has stored its offline copy, the browser's own start-up takes much of a second core.
+    // Wait until the service worker has stored the page's offline copy. Before that, the browser's start-up keeps
+    // another CPU core busy, which would distort the times.
     browser.execute_async("const done = arguments[0]; navigator.serviceWorker.ready.then(() => done());", &[]);
     let opening = browser.execute_async(TIME_DROP, &[json!(log(100_000))]).as_f64().expect("milliseconds");
     wait_for(&browser, ".program-verdict.tone-good");
     print("logs_open_ms", opening, "ms for 100,000 records");
+    // These keys move the timeline's cursor: first across the whole run, and then in smaller jumps.
     let keys = ["End", "Home", "End"].into_iter().chain(["PageDown"; 8]).chain(["PageUp"; 5]);
     let seeks = keys.filter_map(|key| browser.execute_async(TIME_KEY, &[json!(key)]).as_f64());
     print("logs_seek_ms", seeks.fold(0.0, f64::max), "ms at most");
 }
 
+/// Measures the time and the memory that `consistory check-logs` needs for logs of several sizes.
 pub(crate) fn in_command() {
     let program = command();
     for records in [250_000, 500_000, 1_000_000] {
@@ -77,7 +82,8 @@ pub(crate) fn in_command() {
         child.stdin.take().expect("it has an input").write_all(text.as_bytes()).expect("it reads");
         // The report is larger than the pipe's buffer, so the process stays alive while its memory is measured.
         let mut report = child.stdout.take().expect("it has an output");
-        report.read_exact(&mut [0]).expect("it reports");
+        let mut first_byte = [0];
+        report.read_exact(&mut first_byte).expect("it reports");
         let peak = peak_megabytes(child.id());
         std::io::copy(&mut report, &mut std::io::sink()).expect("the report ends");
         assert!(child.wait().expect("it ends").success());

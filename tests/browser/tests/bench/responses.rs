@@ -5,13 +5,16 @@ use crate::print;
 use consistory_browser_tests::{Browser, Engine, Page, scenarios, sites};
 use std::time::Duration;
 
-/// A protocol slower than this is measured several times, because the browser's own compiler delays some frames.
+/// A protocol slower than this is measured several times, because the cause may be chance: the browser's JIT
+/// compiler delays some frames.
 const REPEATED_ABOVE_MS: f64 = 80.0;
-/// How often such a protocol is measured. The median counts.
+/// How often a slow protocol is measured. The median of the samples is its time.
 const SAMPLES: usize = 5;
+/// How many of the slowest protocols are printed.
+const SLOWEST_PRINTED: usize = 5;
 
-/// Opens each protocol in a newly loaded page, and calls `time`, which returns milliseconds. Prints the median protocol's time
-/// and the five slowest.
+/// Opens each protocol in a newly loaded page, and calls `time`, which returns milliseconds. Prints the median over
+/// all protocols, and the times of the slowest protocols.
 pub(crate) fn for_each_protocol(name: &str, time: impl Fn(&Browser) -> f64) {
     let site = sites::cacheable();
     let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(20));
@@ -40,7 +43,7 @@ pub(crate) fn for_each_protocol(name: &str, time: impl Fn(&Browser) -> f64) {
     times.sort_by(|(one, _), (other, _)| other.total_cmp(one));
     let (median, _) = times[times.len() / 2];
     print(&format!("{name}_median"), median, "ms");
-    for (time, protocol) in &times[..5] {
+    for (time, protocol) in &times[..SLOWEST_PRINTED] {
         print(&format!("{name}_slowest"), *time, &format!("ms ({protocol})"));
     }
 }

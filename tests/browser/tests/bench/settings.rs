@@ -22,13 +22,14 @@ const TIME_CHANGE: &str = "const [index, done] = arguments;
     requestAnimationFrame(check);";
 
 /// Measures how long the replay after changing a setting takes, late in the run. It tries each setting above the
-/// diagram, in each protocol's default scenario and in its introduction. A protocol's time is that of its slowest
-/// change.
+/// diagram, in each protocol's default scenario and in its introduction. Only a protocol's slowest change
+/// counts.
 pub(crate) fn change() {
     for_each_protocol("setting_ms", |browser| {
-        let default = slowest_change(browser);
+        let in_default_scenario = slowest_change(browser);
         open_introduction(browser);
-        default.max(slowest_change(browser))
+        let in_introduction = slowest_change(browser);
+        in_default_scenario.max(in_introduction)
     });
 }
 

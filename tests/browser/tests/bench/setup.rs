@@ -4,7 +4,7 @@ use crate::scripts::NETWORK_IDLE;
 use consistory_browser_tests::{Browser, Page};
 use serde_json::json;
 
-/// A Raft scenario with three clients that hardly pause, and a few random faults a second.
+/// A Raft scenario with three busy clients, and a few random faults a second.
 pub(crate) const LONG_RUN: &str = "protocol raft
 set nodes=5 clients=3 seed=1 latency=1ms..2ms
 workload c1 read=1 write=1 think=1ms
@@ -38,7 +38,8 @@ workload c8 write=1 read=1 think=1ms ask=n1
 run 6s
 ";
 
-/// The service worker starts after a delay and downloads the whole page for offline use, which would distort a benchmark.
+/// Keeps the page from starting its service worker. The worker would download the whole page for offline use, and so
+/// distort the benchmark.
 pub(crate) fn disable_service_worker(browser: &Browser) {
     let source = "delete Navigator.prototype.serviceWorker;";
     browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));

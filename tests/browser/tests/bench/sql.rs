@@ -5,7 +5,8 @@ use crate::print;
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
-/// Enters a script into a prompt, and returns the milliseconds until the frame after its last statement has appeared.
+/// Types a script into a prompt, waits 300 ms, and presses Enter. Returns the milliseconds from then until the diagram
+/// has painted the text `last`, which is a part of the script's last statement.
 const TIME_SCRIPT: &str = "const [text, last, done] = arguments, field = document.querySelector('.prompt textarea');
     field.focus();
     field.value = text;
@@ -54,21 +55,26 @@ fn transactions() -> String {
     [1, 2].map(transaction).concat()
 }
 
+/// Measures, for tables of several sizes, how long the page takes to run a script, to replay it at another isolation
+/// level, and to try all orders of its statements.
 pub(crate) fn in_page() {
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium);
     Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation/two-terminals", site.address()));
     wait_for(&browser, ".prompt textarea");
-    // Until the page has stored its offline copy, the browser's own start-up takes much of a second core.
+    // Wait until the service worker has stored the page's offline copy. Before that, the browser's start-up keeps
+    // another CPU core busy, which would distort the times.
     browser.execute_async("const done = arguments[0]; navigator.serviceWorker.ready.then(() => done());", &[]);
     let enter = |text: &str, last: &str| {
         browser.execute_async(TIME_SCRIPT, &[json!(text), json!(last)]).as_f64().expect("milliseconds")
     };
     for rows in [100, 250, 500, 1_000] {
         let time = |round: usize| {
-            // This condition differs in each round, so its appearance in the diagram shows that the new script has run.
-            let last = format!("id={}", 10 * rows + round);
-            // Six reads and twice twelve statements of the transactions make 30 statements.
+            // The script ends with reads of a row that does not exist. Its id is new in each round, so the condition
+            // appears in the diagram only once this round's script has run.
+            let absent_id = 10 * rows + round;
+            let last = format!("id={absent_id}");
+            // The script has 30 statements: four transactions of six statements each, and then six reads.
             let reads = format!("T1: SELECT n FROM a WHERE {last};\n").repeat(6);
             enter(&format!("{}{}{reads}", setup(rows), transactions().repeat(2)), &last)
         };
@@ -85,14 +91,16 @@ pub(crate) fn in_page() {
         print(&format!("sql_replay_ms_{rows}"), times[ROUNDS / 2], "ms for 30 statements");
     }
     for rows in [10, 100] {
-        enter(
-            &format!("{}{}T2: SELECT n FROM a WHERE id={rows}0", setup(rows), transactions()),
-            &format!("id={rows}0"),
-        );
+        // As above, a final read of a row that does not exist shows that the script has run.
+        let absent_id = 10 * rows;
+        let last = format!("id={absent_id}");
+        enter(&format!("{}{}T2: SELECT n FROM a WHERE {last}", setup(rows), transactions()), &last);
         browser.call_on(".prompt-script", "click()");
         wait_for(&browser, ".script-actions");
-        let level = browser.execute_async(TIME_ORDERS, &[]).as_f64().expect("milliseconds");
-        print(&format!("sql_orders_ms_{rows}"), level, "ms for 924 orders at one level");
+        // Two transactions of six statements can be interleaved in 924 ways (12 choose 6).
+        let ms_per_level = browser.execute_async(TIME_ORDERS, &[]).as_f64().expect("milliseconds");
+        print(&format!("sql_orders_ms_{rows}"), ms_per_level, "ms for 924 orders at one level");
+        // The first button runs the script, which closes the dialog.
         browser.call_on(".script-actions button", "click()");
     }
 }

@@ -8,13 +8,14 @@ use consistory_site::repository;
 use consistory_site::server::Server;
 use serde_json::json;
 
-/// A window that has room for the side panel as a column, and is still legible when scaled to 800 px.
+/// A window that has room for the side panel as a column. Its pictures are still legible when the manual scales them
+/// down to a width of 800 px.
 pub(super) const WINDOW: [u32; 2] = [1100, 700];
-/// A window that is shown without scaling.
+/// A window whose pictures the manual can show without scaling.
 pub(super) const NARROW_WINDOW: [u32; 2] = [800, 700];
-/// Selects the diagram.
+/// The CSS selector of the diagram.
 pub(super) const DIAGRAM: &str = ".stage";
-/// Selects the diagram and its caption.
+/// The CSS selector of the diagram and its caption.
 pub(super) const CAPTIONED: &str = ".stage, .step";
 
 /// Image pixels per CSS pixel.
@@ -73,7 +74,7 @@ impl Camera {
         self.take_with_margin(name, selector, 0);
     }
 
-    /// Like [`Self::take`], for elements that have no padding of their own.
+    /// Like [`Self::take`], but adds a margin. This suits elements that have no padding of their own.
     pub(super) fn take_with_margin(&self, name: &str, selector: &str, margin_px: u32) {
         let browser = &self.browser;
         // The pointer and the focus would highlight whatever was used last.

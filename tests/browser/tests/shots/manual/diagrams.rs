@@ -22,10 +22,10 @@ const FIGURES: [(&str, &str, &str); 10] = [
 #[ignore = "rewrites docs/images"]
 fn figures() {
     let camera = Camera::start(sites::plain());
-    for (name, moment, part) in FIGURES {
+    for (name, scenario_and_time, selector) in FIGURES {
         // `position` waits until the run is open and paused.
-        camera.open(&format!("#/p/{moment}"), NARROW_WINDOW).position();
-        camera.take(name, part);
+        camera.open(&format!("#/p/{scenario_and_time}"), NARROW_WINDOW).position();
+        camera.take(name, selector);
     }
 }
 

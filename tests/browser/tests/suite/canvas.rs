@@ -1,11 +1,14 @@
-//! Tests of the canvas on which the cluster view paints messages. It must cover only the part of the view that is
-//! painted on, and it must not run ahead of the nodes' cards.
+//! Tests of the canvas on which the cluster view paints messages. The canvas must cover only the part of the view that
+//! is painted on. It must not show a message before the sender's card shows the state that caused the message.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
 /// Watches 60 frames. Returns whether anything was painted (`painted`), whether the canvas was narrower than the view
 /// on both sides (`narrow`), and whether paint touched an edge of the canvas that is inside the view (`clipped`).
+///
+/// In the script, `own` is the canvas's rectangle. `endsLeft` and `endsRight` say whether the canvas stops short of the
+/// view's edge on that side.
 const WATCH_FRAMES: &str = "
     const done = arguments[0];
     const canvas = document.querySelector('.stage .canvas');
@@ -30,6 +33,7 @@ pub(crate) fn is_narrower_than_the_view_and_clips_nothing(engine: Engine) {
     let browser = Browser::start(engine);
     browser.resize(1440, 900);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0&autoplay=0#/p/raft/start?t=196ms", site.address()));
+    // Wait until the run is open and paused.
     page.position();
     browser.settle();
     page.play();
@@ -38,6 +42,7 @@ pub(crate) fn is_narrower_than_the_view_and_clips_nothing(engine: Engine) {
 
     // Two moments at which painting reaches far to the side: a client's write, and the repair of the logs.
     for (arrangement, time) in [("Ring", 40), ("Rows", 290)] {
+        // The page ignores `case`. It makes the URLs differ before the `#`, so that the page is loaded again.
         let query = format!("lang=en&stops=0&autoplay=0&case={arrangement}");
         let page = Page::open(&browser, &format!("{}?{query}#/p/raft/log-replication?t={time}ms", site.address()));
         browser.click("button", arrangement);
@@ -49,9 +54,9 @@ pub(crate) fn is_narrower_than_the_view_and_clips_nothing(engine: Engine) {
     }
 }
 
-/// Delays every third frame by 60 ms, so that the cards are rendered less often than the canvas is painted. Whenever
-/// the canvas paints n1's vote message, the script adds to `window.votes` whether n1's card already shows its vote for
-/// 7.
+/// Delays every third frame by 60 ms, so that the cards are rendered less often than the canvas is painted. Each time
+/// the canvas paints n1's vote message, the script appends a boolean to `window.votes`. The boolean says whether n1's
+/// card already shows that n1 has voted for the value 7.
 const WATCH_VOTES: &str = "
     window.votes = [];
     const cards = () => [...document.querySelectorAll('.stage svg text')].map((text) => text.textContent).join();
@@ -73,10 +78,12 @@ pub(crate) fn message_waits_for_the_card_of_its_sender(engine: Engine) {
     let browser = Browser::start(engine);
     let address = format!("{}?lang=en&stops=0&autoplay=0#/p/majority-vote/decides?t=25ms", site.address());
     let page = Page::open(&browser, &address);
+    // Wait until the run is open and paused.
     page.position();
-    let described = || browser.execute("return document.querySelector('.messages-text')?.textContent ?? ''", &[]);
-    browser
-        .wait_until("the request in the text alternative", || described().as_str()?.contains("c1 → n1").then_some(()));
+    let messages_text = || browser.execute("return document.querySelector('.messages-text')?.textContent ?? ''", &[]);
+    browser.wait_until("the request in the text alternative", || {
+        messages_text().as_str()?.contains("c1 → n1").then_some(())
+    });
     browser.execute(WATCH_VOTES, &[]);
     page.play();
     let votes = browser.wait_until("five frames with a vote", || {

@@ -55,8 +55,8 @@ const HAS_OTHER_LESSONS: &str = "const [files, done] = arguments;
     Promise.all(files.map(async (file) => (await (await fetch(file)).text()).includes('{#summary}')))
       .then((found) => done(found.includes(true)));";
 
-/// Shows the document as it is without scripts.
-const SHOW_STILL: &str = "const done = arguments[0];
+/// Replaces the live body with the pre-rendered body, which a reader without scripts sees.
+const SHOW_STILL_BODY: &str = "const done = arguments[0];
     fetch(location.href).then((response) => response.text()).then((text) => {
       document.body.replaceWith(new DOMParser().parseFromString(text, 'text/html').body);
       document.adoptedStyleSheets = [];
@@ -77,9 +77,11 @@ fn wait_for_cards(browser: &Browser, expected: [usize; 3]) {
         .wait_until(format!("{expected:?} cards"), || (browser.execute(counts, &[]) == json!(expected)).then_some(()));
 }
 
+/// A figure can be played with, and changed by its slider. The page drops a figure that is scrolled far out of view.
 pub(crate) fn figures_are_played_varied_and_dropped(engine: Engine) {
     let text = LESSON.replace("FILLER", &"A paragraph.\n\n".repeat(60));
-    let host = sites::Host::with_files(&[("lesson.md".to_owned(), text.into_bytes())], true);
+    let allows_other_origins = true;
+    let host = sites::Host::with_files(&[("lesson.md".to_owned(), text.into_bytes())], allows_other_origins);
     let site = sites::plain();
     let browser = Browser::start(engine);
     browser.resize(1280, 900);
@@ -92,7 +94,8 @@ pub(crate) fn figures_are_played_varied_and_dropped(engine: Engine) {
     wait_for_cards(&browser, [5, 0, 0]);
     wait_for_text(&browser, ".essay-done", "Commit the write.");
 
-    // The slider has the focus, which must not scroll the page back when its figure is dropped.
+    // Scroll to the end, so that the first figure is dropped. Its slider has the focus, but the page must not scroll
+    // back.
     browser.call_on(".essay-step:last-child", "scrollIntoView()");
     // The last section has two figures of three nodes: the situation, which ends at 182 ms, and the outcome, at 185 ms.
     wait_for_cards(&browser, [0, 0, 6]);
@@ -146,8 +149,10 @@ pub(crate) fn static_essay_comes_alive_in_place(engine: Engine) {
     for (language, width) in [("zh", 390), ("en", 1280)] {
         browser.resize(width, 800);
         browser.load(&format!("{}lessons/{language}/kafka-replication.html", site.address()));
+        // Wait until the live body has replaced the still body.
         browser.call_on(".essay-live:only-child .linked", "id");
         let live = geometry(&browser);
+        // Choose the first option of the first question, and wait for the verdict.
         browser.call_on(".course-option", "click()");
         browser.call_on(".course-verdict", "id");
         let loaded =
@@ -155,14 +160,18 @@ pub(crate) fn static_essay_comes_alive_in_place(engine: Engine) {
         // The page downloads one protocol, none of the course's code, and the Chinese texts only if it needs them.
         let chinese_downloads = usize::from(language == "zh");
         let count = |part: &str| loaded.iter().filter(|name| name.contains(part)).count();
-        assert_eq!([count("-protocol_"), count("-course."), count("-chinese.")], [1, 0, chinese_downloads]);
+        assert_eq!(count("-protocol_"), 1);
+        assert_eq!(count("-course."), 0);
+        assert_eq!(count("-chinese."), chinese_downloads);
         assert_eq!(browser.execute_async(HAS_OTHER_LESSONS, &[json!(loaded)]), false);
 
-        browser.execute_async(SHOW_STILL, &[]);
+        browser.execute_async(SHOW_STILL_BODY, &[]);
         let still = geometry(&browser);
-        // Both bodies have the same parts, at the same places to within a pixel.
+        // Both bodies have the same parts, at the same positions to within a pixel. The minimum length guards against a
+        // selector that matches too little.
         assert!(live.len() > 40 && live.len() == still.len(), "{live:?} {still:?}");
         assert!(live.iter().zip(&still).all(|(live, still)| (live - still).abs() < 1.0), "{live:?} {still:?}");
+        // The chosen option, number 0, has been saved. Clear the storage for the next language.
         let progress = browser.execute("const kept = { ...localStorage }; localStorage.clear(); return kept", &[]);
         assert!(progress["consistory.course.progress"].as_str().unwrap().contains(r#""answers":{"majority":0}"#));
     }

@@ -4,8 +4,9 @@ use crate::embed_hosts::wait_for;
 use consistory_browser_tests::{Browser, Engine, sites};
 use serde_json::json;
 
-/// Returns the ids of the sections of `fences.html` that are wrong. A section's `data-run` attribute has the run that
-/// it should show, and its code block must be hidden exactly if it has that attribute.
+/// Returns the ids of the sections of `fences.html` that were not converted correctly. A section with a `data-run`
+/// attribute must show that run and hide its code block. Any other section must keep its code block visible.
+/// The script's last comparison parses as `isHidden !== ('run' in section.dataset)`.
 const WRONG_SECTIONS: &str = "return [...document.querySelectorAll('section')].filter((section) => {
         const runs = [...section.querySelectorAll('consistory-run')].map((run) => run.getAttribute('run') ?? run.text);
         const isHidden = section.firstElementChild.style.display === 'none';
@@ -16,6 +17,7 @@ const WRONG_SECTIONS: &str = "return [...document.querySelectorAll('section')].f
 /// block.
 pub(crate) fn blocks_become_runs(engine: Engine) {
     let site = sites::strict();
+    // The host's page loads `fences.js` from the simulator's site.
     let host = sites::Host::new(&include_str!("fences.html").replace("src=\"", &format!("src=\"{}", site.address())));
     let browser = Browser::start(engine);
     browser.load(&host.address());
@@ -29,8 +31,10 @@ pub(crate) fn blocks_become_runs(engine: Engine) {
         browser.execute("return document.querySelector('main consistory-run').innerText", &[]),
         "Raft: a timeout"
     );
+    // Remove the sections that were just checked. Only the code block in `<main>` remains.
     browser.execute("document.getElementById('markup').remove()", &[]);
 
+    // Calls a method of the `<consistory-run>` element, and waits for its result.
     let call = |method: &str| {
         browser.execute_async(&format!("document.querySelector('consistory-run').{method}.then(arguments[0])"), &[])
     };

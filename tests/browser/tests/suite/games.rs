@@ -20,15 +20,16 @@ pub(crate) fn a_wrong_decision_is_played_up_to_its_violation(engine: Engine) {
 
     // The script returns `true` once the page reports a mistake. Until then, it clicks the option that grants a vote,
     // or else any option, or else the button that continues.
-    let grant = "if (document.querySelector('.course-harm button')) return true;
+    let play_until_mistake = "if (document.querySelector('.course-harm button')) return true;
         const options = [...document.querySelectorAll('.course-decision button.course-option:enabled')];
         const granting = options.find((option) => option.textContent.includes('grant'));
         (granting ?? options[0] ?? document.querySelector('.course-navigation .button-primary'))?.click();";
-    browser.wait_until("a mistake", || browser.execute(grant, &[]).as_bool());
+    browser.wait_until("a mistake", || browser.execute(play_until_mistake, &[]).as_bool());
     browser.click("button", "Show what can go wrong");
     wait_for_text(&browser, ".course-harm", "“Election Safety” is violated");
     browser.wait_until("two leaders", || (page.nodes("Leader") == ["n1", "n3"]).then_some(()));
 
+    // Export a question bank.
     page.set_fragment("#/course/bank?topics=cuts");
     browser.select("Variants of each kind", "5");
     let downloads = Downloads::capture(&browser);

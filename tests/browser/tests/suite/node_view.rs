@@ -4,7 +4,7 @@ use crate::weak_consistency::wait_for_text;
 use crate::widgets::wait_for_condition;
 use consistory_browser_tests::{Browser, Engine, Page, sites, violations};
 
-/// Returns the JavaScript condition that the page shows this many figures of a node's view.
+/// Returns a JavaScript condition: the page has exactly `count` figures that show a node's view.
 fn has_figure_count(count: usize) -> String {
     format!("document.querySelectorAll('.node-view').length === {count}")
 }
@@ -23,8 +23,8 @@ pub(crate) fn a_remote_crash_is_hidden_until_revealed(engine: Engine) {
 
     wait_for_condition(&browser, "location.hash.endsWith('as=n3')");
     let link = browser.execute("return location.hash", &[]);
-    let embed = format!("{}?embed=1&lang=en&autoplay=0{}", site.address(), link.as_str().expect("a fragment"));
-    let embed = Page::open(&browser, &embed);
+    let embed_address = format!("{}?embed=1&lang=en&autoplay=0{}", site.address(), link.as_str().expect("a fragment"));
+    let embed = Page::open(&browser, &embed_address);
     wait_for_text(&browser, ".node-own", "n3 (you)");
     browser.click("button", "Reveal the cluster");
     embed.wait_for_role("n2", "Crashed");

@@ -21,6 +21,7 @@ pub(crate) fn actions_are_listed_explained_and_undone(engine: Engine) {
     browser.click("button", "Request");
     browser.click("button", "Send from a new client beside n3, n4, n5");
     wait_for_caption(&page, "c3 sends");
+    // Click a client's name, and wait for the explanation that opens.
     browser.call_on(".client-name", "click()");
     browser.call_on(".reason-beside", "tagName");
     assert_eq!(violations(&browser), [""; 0]);
@@ -50,6 +51,7 @@ pub(crate) fn an_edited_caption_reaches_the_embed(engine: Engine) {
     browser.click("button", "Save and embed");
     wait_for_caption(&page, &format!("Step 1 of 1. {CAPTION}"));
 
+    // Wait for the field with the embedding code.
     browser.call_on("#embed-iframe", "tagName");
     // The embed's address is the first quoted attribute in the `<iframe>` snippet.
     let script = "return document.querySelector('#embed-iframe').value.split('\"')[1].replaceAll('&amp;', '&')";
@@ -82,15 +84,17 @@ pub(crate) fn a_pasted_script_is_corrected_and_tried_in_all_orders(engine: Engin
     page.assert_no_errors();
 }
 
+/// Typing a statement drops the scenario's remaining actions, and a button then offers to restore them.
 pub(crate) fn typed_sql_replaces_the_script(engine: Engine) {
-    // Typing a statement drops the scenario's remaining actions, and a button then offers to restore them.
     let site = sites::strict();
     let browser = Browser::start(engine);
+    // `79ms/0` is the moment at 79 ms before any of the events at that time.
     let page =
         Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation/lost-update?t=79ms/0", site.address()));
     browser.call_on(".prompt textarea", "focus()");
     browser.send_keys("UPDATE t SET v=v+10 WHERE k='x'");
     browser.press_key(&Key::Enter);
+    // Wait for the button that restores the dropped actions.
     browser.call_on(".action-restore", "tagName");
     wait_for_caption(&page, "c1 gets its result");
     browser.click("button", "Next");

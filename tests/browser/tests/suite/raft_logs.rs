@@ -27,7 +27,7 @@ pub(crate) fn a_dropped_log_is_checked_stepped_and_exported(engine: Engine) {
     wait_for_text(&browser, ".step-text", "n1 votes for n2");
     wait_for_text(&browser, ".log-lines li", "\"ms\":600");
 
-    // Open a log of etcd in a phone's window.
+    // Open an etcd log in a phone-sized window.
     browser.resize(360, 740);
     drop_file(&browser, ".log-page", "etcd.log", "2026-03-04 10:00:01.5 I | raft: a1 became leader at term 7");
     wait_for_text(&browser, ".log-verdict", "no log entries");
@@ -35,7 +35,7 @@ pub(crate) fn a_dropped_log_is_checked_stepped_and_exported(engine: Engine) {
     assert_eq!([layout_problems(&browser), untranslated(&browser), violations(&browser)].concat(), [""; 0]);
     page.assert_no_errors();
 
-    // A file that is no log causes a notice, and the previous log stays open.
+    // A file that is not a log causes a notice, and the previous log stays open.
     drop_file(&browser, ".log-page", "notes.txt", "hello");
     wait_for_text(&browser, ".notice", "No line has the state");
     wait_for_text(&browser, ".log-verdict", "no log entries");

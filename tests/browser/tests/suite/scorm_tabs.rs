@@ -2,7 +2,10 @@
 //!
 //! The script object `platform` imitates a learning platform, and its frames stand for browser tabs. Each case starts
 //! with the old tab open on the device "first", having saved the score 5 and the state "old". Newer work has the score
-//! 38 and the state "new". The platform's `suspend_data` holds the score, the status and the state.
+//! 38 and the state "new". The platform's `suspend_data` holds the score, the status and the state. A tab on the
+//! device "second" shares no browser storage with the old tab.
+//!
+//! Scripts that are polled end with `|| null`, because `wait_until` keeps waiting only while there is no value.
 
 use crate::scorm::{open_assignment, report, set_condition, wait_for_saves};
 use consistory_browser_tests::{Browser, Engine, sites};
@@ -18,9 +21,10 @@ const NEWEST: usize = 2;
 pub(crate) fn old_tab_keeps_newer_work(engine: Engine) {
     let site = sites::embeddable();
     let browser = Browser::start(engine);
-    let _platform = open_assignment(&browser, &site.address(), "");
-    // The cases imitate the reports of the simulator's page, so that page is not needed. Stopping its server keeps it
-    // from loading, which makes the cases faster.
+    let no_rules = "";
+    let _platform = open_assignment(&browser, &site.address(), no_rules);
+    // The package's launcher normally loads the simulator's page, which reports the learner's work. The cases send
+    // those reports themselves. Stopping the server keeps the page from loading, which makes the cases faster.
     drop(site);
     let cases = [
         closing_sends_nothing,
@@ -34,7 +38,7 @@ pub(crate) fn old_tab_keeps_newer_work(engine: Engine) {
     ];
     for case in cases {
         browser.execute("platform.stored = {}; platform.launch()", &[]);
-        // The launch causes the first save, and the work the second.
+        // The tab saves once when it is launched, and a second time after the work.
         wait_for_saves(&browser, OLD, 1);
         work(&browser, OLD, 5, "old");
         wait_for_saves(&browser, OLD, 2);
@@ -66,8 +70,8 @@ fn unsaved_work_moves_to_the_new_tab(browser: &Browser) {
     let is_saved = "return platform.stored.suspend_data === '10 incomplete unsaved' || null";
     browser.wait_until("the save", || browser.execute(is_saved, &[]).as_bool());
     assert_stored(browser, 10, "unsaved");
-    let address = browser.execute("return frames[1].document.querySelector('iframe').src", &[]);
-    assert!(address.as_str().unwrap().ends_with("state=unsaved"), "{address}");
+    let new_tab_address = browser.execute("return frames[1].document.querySelector('iframe').src", &[]);
+    assert!(new_tab_address.as_str().unwrap().ends_with("state=unsaved"), "{new_tab_address}");
 }
 
 fn unsaved_work_yields_to_another_device(browser: &Browser) {
@@ -79,7 +83,8 @@ fn unsaved_work_yields_to_another_device(browser: &Browser) {
     assert_stored(browser, 38, "new");
 }
 
-/// The old tab cannot know about the other device, and overwrites its score. That device's next visit restores it.
+/// The old tab cannot know about the second device, and overwrites the better score. The next visit from the second
+/// device restores that score.
 fn lowered_score_is_restored(browser: &Browser) {
     do_newer_work(browser, "second");
     work(browser, OLD, 10, "further");
@@ -88,6 +93,7 @@ fn lowered_score_is_restored(browser: &Browser) {
     assert_stored(browser, 38, "further");
 }
 
+/// The attempt is completed, so the old tab only reviews it. Practising there must not replace a better score.
 fn review_without_a_better_score_sends_none(browser: &Browser) {
     close(browser, OLD);
     browser.execute("platform.stored['core.lesson_status'] = 'completed'; platform.launch()", &[]);
@@ -133,7 +139,8 @@ fn fail_to_save(browser: &Browser) {
     wait_for_notice(browser, "unsaved");
 }
 
-/// Opens a further tab, which has this index, on a device. Waits until the package's launcher has started in it.
+/// Opens another tab on `device`, and waits until the package's launcher has started in it. `tab` is the index that the
+/// new tab gets.
 fn open_tab(browser: &Browser, tab: usize, device: &str) {
     browser.execute("platform.openTab(arguments[0])", &[json!(device)]);
     let is_launched = "return Boolean(frames[arguments[0]].document.querySelector('iframe')?.src) || null";

@@ -7,8 +7,8 @@ use consistory_browser_tests::sites::{self, Host};
 use consistory_browser_tests::{Browser, Engine, Page, Settings};
 use serde_json::json;
 
-/// The textbook's script. It keeps the last report as JSON text, as Runestone does. Before each real response, it
-/// sends one with a wrong `message_id`, which the page must ignore.
+/// The textbook's script. It stores the last report in `window.kept`, with the state as JSON text, as Runestone does.
+/// Before each real response, it sends a response with a wrong `message_id`, which the page must ignore.
 const BOOK: &str = "<script>
     addEventListener('message', ({ data: { subject, message_id, score, state }, source }) => {
       if (subject === 'SPLICE.reportScoreAndState') window.kept = { score, state: JSON.stringify(state) };
@@ -40,8 +40,9 @@ pub(crate) fn host_gets_the_score_and_restores_the_answers(engine: Engine) {
     browser.click("button", "New exercises");
     wait_for_text(&browser, ".course-kicker", "seed ann/2");
     browser.leave_frame();
-    // Each of the three items has 100 points: 100 for the quiz, and 14 for one of the lesson's seven questions.
-    // The script waits until the stored state has the quiz's result, which is encoded as `-100cr1-`.
+    // The three items are worth 100 points each. The learner has earned 100 for the quiz, and 14 for answering one of
+    // the lesson's seven questions. The script waits until the stored state contains `-100cr1-`, the entry of the
+    // solved quiz. It then converts the score from a fraction to points.
     let points = "return window.kept?.state.includes('-100cr1-') ? Math.round(300 * kept.score) : null";
     assert_eq!(browser.wait_until("the report", || browser.execute(points, &[]).as_u64()), 114);
 

@@ -7,6 +7,11 @@ use serde_json::json;
 /// A size at which rounding to whole pixels hardly matters.
 const SIZE: f64 = 1000.0;
 
+/// The CSS weight of regular text.
+const REGULAR: i32 = 400;
+/// The CSS weight of bold text.
+const BOLD: i32 = 600;
+
 /// The greatest relative difference between a drawn and a computed width.
 const TOLERANCE: f64 = 0.006;
 
@@ -35,16 +40,16 @@ pub(crate) fn assert_text_is_as_measured(browser: &Browser) {
     // The complete Inter font would kern "AVATAR To", and use ligatures in "a->b != 1x2". The bundled subset must not.
     let others = ["x ← 1", "AVATAR To", "a->b != 1x2", "é·φ…", "≤∅★✓✗"].map(String::from);
     let texts: Vec<String> = ascii.chain(others).collect();
-    for weight in [400, 600] {
+    for weight in [REGULAR, BOLD] {
         let mut font = Font::sized(SIZE);
-        font.is_bold = weight == 600;
+        font.is_bold = weight == BOLD;
         let widths = browser.execute(MEASURE, &[json!(texts), json!(weight), json!(SIZE)]);
         let widths: Vec<[f64; 3]> = serde_json::from_value(widths).expect("three widths for each text");
         assert_eq!(widths.len(), texts.len());
         for (text, drawn) in texts.iter().zip(widths) {
-            let measured = font.width(text);
-            let is_close = drawn.iter().all(|width| (width / measured - 1.0).abs() < TOLERANCE);
-            assert!(is_close, "{:?}: {text} at {weight} is {drawn:?} wide, not {measured}", browser.engine());
+            let computed = font.width(text);
+            let is_close = drawn.iter().all(|width| (width / computed - 1.0).abs() < TOLERANCE);
+            assert!(is_close, "{:?}: {text} at {weight} is {drawn:?} wide, not {computed}", browser.engine());
         }
     }
 }

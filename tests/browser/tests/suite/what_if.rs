@@ -13,6 +13,7 @@ const FIRST_ROWS: &str = "[...document.querySelectorAll('[aria-busy=false] .outc
 /// The value shown beside the slider of the election timeout.
 const TIMEOUT: &str = "document.querySelector('.setting-value')?.textContent";
 
+/// Waits until a JavaScript expression, such as one of the constants above, has the expected value.
 fn wait_for(browser: &Browser, expression: &str, expected: &str) {
     let is_expected = || browser.execute(&format!("return {expression}"), &[]) == json!(expected);
     browser.wait_until(format!("{expression} to be {expected}"), || is_expected().then_some(()));
@@ -41,7 +42,8 @@ pub(crate) fn a_setting_replays_the_users_actions(engine: Engine) {
     wait_for(&browser, ACKS_IN_PANEL, "all");
     wait_for(&browser, ACKS, "all");
 
-    // Panel 12 is the table of outcomes. Its rows for `acks` of 0 and 1 show damage, and the row for "all" does not.
+    // Panel 12 is the table of outcomes. It shows a harmful outcome for `acks=0` and `acks=1`, and a good outcome for
+    // `acks=all`.
     page.set_fragment("#/p/kafka/acks-one?t=0ms&panel=12");
     wait_for(&browser, FIRST_ROWS, "outcome-damage outcome-differs,outcome-damage outcome-differs,outcome-good");
     assert_eq!(layout_problems(&browser), [""; 0]);
@@ -49,10 +51,12 @@ pub(crate) fn a_setting_replays_the_users_actions(engine: Engine) {
     wait_for(&browser, "String(document.querySelectorAll('.versus-run').length)", "2");
     page.assert_no_errors();
 
-    // A drag passes several values, and one click undoes them all, even in an embed, which has no history.
+    // Dragging a slider sets several values in turn. One click on Undo reverts them all, even in an embed, which does
+    // not use the browser's history.
     let embed = "?lang=en&embed=1&settings=election_timeout#/p/raft/start?t=100ms";
     let page = Page::open(&browser, &format!("{}{embed}", site.address()));
     wait_for(&browser, TIMEOUT, "150–300 ms");
+    // Drag from 35% of the slider's width to 2%.
     browser.drag_along("slider", "Election timeout", [0.35, 0.02]);
     wait_for(&browser, TIMEOUT, "30–60 ms");
     browser.click("button", "Undo");

@@ -1,5 +1,5 @@
-//! Follows the tutorial "From a lesson to a gradebook" in a browser, and takes its pictures. Each call on `tutorial`
-//! also checks the tutorial's next bold label or quotation against the page.
+//! Follows the tutorial "From a lesson to a gradebook" in a browser, and takes its pictures. The methods of `Tutorial`
+//! also check that the labels and quotations in the tutorial's text match the page, in order.
 
 use consistory_browser_tests::{Downloads, Page, drop_file, sites};
 use serde_json::json;
@@ -64,24 +64,28 @@ fn make_assignment(camera: &Camera, tutorial: &mut Tutorial, challenge: &str) {
 fn solve(camera: &Camera, page: &Page, tutorial: &mut Tutorial) -> String {
     let browser = &camera.browser;
     tutorial.click("link", "Replace the leader");
-    let [step, time_out, check] = ["Next notable event", "Time out", "Check"].map(|label| tutorial.label(label));
+    let step_button = tutorial.label("Next notable event");
+    let time_out_button = tutorial.label("Time out");
+    let check_button = tutorial.label("Check");
     let attempt = |node| {
+        // Wait for a fresh attempt, whose list of actions is empty.
         camera.wait_for_text("None yet");
-        step_until_leader(page, step, "n1");
-        page.click_on_card(node, time_out);
-        browser.click("button", check);
+        step_until_leader(page, step_button, "n1");
+        page.click_on_card(node, time_out_button);
+        browser.click("button", check_button);
     };
     attempt("n2");
     tutorial.see_quotation();
     camera.take("gradebook-attempt", ".app");
     tutorial.click("disclosure", "Hand in this attempt anyway");
-    let field = tutorial.label("Link to hand in");
-    let wrong = browser.value("textbox", field);
+    let link_field = tutorial.label("Link to hand in");
+    let wrong_link = browser.value("textbox", link_field);
     tutorial.click("button", "Start over");
     attempt("n3");
     tutorial.see_quotation();
-    let right = browser.value("textbox", tutorial.label(field));
-    tutorial.block("```csv").replace("FIRST_LINK", &wrong).replace("SECOND_LINK", &right)
+    // The tutorial names the field a second time here.
+    let right_link = browser.value("textbox", tutorial.label(link_field));
+    tutorial.block("```csv").replace("FIRST_LINK", &wrong_link).replace("SECOND_LINK", &right_link)
 }
 
 fn grade(camera: &Camera, tutorial: &mut Tutorial, challenge: &str, submissions: &str) {

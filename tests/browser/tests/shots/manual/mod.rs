@@ -1,4 +1,5 @@
-//! The pictures in `docs/images`, which `cargo xtask pictures` rewrites. Each test takes those of one document or section.
+//! Takes the pictures in `docs/images`, when `cargo xtask pictures` runs. Each test takes the pictures of one document
+//! or section.
 
 mod camera;
 mod diagrams;

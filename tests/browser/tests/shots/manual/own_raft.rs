@@ -1,5 +1,5 @@
-//! Follows the tutorial "Find the bug in your Raft" in a browser, and takes its pictures. Each call on `tutorial` also
-//! checks the tutorial's next bold label or quotation against the page.
+//! Follows the tutorial "Find the bug in your Raft" in a browser, and takes its pictures. The methods of `Tutorial`
+//! also check that the labels and quotations in the tutorial's text match the page, in order.
 
 use consistory_browser_tests::{drop_file, sites};
 
@@ -24,6 +24,7 @@ fn tutorial() {
     tutorial.click("button", "Show an example");
     tutorial.see_quotation();
     camera.take("own-raft-violation", ".app");
+    // The tutorial's next label is a time in the verdict. Click the button that has this time.
     tutorial.label("600.0 ms");
     browser.call_on(".log-verdict button[aria-label*='600.0']", "click()");
     tutorial.see_quotation();
@@ -33,11 +34,12 @@ fn tutorial() {
     camera.open("#/code/challenge/raft", WINDOW);
     camera.wait_for_text(tutorial.label("Open"));
     camera.wait_for_text("Start over");
-    // `call_on` waits for its element, so reading `tagName` is a way to wait until the element exists.
+    // Wait until the program's nodes are drawn. `call_on` waits for the element, and reading `tagName` has no effect.
     browser.call_on(".program .card", "tagName");
     // The bug: the leader assumes that a follower has its whole log, instead of the acknowledged part.
     let with_bug = SOLUTION.replace("Math.max(matchIndex[src], index)", "log.length");
     drop_file(browser, ".program-source", "raft.js", &with_bug);
+    // Wait for the notice that follows the drop.
     browser.call_on(".notice", "tagName");
     tutorial.click("button", "Test");
     tutorial.see_quotation();

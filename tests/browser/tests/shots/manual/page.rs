@@ -5,8 +5,8 @@ use serde_json::json;
 
 use super::camera::{Camera, WINDOW};
 
-/// The parts of the page, in the order of `docs/page.md`. Each is a selector, and the horizontal position of the number
-/// that is drawn on the part, as a percentage of its width.
+/// The parts of the page, in the order of `docs/page.md`. The picture shows a number on each part. An entry has the
+/// part's selector and the number's horizontal position, as a percentage of the part's width.
 const PARTS: [(&str, u32); 6] =
     [(".header", 36), (".toolbar", 50), (".stage", 36), (".step", 76), (".transport", 73), (".side", 50)];
 

@@ -1,4 +1,4 @@
-//! The pictures that only the README has.
+//! Takes the pictures that appear only in the README.
 
 use consistory_browser_tests::sites;
 
@@ -6,11 +6,11 @@ use super::camera::{Camera, WINDOW, save};
 use super::recording::Recording;
 
 /// How long the frame before a click is shown, in hundredths of a second.
-const BEFORE_CLICK: u16 = 180;
+const BEFORE_CLICK_DELAY: u16 = 180;
 /// How long a frame with a caption to read is shown, in hundredths of a second.
-const READING: u16 = 280;
+const READING_DELAY: u16 = 280;
 /// How long the last frame is shown, in hundredths of a second.
-const ENDING: u16 = 600;
+const FINAL_DELAY: u16 = 600;
 /// The accessible name of the rule that is switched off.
 const RULE: &str = "A server votes for at most one candidate per term.";
 
@@ -20,26 +20,26 @@ const RULE: &str = "A server votes for at most one candidate per term.";
 fn animation() {
     let camera = Camera::start(sites::plain());
     let browser = &camera.browser;
-    // `position` waits until the run is open and paused.
+    // `stops=0` turns off the walkthrough's pauses. `position` waits until the run is open and paused.
     camera.open("&stops=0#/p/raft/start?t=228ms", WINDOW).position();
     browser.click_within("button", "More panels", "Toolbar");
     browser.click("button", "Rules");
     camera.wait_for_text("Counterexample");
     let mut recording = Recording::start(browser);
-    recording.add_frame(READING);
+    recording.add_frame(READING_DELAY);
 
     browser.hover_within("button", "Counterexample", RULE);
-    recording.add_frame(BEFORE_CLICK);
+    recording.add_frame(BEFORE_CLICK_DELAY);
     browser.click_within("button", "Counterexample", RULE);
     camera.wait_for_text("the search violated");
     let is_violated = "return document.querySelector('.step').innerText.includes('violated at')";
     while browser.execute(is_violated, &[]) == false {
         browser.hover("button", "Next");
-        recording.add_frame(READING);
+        recording.add_frame(READING_DELAY);
         browser.click("button", "Next");
         browser.settle();
     }
-    recording.add_frame(ENDING);
+    recording.add_frame(FINAL_DELAY);
     save("raft.gif", &recording.finish());
 }
 
@@ -47,12 +47,14 @@ fn animation() {
 #[ignore = "rewrites docs/images"]
 fn comparison_and_lesson() {
     let camera = Camera::start(sites::plain());
-    camera.open("#/vs/partition?t=1500ms", [1160, 900]).position();
-    // Wait until the results have been computed.
+    let page = camera.open("#/vs/partition?t=1500ms", [1160, 900]);
+    // Wait until the run is paused, and then until the results have been computed.
+    page.position();
     camera.browser.call_on(".results[aria-busy=false]", "tagName");
     camera.take_with_margin("comparison", ".versus-stages, .results", 4);
 
     camera.open("#/course/lesson/raft-elections/two-votes", WINDOW);
+    // Wait until the question's options are shown.
     camera.browser.call_on(".course-option", "tagName");
     camera.take("lesson", ".app");
 }

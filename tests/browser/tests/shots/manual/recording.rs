@@ -7,8 +7,9 @@ use serde_json::json;
 /// The speed at which a frame's palette is computed, from 1 (best colours) to 30 (fastest).
 const QUANTISATION_SPEED: i32 = 3;
 
-/// Draws the pointer, which screenshots leave out. As a popover, it can be shown above the page's menus. It is
-/// hidden and shown again on every move, which brings it to the front.
+/// Draws a circle at the mouse pointer, which screenshots leave out. The circle is a popover, so that it can appear
+/// above the page's menus. Hiding and showing the popover on every move brings it to the front. The circle stays hidden
+/// while the pointer is at the window's left edge.
 const DRAW_POINTER: &str = "const pointer = document.createElement('div');
     pointer.popover = 'manual';
     pointer.style.cssText = `margin: -17px; padding: 0; width: 28px; height: 28px; box-sizing: content-box;
@@ -39,14 +40,17 @@ impl<'b> Recording<'b> {
         let screenshot = self.browser.wait_until("the page to stop changing", || {
             self.browser.settle();
             let current = self.browser.cdp("Page.captureScreenshot", json!({ "format": "png" }));
-            let is_unchanged = previous.replace(current.clone()).is_some_and(|previous| previous == current);
+            let is_unchanged = previous.as_ref() == Some(&current);
+            previous = Some(current.clone());
             is_unchanged.then_some(current)
         });
+        // Decode the screenshot into RGB pixels.
         let png = BASE64_STANDARD.decode(screenshot["data"].as_str().expect("a screenshot has data")).expect("Base64");
         let mut reader = png::Decoder::new(std::io::Cursor::new(png)).read_info().expect("a PNG");
         let mut pixels = vec![0; reader.output_buffer_size().expect("a size")];
         let info = reader.next_frame(&mut pixels).expect("an image");
         assert_eq!(info.color_type, png::ColorType::Rgb);
+        // A GIF stores its size in 16 bits, which is enough for any window.
         let [width, height] = [info.width, info.height].map(|length| u16::try_from(length).expect("a window"));
         self.frames
             .push(gif::Frame { delay, ..gif::Frame::from_rgb_speed(width, height, &pixels, QUANTISATION_SPEED) });

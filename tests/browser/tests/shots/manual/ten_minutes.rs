@@ -1,5 +1,5 @@
-//! Follows the tutorial "Ten minutes in the page" in a browser, and takes its pictures. Each call on `tutorial` also
-//! checks the tutorial's next bold label or quotation against the page.
+//! Follows the tutorial "Ten minutes in the page" in a browser, and takes its pictures. The methods of `Tutorial` also
+//! check that the labels and quotations in the tutorial's text match the page, in order.
 
 use consistory_browser_tests::{Key, Page, sites};
 
@@ -59,25 +59,25 @@ fn tutorial() {
     tutorial.see_quotation();
     camera.take("ten-minutes-violation", ".app");
 
-    // Compare settings.
-    // The key `/` opens the search.
+    // Compare settings. Typing `/` opens the search.
     browser.send_keys("/acks=1");
     tutorial.see_quotation();
     browser.press_key(&Key::Enter);
     page.wait_for_role("n1", "Leader");
     page.show_panel(tutorial.label("What if?"));
+    // Wait until the table of outcomes has been computed, and open the outcome of the current setting.
     browser.call_on("[aria-busy=false] .outcome-open", "tagName");
     browser.call_on(".outcome-current .outcome-open", "click()");
     tutorial.see_quotation();
     camera.take("ten-minutes-what-if", ".toolbar, .stage, .side");
 
     // Share the run.
-    let shared = page.position();
+    let shared_position = page.position();
     tutorial.click("button", "Share");
     tutorial.click("button", "Copy link");
     let link = browser.value("textbox", "Link");
     let page = Page::open(browser, &link);
-    assert_eq!(page.position(), shared);
+    assert_eq!(page.position(), shared_position);
 
     // Go on to the course.
     page.command(tutorial.label("Course"));

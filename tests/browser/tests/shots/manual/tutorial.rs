@@ -1,7 +1,7 @@
 //! Checks that a tutorial's text matches the page.
 //!
-//! A tutorial has the labels of controls in **bold**, and what the page says in “quotation marks”. Its test takes these phrases
-//! from the text, in order, and must use them all.
+//! A tutorial writes the labels of controls in **bold**, and puts the page's messages in “quotation marks”. The
+//! tutorial's test must use all these labels and quotations, in the order of the text.
 
 use std::collections::VecDeque;
 
@@ -30,16 +30,17 @@ impl<'camera> Tutorial<'camera> {
         Self { camera, text, labels, quotations }
     }
 
-    /// Asserts that this is the tutorial's next label, and returns it.
+    /// Asserts that `label` is the tutorial's next label, and returns it.
     #[track_caller]
     pub(super) fn label<'label>(&mut self, label: &'label str) -> &'label str {
         assert_eq!(self.labels.pop_front().as_deref(), Some(label), "the tutorial's next label");
         label
     }
 
-    /// Clicks the control whose name begins with the tutorial's next label.
+    /// Asserts that `label` is the tutorial's next label, and clicks the control whose name begins with `label`.
     #[track_caller]
     pub(super) fn click(&mut self, role: &str, label: &str) {
+        // The `*` matches the rest of the name.
         self.camera.browser.click(role, &format!("{}*", self.label(label)));
     }
 
@@ -49,7 +50,8 @@ impl<'camera> Tutorial<'camera> {
         self.camera.wait_for_text(&self.quotations.pop_front().expect("the tutorial has another quotation"));
     }
 
-    /// Returns the content of the first code block whose opening line is `opening`: its backticks and its language.
+    /// Returns the content of the first code block that starts with the line `opening`, which consists of backticks and
+    /// a language.
     pub(super) fn block(&self, opening: &str) -> String {
         let fence = opening.trim_end_matches(char::is_alphabetic);
         let (_, rest) = self.text.split_once(&format!("{opening}\n")).expect("the tutorial has this block");
@@ -64,7 +66,7 @@ impl<'camera> Tutorial<'camera> {
     }
 }
 
-/// Clicks a button of the timeline until a node is a leader.
+/// Clicks a button of the timeline until `node` is a leader.
 pub(super) fn step_until_leader(page: &Page, button: &str, node: &str) {
     page.browser().wait_until(format!("{node} to be a leader"), || {
         let before = page.position();

@@ -1,5 +1,5 @@
-//! Compares the simulator with a server. It distinguishes the known differences, which the protocol's article lists,
-//! from new ones.
+//! Compares the simulator's results with a server's. Some differences are known, and are listed in the article about
+//! the protocol `isolation`. Each of these gets its own verdict, so that new differences stand out.
 
 use crate::model::Model;
 use crate::schedule::{Schedule, Statement};
@@ -13,7 +13,8 @@ pub(crate) const UNEXPLAINED: &str = "different";
 /// the scenario up to that difference.
 pub(crate) fn compare(schedule: &Schedule, outcome: &Outcome) -> &'static str {
     let real = &outcome.states;
-    // Try without predicate locks on whole index pages first, and then with them.
+    // Run the simulator with `page_locks` off, and then with it on. That parameter makes a predicate lock cover a whole
+    // index page.
     if Model::run(schedule, "off") == *real {
         return "identical";
     }
@@ -32,7 +33,8 @@ pub(crate) fn compare(schedule: &Schedule, outcome: &Outcome) -> &'static str {
     if !our_victims.is_empty() && outcome.missed_deadlock == Some(index) {
         return "identical up to a deadlock that the server has not found yet";
     }
-    // This does not check that the deleted row is the cause, so it can hide another difference in locking.
+    // MySQL keeps a deleted row in its index, which changes the locks that statements take. So any difference in
+    // waiting is excused after a deletion. This can hide a difference that has another cause.
     let has_deleted_row = schedule.first_deletion.is_some_and(|first| first <= index);
     if schedule.engine == Engine::MySql && has_deleted_row && differ_in_waiting(ours, theirs) {
         return "identical up to different waits while the index has a deleted row";
@@ -46,7 +48,7 @@ fn is_victim(state: &State) -> bool {
     matches!(state, State::Error(error) if error.to_lowercase().contains("deadlock"))
 }
 
-/// Returns the clients that the statement with this index has made victims of a deadlock.
+/// Returns the clients that became deadlock victims during the statement at `index`.
 pub(crate) fn new_victims(statements: &[Statement], states: &[States], index: usize) -> Vec<usize> {
     let was_pending = |client: usize| {
         let was_blocked = index > 0 && states[index - 1][client] == State::Blocked;
@@ -56,7 +58,7 @@ pub(crate) fn new_victims(statements: &[Statement], states: &[States], index: us
 }
 
 /// Returns whether some client's two states differ, and at least one of them is a wait or a deadlock error.
-fn differ_in_waiting(one: &States, other: &States) -> bool {
+fn differ_in_waiting(ours: &States, theirs: &States) -> bool {
     let has_waited = |state: &State| *state == State::Blocked || is_victim(state);
-    one.iter().zip(other).any(|(one, other)| one != other && (has_waited(one) || has_waited(other)))
+    ours.iter().zip(theirs).any(|(one, other)| one != other && (has_waited(one) || has_waited(other)))
 }

@@ -1,5 +1,5 @@
-//! Kills and pauses the leader of a real etcd cluster. Then checks that the leaders which Consistory reads from the
-//! logs are those that the members reported.
+//! Kills and pauses the leader of a real etcd cluster, and asks the members who leads after each fault. Then checks
+//! that Consistory finds the same leaders in the members' logs.
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use consistory_programs::{LogFile, LoggedRun, RaftLogs, WORDS};
@@ -37,7 +37,9 @@ impl Drop for Process {
 }
 
 struct Cluster<'a> {
+    /// The folder with `etcd` and `etcdctl`.
     programs: &'a Path,
+    /// The name of the log format.
     logger: &'a str,
     logs: Vec<PathBuf>,
     client_urls: Vec<String>,
@@ -77,8 +79,8 @@ fn read(paths: &[PathBuf]) -> Result<LoggedRun> {
     Ok(logs.runs.remove(0))
 }
 
-/// Checks the run that was read from the logs against the observed `leaders`. `resolution` is that of the logs'
-/// timestamps.
+/// Checks the run that was read from the logs against the observed `leaders`. `resolution` is the precision of
+/// the logs' timestamps.
 fn compare(run: &LoggedRun, leaders: &[Leader], resolution: Duration) -> Result<()> {
     ensure!(run.violation().is_none(), "a violation is reported");
     for (index, leader) in leaders.iter().enumerate() {
@@ -89,8 +91,9 @@ fn compare(run: &LoggedRun, leaders: &[Leader], resolution: Duration) -> Result<
             "another member was the leader"
         );
         ensure!(tenure.voters.len() > MEMBERS / 2, "a vote is missing");
-        // The time without a leader, according to the logs. It is not checked for the first leader, which follows no
-        // fault.
+        // The time without a leader, according to the logs. It should lie between one heartbeat and the measured
+        // failover, allowing for the last heartbeat and for rounded timestamps. The first leader is exempt, because no
+        // fault came before it.
         let vacancy = Duration::from_micros(tenure.vacancy.map_or(0, |(_, length)| length));
         let plausible = HEARTBEAT..=leader.failover + HEARTBEAT + resolution;
         ensure!(index == 0 || plausible.contains(&vacancy), "the time without a leader is not within {plausible:?}");
@@ -103,8 +106,8 @@ impl<'a> Cluster<'a> {
         // Binding to port 0 finds free ports: one for clients and one for peers, for each member.
         let listeners: Vec<_> = (0..2 * MEMBERS).map(|_| TcpListener::bind("127.0.0.1:0")).collect::<Result<_, _>>()?;
         let url = |listener: &TcpListener| Ok(format!("http://{}", listener.local_addr()?));
-        let mut client_urls: Vec<String> = listeners.iter().map(url).collect::<Result<_>>()?;
-        let peer_urls = client_urls.split_off(MEMBERS);
+        let client_urls = listeners[..MEMBERS].iter().map(url).collect::<Result<_>>()?;
+        let peer_urls = listeners[MEMBERS..].iter().map(url).collect::<Result<_>>()?;
         let logs: Vec<PathBuf> = (1..=MEMBERS).map(|number| folder.join(format!("{logger}-{number}.log"))).collect();
         logs.iter().try_for_each(|path| fs::write(path, ""))?;
         Ok(Self {
@@ -141,8 +144,8 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// Polls the members other than `failed` until one says that it is the leader. Its term must be higher than that of
-    /// `failed`, because a new leader briefly still reports its predecessor's term.
+    /// Polls the members other than `failed` until one says that it is the leader. The new leader must report a higher
+    /// term than `failed`, because it briefly still reports its predecessor's term.
     fn await_leader(&self, failed: Option<&Leader>) -> Result<Leader> {
         let start = Instant::now();
         let members = (0..MEMBERS).filter(|member| failed.is_none_or(|failed| failed.member != *member));

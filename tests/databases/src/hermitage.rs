@@ -1,9 +1,9 @@
-//! Runs the SQL scripts of Hermitage, Kleppmann's test suite for isolation levels, in the simulator. The results are
-//! compared with those that the scripts' comments describe, and with those of a real server.
+//! Runs the SQL scripts of Hermitage, Kleppmann's test suite for isolation levels, in the simulator. The scripts'
+//! comments describe the expected results. The simulator is compared with these comments, and with a real server.
 
 use crate::schedule::{Schedule, Statement};
 use crate::server::{self, Server};
-use crate::{Engine, NO_ROWS, State, States};
+use crate::{CLIENTS, Engine, NO_ROWS, State, States};
 use anyhow::{Context, Result, anyhow, ensure};
 use consistory_session::Overrides;
 use consistory_sql::Script;
@@ -13,6 +13,7 @@ use std::path::Path;
 /// Checks the scripts of one engine in a checkout of <https://github.com/ept/hermitage>.
 pub(crate) fn check(engine: Engine, server: &mut dyn Server, folder: &Path) -> Result<()> {
     let path = folder.join(engine.id()).with_extension("md");
+    // `main` treats any argument that is not a number as this folder, so the error mentions both possibilities.
     let page = std::fs::read_to_string(&path)
         .with_context(|| format!("expected a number, or Hermitage's folder: could not read {}", path.display()))?;
     // The parts alternate between prose and code. An SQL block's title is the last line of the prose before it.
@@ -40,7 +41,8 @@ pub(crate) fn check(engine: Engine, server: &mut dyn Server, folder: &Path) -> R
             Some(line) => println!("{title}\n  differs from its comment: {line}"),
             None => matching_comments += 1,
         }
-        // The server's run ends early if a session that waits would have to send a statement.
+        // `real` can be shorter than `simulated`: the server's run stops when a blocked session is next to send a
+        // statement.
         match simulated.iter().zip(&real).find(|(ours, theirs)| ours != theirs) {
             Some((ours, theirs)) => println!("{title}\n  simulator: {ours:?}\n  server:    {theirs:?}"),
             None => matching_server += 1,
@@ -96,45 +98,52 @@ fn contradicted_line<'a>(text: &'a str, script: &Script, states: &[States]) -> O
     script.statements().iter().enumerate().find_map(|(index, statement)| {
         let line = text.lines().nth(statement.line? as usize - 1)?;
         let (_, comment) = line.split_once("--")?;
-        let before = states[..index].last().cloned().unwrap_or_default();
-        (!holds(comment, statement.client.index() - 1, &before, &states[index..])).then_some(line)
+        let before = if index == 0 { States::default() } else { states[index - 1].clone() };
+        (!is_comment_true(comment, statement.client.index() - 1, &before, &states[index..])).then_some(line)
     })
 }
 
-/// Returns whether Hermitage's comment on a client's statement is true. `before` has the states before the statement, and
-/// `later` those after it and after each following one.
-fn holds(comment: &str, client: usize, before: &States, later: &[States]) -> bool {
+/// Returns whether Hermitage's comment on a client's statement is true. `before` has the clients' states before the
+/// statement. `later[0]` has their states after the statement, `later[1]` after the next statement, and so on.
+fn is_comment_true(comment: &str, client: usize, before: &States, later: &[States]) -> bool {
     let after = &later[0];
-    let has_errors_as_said =
-        (0..after.len()).all(|other| has_error_as_said(comment, other, &before[other], &after[other]));
-    let mut said_unblocked = (0..after.len()).filter(|other| comment.contains(&format!("unblocks T{}", other + 1)));
+    let has_errors_as_said = (0..CLIENTS).all(|other| has_error_as_said(comment, other, &before[other], &after[other]));
+    let blocks_as_said = comment.contains("BLOCKS") == (after[client] == State::Blocked);
+    let unblocks_as_said = (0..CLIENTS)
+        .filter(|other| comment.contains(&format!("unblocks T{}", other + 1)))
+        .all(|other| before[other] == State::Blocked && after[other] != State::Blocked);
     // A statement that blocks gets its result only after a later statement.
     let result = later.iter().map(|states| &states[client]).find(|state| **state != State::Blocked);
     let rows = if let Some(State::Rows(rows)) = result { rows.as_str() } else { "" };
+    has_errors_as_said && blocks_as_said && unblocks_as_said && has_rows_as_said(comment, rows)
+}
+
+/// Returns whether a statement's result, such as `1=10 2=20`, has the rows that the comment describes.
+fn has_rows_as_said(comment: &str, rows: &str) -> bool {
+    if comment.to_lowercase().contains("returns nothing") && rows != NO_ROWS {
+        return false;
+    }
+    let has_some_row = rows.contains('=');
+    if comment.contains("newly inserted row") && !has_some_row {
+        return false;
+    }
     // The comments write a row as `1 => 10`, and the results as `1=10`.
     let compact = comment.replace(" => ", "=");
     let mut expected_rows = compact.split([' ', ',', ')']).filter(|word| word.contains('='));
-    let blocks_as_said = comment.contains("BLOCKS") == (after[client] == State::Blocked);
-    let unblocks_as_said =
-        said_unblocked.all(|other| before[other] == State::Blocked && after[other] != State::Blocked);
-    let says_no_rows = comment.to_lowercase().contains("returns nothing");
-    let says_some_row = comment.contains("newly inserted row");
-    let has_listed_rows = expected_rows.all(|expected| rows.split(' ').any(|row| row == expected));
-    let has_rows_as_said =
-        has_listed_rows && (!says_no_rows || rows == NO_ROWS) && (!says_some_row || rows.contains('='));
-    has_errors_as_said && blocks_as_said && unblocks_as_said && has_rows_as_said
+    expected_rows.all(|expected| rows.split(' ').any(|row| row == expected))
 }
 
-/// Returns whether the comment is right about a client: it gets a new error if the comment says so, and otherwise none.
+/// Returns whether a client gets a new error exactly when the comment says that it does.
 fn has_error_as_said(comment: &str, client: usize, before: &State, after: &State) -> bool {
-    // An error in a comment belongs to the session that the comment names last, such as `T2`.
-    let is_named = comment.rsplit_once(" T").is_some_and(|(_, rest)| rest.starts_with(&(client + 1).to_string()));
+    // A comment can name several sessions, such as `T1` and `T2`. An error in the comment belongs to the last one
+    // named.
+    let is_named_last = comment.rsplit_once(" T").is_some_and(|(_, rest)| rest.starts_with(&(client + 1).to_string()));
     let is_victim = comment.contains(&format!("T{} to abort with deadlock", client + 1));
     if let State::Error(message) = after {
-        let is_old = after == before;
-        is_old || (is_named && comment.contains(message)) || (is_victim && message.contains("Deadlock"))
+        let is_earlier_error = after == before;
+        is_earlier_error || (is_named_last && comment.contains(message)) || (is_victim && message.contains("Deadlock"))
     } else {
-        let should_fail = is_victim || (is_named && comment.contains("ERROR"));
+        let should_fail = is_victim || (is_named_last && comment.contains("ERROR"));
         !should_fail
     }
 }

@@ -1,9 +1,11 @@
 //! Sends random interleavings of statements to the simulator and to a real database, and compares every client's rows,
-//! errors and blocking after each statement. `cargo xtask postgres` and `cargo xtask mysql` install one and run this.
+//! errors and blocking after each statement. `cargo xtask postgres` and `cargo xtask mysql` install the
+//! database and run this program.
 //!
 //! The arguments start with the engine and the folder of its programs. The rest selects what is compared:
 //!
-//! - `COUNT`: that many random interleavings of each kind.
+//! - `COUNT`: that many random interleavings on each of three kinds of table: random [`tables`], a table with text
+//!   keys, and a table with integer keys.
 //! - `COUNT FIRST_SEED`: only the scripts on random [`tables`], from that seed on.
 //! - `FOLDER`: the scripts of [`hermitage`] in that folder.
 //!
@@ -53,7 +55,7 @@ impl Engine {
     }
 
     /// Converts to the `Engine` type of the crate that parses SQL.
-    fn of_reader(self) -> consistory_sql::Engine {
+    fn to_parser_engine(self) -> consistory_sql::Engine {
         match self {
             Self::Postgres => consistory_sql::Engine::Postgres,
             Self::MySql => consistory_sql::Engine::MySql,
@@ -86,7 +88,7 @@ impl State {
         Self::Error(sentence(Language::English, message, &|id| id.to_string()))
     }
 
-    /// Writes rows such as `a=1` as the simulator does.
+    /// Returns a successful result with rows such as `a=1`, in the simulator's format.
     fn rows<'a>(rows: impl Iterator<Item = &'a str>) -> Self {
         let rows: Vec<&str> = rows.collect();
         Self::Rows(if rows.is_empty() { NO_ROWS.to_owned() } else { rows.join(" ") })
@@ -98,28 +100,30 @@ type States = [State; CLIENTS];
 
 fn main() -> Result<()> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let [engine, programs, subject, first_seed @ ..] = arguments.as_slice() else { bail!(USAGE) };
+    let [engine, programs, count_or_folder, optional_arguments @ ..] = arguments.as_slice() else { bail!(USAGE) };
     if engine == "etcd" {
-        return etcd::check(Path::new(programs), Path::new(subject));
+        return etcd::check(Path::new(programs), Path::new(count_or_folder));
     }
     let engine = [Engine::Postgres, Engine::MySql].into_iter().find(|known| known.id() == engine).context(USAGE)?;
     let programs = Path::new(programs);
-    let Ok(count) = subject.parse() else {
-        return hermitage::check(engine, &mut *engine.start(programs, Settings::DefaultsForPairs)?, Path::new(subject));
+    let Ok(count) = count_or_folder.parse() else {
+        let mut server = engine.start(programs, Settings::Hermitage)?;
+        return hermitage::check(engine, &mut *server, Path::new(count_or_folder));
     };
-    let first: u64 = first_seed.first().map_or(Ok(1), |seed| seed.parse()).context(USAGE)?;
+    let seed_argument = optional_arguments.first();
+    let first_seed: u64 = seed_argument.map_or(Ok(1), |seed| seed.parse()).context(USAGE)?;
     let mut server = engine.start(programs, Settings::Defaults)?;
     println!("{}\nSQL on random tables", server.version()?);
-    let random_tables = tables::check(engine, &mut *server, first..=first + count - 1);
-    if !first_seed.is_empty() {
-        return random_tables;
+    let random_tables_result = tables::check(engine, &mut *server, first_seed..=first_seed + count - 1);
+    if seed_argument.is_some() {
+        return random_tables_result;
     }
     server = engine.start(programs, Settings::Simplified)?;
     println!("Short statements on text keys");
-    let text_keys = check_random(engine, &mut *server, count, None);
+    let text_keys_result = check_random(engine, &mut *server, count, None);
     println!("SQL on integer keys");
-    let integer_keys = check_random(engine, &mut *server, count, Some(predicates::CREATE));
-    random_tables.and(text_keys).and(integer_keys)
+    let integer_keys_result = check_random(engine, &mut *server, count, Some(predicates::SIMULATOR_TABLE));
+    random_tables_result.and(text_keys_result).and(integer_keys_result)
 }
 
 /// Adds to `results` how often statements have blocked, succeeded, or failed with each error.
@@ -139,7 +143,8 @@ fn count_results(schedule: &Schedule, real: &[States], results: &mut BTreeMap<St
     }
 }
 
-/// Compares `count` random schedules. They use the table that `create` defines, or else the one with text keys.
+/// Compares `count` random schedules. `create` is the simulator's statement that creates the table with integer keys.
+/// If `create` is `None`, the schedules use the table with text keys.
 fn check_random(engine: Engine, server: &mut dyn Server, count: u64, create: Option<&'static str>) -> Result<()> {
     let mut verdicts = BTreeMap::<&str, u32>::new();
     let mut results = BTreeMap::<String, u32>::new();

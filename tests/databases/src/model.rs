@@ -1,4 +1,4 @@
-//! The simulator's side of the comparison.
+//! The simulator's side of the comparison: a [`Model`] runs statements in the protocol `isolation`.
 
 use crate::schedule::{Schedule, Statement};
 use crate::{CLIENTS, Engine, NO_ROWS, State, States};
@@ -29,9 +29,9 @@ pub(crate) struct Model {
     pub(crate) has_committed_deletion: bool,
     /// How the last statement finds its rows.
     pub(crate) access: Option<Access>,
-    /// Whether results have the format of [`Settings::Defaults`](crate::server::Settings::Defaults): a write reports
-    /// the number of changed rows, and selected rows are separated by semicolons.
-    has_counts: bool,
+    /// Whether results have the format of [`Settings::Defaults`](crate::server::Settings::Defaults). In that format, a
+    /// write reports the number of changed rows, and selected rows are separated by semicolons.
+    reports_row_counts: bool,
 }
 
 impl Model {
@@ -40,16 +40,18 @@ impl Model {
     pub(crate) fn new(engine: Engine, level: &str, create: Option<&str>, page_locks: &str) -> Self {
         let mut setup = SPEC.defaults();
         setup.clients = CLIENTS.try_into().expect("they are few");
-        // Set each parameter to its choice that is named by one of the arguments. `server_details` keeps its default.
+        let chosen_names = [engine.id(), level, page_locks];
+        // Several parameters offer a list of named choices. Among each parameter's choices, select the one whose name
+        // is in `chosen_names`. The parameter `server_details` keeps its default.
         for parameter in SPEC.parameters().into_iter().filter(|parameter| parameter.name != "server_details") {
             let ParameterKind::Choice(choices) = parameter.kind else { continue };
-            let chosen = (0..).zip(choices).find(|(_, choice)| [engine.id(), level, page_locks].contains(&choice.name));
+            let chosen = (0..).zip(choices).find(|(_, choice)| chosen_names.contains(&choice.name));
             let (index, _) = chosen.expect("every choice is given");
             parameter.set(&mut setup.config, &Setting::Number(index));
         }
         let world = setup.world(&mut Journal::disabled()).expect("the setup is valid");
-        let has_counts = false;
-        let mut model = Self::of_world(world, has_counts);
+        let reports_row_counts = false;
+        let mut model = Self::from_world(world, reports_row_counts);
         if let Some(create) = create {
             model.execute(&Statement { client: 0, text: create.to_owned(), sql: String::new() });
             model.states = States::default();
@@ -57,18 +59,18 @@ impl Model {
         model
     }
 
-    /// Starts at the end of a script.
+    /// Runs the SQL script `text`, and starts with the database that the script leaves behind.
     pub(crate) fn of_script(engine: Engine, level: &str, text: &str) -> anyhow::Result<Self> {
         let settings =
             [("engine", engine.id()), ("level", level)].map(|(name, value)| (name.to_owned(), value.to_owned()));
         let overrides = Overrides { settings: settings.into(), ..Overrides::default() };
-        let opened = Script::read(text, engine.of_reader()).and_then(|script| script.open(&overrides));
+        let opened = Script::read(text, engine.to_parser_engine()).and_then(|script| script.open(&overrides));
         let run = opened.map_err(|error| anyhow::anyhow!("{text}: {error:?}"))?.session;
-        let has_counts = true;
-        Ok(Self::of_world(run.timeline().world().clone(), has_counts))
+        let reports_row_counts = true;
+        Ok(Self::from_world(run.timeline().world().clone(), reports_row_counts))
     }
 
-    fn of_world(world: AnyWorld, has_counts: bool) -> Self {
+    fn from_world(world: AnyWorld, reports_row_counts: bool) -> Self {
         Self {
             world,
             states: States::default(),
@@ -78,13 +80,14 @@ impl Model {
             deleters: Vec::new(),
             has_committed_deletion: false,
             access: None,
-            has_counts,
+            reports_row_counts,
         }
     }
 
     /// Returns whether two transactions wait for the same third one. On a real server, the operating system would
     /// decide which of them continues first.
     pub(crate) fn has_competing_waiters(&self) -> bool {
+        // With three clients, at most two transactions wait at a time.
         matches!(self.waits[..], [(_, one_holder), (_, other_holder)] if one_holder == other_holder)
     }
 
@@ -105,7 +108,8 @@ impl Model {
         schedule.statements.iter().map_while(execute).collect()
     }
 
-    /// Sends a statement, and updates the clients' states and what is known about their transactions.
+    /// Sends a statement, and updates the clients' states and what is known about their transactions. Returns the
+    /// updated model.
     pub(crate) fn execute(&mut self, statement: &Statement) -> &Self {
         let mut journal = Journal::from_step(StepId(self.world.steps().0));
         let client = process(statement.client);
@@ -127,14 +131,14 @@ impl Model {
             let state = &mut self.states[entry.client.index() - 1];
             match &entry.response {
                 Response::Error(message) => *state = State::error(message),
-                Response::Selected(rows) if self.has_counts => {
+                Response::Selected(rows) if self.reports_row_counts => {
                     // The row `(1, 2)` becomes `1=2`, as in the server's results.
                     let rows: Vec<String> =
                         rows.iter().map(|row| row.trim_matches(['(', ')']).replace(", ", "=")).collect();
                     *state = State::Rows(rows.join(";"));
                 }
-                Response::Changed(count) if self.has_counts => *state = State::Rows(count.to_string()),
-                Response::Done if self.has_counts => *state = State::Rows(String::new()),
+                Response::Changed(count) if self.reports_row_counts => *state = State::Rows(count.to_string()),
+                Response::Done if self.reports_row_counts => *state = State::Rows(String::new()),
                 _ => {}
             }
         }

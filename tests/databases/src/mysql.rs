@@ -16,13 +16,15 @@ const SETTINGS: &str = "--skip-networking --mysqlx=OFF --secure-file-priv=NULL -
     --innodb-flush-log-at-trx-commit=0 --innodb-flush-method=nosync --innodb-doublewrite=OFF --innodb-use-native-aio=OFF \
     --innodb-redo-log-capacity=8M --innodb-lock-wait-timeout=600 --innodb-stats-auto-recalc=OFF";
 
-/// A shell script that runs `mysqld`, given as its arguments, and kills it when the script's input is closed. That also
-/// happens if this program is killed, whereas `mysqld` itself ignores Ctrl+C. The script closes its own stderr, so that
-/// the log ends when the server does.
+/// A shell script that runs `mysqld` and makes sure that it does not outlive this program. `mysqld` itself ignores
+/// Ctrl+C. The script starts the command in its arguments, waits until its own input is closed, and then kills the
+/// command. The input is closed even if this program is killed. The script also closes its own stderr, so that the log
+/// ends when the server exits.
 const SUPERVISOR: &str = r#"trap '' INT; "$@" & exec 2>&-; read -r _; kill -KILL $!; wait"#;
 
 /// Returns the triggers that collect a table's changed rows in a session variable, because `MySQL` has no `returning`.
-/// They fire after the change: a trigger before an update would change its plan, so that it locks all rows first.
+/// The triggers fire after the change. A `before update` trigger would change the query plan, so that the update locks
+/// all rows first.
 fn triggers(table: &str) -> [String; 3] {
     [("insert", "new"), ("update", "new"), ("delete", "old")].map(|(event, row)| {
         let action = format!("set @rows = concat(@rows, ' ', {row}.k, '=', {row}.v)");
@@ -30,15 +32,16 @@ fn triggers(table: &str) -> [String; 3] {
     })
 }
 
-/// Lists each waiting request's thread and transaction, with each transaction that it waits for. The thread is taken
-/// from the transaction's table lock, because the thread recorded for the request can belong to another transaction.
+/// Lists the waits for locks. A row has the waiting thread, the waiting transaction and the blocking transaction. The
+/// query takes the thread from the waiting transaction's table lock, because the thread that is recorded with a lock
+/// request can belong to another transaction.
 const WAITS: &str = "select distinct thread_id, requesting_engine_transaction_id, blocking_engine_transaction_id \
     from performance_schema.data_lock_waits join performance_schema.data_locks \
     on engine_transaction_id = requesting_engine_transaction_id and lock_type = 'TABLE'";
 
 /// How long to wait for the server to detect a deadlock. `InnoDB` follows only one blocker of each request, so it
-/// misses some.
-const DETECTION: Duration = Duration::from_secs(1);
+/// misses some deadlocks.
+const DEADLOCK_DETECTION_TIME: Duration = Duration::from_secs(1);
 
 /// The running server. Dropping it stops the server and removes its data.
 struct Daemon {
@@ -67,7 +70,8 @@ impl Daemon {
             format!("--tmpdir={path}"),
         ]);
         options.extend(SETTINGS.split_whitespace().map(str::to_owned));
-        // With a binary log, an update that changes nothing adds no version.
+        // The binary log changes how the server handles an update that changes nothing: with the log on, the row gets
+        // no new version. The simplified settings turn the log off.
         if settings == Settings::Simplified {
             options.push("--skip-log-bin".to_owned());
         }
@@ -94,7 +98,8 @@ impl Daemon {
         bail!("mysqld did not start: {}", log.join("\n"))
     }
 
-    /// Returns a client that none of the user's option files or `MYSQL…` variables can direct to another server.
+    /// Returns a command that starts a client for this server. It ignores the user's option files and `MYSQL…`
+    /// variables, which could direct it to another server.
     fn client(&self) -> Command {
         let mut command = Command::new(self.programs.join("mysql"));
         for (name, _) in std::env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("MYSQL")) {
@@ -108,8 +113,8 @@ impl Daemon {
 
 impl Drop for Daemon {
     fn drop(&mut self) {
-        // `wait` closes the supervisor's input, which makes it kill the server. It fails only if it has been called
-        // before.
+        // `wait` closes the supervisor's input, and the supervisor then kills the server. Only a second call of `wait`
+        // could fail.
         let _ = self.supervisor.wait();
     }
 }
@@ -163,7 +168,7 @@ impl MySql {
         let clients = (0..CLIENTS).map(|_| Session::connect(&daemon)).collect::<Result<_>>()?;
         let mut observer = Session::connect(&daemon)?;
         observer.query("create database db; use db; create table t (k varbinary(8) primary key, v bigint)")?;
-        observer.query(predicates::TABLE)?;
+        observer.query(predicates::SERVER_TABLE)?;
         observer.query(&["t", "numbers"].map(triggers).concat().join("; "))?;
         Ok(Self { clients, observer, settings, has_cycle: false, _daemon: daemon })
     }
@@ -175,7 +180,8 @@ impl Server for MySql {
     }
 
     fn reset(&mut self, level: &str) -> Result<()> {
-        // The snapshot keeps deleted rows from being purged, which a background thread would do at any time.
+        // A background thread purges deleted rows at unpredictable times. The observer holds a snapshot to prevent
+        // that.
         self.observer.query("truncate t; truncate numbers; start transaction with consistent snapshot")?;
         for client in &mut self.clients {
             client.query(&format!("use db; set session transaction isolation level {level}"))?;
@@ -196,31 +202,31 @@ impl Server for MySql {
     }
 
     fn has_plan(&mut self, sql: &str, access: &Access) -> Result<bool> {
-        // Remove `FOR UPDATE` or `FOR SHARE`. `EXPLAIN` reads a row that is selected by a unique key, and would lock
+        // Remove `FOR UPDATE` or `FOR SHARE`. If a unique key selects the row, `EXPLAIN` reads that row and would lock
         // it.
         let unlocked = sql.split(" FOR ").next().unwrap_or(sql);
         let lines = self.observer.query(&format!("explain format=traditional {unlocked}")).unwrap_or_default();
         let fields: Vec<&str> = lines.first().map(|line| line.split('\t').collect()).unwrap_or_default();
         // A statement that has no plan, such as an invalid one, counts as matching.
-        let [_id, _select_type, _table, _partitions, kind, _possible_keys, key, .., extra] = fields[..] else {
+        let [_id, _select_type, _table, _partitions, join_type, _possible_keys, key, .., extra] = fields[..] else {
             return Ok(true);
         };
-        // The kind `NULL` means that no rows are scanned, as when a minimum or maximum is read from the end of an
+        // The join type `NULL` means that no rows are scanned, as when a minimum or maximum is read from the end of an
         // index.
-        if kind == "NULL" && (extra.contains("min/max") || extra.contains("optimized away")) {
+        if join_type == "NULL" && (extra.contains("min/max") || extra.contains("optimized away")) {
             return Ok(access.is_extreme);
         }
-        if kind == "NULL" {
+        if join_type == "NULL" {
             return Ok(true);
         }
         // `ALL` scans the whole table, and `index` a whole index.
-        let is_search = !matches!(kind, "ALL" | "index");
+        let is_search = !matches!(join_type, "ALL" | "index");
         let is_same_index = match access.index.as_deref() {
             Some(index) => index == key,
-            None => kind == "ALL" || key == "PRIMARY",
+            None => join_type == "ALL" || key == "PRIMARY",
         };
         // `const` finds at most one row, which needs no sorting.
-        let is_same_order = kind == "const" || access.sorts == extra.contains("filesort");
+        let is_same_order = join_type == "const" || access.sorts == extra.contains("filesort");
         Ok(!access.is_extreme && is_same_index && is_search == access.is_search && is_same_order)
     }
 
@@ -232,12 +238,13 @@ impl Server for MySql {
         let Output { lines, end } = self.clients[client].mysql.poll()?;
         let Some(error) = lines.iter().find_map(|line| line.strip_prefix("ERROR ")) else {
             let selected: Vec<String> = lines.iter().map(|line| line.replace('\t', "=")).collect();
+            // The last line has the number of changed rows, followed by those rows.
             let mut end_words = end.split_whitespace();
             let count = end_words.next().unwrap_or_default();
             let changed_rows = end_words;
             let verb = self.clients[client].sql.split(' ').next();
             return Some(match (self.settings, verb) {
-                (Settings::Simplified | Settings::DefaultsForPairs, _) => {
+                (Settings::Simplified | Settings::Hermitage, _) => {
                     State::rows(selected.iter().map(String::as_str).chain(changed_rows))
                 }
                 (Settings::Defaults, Some("INSERT" | "REPLACE" | "UPDATE" | "DELETE")) => State::Rows(count.to_owned()),
@@ -255,7 +262,7 @@ impl Server for MySql {
         let is_waiting = |client: &usize| waits.iter().any(|wait| wait.thread == self.clients[*client].thread);
         let are_waiting = clients.iter().all(is_waiting);
         self.has_cycle = has_cycle(waits);
-        let may_still_detect_deadlock = self.has_cycle && elapsed <= DETECTION;
+        let may_still_detect_deadlock = self.has_cycle && elapsed <= DEADLOCK_DETECTION_TIME;
         Ok(are_waiting && !may_still_detect_deadlock)
     }
 
@@ -278,8 +285,8 @@ impl<'a> Wait<'a> {
     }
 }
 
-/// Returns whether the waits contain a cycle. Waits for transactions that do not wait themselves are removed
-/// repeatedly, and any that remain lead into a cycle.
+/// Returns whether the waits contain a cycle. A wait cannot be on a cycle if its blocker is not waiting. The function
+/// removes such waits one by one, and any wait that remains leads into a cycle.
 fn has_cycle(mut waits: Vec<Wait<'_>>) -> bool {
     while let Some(index) = waits.iter().position(|wait| waits.iter().all(|other| other.waiter != wait.blocker)) {
         waits.swap_remove(index);

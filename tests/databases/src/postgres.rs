@@ -14,7 +14,7 @@ use std::time::Duration;
 const SETTINGS: &str = "-c listen_addresses= -c fsync=off -c autovacuum=off -c jit=off -c deadlock_timeout=1ms";
 /// The further options of [`Settings::Simplified`]. They force index scans, which visit rows in key order as the
 /// simulator does. The high limits keep predicate locks on rows from being promoted to locks on their page.
-const SIMPLIFIED: &str = "-c enable_seqscan=off -c enable_bitmapscan=off -c max_pred_locks_per_page=1000 -c max_pred_locks_per_relation=1000";
+const SIMPLIFIED_SETTINGS: &str = "-c enable_seqscan=off -c enable_bitmapscan=off -c max_pred_locks_per_page=1000 -c max_pred_locks_per_relation=1000";
 
 /// The SQLSTATE of a statement that has succeeded.
 const SUCCESS: &str = "00000";
@@ -39,8 +39,8 @@ impl Cluster {
             std::os::unix::fs::chown(cluster.folder.path(), NOBODY, NOBODY)?;
         }
         cluster.execute("initdb", &["--no-sync", "--no-locale", "--auth=trust", "--username=postgres"])?;
-        let further = if settings == Settings::Simplified { SIMPLIFIED } else { "" };
-        let options = format!("{SETTINGS} {further} -k \"{}\"", cluster.data().display());
+        let extra_settings = if settings == Settings::Simplified { SIMPLIFIED_SETTINGS } else { "" };
+        let options = format!("{SETTINGS} {extra_settings} -k \"{}\"", cluster.data().display());
         cluster.execute("pg_ctl", &["start", "--wait", "--log=log", "--options", &options])?;
         Ok(cluster)
     }
@@ -50,7 +50,8 @@ impl Cluster {
         self.folder.path().join("data")
     }
 
-    /// Returns a command that none of the user's `PG…` variables can direct to another server.
+    /// Returns a command for one of the server's programs. It ignores the user's `PG…` variables, which could direct it
+    /// to another server.
     fn command(&self, program: &str) -> Command {
         let mut command = Command::new(self.programs.join(program));
         for (name, _) in std::env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("PG")) {
@@ -91,6 +92,7 @@ struct Session {
 impl Session {
     fn connect(cluster: &Cluster) -> Result<Self> {
         let mut command = cluster.command("psql");
+        // `psql` prints a row as `a=1`, with `=` between the columns.
         command.args(["--no-psqlrc", "--no-align", "--tuples-only", "--field-separator==", "--username=postgres"]);
         command.arg("--pset=null=NULL");
         let mut session = Self { psql: Terminal::start(command)?, pid: String::new(), sql: String::new() };
@@ -126,7 +128,7 @@ impl Postgres {
         let clients = (0..CLIENTS).map(|_| Session::connect(&cluster)).collect::<Result<_>>()?;
         let mut observer = Session::connect(&cluster)?;
         observer.query("create table t (k text primary key, v bigint)")?;
-        observer.query(predicates::TABLE)?;
+        observer.query(predicates::SERVER_TABLE)?;
         Ok(Self { clients, observer, settings, _cluster: cluster })
     }
 }
@@ -182,13 +184,14 @@ impl Server for Postgres {
     fn poll(&self, client: usize) -> Option<State> {
         let session = &self.clients[client];
         let Output { lines, end } = session.psql.poll()?;
-        // The last line starts with the SQLSTATE, followed by the last error message.
-        Some(match end.split_once(' ').unwrap_or((&end, "")) {
+        // The last line has the SQLSTATE, and then the session's most recent error message, if there is one.
+        let (sql_state, message) = end.split_once(' ').unwrap_or((&end, ""));
+        Some(match sql_state {
             // The `commit` of a failed transaction succeeds, but rolls back.
-            (SUCCESS, _) if session.sql == "commit" && lines == ["ROLLBACK"] => State::Error(lines.concat()),
-            (SUCCESS, _) if self.settings == Settings::Defaults => State::Rows(rows_or_count(&session.sql, &lines)),
-            (SUCCESS, _) => State::rows(lines.iter().map(String::as_str).filter(|line| line.contains('='))),
-            (_, message) => State::Error(format!("ERROR: {message}")),
+            SUCCESS if session.sql == "commit" && lines == ["ROLLBACK"] => State::Error(lines.concat()),
+            SUCCESS if self.settings == Settings::Defaults => State::Rows(rows_or_count(&session.sql, &lines)),
+            SUCCESS => State::rows(lines.iter().map(String::as_str).filter(|line| is_row(line))),
+            _ => State::Error(format!("ERROR: {message}")),
         })
     }
 
@@ -198,18 +201,23 @@ impl Server for Postgres {
     }
 }
 
-/// Returns the rows of a result, separated by semicolons. For a statement that returns no rows, returns the number of
-/// changed rows, from the end of its command tag such as `UPDATE 2`.
+/// Returns whether a line of output is a row. Every row has several columns, which `psql` separates by `=`.
+fn is_row(line: &str) -> bool {
+    line.contains('=')
+}
+
+/// Returns a query's rows, separated by semicolons. For any other statement, the result is the number of changed rows.
+/// That number ends the command tag, as in `UPDATE 2`.
 fn rows_or_count<'a>(sql: &str, lines: &'a [String]) -> String {
     if sql.starts_with("SELECT") || sql.contains("RETURNING") {
-        // `psql` abbreviates booleans. It separates columns by `=`, so a line without one is not a row.
-        let spelled = |value| match value {
+        // `psql` abbreviates booleans, whereas the simulator writes them in full.
+        let expand_boolean = |value| match value {
             "t" => "true",
             "f" => "false",
             other => other,
         };
-        let spelled_row = |row: &'a String| row.split('=').map(spelled).collect::<Vec<_>>().join("=");
-        let rows: Vec<String> = lines.iter().filter(|line| line.contains('=')).map(spelled_row).collect();
+        let expand_row = |row: &'a String| row.split('=').map(expand_boolean).collect::<Vec<_>>().join("=");
+        let rows: Vec<String> = lines.iter().filter(|line| is_row(line)).map(expand_row).collect();
         return rows.join(";");
     }
     lines.last().and_then(|tag| tag.rsplit_once(' ')).map(|(_, count)| count.to_owned()).unwrap_or_default()

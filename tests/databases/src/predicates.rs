@@ -1,35 +1,38 @@
 //! Random SQL on a table with integer keys, with compound conditions. The project's SQL parser translates it into the
 //! simulator's own syntax.
+//!
+//! The draws are weighted in two ways. A `match` arm with a wider range is more likely, and so is an option that `pick`
+//! is given several times.
 
 use crate::Engine;
 use crate::schedule::Random;
 use consistory_sql::Script;
 
 /// The statement that creates the table on the server.
-pub(crate) const TABLE: &str = "create table numbers (k int primary key, v bigint)";
+pub(crate) const SERVER_TABLE: &str = "create table numbers (k int primary key, v bigint)";
 /// The statement that creates the table in the simulator.
-pub(crate) const CREATE: &str = "create numbers k int v";
+pub(crate) const SIMULATOR_TABLE: &str = "create numbers k int v";
 /// These keys sort differently as integers and as texts.
 const KEYS: [&str; 5] = ["-1", "2", "3", "10", "11"];
 const COMPARISONS: [&str; 6] = ["<", "<=", ">", ">=", "=", "<>"];
 
 impl Random {
-    /// Returns a statement in the simulator's syntax and in the server's. A write is made to return its changed rows.
+    /// Translates `sql`. Returns the statement first in the simulator's syntax, and then in the server's. A write is
+    /// extended so that it returns the changed rows.
     pub(crate) fn translated(&self, sql: &str) -> (String, String) {
-        let script = Script::read(&format!("{TABLE};\nT1: {sql}"), consistory_sql::Engine::Postgres).expect(sql);
+        let script = Script::read(&format!("{SERVER_TABLE};\nT1: {sql}"), consistory_sql::Engine::Postgres).expect(sql);
         let is_write = ["insert", "update", "delete"].iter().any(|verb| sql.starts_with(verb));
         let operation = script.statements()[0].operation.clone();
         if is_write { (format!("{operation} RETURNING *"), self.returning(sql)) } else { (operation, sql.to_owned()) }
     }
 
-    /// Draws a statement, and returns it in the simulator's syntax and in the server's.
-    pub(crate) fn sql_access(&mut self) -> (String, String) {
+    /// Draws a statement on the table `numbers`, and returns it in the same two forms as [`Self::translated`].
+    pub(crate) fn integer_key_statement(&mut self) -> (String, String) {
         let filter = match self.engine {
-            // The condition on the key makes the server scan the index, in key order.
+            // `k > -100` holds for every row. It makes the server scan the index, in key order.
             Engine::Postgres => format!("k > -100 and ({})", self.predicate()),
             Engine::MySql => self.predicate(),
         };
-        // Here and below, the width of a range and the repetitions of an option are their relative probabilities.
         let sql = match self.below(14) {
             0..=5 => {
                 let lock = self.pick(&["", "", "", " for share", " for update"]);

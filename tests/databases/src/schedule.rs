@@ -1,6 +1,7 @@
 //! Draws schedules: random interleavings of the clients' statements, each in the simulator's syntax and in SQL.
 //!
-//! In the random draws, the width of a range and the repetitions of an option are their relative probabilities.
+//! The draws are weighted in two ways. A `match` arm with a wider range is more likely, and so is an option that `pick`
+//! is given several times.
 
 use crate::model::Model;
 use crate::{CLIENTS, Engine, State};
@@ -26,10 +27,11 @@ pub(crate) struct Statement {
 pub(crate) struct Schedule {
     pub(crate) engine: Engine,
     pub(crate) level: &'static str,
-    /// The simulator's statement that creates the table with integer keys, if the schedule uses that.
+    /// The simulator's statement that creates the table with integer keys. `None` means that the schedule uses the
+    /// table with text keys.
     pub(crate) create: Option<&'static str>,
     pub(crate) statements: Vec<Statement>,
-    /// The index of the first statement during which the deletion of a row commits, in the simulator.
+    /// The index of the statement at which the simulator first commits the deletion of a row.
     pub(crate) first_deletion: Option<usize>,
 }
 
@@ -48,7 +50,9 @@ impl Random {
 
     /// Draws a number in `0..count`.
     pub(crate) fn below(&mut self, count: usize) -> usize {
-        usize::try_from(self.chooser.range(Purpose::Clients, 1, count as u64)).expect("it is small") - 1
+        // Both ends of `range` are inclusive.
+        let from_one_to_count = self.chooser.range(Purpose::Clients, 1, count as u64);
+        usize::try_from(from_one_to_count).expect("it is small") - 1
     }
 
     pub(crate) fn pick(&mut self, options: &[&'static str]) -> &'static str {
@@ -72,19 +76,20 @@ impl Random {
             (true, 0..=3) => in_both_syntaxes("commit"),
             (true, 4) => in_both_syntaxes("rollback"),
             (true, 5..=16) if has_failed => in_both_syntaxes("rollback"),
-            _ if self.uses_sql => self.sql_access(),
-            _ => self.access(),
+            _ if self.uses_sql => self.integer_key_statement(),
+            _ => self.text_key_statement(),
         }
     }
 
     /// Draws a read or a write of the table with text keys, in the simulator's syntax and in the server's.
-    fn access(&mut self) -> (String, String) {
+    fn text_key_statement(&mut self) -> (String, String) {
         let key = self.pick(&KEYS);
         let other_key = self.pick(&KEYS);
         let value = self.below(40);
         let low = key.min(other_key);
         let high = key.max(other_key);
         // Every statement has a condition on the key, so that it scans the index, in key order.
+        // `keys` and `clause` select the rows in the simulator's syntax. `filter` selects the same rows in SQL.
         let (keys, mut filter) = match self.below(6) {
             0 => ("all".to_owned(), "k >= ''".to_owned()),
             1 => (format!("{low}..{high}"), format!("k between '{low}' and '{high}'")),
@@ -133,8 +138,8 @@ impl Random {
 }
 
 impl Schedule {
-    /// Draws statements for clients that are not blocked. It leaves out those after which two transactions would wait for
-    /// the same one, because the operating system decides which of the two continues first.
+    /// Draws statements for clients that are not blocked. A statement is left out if it would make two transactions
+    /// wait for the same third one, because the operating system would decide which of the two continues first.
     pub(crate) fn random(engine: Engine, seed: u64, create: Option<&'static str>) -> Self {
         let mut random = Random::new(engine, seed, create.is_some());
         let level = random.pick(&LEVELS);
@@ -178,7 +183,7 @@ impl Schedule {
         Self { engine, level, create, statements, first_deletion }
     }
 
-    /// Returns the schedule in the scenario language.
+    /// Returns the schedule in the scenario language, with one statement every 50 ms.
     pub(crate) fn scenario(&self) -> String {
         let settings = match self.engine {
             Engine::Postgres => "page_locks=on",

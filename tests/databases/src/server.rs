@@ -10,28 +10,33 @@ use std::time::{Duration, Instant};
 /// How a server is configured, and in which format its results are reported.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Settings {
-    /// The server behaves like the simulator does when its parameter `server_details` is off. Writes report the rows
+    /// The server is configured to match the simulator with the parameter `server_details` off. Writes report the rows
     /// that they change.
     Simplified,
-    /// The server's defaults, with results written as `key=value` pairs, as Hermitage's scripts need.
-    DefaultsForPairs,
-    /// The server's defaults. Writes report the number of changed rows, and rows are separated by semicolons.
+    /// The server's default configuration, for Hermitage's scripts. Rows are reported as `key=value`, separated by
+    /// spaces.
+    Hermitage,
+    /// The server's default configuration, for the scripts on random tables. Writes report the number of changed rows,
+    /// and rows are separated by semicolons.
     Defaults,
 }
 
 /// A temporary server with its tables and a session for each client. Dropping it stops the server and removes its data.
 pub(crate) trait Server {
     fn version(&mut self) -> Result<String>;
-    /// Empties the tables of the random schedules, and sets the isolation level of all sessions, given in SQL.
+    /// Prepares for a schedule: empties the tables `t` and `numbers`, and sets the isolation level of all sessions.
+    /// `level` is spelled as in SQL, such as `read committed`.
     fn reset(&mut self, level: &str) -> Result<()>;
-    /// Replaces the table `test` by running a script's setup, and lets the server plan its queries as usual.
+    /// Prepares for one of Hermitage's scripts: replaces the table `test` by running `setup`, and lets the server plan
+    /// its queries as usual.
     fn prepare_script(&mut self, setup: &str) -> Result<()>;
-    /// Replaces the tables `p` and `q`, and sets the isolation level of all sessions.
+    /// Prepares for a script on random tables: replaces the tables `p` and `q` by running `setup`, and sets the
+    /// isolation level of all sessions.
     fn prepare_tables(&mut self, setup: &str, level: &str) -> Result<()>;
     /// Returns whether the server's current plan for `sql` matches the simulator's `access`.
     fn has_plan(&mut self, sql: &str, access: &Access) -> Result<bool>;
     fn send(&mut self, client: usize, sql: &str) -> Result<()>;
-    /// Returns the result of a client's last statement, if it arrives soon.
+    /// Returns the result of a client's last statement, if it arrives within a few milliseconds.
     fn poll(&self, client: usize) -> Option<State>;
     /// Returns whether all these clients wait for locks, and will do so until the next statement. `elapsed` is the time
     /// since the last statement was sent.
@@ -45,7 +50,7 @@ pub(crate) trait Server {
 /// What a schedule has done on the server.
 #[derive(Default)]
 pub(crate) struct Outcome {
-    /// The clients' states after each statement. The list ends early if the next statement is that of a blocked client.
+    /// The clients' states after each statement. The list ends early if a blocked client is next to send one.
     pub(crate) states: Vec<States>,
     /// The index of the first statement after which there was a deadlock that the server did not detect.
     pub(crate) missed_deadlock: Option<usize>,
@@ -75,6 +80,7 @@ pub(crate) fn roll_back(server: &mut dyn Server, states: &mut States) -> Result<
     // A blocked client cannot send anything. It gets its turn once another client's rollback has unblocked it.
     while let Some(client) = states.iter().position(|state| !matches!(state, State::Blocked | State::Unused)) {
         execute(server, states, client, "rollback")?;
+        // Mark the client as finished, so that the loop skips it.
         states[client] = State::Unused;
     }
     Ok(())

@@ -9,12 +9,14 @@ use std::time::Duration;
 
 /// The longest time that a server may take for anything.
 pub(crate) const DEADLINE: Duration = Duration::from_mins(1);
+/// How long one poll waits for output.
+const POLL_TIME: Duration = Duration::from_millis(4);
 
 /// What a client has printed for one input.
 #[derive(Debug)]
 pub(crate) struct Output {
     pub(crate) lines: Vec<String>,
-    /// The text after the marker `END `, with which the output's last line starts.
+    /// The output's last line starts with the marker `END `. This is the rest of that line.
     pub(crate) end: String,
 }
 
@@ -51,9 +53,9 @@ impl Terminal {
         Ok(writeln!(self.client.stdin.as_mut().context("no input")?, "{input}")?)
     }
 
-    /// Returns the next output, if it arrives soon.
+    /// Returns the next output, if it arrives within [`POLL_TIME`].
     pub(crate) fn poll(&self) -> Option<Output> {
-        self.outputs.recv_timeout(Duration::from_millis(4)).ok()
+        self.outputs.recv_timeout(POLL_TIME).ok()
     }
 
     pub(crate) fn wait(&self) -> Result<Output> {

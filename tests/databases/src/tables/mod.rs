@@ -34,8 +34,8 @@ struct RandomScript {
 }
 
 impl RandomScript {
-    /// Draws statements for clients that are not blocked, and never lets two transactions wait for the same one. At the end,
-    /// each client commits, and the tables are read.
+    /// Draws statements for clients that are not blocked. Two transactions never wait for the same third one. At the
+    /// end, each client commits, and the tables are read.
     fn new(engine: Engine, seed: u64) -> Result<Self> {
         let uses_sql = true;
         let mut random = Random::new(engine, seed, uses_sql);
@@ -46,6 +46,7 @@ impl RandomScript {
         let observer = if engine == Engine::MySql {
             format!("T4: SET TRANSACTION ISOLATION LEVEL REPEATABLE READ\n{OBSERVER}")
         } else {
+            // PostgreSQL needs no snapshot. This statement does nothing, but it marks the end of the setup.
             "T4: COMMIT".to_owned()
         };
         let mut model = Model::of_script(engine, level, &format!("{setup}{observer}"))?;
@@ -54,7 +55,7 @@ impl RandomScript {
             let client = random.below(CLIENTS);
             let has_failed = engine == Engine::Postgres && matches!(model.states[client], State::Error(_));
             let is_open = model.is_in_transaction(client);
-            // The width of a range is its probability, in twentieths.
+            // A wider range makes an arm more likely.
             let sql = match random.below(20) {
                 _ if has_failed => "rollback".to_owned(),
                 0..=16 if !is_open => "begin".to_owned(),
@@ -67,7 +68,7 @@ impl RandomScript {
             };
             drawn.add(&mut model, engine, client, sql)?;
         }
-        // A blocked client can commit only after the one that it waits for, so this takes several passes.
+        // A blocked client can commit only after its blocker has committed. So go through all clients `CLIENTS` times.
         for client in (0..CLIENTS).cycle().take(CLIENTS * CLIENTS) {
             if model.is_in_transaction(client) || matches!(model.states[client], State::Error(_)) {
                 drawn.add(&mut model, engine, client, "commit".to_owned())?;
@@ -84,7 +85,7 @@ impl RandomScript {
         if model.states[client] == State::Blocked {
             return Ok(());
         }
-        let script = Script::read(&format!("{}T1: {sql}", self.setup), engine.of_reader());
+        let script = Script::read(&format!("{}T1: {sql}", self.setup), engine.to_parser_engine());
         let script = script.map_err(|error| anyhow::anyhow!("{sql}: {error:?}"))?;
         let statement = Statement { client, text: script.statements()[0].operation.clone(), sql };
         let mut next = model.clone();
@@ -114,7 +115,8 @@ impl RandomScript {
         text
     }
 
-    /// Returns the states with the rows of each result sorted, unless its statement has an `ORDER BY`.
+    /// Returns `states`, which follow the statement at `index`, in a form that can be compared. The rows of each result
+    /// are sorted, unless the result's statement has an `ORDER BY`.
     fn normalised(&self, index: usize, states: &States) -> States {
         let mut states = states.clone();
         for (client, state) in states.iter_mut().enumerate() {
@@ -130,8 +132,8 @@ impl RandomScript {
         states
     }
 
-    /// Runs the script on a server up to the first difference. Returns the verdict, and whether any of the server's
-    /// query plans has differed from the simulator's by then.
+    /// Runs the script on a server, and stops at the first difference. Returns the verdict and a flag. The flag is
+    /// `true` if the server has used another query plan than the simulator for any statement up to that point.
     fn compare(&self, server: &mut dyn Server) -> Result<(&'static str, bool)> {
         server.prepare_tables(&self.setup, &self.level.replace('-', " "))?;
         let mut states = States::default();
@@ -158,11 +160,14 @@ impl RandomScript {
             // Whether a waiting client has continued, on the server or in the simulator.
             let has_resumed =
                 |client: &usize| states[*client] != State::Blocked || self.states[index][*client] != State::Blocked;
-            // After a deadlock, the statement that has closed the cycle continues together with the other waiters.
-            let cycle_closer = if their_victims.is_empty() { None } else { Some(&statement.client) };
-            let survivors = waiters.iter().chain(cycle_closer).filter(|client| !their_victims.contains(client));
+            // Count the clients whose statements can now continue: those that were waiting, except the deadlock
+            // victims. After a deadlock, the current statement can continue too, because it was waiting when it closed
+            // the cycle.
+            let deadlocked_sender = if their_victims.is_empty() { None } else { Some(&statement.client) };
+            let continuing_clients =
+                waiters.iter().chain(deadlocked_sender).filter(|client| !their_victims.contains(client));
             // If several statements could continue, the server may have run them in another order than the simulator.
-            let is_race = survivors.count() > 1 && waiters.iter().any(has_resumed);
+            let is_race = continuing_clients.count() > 1 && waiters.iter().any(has_resumed);
             verdict = if !our_victims.is_empty() && !their_victims.is_empty() && our_victims != their_victims {
                 "another deadlock victim"
             } else if !our_victims.is_empty() && server.has_missed_deadlock() && states.contains(&State::Blocked) {
@@ -190,22 +195,22 @@ impl RandomScript {
 pub(crate) fn check(engine: Engine, server: &mut dyn Server, seeds: std::ops::RangeInclusive<u64>) -> Result<()> {
     let mut same_plan_verdicts = BTreeMap::<&str, u32>::new();
     let mut other_plan_verdicts = BTreeMap::<&str, u32>::new();
-    let mut with_wait = 0_u32;
-    let mut with_deadlock = 0_u32;
+    let mut scripts_with_wait = 0_u32;
+    let mut scripts_with_deadlock = 0_u32;
     for seed in seeds {
         let drawn = RandomScript::new(engine, seed)?;
         let (verdict, has_other_plan) = drawn.compare(server).with_context(|| drawn.script(drawn.statements.len()))?;
         let verdicts = if has_other_plan { &mut other_plan_verdicts } else { &mut same_plan_verdicts };
         *verdicts.entry(verdict).or_default() += 1;
         if drawn.states.iter().any(|states| states.contains(&State::Blocked)) {
-            with_wait += 1;
+            scripts_with_wait += 1;
         }
         if (0..drawn.states.len()).any(|index| !new_victims(&drawn.statements, &drawn.states, index).is_empty()) {
-            with_deadlock += 1;
+            scripts_with_deadlock += 1;
         }
     }
     println!("With the server's plans: {same_plan_verdicts:#?}\nWith another plan: {other_plan_verdicts:#?}");
-    println!("Scripts with a wait: {with_wait}; with a deadlock: {with_deadlock}");
+    println!("Scripts with a wait: {scripts_with_wait}; with a deadlock: {scripts_with_deadlock}");
     ensure!(
         !same_plan_verdicts.contains_key(UNEXPLAINED),
         "the simulator differs from the server: see the scripts above"

@@ -1,7 +1,7 @@
 //! Random tables and statements on them, in the SQL of one engine.
 //!
-//! In the random draws, the width of a range and the repetitions of an option are their relative probabilities. An
-//! empty option leaves a clause out.
+//! The draws are weighted in two ways. A `match` arm with a wider range is more likely, and so is an option that `pick`
+//! is given several times. An empty option leaves a clause out.
 
 use crate::Engine;
 use crate::schedule::Random;
@@ -36,6 +36,7 @@ pub(super) struct Table {
 
 impl Random {
     pub(super) fn table(&mut self, name: &'static str) -> Table {
+        // The columns of the primary key. An empty text means that the table has no primary key.
         let key = self.pick(&["id", "id", "id", "id", "id, a", "s", ""]);
         let generates_ids = key == "id" && self.below(2) == 0;
         let id_type = match self.engine {
@@ -44,15 +45,15 @@ impl Random {
             _ => "int NOT NULL",
         };
         // The columns of the primary key must be `NOT NULL`.
-        let a_constraint = if key.contains('a') { "NOT NULL" } else { self.pick(&["", "NOT NULL"]) };
+        let a_constraint = if key == "id, a" { "NOT NULL" } else { self.pick(&["", "NOT NULL"]) };
         let s_constraint = if key == "s" { "NOT NULL" } else { "DEFAULT 'eve'" };
         let n_constraint = self.pick(&["", "CHECK (n >= 0)"]);
-        let mut parts = vec![format!(
+        let mut definitions = vec![format!(
             "id {id_type}, a int {a_constraint}, b int, s varchar(5) {s_constraint}, \
              n decimal(5,2) DEFAULT 10 {n_constraint}, f boolean DEFAULT true, d date"
         )];
         let mut unique = if key.is_empty() { Vec::new() } else { vec![key] };
-        parts.extend(unique.iter().map(|key| format!("PRIMARY KEY ({key})")));
+        definitions.extend(unique.iter().map(|key| format!("PRIMARY KEY ({key})")));
         let mut indexes = String::new();
         for columns in [self.pick(&["a", "a", ""]), self.pick(&["b", "b, a", "", ""]), self.pick(&["s", "", ""])] {
             let index = format!("{name}_{}", columns.replace(", ", "_"));
@@ -62,7 +63,7 @@ impl Random {
             // An index on `b` alone cannot be unique, because the initial rows repeat a value of `b`.
             if columns != "b" && self.below(2) == 0 {
                 unique.push(columns);
-                parts.push(format!("CONSTRAINT {index} UNIQUE ({columns})"));
+                definitions.push(format!("CONSTRAINT {index} UNIQUE ({columns})"));
             } else {
                 let _ = writeln!(indexes, "CREATE INDEX {index} ON {name} ({columns});");
             }
@@ -70,10 +71,10 @@ impl Random {
         // Take three to five consecutive rows. Each gets a date whose day is its value of `a`.
         let first = self.below(ROWS.len());
         let rows = ROWS.iter().cycle().skip(first).take(3 + self.below(3));
-        let rows: Vec<String> = rows.map(|row| format!("({}, '2024-05-0{}')", row.join(", "), row[1])).collect();
+        let rows: Vec<String> = rows.map(|[id, a, b, s]| format!("({id}, {a}, {b}, {s}, '2024-05-0{a}')")).collect();
         let setup = format!(
             "CREATE TABLE {name} ({});\n{indexes}INSERT INTO {name} (id, a, b, s, d) VALUES {};\n",
-            parts.join(", "),
+            definitions.join(", "),
             rows.join(", ")
         );
         Table { name, setup, unique, generates_ids, tie_breakers: if key == "id" { "" } else { ", a, b, s, n, f, d" } }
@@ -89,10 +90,10 @@ impl Random {
                 "UPDATE {name} SET {} WHERE {}{}{returning}",
                 self.assignment(),
                 self.condition(),
-                self.change_limit(table)
+                self.order_of_write(table)
             ),
-            10 => format!("DELETE FROM {name} WHERE {}{}{returning}", self.condition(), self.change_limit(table)),
-            11..=13 => format!("INSERT INTO {}{returning}", self.rows(table)),
+            10 => format!("DELETE FROM {name} WHERE {}{}{returning}", self.condition(), self.order_of_write(table)),
+            11..=13 => format!("INSERT INTO {}{returning}", self.insert_target_and_rows(table)),
             _ => self.upsert(table) + returning,
         }
     }
@@ -114,8 +115,8 @@ impl Random {
         }
         let columns = self.pick(&["*", "*", "id, n", "id, a"]);
         let order = if self.below(4) == 0 { self.order(table) } else { String::new() };
-        let contention = if lock.is_empty() { "" } else { self.pick(&["", "", "", "", " NOWAIT", " SKIP LOCKED"]) };
-        format!("SELECT {columns} FROM {name} WHERE {condition}{order}{lock}{contention}")
+        let wait_policy = if lock.is_empty() { "" } else { self.pick(&["", "", "", "", " NOWAIT", " SKIP LOCKED"]) };
+        format!("SELECT {columns} FROM {name} WHERE {condition}{order}{lock}{wait_policy}")
     }
 
     fn order(&mut self, table: &Table) -> String {
@@ -123,8 +124,9 @@ impl Random {
         format!(" ORDER BY {terms}{}{}", table.tie_breakers, self.pick(&["", " LIMIT 1", " LIMIT 1", " LIMIT 2"]))
     }
 
-    /// Sometimes returns an `ORDER BY` and `LIMIT` for an update or a deletion, which only `MySQL` allows.
-    fn change_limit(&mut self, table: &Table) -> String {
+    /// Sometimes returns an `ORDER BY` clause, perhaps with a `LIMIT`, for an update or a deletion. Only `MySQL` allows
+    /// that clause there.
+    fn order_of_write(&mut self, table: &Table) -> String {
         if self.engine == Engine::MySql && self.below(8) == 0 { self.order(table) } else { String::new() }
     }
 
@@ -142,7 +144,7 @@ impl Random {
     }
 
     /// Returns the part of an insertion after `INTO`: the table, its columns, and one or two rows.
-    fn rows(&mut self, table: &Table) -> String {
+    fn insert_target_and_rows(&mut self, table: &Table) -> String {
         let has_id = !table.generates_ids || self.below(2) == 0;
         let count = if self.below(4) == 0 { 2 } else { 1 };
         let mut row = |_| {
@@ -155,7 +157,7 @@ impl Random {
     }
 
     fn upsert(&mut self, table: &Table) -> String {
-        let rows = self.rows(table);
+        let rows = self.insert_target_and_rows(table);
         let name = table.name;
         match (self.engine, self.below(5)) {
             (Engine::MySql, 0) => format!("REPLACE INTO {rows}"),

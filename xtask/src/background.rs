@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::{process, repository};
 
-/// A command that has been started early. Dropping it ends its process.
+/// A command that runs in the background. Dropping this value kills the process.
 pub(crate) struct Background {
     child: Child,
     /// The file with its output.

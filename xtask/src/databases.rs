@@ -28,24 +28,25 @@ pub(crate) fn mysql(arguments: &[OsString]) -> Result<()> {
     compare("mysql", mysql_programs, arguments)
 }
 
-/// Runs the comparison with the server in the folder that `programs` finds. The arguments are the number of scripts and
-/// perhaps the first seed, or else the folder of Hermitage's scripts.
-fn compare(engine: &str, programs: fn() -> Result<PathBuf>, arguments: &[OsString]) -> Result<()> {
+/// Compares the simulator with a server. `find_programs` returns the folder of the server's programs. `arguments` is
+/// either `COUNT [FIRST_SEED]`, for random scripts, or the folder of Hermitage's scripts.
+fn compare(engine: &str, find_programs: fn() -> Result<PathBuf>, arguments: &[OsString]) -> Result<()> {
     ensure!(cfg!(unix), "the comparison needs Linux or macOS");
     ensure!(arguments.len() <= 2, "expected the number of scripts and perhaps the first seed, or a folder");
     let mut command = process::cargo(["run", "--package=consistory-database-tests", "--", engine]);
     let count_or_folder = PathBuf::from(arguments.first().cloned().unwrap_or("1000".into()));
     let count_or_folder =
         if count_or_folder.is_dir() { std::path::absolute(count_or_folder)? } else { count_or_folder };
-    process::run(command.arg(programs()?).arg(count_or_folder).args(arguments.iter().skip(1)))
+    process::run(command.arg(find_programs()?).arg(count_or_folder).args(arguments.iter().skip(1)))
 }
 
-/// Returns the folder of the server's programs: the one that the environment names, or else Debian's, or else Conda's.
+/// Returns the folder of the server's programs. It tries `CONSISTORY_POSTGRES`, then Debian's package, then Conda's.
 fn postgres_programs() -> Result<PathBuf> {
     if let Some(folder) = std::env::var_os("CONSISTORY_POSTGRES") {
         return Ok(std::path::absolute(folder)?);
     }
     debian::install_if_possible(debian::POSTGRES)?;
+    // Debian has a folder for each installed version. If the parent folder is missing, there are no versions.
     let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten().filter_map(Result::ok);
     let installed = versions.map(|version| version.path().join("bin")).filter(|bin| bin.join("initdb").is_file());
     if let Some(folder) = installed.max() {

@@ -1,4 +1,4 @@
-//! `cargo xtask copy-example FOLDER`: copies `examples/mutex` out of the workspace, as the start of one's own protocol.
+//! `cargo xtask copy-example FOLDER`: copies `examples/mutex` out of the workspace, as a template for a new protocol.
 
 use std::fs;
 use std::path::Path;
@@ -16,7 +16,7 @@ pub(crate) const BROWSER_TESTS: &str = "outside_workspace::";
 
 /// The sections that are appended to the copy's `Cargo.toml`. The original cannot have them, since it is a member of
 /// this workspace.
-const STANDALONE: &str = r#"
+const STANDALONE_SECTIONS: &str = r#"
 [workspace]
 
 # Tests and searches spend most of their time in these two crates.
@@ -33,7 +33,7 @@ pub(crate) fn run(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Tests a copy of the example: natively, and its page in Chromium.
+/// Copies the example, runs the copy's native tests, and then tests the copy's page in Chromium.
 pub(crate) fn test() -> Result<()> {
     let folder = repository::root().join("target/example");
     repository::empty(&folder)?;
@@ -70,7 +70,7 @@ fn copy(to: &Path) -> Result<()> {
 /// Makes the manifest's dependencies refer to the checkout by its absolute path.
 fn standalone_manifest(manifest: &str, checkout: &Path) -> String {
     let escaped = checkout.display().to_string().replace('\\', r"\\").replace('"', r#"\""#);
-    manifest.replace("path = \"../..", &format!("path = \"{escaped}")) + STANDALONE
+    manifest.replace("path = \"../..", &format!("path = \"{escaped}")) + STANDALONE_SECTIONS
 }
 
 #[cfg(test)]

@@ -5,10 +5,11 @@ use anyhow::Result;
 use crate::tools::browsers;
 use crate::{page, process, progress, repository};
 
-/// The name of the example protocol's package. Given as the argument, it selects only the pictures of that example.
+/// The name of the example protocol's package. `cargo xtask pictures mutex` draws only this example's pictures.
 const EXAMPLE: &str = "mutex";
 
-/// Builds the page, and runs the tests in `tests/browser/tests/shots/manual` whose names start with `name`, or else all.
+/// Builds the page, and runs the tests in `tests/browser/tests/shots/manual`, which take the pictures. If `name` is
+/// given, only the tests whose names start with `name` run.
 pub(crate) fn run(name: Option<&str>) -> Result<()> {
     if name.is_none_or(|name| name == EXAMPLE) {
         export_example()?;

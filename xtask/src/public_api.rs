@@ -1,7 +1,7 @@
 //! The checked-in listings of the crates' public items, which make each addition visible in a diff.
 //!
-//! Each crate has a listing of its documented items. Those with `#[doc(hidden)]`, which other crates can use all the same,
-//! are in a second listing.
+//! Each crate has a listing of its documented items. A second listing has the items with `#[doc(hidden)]`, because
+//! other crates can still use them.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -52,7 +52,7 @@ pub(crate) fn check() -> Result<()> {
     Ok(())
 }
 
-/// Returns the path and the current contents of each listing.
+/// Returns the path of each listing, with the contents that it should have for the current code.
 fn listings() -> Result<Vec<(PathBuf, String)>> {
     let mut libraries = workspace::packages()?;
     libraries.retain(|package| package.has_library && !UNLISTED.contains(&package.name.as_str()));
@@ -64,7 +64,8 @@ fn listings() -> Result<Vec<(PathBuf, String)>> {
     let mut listings = Vec::new();
     for ((name, documented), all) in names.iter().zip(documented).zip(all) {
         let file = format!("{name}.txt");
-        listings.push((folder.join(HIDDEN_FOLDER).join(&file), lines_missing_from(&documented, &all)));
+        let hidden = lines_missing_from(&documented, &all);
+        listings.push((folder.join(HIDDEN_FOLDER).join(&file), hidden));
         listings.push((folder.join(&file), documented));
     }
     Ok(listings)

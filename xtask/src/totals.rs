@@ -14,7 +14,7 @@ pub(crate) fn run_tests(command: &mut Command) -> Result<()> {
     process::run_and_read(command, add)
 }
 
-/// Adds the tests that some output of `cargo test` reports to the total.
+/// Reads the output of `cargo test`, and adds the number of passed tests to the total.
 pub(crate) fn add(output: &str) {
     PASSED.fetch_add(output.lines().filter_map(passed_in).sum(), Ordering::Relaxed);
 }

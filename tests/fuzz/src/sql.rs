@@ -4,17 +4,18 @@ use consistory_session::{Overrides, Session, ViewState, codec, open};
 use consistory_sql::report::Report;
 use consistory_sql::{Engine, Script};
 
-/// Runs an input under both engines. Returns whether either of them has accepted it.
+/// Runs an input under both engines. Returns whether at least one engine accepts it.
 pub(crate) fn check(input: &[u8]) -> bool {
     let Ok(text) = str::from_utf8(input) else { return false };
-    ["postgres", "mysql"].map(|engine| run(text, engine)).contains(&true)
+    ["postgres", "mysql"].map(|engine| check_script(text, engine)).contains(&true)
 }
 
 /// Runs a script under an engine and checks its run. Returns whether the script was accepted.
-fn run(text: &str, engine: &str) -> bool {
+fn check_script(text: &str, engine: &str) -> bool {
     let overrides = Overrides { settings: vec![("engine".to_owned(), engine.to_owned())], ..Overrides::default() };
     let Ok(script) = Script::read(text, Engine::of(&overrides.settings)) else { return false };
     let Ok(mut opened) = script.open(&overrides) else { return false };
+    // Only the absence of an error matters here, not the report itself.
     Report::new(&script, &mut opened.session).expect("the run replays");
     let run: &dyn Session = &opened.session;
     assert_eq!(run.findings(), [], "a level's guarantee is violated");

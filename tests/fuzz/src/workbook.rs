@@ -1,7 +1,7 @@
 //! Fuzzes the readers of workbooks and archives.
 //!
 //! An input is a list of files, separated by zero bytes. Each file is a line with its path, followed by its content.
-//! The target packs them into an archive, because mutating an archive directly would only break its checksum.
+//! [`check`] packs the files into an archive, because mutating an archive directly would only break its checksum.
 
 use consistory_grading::spreadsheet::Options;
 use consistory_grading::{english, upload};

@@ -1,4 +1,5 @@
-//! Prints the public items in a file of rustdoc's JSON. `cargo xtask public-api` stores them in `tests/public-api`.
+//! Reads rustdoc's JSON output for a crate, and prints the crate's public items. `cargo xtask public-api` stores these
+//! listings in `tests/public-api`.
 
 use std::error::Error;
 

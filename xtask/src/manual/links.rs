@@ -8,7 +8,7 @@ use super::{FOLDER, SUMMARY, path_to_top, replace_between, resolve, write};
 use crate::repository::read_text;
 use crate::workspace::FAMILIES_FOLDER;
 
-/// The two folders in which the targets of links are looked for: the repository, and the site that is being built.
+/// Rewrites links. It looks for a link's target in two folders: the repository, and the site that is being built.
 pub(super) struct Links<'a> {
     pub(super) repository: &'a Path,
     pub(super) site: &'a Path,
@@ -24,7 +24,8 @@ enum Target {
 }
 
 impl Links<'_> {
-    /// Returns the HTML of a page with working links, and writes a page for each source file among their targets.
+    /// Returns the HTML of a page with its links rewritten. If a link leads to a source file, this also writes a page
+    /// that shows the file.
     pub(super) fn relocate(&self, page: &str, html: &str) -> Result<String> {
         // Links inside code examples are not affected, because their `<` is escaped.
         replace_between(html, "<a href=\"", "\"", |link| {
@@ -39,8 +40,8 @@ impl Links<'_> {
     fn target(&self, page: &str, link: &str) -> Result<Target> {
         let (file, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
         let is_relative = !file.is_empty() && !file.contains(':');
-        // mdBook copies the first chapter to `index.html`, but leaves its links relative to `docs/`, the folder of
-        // `SUMMARY`.
+        // mdBook copies the first chapter to `index.html` in the top folder. The links in that copy are still relative
+        // to `docs/`, which is the folder of `SUMMARY`.
         if page == "index.html"
             && is_relative
             && let Some(path) = resolve(SUMMARY, file)
@@ -48,6 +49,7 @@ impl Links<'_> {
         {
             return Ok(Target::Moved(format!("{path}{fragment}")));
         }
+        // A link that leaves the manual's folder already leads to another part of the site.
         let Some(path) = resolve(page, file) else { return Ok(Target::Unchanged) };
         if !is_relative || self.site.join(FOLDER).join(&path).is_file() {
             // The link leads to another site, to this page, or to another page of the manual.
@@ -62,17 +64,20 @@ impl Links<'_> {
             Some(stem) if !self.repository.join(&path).is_file() => format!("{stem}.md"),
             Some(_) | None => path,
         };
-        Ok(Target::Moved(match article_page(&path) {
-            Some(article) if self.site.join(&article).is_file() => format!("../{article}{fragment}"),
-            Some(_) | None => self.add_source_page(&path)?,
-        }))
+        if let Some(article) = article_page(&path)
+            && self.site.join(&article).is_file()
+        {
+            return Ok(Target::Moved(format!("../{article}{fragment}")));
+        }
+        Ok(Target::Moved(self.add_source_page(&path)?))
     }
 
     /// Writes a page with the text of a file, and returns its path in the manual.
     fn add_source_page(&self, path: &str) -> Result<String> {
         let text = read_text(&self.repository.join(path))?.replace('&', "&amp;").replace('<', "&lt;");
         let html = format!(include_str!("source.html"), path = path, text = text);
-        // Some hosts hide names that start with a dot, or act on every extension in a name.
+        // Dots become hyphens. Some web servers hide a name that starts with a dot, or treat `a.py.html` as a Python
+        // file.
         let page = format!("source/{}.html", path.replace('.', "-"));
         write(&self.site.join(FOLDER).join(&page), html.as_bytes())?;
         Ok(page)

@@ -28,7 +28,7 @@ const SUMMARY: &str = "docs/SUMMARY.md";
 
 /// Builds the manual without compiling anything, and serves it until interrupted.
 pub(crate) fn serve(port: u16) -> Result<()> {
-    let site = empty_preview()?;
+    let site = clear_preview_folder()?;
     // The live figures need a build of the simulator: a development build, or else a release.
     let mut builds = [page::folder(), repository::dist()].into_iter();
     match builds.find(|folder| folder.join("index.html").is_file()) {
@@ -44,7 +44,7 @@ pub(crate) fn serve(port: u16) -> Result<()> {
 
 /// Builds the manual without compiling anything, and checks its links.
 pub(crate) fn check() -> Result<()> {
-    let site = empty_preview()?;
+    let site = clear_preview_folder()?;
     // The manual's theme links to these files of the simulator, so the check needs them.
     for name in ["index.html", "fences.js"] {
         copy(&root().join(name), &site.join(name))?;
@@ -53,7 +53,7 @@ pub(crate) fn check() -> Result<()> {
     check_links(&site)
 }
 
-/// Adds the manual to a site. The manual links to the site's static pages about protocols only if those already exist.
+/// Adds the manual to a site. If the site already has static pages about the protocols, the manual links to them.
 pub(crate) fn build(site: &Path) -> Result<()> {
     MDBOOK.ensure()?;
     let book = root().join("target/manual-source");
@@ -86,7 +86,7 @@ pub(crate) fn check_links(site: &Path) -> Result<()> {
 }
 
 /// Empties the folder in which the manual is previewed, and returns it.
-fn empty_preview() -> Result<PathBuf> {
+fn clear_preview_folder() -> Result<PathBuf> {
     let site = root().join("target/manual-site");
     repository::empty(&site)?;
     Ok(site)
@@ -96,6 +96,7 @@ fn empty_preview() -> Result<PathBuf> {
 /// `docs/` is missing from the table of contents.
 fn copy_documents(repository: &Path, to: &Path) -> Result<()> {
     let mut chapters = Vec::new();
+    // Copy the chapter that each Markdown link leads to, and make the link relative to the top folder.
     let summary = replace_between(&read_text(&repository.join(SUMMARY))?, "](", ")", |link| {
         let path = resolve(SUMMARY, link).with_context(|| format!("{SUMMARY}: {link} is outside the repository"))?;
         copy(&repository.join(&path), &to.join(&path))?;
@@ -148,7 +149,7 @@ fn resolve(from: &str, link: &str) -> Option<String> {
     Some(segments.join("/"))
 }
 
-/// Returns the relative URL of the manual's folder from one of its pages.
+/// Returns the relative URL that leads from a page to the manual's top folder: `../` for `docs/page.html`.
 fn path_to_top(page: &str) -> String {
     "../".repeat(page.matches('/').count())
 }

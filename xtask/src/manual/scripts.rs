@@ -10,8 +10,8 @@ use crate::page::files::content_hash;
 /// Writes each inline script of a page to a file in the folder `manual`. Returns the HTML that refers to these files.
 pub(super) fn move_to_files(manual: &Path, page: &str, html: &str) -> Result<String> {
     replace_between(html, "<script>", "</script>", |script| {
-        // The name is only the hash. The service worker would take a name like `script-HASH.js` for one of the
-        // simulator's own files, and cache it.
+        // The file's name has no prefix. With a name like `script-HASH.js`, the service worker would mistake the file
+        // for one of the simulator's files, and cache it.
         let file = format!("scripts/{:016x}.js", content_hash(&[script.as_bytes()], &[]));
         write(&manual.join(&file), script.as_bytes())?;
         Ok(format!("<script src=\"{}{file}\"></script>", path_to_top(page)))

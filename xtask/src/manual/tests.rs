@@ -1,11 +1,11 @@
-//! Tests of what happens before and after `mdbook` runs. They do not run it: the step `manual` of
-//! `cargo xtask test` does.
+//! Tests of what happens before and after `mdbook` runs. `mdbook` itself is run only by the step `manual` of `cargo
+//! xtask test`.
 
 use tempfile::TempDir;
 
 use super::*;
 
-const ARTICLES: &str = "crates/protocols/families/consensus/src/multi_paxos";
+const PROTOCOL_FOLDER: &str = "crates/protocols/families/consensus/src/multi_paxos";
 
 fn folder_with(files: &[(&str, &str)]) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
@@ -41,21 +41,21 @@ fn an_unlisted_document_is_an_error() {
 
 #[test]
 fn links_that_leave_the_manual_are_relocated() {
-    let article = format!("{ARTICLES}/doc.zh.md");
+    let article = format!("{PROTOCOL_FOLDER}/doc.zh.md");
     // The site has a page for the English article, but not for the Chinese one.
     let repository = folder_with(&[("src/a.rs", "&Vec<u8>"), ("src/b.html", ""), (&article, "")]);
     let site = folder_with(&[("manual/README.html", ""), ("protocols/en/multi-paxos.html", "")]);
     let links = Links { repository: repository.path(), site: site.path() };
     let relocate = |link: &str| links.relocate("docs/page.html", &format!("<a href=\"{link}\">text</a>"));
     let check =
-        |link: &str, expect: &str| assert_eq!(relocate(link).unwrap(), format!("<a href=\"{expect}\">text</a>"));
+        |link: &str, expected: &str| assert_eq!(relocate(link).unwrap(), format!("<a href=\"{expected}\">text</a>"));
 
     for link in ["#top", "../README.html#uses", "https://example.org/a.md", "../../index.html"] {
         check(link, link);
     }
-    check(&format!("../{ARTICLES}/doc.en.html#idea"), "../../protocols/en/multi-paxos.html#idea");
+    check(&format!("../{PROTOCOL_FOLDER}/doc.en.html#idea"), "../../protocols/en/multi-paxos.html#idea");
     // An article without a page is linked like any other source file.
-    check(&format!("../{ARTICLES}/doc.zh.html#idea"), &format!("../source/{ARTICLES}/doc-zh-md.html"));
+    check(&format!("../{PROTOCOL_FOLDER}/doc.zh.html#idea"), &format!("../source/{PROTOCOL_FOLDER}/doc-zh-md.html"));
     check("../src/b.html", "../source/src/b-html.html");
     check("../src/a.rs", "../source/src/a-rs.html");
     let source = read_text(&site.path().join("manual/source/src/a-rs.html")).unwrap();

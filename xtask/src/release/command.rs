@@ -1,4 +1,4 @@
-//! `cargo xtask release --command`: packs the fully optimised `consistory` command for the system that builds it.
+//! `cargo xtask release --command`: packs the fully optimised `consistory` command for the current platform.
 
 use std::env::consts::{ARCH, OS};
 use std::fs::{self, File};

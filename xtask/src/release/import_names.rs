@@ -1,4 +1,4 @@
-//! Shortens the names by which the main module imports functions from its script.
+//! Shortens the names by which the page's main wasm module imports functions from wasm-bindgen's script.
 //!
 //! wasm-bindgen ends each name with a hash, which does not compress and is downloaded twice: in the module and in the
 //! script. A minifier cannot change the names, because it sees only the script.
@@ -51,7 +51,8 @@ impl Reencode for Renamer {
     ) -> Result<(), reencode::Error<Self::Error>> {
         for import in section.into_imports() {
             let import = import?;
-            let name = self.rename(import.name, imports.len()).map_err(reencode::Error::UserError)?;
+            let index = imports.len();
+            let name = self.rename(import.name, index).map_err(reencode::Error::UserError)?;
             imports.import(import.module, &name, self.entity_type(import.ty)?);
         }
         Ok(())

@@ -1,19 +1,19 @@
-//! Checks that each crate says whether it is a library, and that a library begins with an example.
+//! Checks that each crate says whether it is a library, and that a library's documentation has an example.
 
 use super::Violation;
 
-const LIBRARY: &str = "//! **Library";
-const DETAIL: &str = "//! **Implementation detail";
+const LIBRARY_MARKER: &str = "//! **Library";
+const DETAIL_MARKER: &str = "//! **Implementation detail";
 
 /// The line number of a violation that concerns the whole file.
 const WHOLE_FILE: usize = 0;
 
 pub(super) fn check(path: &str, text: &str) -> Option<Violation> {
     let is_crate_root = path.starts_with("crates/") && path.ends_with("/src/lib.rs");
-    if !is_crate_root || text.contains(DETAIL) {
+    if !is_crate_root || text.contains(DETAIL_MARKER) {
         return None;
     }
-    if !text.contains(LIBRARY) {
+    if !text.contains(LIBRARY_MARKER) {
         let message = "start a paragraph of the crate's documentation with **Library.** or **Implementation detail.**";
         return Some(Violation::new(path, WHOLE_FILE, message));
     }

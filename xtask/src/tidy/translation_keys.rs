@@ -1,7 +1,10 @@
-//! Rejects code that branches on a translation key. Renaming or splitting a text would silently change its behaviour.
+//! Rejects code that branches on a translation key. Renaming or splitting a text would silently change what such
+//! code does.
 //!
-//! The rule is lexical, and does not follow variables. It finds two things: a key or a key's prefix written out in a
-//! comparison or a pattern, and a comparison of `NAME.key`, where `NAME` is one of [`TEXT_NAMES`].
+//! The rule looks at single lines, and does not follow variables. It finds two things:
+//!
+//! - A key or a key's prefix as a string literal in a comparison or a pattern: `key == "link.damaged"`.
+//! - A comparison of the field `key` of a text: `error.text.key == DAMAGED`. Texts are recognised by [`TEXT_NAMES`].
 
 use super::{Violation, lexer, numbered};
 use std::collections::BTreeSet;
@@ -17,11 +20,11 @@ const EXEMPT: [&str; 11] = [
     "crates/session/parts/runs/src/api/walkthrough.rs",
     "crates/session/parts/scenario/src/custom_text.rs",
     "crates/session/parts/scenario/src/observations.rs",
-    // Looks up a label's key to replace the label with another wording.
+    // This file looks up a label's key to replace the label with another wording.
     "crates/protocols/api/src/operations.rs",
-    // Compares two warnings' keys only to avoid showing the same warning twice.
+    // This file compares two warnings' keys only to avoid showing the same warning twice.
     "src/app/autosave/mod.rs",
-    // Selects events by the ids of their notes, as `expect event` does.
+    // This file selects events by the ids of their notes, as `expect event` does.
     "crates/course/src/exercise/script.rs",
     // The released JSON names of a node's fields are derived from their keys.
     "crates/cli/src/commands/run.rs",
@@ -29,7 +32,7 @@ const EXEMPT: [&str; 11] = [
 
 /// The names of folders and files that hold only test code. `conformance` is the library of generic tests.
 const TEST_NAMES: [&str; 3] = ["conformance", "harness.rs", "tests"];
-/// The usual names of variables and fields that hold a text.
+/// The usual names of variables and fields that hold a translatable text.
 const TEXT_NAMES: [&str; 8] = ["badge", "label", "name", "problem", "says", "sentence", "text", "title"];
 /// The methods that compare their receiver with their argument.
 const METHODS: [&str; 7] = [
@@ -42,13 +45,13 @@ const METHODS: [&str; 7] = [
     ".trim_start_matches(",
 ];
 /// The code that can precede a compared value, apart from [`METHODS`].
-const BEFORE: [&str; 6] = ["==", "!=", "== Some(", "!= Some(", " match", "matches!("];
+const BEFORE_COMPARED: [&str; 6] = ["==", "!=", "== Some(", "!= Some(", " match", "matches!("];
 /// The code that can follow a compared value or a pattern, apart from [`METHODS`].
-const AFTER: [&str; 6] = ["==", "!=", "=>", ") =>", "| ", "if "];
+const AFTER_COMPARED: [&str; 6] = ["==", "!=", "=>", ") =>", "| ", "if "];
 
 /// Returns the keys that a `words.yml` defines.
-pub(super) fn defined(words: &str) -> impl Iterator<Item = String> {
-    let entries = words.lines().filter(|line| line.starts_with(char::is_alphabetic));
+pub(super) fn defined(words_yml: &str) -> impl Iterator<Item = String> {
+    let entries = words_yml.lines().filter(|line| line.starts_with(char::is_alphabetic));
     entries.filter_map(|line| line.split_once(':').map(|(key, _)| key.to_owned()))
 }
 
@@ -58,6 +61,7 @@ pub(super) fn check(path: &str, text: &str, keys: &BTreeSet<String>) -> Vec<Viol
     if is_test_file || EXEMPT.contains(&path) {
         return Vec::new();
     }
+    // `code` is the text with its comments and string literals blanked out. `source`, below, is the original line.
     let code = lexer::classify(text).code;
     // By convention, tests come last in a file.
     let lines = numbered(&code).take_while(|(_, code)| *code != "mod tests {");
@@ -73,23 +77,24 @@ pub(super) fn check(path: &str, text: &str, keys: &BTreeSet<String>) -> Vec<Viol
 
 /// Returns whether a line compares a field such as `error.text.key`.
 fn compares_field(code: &str) -> bool {
-    let is_in_name = |ch: char| ch.is_alphanumeric() || ch == '_';
+    let is_identifier_char = |ch: char| ch.is_alphanumeric() || ch == '_';
     code.match_indices(".key").any(|(start, field)| {
         let before = &code[..start];
         let after = &code[start + field.len()..];
-        let owner = before.rsplit(|ch| !is_in_name(ch)).next();
+        let owner = before.rsplit(|ch| !is_identifier_char(ch)).next();
         let is_text = owner.is_some_and(|name| TEXT_NAMES.contains(&name));
         // This excludes longer names, such as `.keys`.
-        let is_whole_field = !after.starts_with(is_in_name);
+        let is_whole_field = !after.starts_with(is_identifier_char);
         // The code that precedes the whole path `error.text.key`.
-        let before_path = before.trim_end_matches(|ch| is_in_name(ch) || ch == '.');
+        let before_path = before.trim_end_matches(|ch| is_identifier_char(ch) || ch == '.');
         is_text && is_whole_field && is_compared(before_path, after)
     })
 }
 
 /// Returns whether a line compares a string literal that is a dotted key, or the beginning of one.
 fn compares_literal(source: &str, keys: &BTreeSet<String>) -> bool {
-    // Splitting at quotes makes every second part a string literal.
+    // Splitting at quotes makes every second part a string literal. Each window is one literal with the code on both
+    // sides of it.
     let parts: Vec<&str> = source.split('"').collect();
     parts.array_windows().step_by(2).any(|[before, literal, after]| {
         let is_pattern = before.contains("matches!(") && before.ends_with(", ");
@@ -103,8 +108,8 @@ fn compares_literal(source: &str, keys: &BTreeSet<String>) -> bool {
 fn is_compared(before: &str, after: &str) -> bool {
     let before = before.trim_end_matches([' ', '&']);
     let after = after.trim_start();
-    BEFORE.iter().chain(&METHODS).any(|code| before.ends_with(code))
-        || AFTER.iter().chain(&METHODS).any(|code| after.starts_with(code))
+    BEFORE_COMPARED.iter().chain(&METHODS).any(|code| before.ends_with(code))
+        || AFTER_COMPARED.iter().chain(&METHODS).any(|code| after.starts_with(code))
 }
 
 #[cfg(test)]

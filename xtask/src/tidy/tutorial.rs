@@ -5,21 +5,25 @@ use super::Violation;
 pub(super) const PATH: &str = "docs/tutorials/your-first-protocol.md";
 
 /// The languages of the blocks that quote the example's files.
-const QUOTED: [&str; 3] = ["rust", "yaml", "scenario"];
+const QUOTED_LANGUAGES: [&str; 3] = ["rust", "yaml", "scenario"];
 /// The file that the tutorial may omit. It tests the command rather than the protocol, so the reader need not write it.
 const NOT_SHOWN: &str = "examples/mutex/tests/command.rs";
+/// The line number of a violation that concerns the whole file.
+const WHOLE_FILE: usize = 0;
 
 /// Compares the tutorial with the example's files, given as paths with their contents.
 pub(super) fn check(tutorial: &str, files: &[(&str, String)]) -> Vec<Violation> {
     // Every second piece between the fences is a code block, whose first line names its language.
     let fenced = tutorial.split("```").skip(1).step_by(2).filter_map(|block| block.split_once('\n'));
-    let blocks: Vec<&str> = fenced.filter(|(language, _)| QUOTED.contains(language)).map(|(_, code)| code).collect();
+    let blocks: Vec<&str> =
+        fenced.filter(|(language, _)| QUOTED_LANGUAGES.contains(language)).map(|(_, code)| code).collect();
     let mut violations = Vec::new();
     let is_in_example = |block: &str| files.iter().any(|(_, text)| text.contains(block));
     let is_in_tutorial = |line: &str| blocks.iter().any(|block| block.contains(line));
     for block in blocks.iter().filter(|block| !is_in_example(block)) {
         let first = block.lines().next().unwrap_or_default();
-        violations.push(Violation::new(PATH, 0, format!("the block that starts with `{first}` is not in the example")));
+        let message = format!("the block that starts with `{first}` is not in the example");
+        violations.push(Violation::new(PATH, WHOLE_FILE, message));
     }
     for (path, text) in files.iter().filter(|(path, _)| super::extension(path) == "rs" && *path != NOT_SHOWN) {
         let omitted = super::numbered(text).find(|(_, line)| !is_in_tutorial(line));

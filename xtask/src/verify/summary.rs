@@ -24,7 +24,7 @@ impl fmt::Display for Summary<'_> {
             0 => write!(out, "{} steps passed in {time}.", self.steps)?,
             tests => write!(out, "{tests} tests passed in {time}.")?,
         }
-        // "The sample" is the subset of generated test cases that the shorter selections run.
+        // The shorter selections run only some of the generated test cases. The messages call those cases "the sample".
         let (omitted, next_command): (&[&str], _) = match self.selection {
             Selection::Default => (
                 &["the lints", "the browser suite", "the cases outside the sample"],

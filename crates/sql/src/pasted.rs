@@ -27,8 +27,8 @@ pub struct Pasted {
 }
 
 impl Pasted {
-    /// Reads a text as a script. Returns `None` if it only has statements of one session on existing tables, which are
-    /// meant for the open run.
+    /// Reads a text as a script. Returns `None` if the text is meant for the open run instead: all its statements
+    /// belong to one session, and use tables that exist.
     pub fn read(session: &dyn Session, text: &str) -> Result<Option<Self>> {
         let console = console(session)?;
         let overrides = kept_settings(session);
@@ -40,8 +40,8 @@ impl Pasted {
         Ok(is_script.then(|| Self { reading, engine, overrides, setup: console.setup() }))
     }
 
-    /// Turns the statements of a run back into a script. The setup has the statements that create the tables, and the
-    /// first transaction if that only inserts rows.
+    /// Turns the statements of a run back into a script. The statements that create the tables become the script's
+    /// setup. So does the first transaction, if it only inserts rows.
     pub fn of_run(session: &dyn Session) -> Result<Self> {
         // This fails unless the session is a single run of the SQL protocol.
         console(session)?;
@@ -77,8 +77,8 @@ impl Pasted {
         Ok(script)
     }
 
-    /// Returns the settings for the script's run. If its engine differs from that of the open run, it starts at that
-    /// engine's default level.
+    /// Returns the settings for the script's run. If the script needs a different engine than the open run, the
+    /// isolation level is reset to the new engine's default.
     pub fn overrides(&self) -> Overrides {
         let mut overrides = self.overrides.clone();
         if Engine::of(&overrides.settings) != self.engine {
@@ -89,8 +89,8 @@ impl Pasted {
     }
 }
 
-/// Returns the number of leading statements that form the setup: those that create the tables, and the first
-/// transaction if that only inserts rows.
+/// Returns the number of leading statements that form the setup. The setup creates the tables. It also includes the
+/// first transaction, if that transaction only inserts rows.
 fn setup_length(sent: &[(ProcessId, Statement)]) -> usize {
     let is_creation = |statement: &Statement| matches!(statement, Statement::Create(_) | Statement::Define(_));
     let creations = sent.iter().take_while(|(_, statement)| is_creation(statement)).count();

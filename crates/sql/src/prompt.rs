@@ -16,7 +16,7 @@ use consistory_protocols::transactions::isolation::language::{Statement, Tables}
 use consistory_session::{EditCommand, LiveRun, Opened, Overrides, Session};
 
 /// The parameters that the run of a script takes over from the open run.
-const KEPT: [&str; 2] = ["engine", "level"];
+const KEPT_PARAMETERS: [&str; 2] = ["engine", "level"];
 /// The longest time that the run advances to wait for a statement's result.
 const WAIT_MAX: Time = 1_000 * MS;
 
@@ -35,7 +35,8 @@ pub(crate) fn is_script(sources: &[Source]) -> bool {
 
 /// Returns the definitions of the open run's tables.
 pub(crate) fn tables(console: Console<'_>, engine: Engine) -> Tables {
-    let mut tables = Tables::new(engine == Engine::MySql);
+    let is_mysql = engine == Engine::MySql;
+    let mut tables = Tables::new(is_mysql);
     for creation in console.setup().iter().filter(|statement| !statement.uses_rows()) {
         // This cannot fail, because the run has already accepted the statement.
         let _ = tables.accept(creation);
@@ -87,33 +88,36 @@ pub fn statements(session: &dyn Session, client: ProcessId, text: &str) -> Resul
 
 /// Returns the settings and the disabled rules that a script's run takes over from the open run.
 pub(crate) fn kept_settings(session: &dyn Session) -> Overrides {
-    let kept = session.parameters().into_iter().filter(|parameter| KEPT.contains(&parameter.name));
+    let kept = session.parameters().into_iter().filter(|parameter| KEPT_PARAMETERS.contains(&parameter.name));
     let settings = kept.map(|parameter| (parameter.name.to_owned(), parameter.value)).collect();
     let mut mutants = Vec::new();
     if let Some(run) = session.as_any().downcast_ref::<LiveRun>() {
-        let disabled =
-            (0..).zip(run.setup().spec.mutants).filter(|(number, _)| run.timeline().world().has_mutant(*number));
-        mutants.extend(disabled.map(|(_, mutant)| mutant.id.to_owned()));
+        for (number, mutant) in (0..).zip(run.setup().spec.mutants) {
+            if run.timeline().world().has_mutant(number) {
+                mutants.push(mutant.id.to_owned());
+            }
+        }
     }
     Overrides { settings, mutants, until: None }
 }
 
-/// Returns the next time to advance to after a statement was sent, or `None` once it has its result or waits for a lock.
+/// Returns the next time to advance to after a statement was sent. Returns `None` once the statement has its result or
+/// waits for a lock.
 ///
-/// Even if nothing is in flight, the run advances a little, which leaves a gap before the next statement. In a replay
-/// under other settings, the statement may unblock another session, which can then run its queued statements in that
-/// gap.
+/// The run advances a little even if no message is in flight, to leave a gap before the user's next statement. The gap
+/// matters when the run is replayed under other settings. There, this statement may release a lock that another session
+/// waits for, and that session needs time to run its queued statements.
 pub fn next_stop(session: &dyn Session, sent_at: Time) -> Option<Time> {
     let now = session.now();
     let deadline = sent_at + WAIT_MAX;
-    let idle_until = sent_at + 2 * INTERVAL;
+    let gap_end = sent_at + 2 * INTERVAL;
     let is_in_flight = session.scene().flights.iter().any(|flight| (now..deadline).contains(&flight.arrives_at));
     match session.next_event() {
-        // Time passes even without latency, so that the deadline is reached.
+        // Advance by at least a microsecond. Otherwise a run without latency might never reach the deadline.
         Some(next) if is_in_flight && next < deadline => Some(next.max(now + 1)),
         // Stop here instead of running into an unrelated event.
-        Some(next) if next <= idle_until => None,
-        _ => (now < idle_until).then_some(idle_until),
+        Some(next) if next <= gap_end => None,
+        _ => (now < gap_end).then_some(gap_end),
     }
 }
 
@@ -152,7 +156,9 @@ impl History {
     /// Returns the input after the one that a prompt shows. After the latest input comes the prompt's draft.
     pub fn next(&self, recall: &mut Recall) -> Option<String> {
         recall.depth = recall.depth.checked_sub(1)?;
-        // At depth 0 the prompt shows its draft, at depth 1 the latest input, and so on.
-        self.inputs.iter().chain([&recall.draft]).nth_back(recall.depth).cloned()
+        match recall.depth {
+            0 => Some(recall.draft.clone()),
+            depth => self.inputs.iter().nth_back(depth - 1).cloned(),
+        }
     }
 }

@@ -15,10 +15,12 @@ struct Column {
     /// The values that a condition looks for with `=` or `IN`.
     sought: Vec<Value>,
     /// The values that are inserted, assigned, or used with an operator. They reveal the column's type.
-    others: Vec<Value>,
+    type_samples: Vec<Value>,
     /// The values that an `INSERT` gives the column.
     inserted: Vec<Value>,
+    /// Whether the column is used with `now()` or an interval.
     is_time: bool,
+    /// Whether an `ON CONFLICT` clause names the column.
     is_unique: bool,
 }
 
@@ -55,7 +57,7 @@ pub(crate) fn propose(queries: &[Rc<Query>], engine: Engine) -> String {
 impl Table {
     /// Returns the column with this name, and adds it if it is new. The first column is the primary key, so `id` goes
     /// first.
-    fn column(&mut self, name: &Name) -> &mut Column {
+    fn ensure_column(&mut self, name: &Name) -> &mut Column {
         if let Some(position) = self.columns.iter().position(|column| column.name.eq_ignore_ascii_case(name)) {
             return &mut self.columns[position];
         }
@@ -63,7 +65,7 @@ impl Table {
         let column = Column {
             name: name.clone(),
             sought: Vec::new(),
-            others: Vec::new(),
+            type_samples: Vec::new(),
             inserted: Vec::new(),
             is_time: false,
             is_unique: false,
@@ -76,18 +78,18 @@ impl Table {
     fn read_names(&mut self, query: &Query) {
         if let Verb::Insert(insertion) = &query.verb {
             for name in &insertion.columns {
-                self.column(name);
+                self.ensure_column(name);
             }
             self.generates_ids |=
                 !insertion.columns.is_empty() && !insertion.columns.iter().any(|name| name.eq_ignore_ascii_case("id"));
             if let OnConflict::Nothing { target } | OnConflict::Update { target, .. } = &insertion.on_conflict {
                 for name in target {
-                    self.column(name).is_unique = true;
+                    self.ensure_column(name).is_unique = true;
                 }
             }
         }
         if let Some(condition) = &query.selection.condition {
-            self.read(condition);
+            self.read_expression(condition);
         }
         let assignments: &[Assignment] = match &query.verb {
             Verb::Update(assignments) => assignments,
@@ -97,16 +99,16 @@ impl Table {
             _ => &[],
         };
         for Assignment { column, value } in assignments {
-            self.column(column).note(value);
-            self.read(value);
+            self.ensure_column(column).note_type(value);
+            self.read_expression(value);
         }
         for output in &query.outputs {
             if let Output::Value(value) | Output::Aggregate(_, value) = output {
-                self.read(value);
+                self.read_expression(value);
             }
         }
         for term in &query.selection.order {
-            self.read(&term.value);
+            self.read_expression(&term.value);
         }
     }
 
@@ -114,34 +116,41 @@ impl Table {
     fn read_rows(&mut self, query: &Query) {
         let Verb::Insert(insertion) = &query.verb else { return };
         for (position, value) in insertion.rows.iter().flat_map(|row| row.iter().enumerate()) {
-            let made_up = if position == 0 { "id".into() } else { format!("column{}", position + 1).into() };
-            let known = insertion.columns.get(position).or(self.columns.get(position).map(|column| &column.name));
-            let column = self.column(&known.cloned().unwrap_or(made_up));
-            column.note(value);
+            let name = if let Some(listed_name) = insertion.columns.get(position) {
+                listed_name.clone()
+            } else if let Some(column) = self.columns.get(position) {
+                column.name.clone()
+            } else if position == 0 {
+                "id".into()
+            } else {
+                format!("column{}", position + 1).into()
+            };
+            let column = self.ensure_column(&name);
+            column.note_type(value);
             column.inserted.extend(literal(value));
         }
     }
 
     /// Adds the columns in an expression, with the values that they are compared or combined with.
-    fn read(&mut self, expression: &Expression) {
+    fn read_expression(&mut self, expression: &Expression) {
         match expression {
             Expression::Binary(left, operator, right) if let Expression::Column(name) = &**left => {
-                let column = self.column(name);
-                column.note(right);
+                let column = self.ensure_column(name);
+                column.note_type(right);
                 if *operator == Operator::Equal {
                     column.sought.extend(literal(right));
                 }
             }
             Expression::In(operand, list) if let Expression::Column(name) = &**operand => {
-                self.column(name).sought.extend(list.iter().filter_map(literal));
+                self.ensure_column(name).sought.extend(list.iter().filter_map(literal));
             }
             Expression::Column(name) | Expression::Proposed(name) => {
-                self.column(name);
+                self.ensure_column(name);
             }
             _ => {}
         }
         for operand in expression.operands() {
-            self.read(operand);
+            self.read_expression(operand);
         }
     }
 
@@ -152,7 +161,7 @@ impl Table {
         // The first column cannot be the key if no statement looks for or inserts a value of it.
         let lacks_key = first.is_none_or(|first| first.sought.is_empty() && first.inserted.is_empty());
         if !has_id && (self.generates_ids || lacks_key) {
-            self.column(&"id".into());
+            self.ensure_column(&"id".into());
         }
         let generated = if engine == Engine::MySql { "int AUTO_INCREMENT" } else { "serial" };
         let definition = |(position, column): (usize, &Column)| match position {
@@ -161,18 +170,18 @@ impl Table {
             _ => format!("{} {}{}", column.name, column.type_name(), if column.is_unique { " UNIQUE" } else { "" }),
         };
         let definitions: Vec<String> = self.columns.iter().enumerate().map(definition).collect();
-        // The `INSERT` leaves out a generated key.
+        // If the key is generated, the `INSERT` leaves out that one column.
         let skipped = usize::from(self.generates_ids);
         let keys = self.columns[0].required_values();
         // No rows are proposed if the script inserts its own, and looks for no others.
         let inserts_own_rows = keys.is_empty() && !self.columns[0].inserted.is_empty();
         let count = if inserts_own_rows { 0 } else { keys.len().max(ROWS_MIN) };
-        let row = |row: usize| {
+        let row_text = |row: usize| {
             let columns = self.columns.iter().enumerate().skip(skipped);
             let values: Vec<String> = columns.map(|(position, column)| column.value(row, position == 0)).collect();
             format!("({})", values.join(", "))
         };
-        let rows: Vec<String> = (0..count).map(row).collect();
+        let rows: Vec<String> = (0..count).map(row_text).collect();
         let names: Vec<&str> = self.columns.iter().skip(skipped).map(|column| &*column.name).collect();
         let insertion = format!("INSERT INTO {name} ({}) VALUES {};\n", names.join(", "), rows.join(", "));
         format!("CREATE TABLE {name} ({});\n{}", definitions.join(", "), if rows.is_empty() { "" } else { &insertion })
@@ -181,13 +190,13 @@ impl Table {
 
 impl Column {
     /// Records a value that is used with the column, as evidence of its type.
-    fn note(&mut self, value: &Expression) {
+    fn note_type(&mut self, value: &Expression) {
         self.is_time |= matches!(value, Expression::Call(Function::Now, _) | Expression::Interval(_));
-        self.others.extend(literal(value));
+        self.type_samples.extend(literal(value));
     }
 
     fn type_name(&self) -> &'static str {
-        let has = |test: fn(&Value) -> bool| self.others.iter().chain(&self.sought).any(test);
+        let has = |test: fn(&Value) -> bool| self.type_samples.iter().chain(&self.sought).any(test);
         if self.is_time {
             "timestamp"
         } else if has(|value| matches!(value, Value::Text(_))) {
@@ -219,6 +228,7 @@ impl Column {
         if let Some(value) = required_values.get(row) {
             return value.sql();
         }
+        // Further rows repeat the last required value, if the column allows duplicates.
         if !is_distinct && let Some(value) = required_values.last() {
             return value.sql();
         }
@@ -234,6 +244,7 @@ impl Column {
                 let mut free_numbers = (1..).filter(is_free);
                 free_numbers.nth(row - required_values.len()).unwrap_or(0).to_string()
             }
+            // An arbitrary amount, such as the balance of an account.
             _ => "100".to_owned(),
         }
     }

@@ -27,11 +27,11 @@ impl Line {
     }
 }
 
-/// A script as its setup and its statements in order.
+/// A script, divided into its setup and the ordered statements of its sessions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Reading {
-    /// The statements of the setup, one in each line.
+    /// The statements of the setup, one per line.
     pub setup: String,
     /// Whether the setup begins with tables that were guessed from the statements.
     pub has_proposal: bool,
@@ -45,14 +45,16 @@ impl Reading {
     /// The highest number that a session can have.
     pub const SESSIONS_MAX: u8 = SESSIONS_MAX;
 
-    /// Arranges statements without running them. A table that they use but do not create is proposed, unless `existing`
-    /// has it.
+    /// Arranges statements without running them. `existing` holds the tables of the open run. If the statements need
+    /// other tables and do not create them, the setup begins with guessed definitions.
     pub(crate) fn new(sources: &[Source], engine: Engine, existing: &Tables) -> Self {
         let setup = proposal(sources, engine, existing);
         let mut reading =
             Self { has_proposal: !setup.is_empty(), setup, lines: Vec::new(), notes: reading_notes(sources) };
         for (source, session) in sources.iter().zip(sessions_of(sources)) {
-            let text = engine.escaped(source.text()) + &source.until.map(Interruption::clause).unwrap_or_default();
+            // A statement whose wait is interrupted ends with a clause such as `UNTIL TIMEOUT`.
+            let until_clause = source.until.map(Interruption::clause).unwrap_or_default();
+            let text = engine.escaped(source.text()) + &until_clause;
             match session {
                 Some(session) => reading.lines.push(Line::new(&reading.lines, session, text)),
                 None => reading.setup.extend([&text, ";\n"]),
@@ -62,14 +64,19 @@ impl Reading {
     }
 
     /// Returns whether the text seems to lack the names (such as `T1:`) that assign statements to sessions. That is
-    /// likely if there is only one session, and it begins a transaction
-    /// within another.
+    /// likely if there is only one session, and that session begins a transaction within another.
     pub fn may_lack_marks(&self) -> bool {
-        let is_control = |verb: &String| ["begin", "start", "commit", "rollback", "end"].contains(&verb.as_str());
-        let verbs = self.lines.iter().filter_map(|line| line.text.split(' ').next()).map(str::to_ascii_lowercase);
-        // For each statement that begins or ends a transaction, whether it begins one.
-        let begins: Vec<bool> = verbs.filter(is_control).map(|verb| verb == "begin" || verb == "start").collect();
-        let has_nested_begin = begins.windows(2).any(|pair| pair[0] && pair[1]);
+        let mut is_in_transaction = false;
+        let mut has_nested_begin = false;
+        for line in &self.lines {
+            let verb = line.text.split(' ').next().unwrap_or_default().to_ascii_lowercase();
+            match verb.as_str() {
+                "begin" | "start" if is_in_transaction => has_nested_begin = true,
+                "begin" | "start" => is_in_transaction = true,
+                "commit" | "rollback" | "end" => is_in_transaction = false,
+                _ => {}
+            }
+        }
         let has_one_session = self.lines.iter().all(|line| line.session == self.lines[0].session);
         has_one_session && has_nested_begin
     }
@@ -77,7 +84,9 @@ impl Reading {
     /// Returns the text of the script: the setup, and then one line for each statement.
     pub fn text(&self) -> String {
         let lines = self.lines.iter().map(|line| format!("T{}: {};\n", line.session, line.text.replace('\n', " ")));
-        [self.setup.trim_end().to_owned() + ";\n"].into_iter().chain(lines).collect()
+        let mut text = self.setup.trim_end().to_owned() + ";\n";
+        text.extend(lines);
+        text
     }
 
     /// Maps a line number of [`Self::text`], counted from 1, to an index in [`Self::lines`]. Returns `None` for a line
@@ -101,9 +110,9 @@ pub(crate) fn proposal(sources: &[Source], engine: Engine, existing: &Tables) ->
             _ => {}
         }
     }
-    // The run's tables are kept only if every query of the script fits them.
-    let fits = |query: &Rc<_>| existing.clone().accept(&Statement::Query(Rc::clone(query))).is_ok();
-    let can_use_existing = || created.is_empty() && queries.iter().all(fits);
+    // Nothing needs to be proposed if the script creates no table, and the `existing` tables accept all its queries.
+    let is_accepted = |query: &Rc<_>| existing.clone().accept(&Statement::Query(Rc::clone(query))).is_ok();
+    let can_use_existing = || created.is_empty() && queries.iter().all(is_accepted);
     if !are_definitions_readable || can_use_existing() {
         return String::new();
     }

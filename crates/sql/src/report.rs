@@ -61,6 +61,7 @@ impl Report {
             if !is_resumed {
                 *sent += 1;
             }
+            // The result belongs to the statement that the client has sent last.
             let statement = script.all_statements().filter(|statement| statement.client == client).nth(*sent - 1);
             let reading_notes = statement.iter().flat_map(|statement| statement.notes.iter().cloned());
             let texts = reading_notes.chain(entry.caveats.iter().copied().map(explain));
@@ -71,12 +72,12 @@ impl Report {
         // The waiting sessions that have further statements queued behind the blocked one.
         let stuck: Vec<ProcessId> =
             report.waiting.iter().copied().filter(|client| console.has_queued(*client)).collect();
-        let further = [
+        let run_notes = [
             console.has_kept_updates().then(|| Text::key("sql.note.kept")),
             (!stuck.is_empty()).then(|| Text::key("sql.note.queued").with("names", plain(names(&stuck)))),
             script.is_serial().then(|| Text::key("sql.note.serial")),
         ];
-        report.general_notes = script.notes.iter().cloned().chain(further.into_iter().flatten()).collect();
+        report.general_notes = script.notes.iter().cloned().chain(run_notes.into_iter().flatten()).collect();
         report.general_notes.dedup();
         report.notes.extend(report.general_notes.iter().cloned());
         report.open = report.sessions.iter().copied().filter(|client| console.is_in_transaction(*client)).collect();
@@ -98,7 +99,8 @@ impl Report {
         self.open.is_empty() && !self.is_cut_short && !self.may_lack_marks()
     }
 
-    /// Returns a sentence on how many sessions were found. For a single one, it also says how to mark several.
+    /// Returns a sentence on how many sessions were found. If there is only one session, the sentence also explains
+    /// how to assign statements to several sessions.
     pub fn sessions_text(&self) -> Text {
         match self.sessions.len() {
             0 | 1 => Text::key("sql.sessions.unmarked").with("count", count(self.sessions.len())),
@@ -113,13 +115,15 @@ impl Report {
 
     /// Returns everything but the rows as one paragraph.
     pub fn summary(&self) -> Text {
-        let found = Text::key("sql.found").with("sessions", nested(self.sessions_text()));
-        let notes = self.notes.iter().enumerate().filter_map(|(index, note)| {
+        let sessions_found = Text::key("sql.found").with("sessions", nested(self.sessions_text()));
+        // Each note on a row is introduced by the first statement that it applies to.
+        let row_notes = self.notes.iter().enumerate().filter_map(|(index, note)| {
             let first = self.rows.iter().find(|row| row.notes.contains(&index))?;
             Some(Text::key("sql.about").with("sql", plain(quote(&first.entry.sql))).with("note", nested(note.clone())))
         });
         let join = |first, second| Text::key("sql.joined").with("first", nested(first)).with("second", nested(second));
-        self.open_text().into_iter().chain(notes).chain(self.general_notes.iter().cloned()).fold(found, join)
+        let later_sentences = self.open_text().into_iter().chain(row_notes).chain(self.general_notes.iter().cloned());
+        later_sentences.fold(sessions_found, join)
     }
 
     /// Returns the index of a note, which is added if it is new.

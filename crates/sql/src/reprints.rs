@@ -11,19 +11,27 @@ pub(crate) fn merge(sources: Vec<Source>) -> Vec<Source> {
     let mut merged_texts: Vec<&str> = Vec::new();
     let mut rest = sources.into_iter();
     while let Some(next) = rest.as_slice().first() {
-        let rest_texts = &texts[texts.len() - rest.len()..];
-        // The indices in `merged` of the earlier statements of the next statement's session.
-        let earlier: Vec<usize> = (0..merged.len()).filter(|index| merged[*index].mark == next.mark).collect();
-        // The number of consecutive statements of that session that come next.
-        let upcoming = rest.as_slice().iter().take_while(|source| source.mark == next.mark).count();
-        // Whether the next `length` statements repeat the session's last ones, and end with output.
+        let consumed = texts.len() - rest.len();
+        let rest_texts = &texts[consumed..];
+        // The session that sends the next statement.
+        let session = next.mark;
+        // The indices in `merged` of the statements that this session has sent so far.
+        let earlier: Vec<usize> = (0..merged.len()).filter(|index| merged[*index].mark == session).collect();
+        // The number of statements that this session sends next, before another session takes over.
+        let upcoming = rest.as_slice().iter().take_while(|source| source.mark == session).count();
+        let length_max = upcoming.min(earlier.len());
+        // The next `length` statements are a reprint if they equal the session's last `length` statements, and the
+        // final one has output.
         let is_reprint = |length: &usize| {
-            let originals = earlier[earlier.len() - length..].iter().map(|index| merged_texts[*index]);
-            rest.as_slice()[length - 1].is_answered && originals.eq(&rest_texts[..*length])
+            let first_original = earlier.len() - length;
+            let originals = earlier[first_original..].iter().map(|index| merged_texts[*index]);
+            let ends_with_output = rest.as_slice()[length - 1].is_answered;
+            ends_with_output && originals.eq(&rest_texts[..*length])
         };
+        // Look for the longest reprint of a blocked statement.
         if let Some(&blocked) = earlier.last()
             && may_be_blocked(&merged[blocked], merged_texts[blocked])
-            && let Some(length) = (1..=upcoming.min(earlier.len())).rfind(is_reprint)
+            && let Some(length) = (1..=length_max).rfind(is_reprint)
         {
             // Skip the reprint, whose last statement has the output.
             let last_reprinted = rest.nth(length - 1);

@@ -23,13 +23,13 @@ pub fn until(session: &mut dyn Session, end: Time) -> Result<Vec<(Time, Entry)>>
     let mut entries = Vec::new();
     // How much of the console's output has been collected.
     let mut position = 0;
-    let mut next = Some(0);
-    while let Some(time) = next.filter(|time| *time <= end) {
+    let mut next_time = Some(0);
+    while let Some(time) = next_time.filter(|time| *time <= end) {
         session.apply(Command::Seek { to: time })?;
         let console = console(session)?;
         entries.extend(console.entries_since(position).into_iter().map(|entry| (time, entry)));
         position = console.position();
-        next = session.next_event().filter(|next| *next > time);
+        next_time = session.next_event().filter(|next| *next > time);
     }
     session.apply(Command::Seek { to: end })?;
     Ok(entries)

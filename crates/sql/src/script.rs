@@ -60,8 +60,9 @@ impl Statement {
 /// The statements of up to four sessions, in the order in which they are sent.
 ///
 /// A statement is assigned to a session by a *mark*: a name such as `T1` or `Session A` before, after or above it. The
-/// mark `either` stands for an extra session. The statements before the first mark are the setup, which runs as the
-/// transaction T0.
+/// mark `either` says that it does not matter which session sends a statement, so an extra session sends it.
+///
+/// The statements before the first mark are the setup, which runs as the transaction T0.
 #[derive(Clone, Debug)]
 pub struct Script {
     pub(crate) engine: Engine,
@@ -87,7 +88,8 @@ impl Script {
         if tables.is_empty() {
             return Err(error);
         }
-        let completed: Vec<Source> = split(&tables, engine).into_iter().flatten().chain(sources).collect();
+        let mut completed = split(&tables, engine).unwrap_or_default();
+        completed.extend(sources);
         // Propose the tables only if adding them removes this error.
         if read(&completed).is_err_and(|other| other.text == error.text) {
             return Err(error);
@@ -145,7 +147,7 @@ impl Script {
     /// the first of them runs a whole transaction.
     pub(crate) fn is_serial(&self) -> bool {
         let blocks: Vec<&[Statement]> = self.statements.chunk_by(|one, other| one.client == other.client).collect();
-        let [first_block, _, ..] = blocks[..] else { return false };
+        let [first_block, _second_block, ..] = blocks[..] else { return false };
         let is_whole = first_block.iter().any(|statement| statement.typed.is_begin())
             && first_block.last().is_some_and(|last| last.typed.ends_transaction());
         is_whole && blocks.len() == self.sessions().len()
@@ -179,23 +181,23 @@ impl Script {
     }
 
     fn scenario(&self) -> String {
-        let rest = rest_after(self.statements.len());
+        let final_wait = rest_after(self.statements.len());
         let mut lines = vec![
             "protocol isolation".to_owned(),
             format!("set clients={} latency=const:{}", self.sessions, duration_text(LATENCY)),
             "set page_locks=on server_details=on".to_owned(),
-            format!("cursor {}", duration_text(self.time_of(self.statements.len()) + rest)),
+            format!("cursor {}", duration_text(self.time_of(self.statements.len()) + final_wait)),
         ];
         for Statement { client, operation, .. } in self.all_statements() {
             lines.push(format!("client c{} {operation}\nrun {}", client.0, duration_text(INTERVAL)));
         }
-        lines.push(format!("run {}", duration_text(rest)));
+        lines.push(format!("run {}", duration_text(final_wait)));
         lines.join("\n")
     }
 }
 
-/// Returns the time to wait after the last statement is sent: enough for this many statements, in case all are still
-/// queued. Each takes one round trip.
+/// Returns the time to wait after the last statement of a script is sent. In the worst case, all of the script's
+/// `statements` are still queued then, and each needs one round trip.
 pub(crate) fn rest_after(statements: usize) -> Time {
     statements as Time * 2 * LATENCY + LATENCY
 }

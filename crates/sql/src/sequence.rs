@@ -1,5 +1,5 @@
-//! Reorders the statements of a text that lists one session after another, and implies their interleaving through
-//! numbered steps, pauses, or remarks that a statement waits.
+//! Reorders the statements of a text that lists one session after another. Such a text may have three kinds of clue to
+//! how the sessions interleave: numbered steps, pauses, and remarks that a statement waits.
 //!
 //! Each `by_…` function tries one of these clues, and returns a sort key for every statement if the clue applies.
 //! A *mark* is a name such as `T1` that assigns a statement to a session.
@@ -11,8 +11,9 @@ use consistory_protocols::transactions::isolation::language::Interruption;
 
 /// Bare numbers in comments are taken for steps only if there are at least this many.
 const STEPS_MIN: usize = 3;
-/// Sessions share one numbering only if at most one step in this many has the same number as another step.
-const STEPS_PER_SHARED_STEP: usize = 6;
+/// For every six steps, one duplicate step number is tolerated. More duplicates mean that each session numbers its
+/// steps separately.
+const STEPS_PER_DUPLICATE: usize = 6;
 
 /// The number of a step.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,12 +28,18 @@ impl Step {
     /// Reads a comment that begins like `step 3`, `(3)`, `3.` or `t3`.
     pub(crate) fn in_comment(comment: &str) -> Option<Self> {
         let lower = comment.trim_start_matches(['-', ' ', '(', '[', '#']).to_ascii_lowercase();
-        let start = ["step", "time", "步骤", "第", "时刻", "t"].iter().find_map(|word| lower.strip_prefix(word));
-        let start = start.unwrap_or(&lower).trim_start().trim_start_matches('t');
-        let rest = start.trim_start_matches(|next: char| next.is_ascii_digit());
-        let number = start[..start.len() - rest.len()].parse().ok()?;
+        // The Chinese words mean "step", "number" and "instant".
+        let after_word = ["step", "time", "步骤", "第", "时刻", "t"].iter().find_map(|word| lower.strip_prefix(word));
+        // The number may have a `t` even after a word, as in `time t3`.
+        let from_number = after_word.unwrap_or(&lower).trim_start().trim_start_matches('t');
+        let digit_count = from_number.bytes().take_while(u8::is_ascii_digit).count();
+        let (digits, after_number) = from_number.split_at(digit_count);
+        // Digits that only begin a word, as in `2nd`, are not a step number.
+        if after_number.starts_with(|next: char| next.is_ascii_alphanumeric()) {
+            return None;
+        }
         let is_certain = lower.starts_with("step") || lower.starts_with("步骤");
-        (!rest.starts_with(|next: char| next.is_ascii_alphanumeric())).then_some(Self { number, is_certain })
+        Some(Self { number: digits.parse().ok()?, is_certain })
     }
 }
 
@@ -60,21 +67,21 @@ fn blocks(sources: &[Source]) -> Option<Vec<&[Source]>> {
 }
 
 /// Returns each statement's step as its sort key, if the sessions share one list of steps. A statement without a number
-/// gets that of the statement before it, or else the first number in its block.
+/// inherits the previous statement's number. At the start of a session's block, it gets the block's first number.
 fn by_steps(sources: &[Source]) -> Option<Vec<u64>> {
     let steps: Vec<Step> = sources.iter().filter_map(|source| source.step).collect();
     let mut numbers: Vec<u32> = steps.iter().map(|step| step.number).collect();
     numbers.sort_unstable();
-    // Bare numbers look like steps if they begin at 2 or below, and never skip more than one number.
+    // Bare numbers look like steps if they count up from the start. Single numbers may be missing, as in 2, 3, 5.
     let are_consecutive =
         numbers.len() >= STEPS_MIN && numbers[0] <= 2 && numbers.windows(2).all(|pair| pair[1] - pair[0] <= 2);
     // A number beside a statement that returns no rows cannot be a result.
     let has_number_on_non_query = sources.iter().any(|source| source.step.is_some() && source.verb() != "select");
     let are_steps = steps.iter().all(|step| step.is_certain)
         || (are_consecutive && has_number_on_non_query && blocks(sources).is_some());
-    // Two sessions may share one step, such as their commits. If they share more, each has its own list.
-    let shared = numbers.windows(2).filter(|pair| pair[0] == pair[1]).count();
-    if !are_steps || shared > numbers.len() / STEPS_PER_SHARED_STEP {
+    // A few numbers may occur twice, for example if two sessions commit in the same step.
+    let duplicates = numbers.windows(2).filter(|pair| pair[0] == pair[1]).count();
+    if !are_steps || duplicates > numbers.len() / STEPS_PER_DUPLICATE {
         return None;
     }
     let mut keys = Vec::new();
@@ -92,7 +99,8 @@ fn by_steps(sources: &[Source]) -> Option<Vec<u64>> {
     (!keys.is_empty()).then_some(keys)
 }
 
-/// Returns the time of each statement in milliseconds, if the sessions start together and some of them sleep.
+/// Returns each statement's time in milliseconds as its sort key, if some sessions sleep. All sessions are assumed to
+/// start at time 0.
 fn by_pauses(sources: &[Source]) -> Option<Vec<u64>> {
     let mut keys = Vec::new();
     for block in blocks(sources)? {
@@ -137,9 +145,9 @@ fn by_waits(sources: &[Source]) -> Option<Vec<u64>> {
 
 /// Finds the statements that give up waiting for a lock, and sets their `until`.
 ///
-/// A candidate has no output, and is directly followed by another statement of its session. It times out if a timeout
-/// has been set. Otherwise it is cancelled if the text says that it waits, and its session goes on to try another
-/// statement.
+/// A statement may have given up if it has no output, and the next statement belongs to the same session. It counts as
+/// timed out if a timeout has been set. Without a timeout, it counts as cancelled if the text says that it waits and
+/// the session goes on to try another statement.
 fn mark_interruptions(sources: &mut [Source]) {
     // The sessions that have set a timeout. `None` stands for the setup, whose settings apply to all sessions.
     let mut with_timeout: Vec<Option<Mark>> = Vec::new();

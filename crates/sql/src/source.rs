@@ -16,7 +16,7 @@ pub(crate) struct Source {
     pub(crate) tokens: Vec<TokenWithSpan>,
     /// The session that it is assigned to.
     pub(crate) mark: Option<Mark>,
-    /// A session that a nearby comment names without assigning the statement to it.
+    /// A session that a nearby comment merely mentions. The statement is not assigned to this session.
     pub(crate) remark: Option<Mark>,
     /// Whether the text shows the statement's output.
     pub(crate) is_answered: bool,
@@ -31,7 +31,8 @@ pub(crate) struct Source {
     pub(crate) is_for_both: bool,
     /// Whether the sessions' statements were reordered. This is set only on the first statement of the new order.
     pub(crate) is_reordered: bool,
-    /// What interrupts its wait for a lock, according to its output or to a final `UNTIL` clause.
+    /// The timeout or cancellation that ends the statement's wait for a lock. It is read from the statement's output,
+    /// or from a final `UNTIL` clause.
     pub(crate) until: Option<Interruption>,
 }
 

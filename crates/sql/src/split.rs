@@ -13,17 +13,17 @@ use sqlparser::tokenizer::{Location, Span, Tokenizer};
 const KIB_MAX: usize = 64;
 const STATEMENTS_MAX: usize = 200;
 
-/// The tokenizer sees only the extracted SQL, with one line for each piece. This maps one of its locations back to the
-/// pasted text.
+/// Maps a location that the tokenizer reports back to the pasted text. The two differ because the tokenizer sees only
+/// the extracted SQL, with one line for each piece.
 fn location_in_pasted_text(pieces: &[Piece], location: Location) -> Location {
     piece_at(pieces, location.line).place.locate(location.column)
 }
 
-pub(crate) fn split(typed: &str, engine: Engine) -> Result<Vec<Source>> {
-    if typed.len() > KIB_MAX * 1024 {
+pub(crate) fn split(pasted: &str, engine: Engine) -> Result<Vec<Source>> {
+    if pasted.len() > KIB_MAX * 1024 {
         return Err(limit("sql.too_large", KIB_MAX));
     }
-    let pieces = paste::read(typed, engine)?;
+    let pieces = paste::read(pasted, engine)?;
     let text: String = pieces.iter().flat_map(|piece| [piece.text.as_str(), "\n"]).collect();
     let tokens = Tokenizer::new(&Lexicon(engine), &text).tokenize_with_location().map_err(|error| {
         let Location { line, column } = error.location;

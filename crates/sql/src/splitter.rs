@@ -3,6 +3,9 @@
 //! A *mark* is a name such as `T1` that assigns statements to a session, and a *heading* is a mark on a line of its
 //! own. A *remark* names a session without assigning anything to it. A *mention* is a sentence about a session, which
 //! serves as a mark only where there is no other. [`crate::lines`] tells these apart.
+//!
+//! A line's *leading* mark stands before its statements, as in `T1: BEGIN`. Its *trailing* mark is in a comment after
+//! them, as in `BEGIN; -- T1`.
 
 use crate::errors::{Result, about, at};
 use crate::lines::{Line, is_blank};
@@ -24,7 +27,7 @@ pub(crate) struct Splitter {
     /// The last heading. It applies to the unmarked statements below it.
     heading: Option<Mark>,
     /// Whether no statement has followed the heading yet.
-    is_heading_new: bool,
+    is_heading_unused: bool,
     /// Whether the statements below the heading are for both sessions.
     is_for_both: bool,
     /// For each statement that is commented out: its session, and the error to report if that session runs nothing
@@ -32,8 +35,8 @@ pub(crate) struct Splitter {
     commented: Vec<(Mark, SessionError)>,
     /// Whether the script marks its sessions with `T1` and `T2`. Such a script must be read as in earlier releases, so
     /// the guesses for other scripts do not apply.
-    is_standard: bool,
-    /// Whether a session was taken from a sentence.
+    has_standard_marks: bool,
+    /// Whether the session of some statement was guessed from a mention.
     has_guess: bool,
     /// The number of headings before the first statement.
     early_headings: usize,
@@ -58,7 +61,7 @@ impl Splitter {
             self.read_answer(answer);
             return;
         }
-        self.is_standard = line.is_standard;
+        self.has_standard_marks = line.is_standard;
         self.has_guess |= line.is_guess;
         let first_on_line = self.sources.len();
         if let Some(number) = line.piece.step {
@@ -76,7 +79,7 @@ impl Splitter {
     /// Completes the marks, and refuses the statements whose session is not clear.
     pub(crate) fn finish(mut self) -> Result<Vec<Source>> {
         self.sources.iter_mut().for_each(Source::take_interruption);
-        if !self.is_standard {
+        if !self.has_standard_marks {
             self.check_commented()?;
             marks::mark_first_transaction(&mut self.sources);
             if self.has_guess {
@@ -91,8 +94,12 @@ impl Splitter {
     /// Applies what a comment says about step numbers and waiting. A comment after code is about the statements on its
     /// line, which begin at the index `first_on_line`. A comment on a line of its own is about the next statement.
     fn read_comment(&mut self, line: &Line<'_>, comment: &str, first_on_line: usize) {
+        // A comment that is a trailing mark, such as `-- T1`, is not a step number.
         let step = if line.trailing.is_none() { Step::in_comment(comment) } else { None };
-        let is_about_wait = mentions_wait(comment) && (!line.is_standard || line.piece.name.is_some());
+        // A script with the marks `T1` and `T2` runs as written, so `-- blocks` must not reorder it. This restriction
+        // does not apply to a line whose session comes from a column or a prompt.
+        let runs_as_written = line.is_standard && line.piece.name.is_none();
+        let is_about_wait = !runs_as_written && mentions_wait(comment);
         let has_code = !line.code.iter().all(is_blank);
         if has_code && let Some(last) = self.sources.len().checked_sub(1) {
             // If the line only continues a statement, `first_on_line` is past the end.
@@ -115,7 +122,7 @@ impl Splitter {
     /// Reads a line whose session is not given by a column or a prompt.
     fn read_unassigned(&mut self, line: &Line<'_>) {
         if let Some(switch) = line.switch
-            && !self.is_heading_new
+            && !self.is_heading_unused
         {
             self.switch(switch);
         }
@@ -128,19 +135,11 @@ impl Splitter {
         }
         self.remark = line.remark.or(self.remark);
         if line.code.is_empty() {
-            self.has_remark_above |= line.remark.is_some() && line.comment.is_some_and(is_title_in_words);
-            if line.leading.is_some() {
-                self.heading = line.leading;
-                self.is_heading_new = true;
-                self.is_for_both = false;
-                self.is_next_said_to_wait = false;
-                if self.sources.is_empty() {
-                    self.early_headings += 1;
-                }
-            }
+            self.read_without_code(line);
             return;
         }
-        // Several headings in a row at the top only introduce the sessions, and do not apply to what follows.
+        // Several headings in a row at the top only introduce the sessions, so the last heading is dropped. The
+        // exception is a last heading for session 1, which probably begins that session's statements.
         if self.sources.is_empty() && self.early_headings > 1 && self.heading != Some(Mark::Session(1)) {
             self.heading = None;
         }
@@ -169,9 +168,25 @@ impl Splitter {
         }
     }
 
-    /// Gives output to the last statement of its session, unless earlier output has already ended that statement.
+    /// Reads a line that has no statement, and so may be a heading.
+    fn read_without_code(&mut self, line: &Line<'_>) {
+        self.has_remark_above |= line.remark.is_some() && line.comment.is_some_and(is_title_in_words);
+        if line.leading.is_some() {
+            self.heading = line.leading;
+            self.is_heading_unused = true;
+            self.is_for_both = false;
+            self.is_next_said_to_wait = false;
+            if self.sources.is_empty() {
+                self.early_headings += 1;
+            }
+        }
+    }
+
+    /// Attaches a client's output to the last statement of the session that printed it. If that session is unknown, the
+    /// output belongs to the last statement of all. Only the first output that ends a statement counts.
     fn read_answer(&mut self, answer: Answer) {
-        let new_heading = if self.is_heading_new { self.heading } else { None };
+        // Output directly below a heading comes from the heading's session.
+        let new_heading = if self.is_heading_unused { self.heading } else { None };
         let mark = answer.name.map(|name| name.mark).or(new_heading);
         let Some(source) = self.sources.iter_mut().rfind(|source| mark.is_none() || source.mark == mark) else {
             return;
@@ -233,9 +248,15 @@ impl Splitter {
         let mut is_before_marks = true;
         let has_marks = self.sources.iter().any(|source| source.mark.is_some());
         for (index, source) in self.sources.iter().enumerate() {
-            is_unclear = source.mark.is_none() && (is_unclear || self.unclear.contains(&index));
-            is_before_marks &= source.mark.is_none();
+            // Unclear prose affects all statements up to the next marked one.
+            if source.mark.is_some() {
+                is_unclear = false;
+                is_before_marks = false;
+            } else if self.unclear.contains(&index) {
+                is_unclear = true;
+            }
             let verb = source.verb();
+            // A `SELECT` before the first mark only shows the initial rows.
             let shows_rows = has_marks && verb == "select";
             let is_setup = is_before_marks
                 && (shows_rows || ["create", "drop", "alter", "insert", "set", "use", "show"].contains(&verb.as_str()));
@@ -258,7 +279,7 @@ impl Splitter {
                 is_said_to_wait: core::mem::take(&mut self.is_next_said_to_wait),
                 ..Source::default()
             });
-            self.is_heading_new = false;
+            self.is_heading_unused = false;
             self.is_open = true;
         }
         if self.is_open

@@ -32,6 +32,7 @@ pub(crate) fn folded(text: &str) -> String {
 pub(crate) struct Lexicon(pub(crate) Engine);
 
 impl Dialect for Lexicon {
+    // The tokenizer enables some tokens by the dialect's type, so this dialect poses as the generic one.
     fn dialect(&self) -> TypeId {
         GenericDialect.dialect()
     }
@@ -92,7 +93,7 @@ impl Scanner {
     }
 
     /// Returns whether a quote or a block comment is open.
-    pub(crate) fn is_within(&self) -> bool {
+    pub(crate) fn is_in_quote_or_comment(&self) -> bool {
         self.quote.is_some() || self.comment_depth > 0
     }
 
@@ -108,12 +109,12 @@ impl Scanner {
                 rest = self.scan_quoted(quote, typed, rest, &mut scanned);
                 continue;
             }
-            let next = ascii(typed);
+            let current = ascii(typed);
             let second = rest.chars().next().map(ascii);
             let after_second = rest.chars().next().map_or(rest, |second| &rest[second.len_utf8()..]);
             // Only `PostgreSQL` nests block comments.
             let may_open_comment = self.comment_depth == 0 || self.engine == Engine::Postgres;
-            match (next, second) {
+            match (current, second) {
                 _ if INVISIBLE.contains(&typed) => {}
                 ('/', Some('*')) if may_open_comment => {
                     self.comment_depth += 1;
@@ -126,7 +127,7 @@ impl Scanner {
                     scanned.text.push_str("*/");
                     rest = after_second;
                 }
-                _ if self.comment_depth > 0 => scanned.text.push(next),
+                _ if self.comment_depth > 0 => scanned.text.push(current),
                 ('-', Some('-')) => return (scanned.with_comment(after_second), ""),
                 // A long dash before a session's name is an editor's replacement for `--`. Elsewhere it may be a
                 // subtraction.
@@ -144,11 +145,12 @@ impl Scanner {
                     return (scanned.with_semicolon(), after_second.strip_prefix('x').unwrap_or(after_second));
                 }
                 _ => {
-                    if matches!(next, '\'' | '"' | '`') {
-                        self.quote = Some(Quote { opening: typed, has_escapes: self.has_escapes(next, &scanned.code) });
+                    if matches!(current, '\'' | '"' | '`') {
+                        self.quote =
+                            Some(Quote { opening: typed, has_escapes: self.has_escapes(current, &scanned.code) });
                     }
-                    has_code |= !next.is_whitespace();
-                    scanned.push(next);
+                    has_code |= !current.is_whitespace();
+                    scanned.push(current);
                 }
             }
         }
@@ -161,9 +163,10 @@ impl Scanner {
         if self.engine == Engine::MySql {
             return quote != '`';
         }
-        let before_prefix = code.strip_suffix(['e', 'E']);
-        quote == '\''
-            && before_prefix.is_some_and(|code| !code.ends_with(|last| GenericDialect.is_identifier_part(last)))
+        let Some(before_prefix) = code.strip_suffix(['e', 'E']) else { return false };
+        // The `e` is no prefix if it ends a longer word, as in `date'2024-01-01'`.
+        let ends_longer_word = before_prefix.ends_with(|last| GenericDialect.is_identifier_part(last));
+        quote == '\'' && !ends_longer_word
     }
 
     /// Reads the character `typed` within a quotation, and returns the rest of the line after anything that it escapes.

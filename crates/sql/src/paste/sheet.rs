@@ -10,7 +10,8 @@ use crate::names::{Label, Name};
 use crate::typed::folded;
 use std::collections::BTreeSet;
 
-/// The words that suggest that a text is a blog or forum post about concurrent sessions.
+/// The words that suggest that a text is a blog or forum post about concurrent sessions. The Chinese words
+/// mean transaction, session and window.
 const POST_WORDS: [&str; 9] = ["session", "terminal", "connection", "client", "thread", "txn", "事务", "会话", "窗口"];
 
 /// The SQL that has been found in a pasted text so far.
@@ -22,8 +23,8 @@ pub(super) struct Sheet {
     has_named_prompts: bool,
     /// Whether the text has one of the [`POST_WORDS`], and so probably contains prose.
     pub(super) is_post: bool,
-    /// The successive database names in `psql` prompts that name no session. The list starts again at anything that
-    /// could explain a change of prompt: a session's name, a comment, or the command `\c`.
+    /// The databases in the successive `psql` prompts that name no session, such as `shop` in `shop=#`. The list is
+    /// cleared by anything that could explain a change of prompt: a session's name, a comment, or the command `\c`.
     databases: Vec<String>,
     /// The names of the tables that the text has created so far.
     tables: BTreeSet<String>,
@@ -34,10 +35,11 @@ pub(super) struct Sheet {
 impl Sheet {
     pub(super) fn new(lines: &[&str]) -> Self {
         let prompts = lines.iter().filter_map(|line| Prompt::read(line));
-        let mut marks = prompts.filter_map(|prompt| prompt.name).map(|name| name.mark);
-        let has_named_prompts = marks.next().is_some_and(|first| marks.any(|other| other != first));
-        let is_of_post = |line: &&str| POST_WORDS.iter().any(|word| line.to_lowercase().contains(word));
-        Self { has_named_prompts, is_post: lines.iter().any(is_of_post), ..Self::default() }
+        let mut sessions = prompts.filter_map(|prompt| prompt.name).map(|name| name.mark);
+        let first_session = sessions.next();
+        let has_named_prompts = sessions.any(|session| Some(session) != first_session);
+        let has_post_word = |line: &&str| POST_WORDS.iter().any(|word| line.to_lowercase().contains(word));
+        Self { has_named_prompts, is_post: lines.iter().any(has_post_word), ..Self::default() }
     }
 
     /// Starts the group of lines for a new statement, and returns its index.
@@ -67,25 +69,29 @@ impl Sheet {
         pieces.truncate(pieces.len().saturating_sub(lines));
     }
 
-    /// Removes the `SHOW CREATE TABLE` that has produced `statement`. Returns whether the text has yet to create that
-    /// table.
+    /// Handles the output of `SHOW CREATE TABLE`. `statement` is the `CREATE TABLE` that the server has printed. The
+    /// `SHOW` itself is removed from the sheet.
+    ///
+    /// Returns whether `statement` should run, which is the case if the text has not created the table yet.
     pub(super) fn note_shown(&mut self, statement: &str) -> bool {
-        let is_show = |piece: &Piece| {
-            begins_with(&piece.text, "show create table") && !piece.text.trim_end().trim_end_matches(';').contains(';')
-        };
+        let is_show =
+            |piece: &Piece| begins_with(&piece.text, "show create table") && is_single_statement(piece.text.trim_end());
         if let Some(group) = self.groups.last_mut().filter(|group| group.len() == 1 && is_show(&group[0])) {
             group.clear();
         }
         table_name(statement).is_none_or(|name| !self.tables.contains(name))
     }
 
-    /// Returns the session that a prompt names. Fails if prompts without a session's name change twice, because they
-    /// then probably belong to several sessions.
+    /// Returns the session that a prompt names.
+    ///
+    /// Fails if the database in the prompts of `psql` changes twice for no visible reason, as in `alice=>`, `bob=>`,
+    /// `alice=>`. These prompts probably belong to several sessions, whose names were not recognised.
     pub(super) fn session_of(&mut self, prompt: &Prompt<'_>, place: Place) -> Result<Option<Name>> {
         let is_psql = prompt.engine == Some(Engine::Postgres);
-        // If all prompts have the same name, it may be that of a database, a host or a version.
-        let is_certain = |name: &Name| !is_psql && !prompt.title.contains('@') && name.style.noun != "mysql";
-        let name = prompt.name.filter(|name| self.has_named_prompts || is_certain(name));
+        // What looks like a session's name may be a database (`t1=#`), a host (`root@s1>`) or a version (`mysql8>`).
+        // Such a name counts only if the text's prompts name several sessions.
+        let is_ambiguous = |name: &Name| is_psql || prompt.title.contains('@') || name.style.noun == "mysql";
+        let name = prompt.name.filter(|name| self.has_named_prompts || !is_ambiguous(name));
         if name.is_some() || !is_psql {
             return Ok(name);
         }
@@ -99,17 +105,19 @@ impl Sheet {
 
     /// Refuses an instruction such as ``In session 2, run `COMMIT`.``, and remembers any other statement in prose.
     pub(super) fn note_prose(&mut self, text: &str, place: Place) -> Result<()> {
+        // Prose that ends with a colon only introduces the code below it.
         let is_instruction = matches!(hint_after(None, text), Some(Hint::Title(_))) && !text.ends_with(':');
         // The texts between pairs of backticks.
         let spans = text.split('`').skip(1).step_by(2);
         for statement in spans.filter(|span| is_instruction && is_statement(span) && is_runnable(span)) {
-            // `finish` accepts a quoted statement if it also occurs outside the prose. That proves nothing for a single
-            // word such as `COMMIT`, which any session may have, so such a statement is refused at once.
+            // Normally `finish` decides: it accepts a quoted statement that also occurs as code. But a single word such
+            // as `COMMIT` may occur in the code of any session, so a single word is refused here.
             if !statement.contains(' ') {
                 return Err(place.error("sql.within_prose", statement));
             }
             self.quotations.push((place, statement.trim_end_matches(';').to_owned()));
         }
+        // A statement without backticks counts only if it ends with a semicolon.
         let statement = find_statement(text).and_then(|start| text[start..].split_once(';'));
         if let Some((statement, _)) = statement.filter(|(statement, _)| is_runnable(statement)) {
             self.quotations.push((place, statement.to_owned()));
@@ -120,9 +128,9 @@ impl Sheet {
     /// Returns all lines. Refuses a statement that occurs only within prose, because it may be meant to run.
     pub(super) fn finish(self) -> Result<Vec<Piece>> {
         if !self.quotations.is_empty() {
-            let known = self.statement_spellings();
+            let known = self.normalised_statements();
             if let Some((place, statement)) =
-                self.quotations.iter().find(|(_, statement)| !known.contains(&spelling(statement)))
+                self.quotations.iter().find(|(_, statement)| !known.contains(&normalised(statement)))
             {
                 return Err(place.error("sql.within_prose", statement));
             }
@@ -130,31 +138,38 @@ impl Sheet {
         Ok(self.groups.into_iter().flatten().collect())
     }
 
-    /// Returns the [`spelling`] of each statement that will run.
-    fn statement_spellings(&self) -> BTreeSet<String> {
-        let mut spellings = BTreeSet::new();
+    /// Returns the [`normalised`] form of each statement that will run.
+    fn normalised_statements(&self) -> BTreeSet<String> {
+        let mut statements = BTreeSet::new();
         for group in &self.groups {
             let lines: Vec<&str> = group.iter().map(|piece| piece.text.as_str()).collect();
             let text = folded(&lines.join(" "));
             for statement in text.split(';').map(str::trim_end) {
                 let start = find_statement(statement).unwrap_or(0);
-                spellings.insert(spelling(&statement[start..]));
+                statements.insert(normalised(&statement[start..]));
             }
         }
-        spellings
+        statements
     }
 }
 
-/// Returns whether a quotation is a statement that could be meant to run. A query of the system catalog is not, and
-/// neither is a pattern with an ellipsis, such as `SELECT … FOR UPDATE`.
+/// Returns whether a line has no semicolon, other than at its very end.
+pub(super) fn is_single_statement(line: &str) -> bool {
+    !line.trim_end_matches(';').contains(';')
+}
+
+/// Returns whether a quoted statement could be meant to run. This excludes queries of the system catalog, and patterns
+/// such as `SELECT … FOR UPDATE`.
 fn is_runnable(statement: &str) -> bool {
     let is_diagnostic = ["_schema.", " pg_"].iter().any(|catalog| statement.contains(catalog));
-    // Without a literal, a character outside ASCII is an ellipsis or a placeholder in words.
-    let is_pattern = statement.contains("..") || (!statement.is_ascii() && !statement.contains('\''));
+    // A character outside ASCII is taken to be `…` or a placeholder, such as the Chinese for "table name". But if the
+    // statement has a string literal, the character may be ordinary data.
+    let has_placeholder = !statement.is_ascii() && !statement.contains('\'');
+    let is_pattern = statement.contains("..") || has_placeholder;
     !is_diagnostic && !is_pattern
 }
 
 /// Returns a statement without spaces, backticks and capitals, for comparing it with others.
-fn spelling(statement: &str) -> String {
+fn normalised(statement: &str) -> String {
     words(statement).map(|(_, word)| word.to_ascii_lowercase()).filter(|word| word != "`").collect()
 }

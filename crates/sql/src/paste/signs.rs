@@ -6,9 +6,10 @@ use super::{Piece, line_feeds, read};
 use crate::errors::Engine;
 use crate::typed::Scanner;
 
-/// The phrases that only `MySQL` has, with commas between them.
+/// A comma-separated list of the phrases that only `MySQL` has. The last entry is the backtick.
 const MYSQL: &str = "engine = innodb,engine innodb,auto_increment,on duplicate key,lock in share mode,insert ignore,`";
-/// The phrases that only `PostgreSQL` has. Spaces separate all tokens, so `: :` is the cast operator.
+/// A comma-separated list of the phrases that only `PostgreSQL` has. A phrase is matched token by token, and every
+/// punctuation character is a token. The cast operator `::` is therefore written `: :`.
 const POSTGRES: &str = "on conflict,: :,generate_series (,pg_sleep (,for no key update,for key share,as identity,\
                         begin isolation level,begin transaction isolation level,bigserial,timestamptz,jsonb";
 
@@ -20,18 +21,15 @@ pub(crate) fn has_mysql_prompt_or_upsert(text: &str) -> bool {
     has_prompt || ["on duplicate key", "insert ignore"].iter().any(|phrase| text.contains(phrase))
 }
 
-/// Returns the engine whose prompts or syntax a text has, unless it has those of both or of neither.
+/// Returns the engine that a text's prompts and syntax point to. Returns `None` if they point to both engines, or to
+/// neither.
 ///
 /// Syntax counts only within statements, and not in prose, output, comments or literals.
 pub(crate) fn engine_of(text: &str) -> Option<Engine> {
     let text = line_feeds(text);
     let prompts = text.lines().filter_map(Prompt::read).filter(|prompt| may_begin(prompt.input));
     let mut engines: Vec<Engine> = prompts.filter_map(|prompt| prompt.engine).collect();
-    // The engines differ in their literals and comments, so use the first one for which the text can be read.
-    let reading =
-        [Engine::MySql, Engine::Postgres].into_iter().find_map(|engine| Some((engine, read(&text, engine).ok()?)));
-    if let Some((engine, pieces)) = reading {
-        let code = code_of(&pieces, engine);
+    if let Some(code) = code_in_either_dialect(&text) {
         if has_phrase(&code, MYSQL) {
             engines.push(Engine::MySql);
         }
@@ -43,7 +41,18 @@ pub(crate) fn engine_of(text: &str) -> Option<Engine> {
     engines.iter().all(|other| *other == first).then_some(first)
 }
 
-/// Returns the SQL of the pieces without comments and the contents of literals.
+/// Returns the [`code_of`] a text, or `None` if the text cannot be read. The engines have different rules for literals
+/// and comments, so the rules of both are tried.
+fn code_in_either_dialect(text: &str) -> Option<String> {
+    for engine in [Engine::MySql, Engine::Postgres] {
+        if let Ok(pieces) = read(text, engine) {
+            return Some(code_of(&pieces, engine));
+        }
+    }
+    None
+}
+
+/// Returns the SQL of the pieces, with the comments removed and the literals emptied.
 fn code_of(pieces: &[Piece], engine: Engine) -> String {
     let mut scanner = Scanner::new(engine);
     let mut code = String::new();
@@ -61,7 +70,7 @@ fn code_of(pieces: &[Piece], engine: Engine) -> String {
 /// Returns whether code has any of the comma-separated `phrases`.
 fn has_phrase(code: &str, phrases: &str) -> bool {
     words(code).any(|(offset, word)| {
-        // `is_among` is only a cheap test that rules out most phrases.
+        // `begins_with` alone would give the answer. For speed, `is_among` first checks that the phrase has this word.
         phrases.split(',').any(|phrase| is_among(word, phrase) && begins_with(&code[offset..], phrase))
     })
 }

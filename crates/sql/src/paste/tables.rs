@@ -1,4 +1,7 @@
 //! Reads tables whose columns are sessions, and splits tables with bars or tabs into cells.
+//!
+//! The *titles* are the texts in a table's first row. A *rule* is a horizontal line, such as `|---|---|`. A *border* is
+//! a bar at the start or the end of a row.
 
 use super::aligned::{COLUMNS_MAX, is_title_line};
 use super::markdown::{cell_lines, fence};
@@ -11,10 +14,10 @@ use crate::errors::{Engine, Result};
 use crate::names::{Label, Name};
 use crate::typed::folded;
 
-/// The greatest length of a step's label that is not a number.
+/// A step may have a label in place of a number, such as `(a)`. This is the greatest length of such a label.
 const STEP_CHARS_MAX: usize = 4;
 const BARS: [char; 4] = ['|', '│', '┃', '║'];
-/// The words in the title of a column that explains the statements of the others.
+/// The words and word stems, in English and Chinese, that show that a column holds explanations.
 const REMARKS: &str = "note remark comment descri expla result output lock 说明 备注 结果 分析 描述 解释 锁";
 
 pub(super) struct Cell {
@@ -41,21 +44,24 @@ pub(super) fn session(title: &str) -> Option<Name> {
     (!title.contains(';') && find_statement(&title).is_none()).then_some(name)
 }
 
+/// Returns whether the titles name at least two different sessions.
 pub(super) fn has_sessions(titles: &[String]) -> bool {
-    let mut marks = titles.iter().filter_map(|title| session(title)).map(|name| name.mark);
-    marks.next().is_some_and(|first| marks.any(|other| other != first))
+    let mut sessions = titles.iter().filter_map(|title| session(title)).map(|name| name.mark);
+    let Some(first) = sessions.next() else { return false };
+    sessions.any(|other| other != first)
 }
 
-/// Returns whether a title is that of a column that explains the others.
+/// Returns whether a title shows that its column holds explanations, as `Notes` does.
 pub(super) fn is_remarks(title: &str) -> bool {
     REMARKS.split(' ').any(|word| title.to_lowercase().contains(word))
 }
 
-/// Returns whether a cell begins with a statement beyond doubt.
+/// Returns whether any line of a cell clearly begins with a statement.
 pub(super) fn has_statement(cell: &str) -> bool {
     cell_lines(cell).iter().any(|line| {
         let input = Prompt::read(line).map_or(line.as_str(), |prompt| prompt.input);
         let code = folded(input);
+        // Skip a step number, such as `3.` or `(3)`.
         let code = code.trim().trim_start_matches(|next: char| next.is_ascii_digit() || ".() ".contains(next));
         !code.contains("...") && (is_statement(code) || (may_begin(code) && code.ends_with(';')))
     })
@@ -113,32 +119,37 @@ fn split_at_bars(line: &str) -> Vec<String> {
 
 /// Adds or removes empty texts at the ends of a row, so that it lines up with the titles. Markdown lets each row have
 /// or omit its outer bars.
+///
+/// An outer bar leaves an empty text: `|a|b|` is split into four texts, and `a|b` into two.
 fn fit_borders(texts: &mut Vec<String>, titles: &[String]) {
-    let has_border = titles[0].is_empty();
-    if has_border && !texts[0].is_empty() {
+    let titles_have_left_bar = titles[0].is_empty();
+    if titles_have_left_bar && !texts[0].is_empty() {
         texts.insert(0, String::new());
     }
-    // An empty inner text comes from `||`, which may be an SQL operator. Such a row keeps its surplus cells.
-    let mut inner_texts = texts.iter().take(texts.len().saturating_sub(1)).skip(1);
-    let has_operator = inner_texts.any(String::is_empty);
-    if has_border && !has_operator {
+    // An empty text in the middle comes from `||`, which may be an SQL operator. Such a row keeps its surplus cells.
+    let has_double_bar = match &texts[..] {
+        [_first, middle @ .., _last] => middle.iter().any(String::is_empty),
+        _ => false,
+    };
+    if titles_have_left_bar && !has_double_bar {
         while texts.len() > titles.len() && texts.last().is_some_and(|text| text.trim().is_empty()) {
             texts.pop();
         }
     }
-    if !has_border && texts.len() > titles.len() {
+    if !titles_have_left_bar && texts.len() > titles.len() {
         // Drop a placeholder such as `...` or `-`.
         texts.pop_if(|text| text.contains(['.', '-']) && !text.contains(char::is_alphanumeric));
     }
     // The row has both outer bars, although the titles have none.
-    let is_enclosed = !has_border && texts[0].is_empty() && texts.len() == titles.len() + 2;
+    let is_enclosed = !titles_have_left_bar && texts[0].is_empty() && texts.len() == titles.len() + 2;
     if is_enclosed {
         texts.remove(0);
     }
-    // Remove a closing bar that the titles lack, but only if it is certain where the row's first cell is. In the
-    // remaining case, an empty first text may be either a cell or a border.
-    let is_aligned = has_border || is_enclosed || !texts[0].is_empty();
-    if is_aligned && texts.len() == titles.len() + 1 && titles.last().is_some_and(|title| !title.is_empty()) {
+    // Remove the row's right bar if the titles have none. This is safe only if we know where the row's first cell is.
+    // For example, `|a|` under the titles `x|y` could have its `a` in either column.
+    let is_first_cell_known = titles_have_left_bar || is_enclosed || !texts[0].is_empty();
+    let titles_lack_right_bar = titles.last().is_some_and(|title| !title.is_empty());
+    if is_first_cell_known && titles_lack_right_bar && texts.len() == titles.len() + 1 {
         texts.pop_if(|text| text.is_empty());
     }
 }
@@ -158,10 +169,10 @@ fn cells_of(texts: Vec<String>, first_column: usize, line: usize) -> impl Iterat
 /// `follows_prompt` says whether a client's prompt precedes the table, which makes it likely to be a query's result.
 pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> Result<Option<Table>> {
     let is_boxed = is_rule(lines[0]) && lines[0].trim_start().starts_with(['+', '┌', '╔', '┏', '╭']);
-    // The titles of a boxed table are below its top border.
+    // The titles are on line 0, or on line 1 if the top of a box precedes them.
     let start = usize::from(is_boxed);
     let Some(top) = lines.get(start).map(|line| line.trim()).filter(|line| line.contains(BARS)) else {
-        // A border without titles is skipped as an empty table.
+        // The top of a box without titles is skipped as an empty table.
         return Ok(is_boxed.then_some(Table { titles: Vec::new(), cells: Vec::new(), length: 1 }));
     };
     let titles = split_at_bars(top);
@@ -179,7 +190,7 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
     let mut length = start + 1;
     for (index, line) in lines.iter().enumerate().skip(length) {
         let line = line.trim();
-        // `length` ends at the last row so far, so any lines in between were empty.
+        // Whether empty lines were skipped just before this line. `length` has not counted them.
         let is_after_gap = index > length;
         if line.is_empty() && has_sessions {
             continue;
@@ -192,8 +203,9 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
         // Without outer bars, a row whose right cells are empty needs no bar at all.
         let may_omit_bars = has_sessions && !has_border && !is_after_gap;
         let is_row = continues_cell || line.contains(BARS) || is_rule(line) || may_omit_bars;
-        let follows_result = shown_table(line).is_some() || Prompt::read(line).is_some() || line.ends_with(';');
-        if !is_row || is_next_table || fence(line).is_some() || (!has_sessions && follows_result) {
+        // A query's result ends where the next prompt or statement begins.
+        let ends_result = shown_table(line).is_some() || Prompt::read(line).is_some() || line.ends_with(';');
+        if !is_row || is_next_table || fence(line).is_some() || (!has_sessions && ends_result) {
             break;
         }
         length = index + 1;
@@ -214,7 +226,7 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
     if is_result {
         rows.clear();
     }
-    // The first row is skipped only if it names the sessions.
+    // One row is skipped if it names the sessions. Otherwise the first row is read like any other.
     let title_rows = usize::from(has_sessions);
     let mut cells = Vec::new();
     for (index, mut texts) in rows.into_iter().skip(title_rows) {
@@ -228,21 +240,21 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
     Ok(Some(Table { titles, cells, length }))
 }
 
-/// Returns the table with one tab between its cells that these lines begin with.
+/// Returns the tab-separated table that `lines` begin with, if any. `number` is the line number of the first line.
 ///
-/// A cell may have several lines. Copied from a spreadsheet, such a cell is in double quotes; copied from a browser, it
-/// is not.
+/// A cell may have several lines. A spreadsheet puts such a cell in double quotes when it is copied, but a browser does
+/// not.
 pub(super) fn with_tabs(lines: &[&str], number: usize) -> Result<Option<Table>> {
     let titles: Vec<String> = lines[0].trim_end().split('\t').map(str::to_owned).collect();
     if titles.iter().skip(1).any(|title| title.trim().is_empty()) || titles.len() < 2 || !has_sessions(&titles) {
         return Ok(None);
     }
+    let rows = &lines[1..];
     let is_end = |(index, line): (usize, &&str)| {
-        // `index` counts from the line below the titles, so `index + 2` is the next line.
-        let is_gap = line.is_empty() && !lines.get(index + 2).is_some_and(|next| next.contains('\t'));
+        // An empty line ends the table, unless the next line has tabs.
+        let is_gap = line.is_empty() && !rows.get(index + 1).is_some_and(|next| next.contains('\t'));
         is_gap || fence(line).is_some() || is_title_line(line)
     };
-    let rows = &lines[1..];
     let rows = &rows[..rows.iter().enumerate().position(is_end).unwrap_or(rows.len())];
     let is_too_wide = |row: &&str| row.trim_end().split('\t').count() > titles.len();
     if rows.iter().any(is_too_wide) || !rows.iter().any(|row| row.contains('\t')) {
@@ -250,21 +262,23 @@ pub(super) fn with_tabs(lines: &[&str], number: usize) -> Result<Option<Table>> 
     }
     // A first column that names no session holds step numbers or times.
     let has_step_column = session(&titles[0]).is_none();
-    // If empty cells at the end of a row keep their tabs, then a complete row has all its columns.
+    // Some programs write a tab for every cell, even for empty cells at the end of a row. In such a table, a line with
+    // too few cells is an unfinished row.
     let keeps_empty_cells = rows.iter().any(|row| row.ends_with('\t'));
     let mut cells: Vec<Cell> = Vec::new();
     let mut is_quoted = false;
     for (line, row) in (number + 1..).zip(rows).filter(|(_, row)| !row.is_empty()) {
         let mut texts: Vec<String> = row.split('\t').map(str::to_owned).collect();
-        // Decide whether this line starts a row, or continues the previous cell. It can do the latter only if its texts
-        // fit in the remaining columns.
+        // Decide whether this line starts a row, or continues the previous cell. Continuing is possible only if the
+        // line's texts fit in the remaining columns.
         let previous = cells.last().filter(|cell| cell.column + texts.len() <= titles.len());
         let is_number = texts[0].trim().trim_start_matches(['t', 'T']).parse::<u32>().is_ok();
         let is_step = is_number || (texts.len() > 1 && texts[0].trim().chars().count() <= STEP_CHARS_MAX);
         let is_incomplete = keeps_empty_cells && previous.is_some_and(|cell| cell.column + 1 < titles.len());
         let lacks_step = has_step_column && !is_step && texts.len() < titles.len();
         let continues_cell = is_quoted || is_incomplete || lacks_step;
-        // After a nonempty last cell, a statement could be that cell's next line, or the first cell of a new row.
+        // The previous row may be complete and have text in its last cell. A statement on this line could then be a
+        // further line of that cell, or the first cell of a new row. We refuse to guess.
         let is_unclear = keeps_empty_cells && previous.is_some_and(|cell| !cell.text.is_empty());
         if !continues_cell && is_unclear && !row.starts_with('"') && has_statement(&texts[0]) {
             return Err(Place::of(line).error("sql.unclear_column", row.trim()));

@@ -10,7 +10,8 @@ use consistory_scene::Text;
 use sqlparser::ast::{ColumnDef, ColumnOption, ColumnOptionDef, GeneratedAs};
 
 /// The types that are stored as texts, and compared by their bytes.
-const OPAQUE: [&str; 9] = ["uuid", "json", "jsonb", "bytea", "blob", "tinyblob", "mediumblob", "longblob", "varbinary"];
+const BYTE_TYPES: [&str; 9] =
+    ["uuid", "json", "jsonb", "bytea", "blob", "tinyblob", "mediumblob", "longblob", "varbinary"];
 
 /// Returns whether a collation or character set of `MySQL` is case-sensitive.
 pub(super) fn is_binary(collation: &str) -> bool {
@@ -33,7 +34,7 @@ impl Reader<'_> {
         let column_type =
             column_type(&text, self.engine).ok_or_else(|| about("sql.column_type", &written.data_type))?;
         let mut column = ColumnDefinition::new(written.name.value.as_str().into(), column_type);
-        column.is_binary = is_table_binary || OPAQUE.contains(&base);
+        column.is_binary = is_table_binary || BYTE_TYPES.contains(&base);
         if base.contains("serial") {
             let is_mysql = self.engine == Engine::MySql;
             column.generation = Some(if is_mysql { Generation::AutoIncrement } else { Generation::ByDefault });
@@ -95,10 +96,11 @@ impl Reader<'_> {
 fn column_type(text: &str, engine: Engine) -> Option<ColumnType> {
     let is_mysql = engine == Engine::MySql;
     let text = text.trim_end_matches(" with time zone").trim_end_matches(" without time zone");
-    let signed = text.trim_end_matches(" zerofill").trim_end_matches(" unsigned");
-    let sign = if signed == text { "" } else { "-unsigned" };
-    // `length` is the part in parentheses, including them, such as `(10,2)`.
-    let (name, length) = signed.split_at(signed.find('(').unwrap_or(signed.len()));
+    let bare_type = text.trim_end_matches(" zerofill").trim_end_matches(" unsigned");
+    let is_unsigned = bare_type != text;
+    let sign_suffix = if is_unsigned { "-unsigned" } else { "" };
+    // For example, `decimal(10,2)` is split into the name `decimal` and the length `(10,2)`.
+    let (name, length) = bare_type.split_at(bare_type.find('(').unwrap_or(bare_type.len()));
     let length = length.replace(' ', "");
     // The number of fractional digits of the seconds in a time. The engines have different defaults.
     let precision = if !length.is_empty() {
@@ -112,23 +114,25 @@ fn column_type(text: &str, engine: Engine) -> Option<ColumnType> {
     let canonical = match name {
         "serial" if is_mysql => "bigint-unsigned".to_owned(),
         // The length of an integer is only a width for display.
-        "integer" | "int4" | "serial" | "serial4" => format!("int{sign}"),
-        "int2" | "smallserial" => format!("smallint{sign}"),
-        "int8" | "bigserial" | "serial8" => format!("bigint{sign}"),
+        "integer" | "int4" | "serial" | "serial4" => format!("int{sign_suffix}"),
+        "int2" | "smallserial" => format!("smallint{sign_suffix}"),
+        "int8" | "bigserial" | "serial8" => format!("bigint{sign_suffix}"),
         "bool" => "boolean".to_owned(),
-        "decimal" | "numeric" | "dec" if !sign.is_empty() => return None,
+        "decimal" | "numeric" | "dec" if is_unsigned => return None,
         "decimal" | "numeric" | "dec" | "float" | "double" if length.contains(',') => format!("decimal{length}"),
+        // `decimal(5)` means `decimal(5,0)`.
         "decimal" | "numeric" | "dec" if !length.is_empty() => format!("decimal{}", length.replace(')', ",0)")),
-        "decimal" | "numeric" | "dec" => if is_mysql { "decimal(10,0)" } else { "numeric" }.to_owned(),
+        "decimal" | "numeric" | "dec" if is_mysql => "decimal(10,0)".to_owned(),
+        "decimal" | "numeric" | "dec" => "numeric".to_owned(),
         "float" | "float4" | "float8" | "real" | "double precision" => "double".to_owned(),
         "char" | "character" if length.is_empty() => "char(1)".to_owned(),
         "char" | "character" => format!("char{length}"),
         "varchar" | "character varying" | "varbinary" | "nvarchar" if !length.is_empty() => format!("varchar{length}"),
         "varchar" | "character varying" | "tinytext" | "mediumtext" | "longtext" | "enum" => "text".to_owned(),
-        _ if OPAQUE.contains(&name) => "text".to_owned(),
+        _ if BYTE_TYPES.contains(&name) => "text".to_owned(),
         "timestamp" | "timestamptz" | "datetime" => format!("timestamp{precision}"),
         "time" => format!("time{precision}"),
-        _ => format!("{name}{sign}"),
+        _ => format!("{name}{sign_suffix}"),
     };
     ColumnType::parse(&canonical)
 }

@@ -11,7 +11,7 @@ use sqlparser::ast::{
 
 /// The columns that `PostgreSQL` adds to every table.
 const SYSTEM_COLUMNS: [&str; 5] = ["xmin", "xmax", "cmin", "cmax", "ctid"];
-/// The units of an interval that always have the same length, in seconds.
+/// The supported units of an interval, with their lengths in seconds. Months and years have no fixed length.
 const UNITS: [(&str, i64); 5] = [("second", 1), ("minute", 60), ("hour", 3_600), ("day", 86_400), ("week", 604_800)];
 
 /// The names by which a statement refers to its rows.
@@ -50,7 +50,7 @@ impl Scope {
         self.table_names.iter().any(|name| name.eq_ignore_ascii_case(table))
     }
 
-    pub(super) fn optional(&self, expr: Option<&Expr>) -> Result<Option<Expression>> {
+    pub(super) fn optional_expression(&self, expr: Option<&Expr>) -> Result<Option<Expression>> {
         expr.map(|expr| self.expression(expr)).transpose()
     }
 
@@ -70,11 +70,14 @@ impl Scope {
             // The type in `DATE '…'` or in a cast of a quoted literal is dropped, because the simulated database infers
             // it from the context. A cast to an integer is refused.
             Expr::TypedString(typed) => Expression::Literal(value(&typed.value.value).ok_or_else(|| refused(expr))?),
-            Expr::Cast { expr: inner, data_type, .. } if is_quoted(inner) && !data_type.to_string().contains("INT") => {
+            Expr::Cast { expr: inner, data_type, .. }
+                if is_string_or_null(inner) && !data_type.to_string().contains("INT") =>
+            {
                 translate(inner)?
             }
             Expr::UnaryOp { op: UnaryOperator::Not, expr } => not(translate(expr)?),
             Expr::UnaryOp { op: UnaryOperator::Plus, expr } => translate(expr)?,
+            // `-5` becomes one literal, and any other `-x` becomes `0 - x`.
             Expr::UnaryOp { op: UnaryOperator::Minus, expr: operand } => match Value::number(&expr.to_string()) {
                 Some(number) => Expression::Literal(number),
                 None => {
@@ -126,7 +129,8 @@ impl Scope {
                 Ok(Expression::Proposed(name))
             }
             Some(table) if !self.is_table(table) => {
-                Err(self.engine.unknown_column(listed(path).replace(", ", "."), &self.table_names[0]))
+                let dotted_path = listed(path).replace(", ", ".");
+                Err(self.engine.unknown_column(dotted_path, &self.table_names[0]))
             }
             _ => Ok(Expression::Column(name)),
         }
@@ -166,8 +170,11 @@ impl Scope {
 
 /// Returns the arguments of a plain call, or `None` if any of them is not an expression, such as `*`.
 pub(super) fn arguments(function: &ast::Function) -> Result<Option<Vec<&Expr>>> {
-    let FunctionArguments::List(list) = &function.args else {
-        return Ok(matches!(function.args, FunctionArguments::None).then(Vec::new));
+    let list = match &function.args {
+        FunctionArguments::List(list) => list,
+        // A function without parentheses, such as `current_timestamp`.
+        FunctionArguments::None => return Ok(Some(Vec::new())),
+        FunctionArguments::Subquery(_) => return Ok(None),
     };
     require_only(function, &format!("{}({})", function.name, listed(&list.args)))?;
     let plain = list.args.iter().map(|argument| match argument {
@@ -177,7 +184,7 @@ pub(super) fn arguments(function: &ast::Function) -> Result<Option<Vec<&Expr>>> 
     Ok(plain.collect())
 }
 
-fn is_quoted(expr: &Expr) -> bool {
+fn is_string_or_null(expr: &Expr) -> bool {
     matches!(expr, Expr::Value(literal) if matches!(literal.value, ast::Value::SingleQuotedString(_) | ast::Value::Null))
 }
 

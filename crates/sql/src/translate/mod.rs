@@ -38,7 +38,7 @@ pub(crate) enum Translated {
 /// A translated statement.
 pub(crate) struct Translation {
     pub(crate) result: Translated,
-    /// What the user should know about how it differs from a real server.
+    /// What the user should know about how the simulated statement differs from one on a real server.
     pub(crate) notes: Vec<Text>,
 }
 
@@ -85,13 +85,16 @@ fn translate_source(
         ast::Statement::Insert(insert) => query::insert(&insert, engine, tables, words.starts_with("upsert"))?,
         ast::Statement::Update(update) => query::update(&update, engine)?,
         ast::Statement::Delete(delete) => query::delete(&delete, engine)?,
-        other => return session::control(&other, words, &text).map(|control| session::scoped(control, words)),
+        other => {
+            return session::control(&other, words, &text).map(|control| session::global_if_written(control, words));
+        }
     };
     Ok(Translated::Statement(Statement::Query(Query { until: source.until, ..query }.into())))
 }
 
 /// Returns whether a character is a Latin letter outside ASCII, or a combining mark.
 fn has_accent(letter: char) -> bool {
+    // The three ranges are Latin-1 to Latin Extended-B, the combining marks, and Latin Extended Additional.
     matches!(letter, 'À'..='ɏ' | '\u{300}'..='\u{36F}' | 'Ḁ'..='ỿ')
 }
 
@@ -106,11 +109,13 @@ fn name(name: &ObjectName) -> Result<Name> {
     last.map(|last| last.value.as_str().into()).ok_or_else(|| about("sql.name", name))
 }
 
-/// Formats a keyword with its content, or returns an empty string if the clause is absent.
+/// Formats a keyword with its content, or returns an empty string if the clause is absent. Callers pass an empty
+/// keyword if the content already prints the keyword, as the parser's `ORDER BY` does.
 fn clause(keyword: &str, content: Option<impl core::fmt::Display>) -> String {
     content.map(|content| format!("{keyword} {content}")).unwrap_or_default()
 }
 
+/// Joins items with commas.
 fn listed(items: &[impl core::fmt::Display]) -> String {
     items.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
 }

@@ -54,6 +54,7 @@ pub(super) fn select(query: &ast::Query, engine: Engine, notes: &mut Vec<Text>) 
     let SetExpr::Select(select) = &*query.body else { return Err(unsupported(&query.body)) };
     let from = select.from.first().ok_or_else(|| unsupported(query))?;
     let lock = query.locks.first();
+    // `ORDER BY`, `LIMIT`, `FETCH` and the lock print their own keywords, so `clause` is given none.
     let supported = [
         format!("SELECT {} FROM {from}", listed(&select.projection)),
         clause("WHERE", select.selection.as_ref()),
@@ -84,7 +85,8 @@ pub(super) fn select(query: &ast::Query, engine: Engine, notes: &mut Vec<Text>) 
         // `FETCH FIRST ROW ONLY` has no number, and means one row.
         selection.limit = count(fetch.quantity.as_ref())?.or(Some(1));
     }
-    // System columns are dropped with a note. If nothing else is selected, they stay and are refused.
+    // System columns such as `xmin` are dropped with a note. A query that selects only system columns keeps them, so
+    // that `outputs` reports an error.
     let mut items = select.projection.clone();
     items.retain(|item| !matches!(item, SelectItem::UnnamedExpr(expr) if is_system_column(expr, engine)));
     if items.len() < select.projection.len() {
@@ -131,11 +133,12 @@ fn final_clauses(
     order: &[OrderByExpr],
     limit: Option<&Expr>,
 ) -> String {
-    let list = |keyword: &str, items: String| if items.is_empty() { items } else { format!("{keyword} {items}") };
+    let list_clause =
+        |keyword: &str, items: String| if items.is_empty() { items } else { format!("{keyword} {items}") };
     [
         clause("WHERE", condition),
-        list("RETURNING", listed(returning)),
-        list("ORDER BY", listed(order)),
+        list_clause("RETURNING", listed(returning)),
+        list_clause("ORDER BY", listed(order)),
         clause("LIMIT", limit),
     ]
     .join(" ")
@@ -236,7 +239,7 @@ fn on_conflict(on: &OnInsert, scope: &Scope, columns_of: &dyn Fn(&str) -> Option
         OnConflictAction::DoUpdate(update) => OnConflict::Update {
             target,
             assignments: assignments(scope, &update.assignments)?,
-            condition: scope.optional(update.selection.as_ref())?,
+            condition: scope.optional_expression(update.selection.as_ref())?,
         },
     })
 }
@@ -266,23 +269,39 @@ fn selection(
         {
             return Err(unsupported(term));
         }
-        let text = term.expr.to_string();
-        let item = (1..).zip(items).find_map(|(position, item): (usize, _)| match item {
-            SelectItem::ExprWithAlias { expr, alias } if alias.to_string() == text => Some(expr),
-            SelectItem::ExprWithAlias { expr, .. } | SelectItem::UnnamedExpr(expr) if position.to_string() == text => {
-                Some(expr)
-            }
-            _ => None,
-        });
+        let item = find_item(items, &term.expr.to_string());
         let value = scope.expression(item.unwrap_or(&term.expr))?;
+        // A constant here is usually a position that could not be resolved, as in `SELECT * FROM t ORDER BY 2`.
         if matches!(value, Expression::Literal(_)) {
             return Err(unsupported(format!("ORDER BY {term}")));
         }
         order.push(Order { value, is_descending: term.options.sort == Some(OrderBySort::Desc) });
     }
-    Ok(Selection { index: None, condition: scope.optional(condition)?, order, limit: count(limit)?, offset: 0 })
+    Ok(Selection {
+        index: None,
+        condition: scope.optional_expression(condition)?,
+        order,
+        limit: count(limit)?,
+        offset: 0,
+    })
 }
 
+/// Returns the expression of the `SELECT` item that `reference` names: by its alias, or by its position from 1.
+fn find_item<'a>(items: &'a [SelectItem], reference: &str) -> Option<&'a Expr> {
+    for (index, item) in items.iter().enumerate() {
+        let is_at_position = (index + 1).to_string() == reference;
+        match item {
+            SelectItem::ExprWithAlias { expr, alias } if alias.to_string() == reference => return Some(expr),
+            SelectItem::ExprWithAlias { expr, .. } | SelectItem::UnnamedExpr(expr) if is_at_position => {
+                return Some(expr);
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Reads the number of a `LIMIT`, `OFFSET` or `FETCH`.
 fn count(number: Option<&Expr>) -> Result<Option<u32>> {
     number.map(|number| number.to_string().parse().map_err(|_| about("sql.count", number))).transpose()
 }
@@ -297,12 +316,12 @@ fn locking(lock: &LockClause) -> Locking {
 }
 
 fn outputs(scope: &Scope, items: &[SelectItem]) -> Result<Vec<Output>> {
-    let output = |item: &SelectItem| match item {
+    let translate_item = |item: &SelectItem| match item {
         SelectItem::UnnamedExpr(expr) | SelectItem::ExprWithAlias { expr, .. } => output(scope, expr),
         _ if is_wildcard(scope, &item.to_string()) => Ok(Output::All),
         _ => Err(unsupported(item)),
     };
-    items.iter().map(output).collect()
+    items.iter().map(translate_item).collect()
 }
 
 /// Returns whether an item of a `SELECT` is `*`, or `t.*` for the statement's table.

@@ -78,11 +78,11 @@ pub(super) fn translate(words: &Words, source: &Source, engine: Engine) -> Resul
     if words.find("with consistent snapshot").is_some() {
         return Err(unsupported(source.text()));
     }
-    Ok(variable(&source.text(), engine)?.map(|statement| scoped(statement, words)))
+    Ok(variable_assignment(&source.text(), engine)?.map(|statement| global_if_written(statement, words)))
 }
 
 /// Wraps a statement as global if it was written with `SET GLOBAL`.
-pub(super) fn scoped(statement: Statement, words: &Words) -> Translated {
+pub(super) fn global_if_written(statement: Statement, words: &Words) -> Translated {
     let is_global = words.list.get(1).is_some_and(|scope| scope.trim_start_matches('@') == "global");
     if is_global { Translated::Global(statement) } else { Translated::Statement(statement) }
 }
@@ -93,7 +93,7 @@ pub(crate) fn is_timeout(source: &Source) -> bool {
         return false;
     }
     let words = Words::of(source);
-    // The variable is among the first four tokens, as in `SET @@session . lock_timeout`.
+    // The variable is at most the fourth token. The longest form has the tokens `SET`, `@@session`, `.` and the name.
     let has_variable = words.list.iter().take(4).any(|word| TIMEOUTS.contains(&word.trim_start_matches('@')));
     has_variable && words.list.last().is_some_and(|value| value.trim_matches('\'') != "0")
 }
@@ -114,12 +114,13 @@ fn is_about_server(words: &Words) -> bool {
     if let Some(from) = words.find("from") {
         let reads_system_relation =
             words.list.get(from + 1).is_some_and(|table| SYSTEM_RELATIONS.contains(&table.as_str()));
+        // `pg_terminate_backend` is not harmless, because it ends another session.
         return reads_system_relation && words.find("pg_terminate_backend").is_none();
     }
     let is_harmless = |name: &str| HARMLESS_FUNCTIONS.contains(&name) || CLOCKS.contains(&name);
     let Some(first_item) = words.list.get(1) else { return false };
-    // The first item must be a variable, a harmless function or a caption. Anything else may be the key of a short
-    // statement, such as `select x`.
+    // The first item must be a variable, a harmless function or a caption such as `'the rows:'`. Anything else may
+    // be the key of a short statement, such as `select x`.
     if !(first_item.starts_with('@') || is_harmless(first_item) || is_caption(words)) {
         return false;
     }
@@ -135,7 +136,7 @@ fn is_caption(words: &Words) -> bool {
 }
 
 /// Translates any spelling of `SET autocommit = 0` and `SET transaction_isolation = 'READ-COMMITTED'`.
-fn variable(text: &str, engine: Engine) -> Result<Option<Statement>> {
+fn variable_assignment(text: &str, engine: Engine) -> Result<Option<Statement>> {
     let lower = text.to_ascii_lowercase();
     let words: Vec<&str> =
         lower.split([' ', '=', ':', '@', '.', '\'', '"', '-']).filter(|word| !word.is_empty()).collect();
@@ -152,6 +153,7 @@ fn variable(text: &str, engine: Engine) -> Result<Option<Statement>> {
             let is_off = ["0", "off", "false"].contains(&value.as_str());
             return Ok((is_on || is_off).then_some(Statement::SetAutocommit(is_on)));
         }
+        // `SET LOCAL` would change the default only until the transaction ends, which is not simulated.
         ("default_transaction_isolation", Engine::Postgres) if words[1] != "local" => Scope::Characteristics,
         ("transaction_isolation", Engine::Postgres) => Scope::Transaction,
         // In `MySQL`, `SET @@name` without `session.` applies only to the next transaction.

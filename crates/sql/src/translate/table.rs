@@ -26,7 +26,7 @@ const HARMLESS_OPTIONS: [&str; 11] = [
     "FILLFACTOR",
     "AUTOVACUUM_ENABLED",
 ];
-/// The phrases that make an index behave differently from a plain B-tree.
+/// The phrases that make an index behave differently from a plain B-tree. `USING GI` matches `GIN` and `GIST`.
 const SPECIAL_INDEX_PHRASES: [&str; 6] =
     ["NULLS NOT DISTINCT", " INCLUDE ", " WHERE ", "USING GI", "USING BRIN", "INVISIBLE"];
 
@@ -98,8 +98,11 @@ pub(super) fn create(create: &CreateTable, engine: Engine, notes: &mut Vec<Text>
     let CreateTable { columns, constraints, table_options, .. } = create;
     let parts: Vec<String> =
         columns.iter().map(ToString::to_string).chain(constraints.iter().map(ToString::to_string)).collect();
-    let condition = if create.if_not_exists { "IF NOT EXISTS" } else { "" };
-    require_only(create, &format!("CREATE TABLE {condition} {} ({}) {table_options}", create.name, listed(&parts)))?;
+    let if_not_exists = if create.if_not_exists { "IF NOT EXISTS" } else { "" };
+    require_only(
+        create,
+        &format!("CREATE TABLE {if_not_exists} {} ({}) {table_options}", create.name, listed(&parts)),
+    )?;
     let mut table = TableDefinition::new(name(&create.name)?);
     let is_binary = read_options(&table_options.to_string(), &mut table)?;
     let mut addition = Addition::new(table.name.clone());
@@ -115,10 +118,11 @@ pub(super) fn create(create: &CreateTable, engine: Engine, notes: &mut Vec<Text>
 
 /// Reads the options after the columns, and returns whether texts are compared by their bytes.
 fn read_options(options: &str, table: &mut TableDefinition) -> Result<bool> {
-    // Remove the contents of string literals, such as the table's comment. After splitting at quotes, every second part
-    // is such a content.
+    // Empty the string literals, so that `COMMENT='a b'` becomes `COMMENT=''`. When the text is split at its quotes,
+    // every second part is the content of a literal.
     let unquoted = options.split('\'').step_by(2).collect::<Vec<_>>().join("''").to_ascii_uppercase();
     let spaced = unquoted.replace('=', " = ").replace(['(', ')', ','], " ");
+    // The emptied literals are skipped.
     let mut words = spaced.split_whitespace().filter(|word| !word.starts_with('\'')).peekable();
     let mut is_binary = false;
     while let Some(name) = words.next() {
@@ -127,8 +131,8 @@ fn read_options(options: &str, table: &mut TableDefinition) -> Result<bool> {
         let value = if has_value { words.next().unwrap_or_default() } else { "" };
         match (name, value) {
             ("ENGINE", "INNODB") => {}
-            ("AUTO_INCREMENT", first) => {
-                table.first_id = first.parse::<i64>().map_err(|_| unsupported(options))?.max(1);
+            ("AUTO_INCREMENT", first_id) => {
+                table.first_id = first_id.parse::<i64>().map_err(|_| unsupported(options))?.max(1);
             }
             // `SET` is the second word of `CHARACTER SET`.
             ("COLLATE" | "CHARSET" | "SET", collation) => is_binary |= column::is_binary(collation),

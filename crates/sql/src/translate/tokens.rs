@@ -15,7 +15,8 @@ const WORDS_MAX: usize = 64;
 /// The maximum nesting depth for the parser.
 const NESTING_MAX: usize = 12;
 
-/// The phrases of features that are not simulated, and would otherwise be a syntax error or be quoted at length.
+/// The keywords of features that are not simulated. They are refused before parsing, so that the error names just the
+/// feature. Otherwise the user would get a syntax error, or an error that quotes much of the statement.
 const REFUSED: [&str; 17] = [
     "join",
     "union",
@@ -35,7 +36,7 @@ const REFUSED: [&str; 17] = [
     "lock table",
     "lock tables",
 ];
-/// The words that begin another expression of a statement.
+/// The keywords that begin a clause, and so end the expression before them.
 const CLAUSES: [&str; 6] = ["from", "where", "set", "values", "order", "returning"];
 /// The functions that read the clock.
 pub(super) const CLOCKS: [&str; 8] = [
@@ -75,6 +76,7 @@ impl Words {
     }
 }
 
+/// Returns whether a statement reads the clock. A `DEFAULT now()` in `CREATE TABLE` does not count.
 pub(super) fn uses_clock(words: &Words) -> bool {
     !words.starts_with("create") && words.list.iter().any(|word| CLOCKS.contains(&word.as_str()))
 }
@@ -131,6 +133,7 @@ fn refuse_phrases(words: &Words, constant_select: Option<usize>) -> Result<()> {
     // A negated phrase, such as `NOT DEFERRABLE`, is harmless.
     let is_negated = |position: usize| position > 0 && words.list[position - 1] == "not";
     if let Some(phrase) = REFUSED.into_iter().find(|phrase| words.find(phrase).is_some_and(|at| !is_negated(at))) {
+        // `SHARE MODE` itself is supported, so the error names only the option that follows it.
         return Err(unsupported(phrase.trim_start_matches("share mode ").to_ascii_uppercase()));
     }
     let has_subquery = words.starts_with("with") || words.list.iter().skip(1).any(|word| word == "select");
@@ -139,9 +142,8 @@ fn refuse_phrases(words: &Words, constant_select: Option<usize>) -> Result<()> {
 
 /// Returns the greatest number of words and operators in a clause, a column or an item of a list.
 fn longest_expression(words: &Words) -> usize {
-    // A comma ends an expression up to this depth of parentheses. It is 1 for the statements that have their columns or
-    // values in parentheses, and 0 for the others.
     let has_parenthesised_list = ["create", "insert", "replace"].iter().any(|verb| words.starts_with(verb));
+    // A comma ends an expression only up to this depth of parentheses: 1 in `VALUES (a, b)`, but 0 in `SELECT a, b`.
     let list_depth = isize::from(has_parenthesised_list);
     let mut depth = 0_isize;
     let mut count = 0;
@@ -151,7 +153,8 @@ fn longest_expression(words: &Words) -> usize {
             "(" => depth += 1,
             ")" => depth -= 1,
             "," if depth <= list_depth => count = 0,
-            // `IS DISTINCT FROM` continues an expression.
+            // A clause begins a new expression. But the `FROM` in `a IS DISTINCT FROM b` begins no clause. To be safe,
+            // clause keywords never reset the count in a statement that has this operator.
             other if depth == 0 && CLAUSES.contains(&other) && words.find("distinct from").is_none() => count = 0,
             // The literals in a list do not make the tree deeper.
             other if other == "," || other.starts_with(|first: char| first == '\'' || first.is_ascii_digit()) => {}
@@ -184,8 +187,9 @@ fn respelled(source: &Source, words: &Words, engine: Engine) -> Vec<TokenWithSpa
     if words.starts_with("upsert") {
         tokens[0].token = Token::make_keyword("INSERT");
     }
-    // Each of these phrases of four words becomes `FOR` and a mode. `FOR NO KEY UPDATE` differs from `FOR UPDATE` only
-    // with `FOR KEY SHARE` or foreign keys, which are not simulated.
+    // `LOCK IN SHARE MODE` becomes `FOR SHARE`, and `FOR NO KEY UPDATE` becomes `FOR UPDATE`. In both cases, two words
+    // replace four. The two kinds of update lock differ only in their effect on `FOR KEY SHARE` and on foreign keys,
+    // which are not simulated.
     for (phrase, mode) in [("lock in share mode", "SHARE"), ("for no key update", "UPDATE")] {
         if let Some(start) = words.find(phrase).filter(|start| start + 4 <= tokens.len()) {
             tokens[start].token = Token::make_keyword("FOR");

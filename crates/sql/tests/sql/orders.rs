@@ -20,7 +20,7 @@ fn search(engine: &str, text: &str) -> Orders {
     orders
 }
 
-/// Returns the numbers of deadlocks, aborts and orders that are not serializable.
+/// Counts the orders that go wrong at an isolation level, as `[with a deadlock, with an abort, not serializable]`.
 fn counts(orders: &Orders, level: &str) -> [usize; 3] {
     let result = orders.results().iter().find(|result| result.level == level).unwrap();
     assert_eq!(result.tried, orders.total());
@@ -42,12 +42,12 @@ fn each_level_has_its_own_counts() {
 }
 
 #[test]
-fn the_shortest_order_has_its_trouble_when_it_is_opened() {
+fn the_shortest_order_reproduces_the_problem_that_it_was_reported_for() {
     for engine in ["postgres", "mysql"] {
         let orders = search(engine, DOCTORS);
-        for (level, result) in orders.results().iter().enumerate() {
+        for (level_index, result) in orders.results().iter().enumerate() {
             for trouble in Trouble::ALL {
-                let shortest = orders.shortest(level, trouble);
+                let shortest = orders.shortest(level_index, trouble);
                 assert_eq!(shortest.is_some(), result.findings[trouble as usize].count > 0);
                 let Some((script, overrides)) = shortest else { continue };
                 let run: &dyn Session = &script.open(&overrides).unwrap().session;
@@ -70,7 +70,7 @@ fn the_search_ignores_isolation_levels_and_final_queries_and_adds_missing_commit
 #[test]
 fn too_many_orders_and_a_single_session_are_refused() {
     let reads = "read x;".repeat(10);
-    // The errors name the limit of 50,000 orders, and the need for several sessions.
+    // The first error names the limit of 50,000 orders. The second says that several sessions are needed.
     for (text, expected) in [(format!("T1: {reads}\nT2: {reads} begin"), "50"), (format!("T1: {reads}"), "several")] {
         let script = Script::read(&text, Engine::Postgres).unwrap();
         let error = Orders::new(&script, &overrides("")).err().expect(expected);

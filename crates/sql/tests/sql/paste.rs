@@ -170,11 +170,14 @@ fn a_cell_may_have_markup_and_remarks_and_continue_below() {
 
 #[test]
 fn a_cell_may_have_several_lines() {
-    // The layouts are a table with bars, aligned columns, a spreadsheet's quoted cell, and a table with step numbers.
     let expected = "1@3 begin | 2@4 begin | 2@5 commit | 1@6 commit";
+    // A table with bars.
     check("\n| T1 | T2 |\n| begin; | |\n| | begin;\ncommit; |\n| commit; | |", expected);
+    // Aligned columns.
     check("\nT1\tT2\nbegin;\n        begin;\n        commit;\ncommit;", expected);
+    // A quoted cell from a spreadsheet.
     check("\nT1\tT2\nbegin;\t\n\t\"begin;\ncommit;\"\ncommit;\t", expected);
+    // A table with step numbers.
     check("\nStep\tT1\tT2\n1\tbegin;\t\n2\t\tbegin;\ncommit;\n3\tcommit;\t", expected);
 }
 
@@ -214,7 +217,8 @@ fn prose_names_the_session_of_the_next_block() {
         let text = format!(
             "\n{first}\n```sql\nBEGIN\n```\n{second}\n```\nBEGIN;\n```\n```java\nrun(t1);\n```\nAnd:\n~~~\nCOMMIT\n~~~"
         );
-        // Each of the two texts has this many lines beyond its first, which shifts the later line numbers.
+        // `first` and `second` each have this many extra lines. The first `BEGIN` moves down by the extra lines of
+        // `first`, and the later statements by the extra lines of both.
         let extra = first.lines().count() - 1;
         check(&text, &format!("1@{} BEGIN | 2@{} BEGIN | 2@{} COMMIT", 4 + extra, 8 + 2 * extra, 15 + 2 * extra));
     }

@@ -1,8 +1,8 @@
 //! Blog and forum posts, where prose, labels and remarks determine the sessions, the order of statements, and how a
 //! wait ends.
 //!
-//! [`check`] expects each statement as `session@line text`. [`check_results`] expects the results of the statements on
-//! rows, in the order in which they appear.
+//! [`check`] expects each statement as `session@line text`. [`check_results`] expects the results of the statements
+//! that read or write rows, in the order in which the results appear.
 
 use crate::paste::check;
 use crate::support::{check_script, english, report};
@@ -54,15 +54,22 @@ fn sessions_may_have_labels_of_their_own() {
         let text = format!("\n{one}begin;\n{two}begin;\n{one}commit;\n{two}commit;");
         check(&text, "1@2 begin | 2@3 begin | 1@4 commit | 2@5 commit");
     }
+    // People's names as headings.
     check("\n-- Ann:\nbegin;\n-- Bo:\nbegin;\n-- Ann:\ncommit;", "1@3 begin | 2@5 begin | 1@7 commit");
+    // People's names as the titles of columns.
     check("\n| Ann | Bo |\n|-|-|\n| begin; | |\n| | commit; | |", "1@4 begin | 2@5 commit");
+    // A number before an abbreviation of "session".
     check("\n-- 2 ses\nbegin;\n-- 1 ses\nbegin;", "2@3 begin | 1@5 begin");
+    // No labels at all: the second session is only indented.
     check("\nbegin;\n                    begin;\ncommit;", "1@2 begin | 2@3 begin | 1@4 commit");
+    // A column that names the session of each row.
     check("\n| Session | SQL |\n|-|-|\n| B | begin; |\n| A | commit; |", "2@4 begin | 1@5 commit");
+    // A heading and a trailing comment that name the same session in different styles.
     check(
         "\n-- Transaction 1\nbegin; -- T1\ndelete from t;\nbegin; -- T2",
         "1@3 begin | 1@4 delete from t | 2@5 begin",
     );
+    // Block comments after a bare prompt.
     check("\n> /* t1 */ begin;\n> /* t2 */ begin;", "1@2 begin | 2@3 begin");
 }
 
@@ -145,6 +152,7 @@ fn a_wait_ends_as_the_text_says() {
     ] {
         check_results(&format!("{holder}{waiter}\n{next}"), &format!("1 row | {error} | 1 row"));
     }
+    // If the text does not say how the wait ends, a note suggests a way to say it.
     assert!(notes(&format!("{holder}delete from t; {next}")).contains("UNTIL TIMEOUT"));
 }
 
@@ -180,8 +188,10 @@ fn a_plain_key_value_table_runs_on_postgres_despite_mysql_syntax() {
         let (_, engine) = Script::read_for_any_engine(text).expect(text);
         engine
     };
-    let pairs = "CREATE TABLE `a` (k int PRIMARY KEY, v int) ENGINE=InnoDB;\n";
-    assert_eq!(engine(pairs), Engine::Postgres);
-    assert_eq!(engine(&format!("{pairs}mysql> begin;")), Engine::MySql);
-    assert_eq!(engine(&pairs.replace("v int", "v int, KEY (v)")), Engine::MySql);
+    let key_value_table = "CREATE TABLE `a` (k int PRIMARY KEY, v int) ENGINE=InnoDB;\n";
+    assert_eq!(engine(key_value_table), Engine::Postgres);
+    // A prompt of `mysql` settles the engine.
+    assert_eq!(engine(&format!("{key_value_table}mysql> begin;")), Engine::MySql);
+    // With a secondary index, the table is no longer a plain key-value table.
+    assert_eq!(engine(&key_value_table.replace("v int", "v int, KEY (v)")), Engine::MySql);
 }

@@ -53,12 +53,14 @@ fn a_statement_moves_to_another_session_and_position() {
 
 #[test]
 fn a_script_can_be_recovered_from_its_run() {
+    // The value has one backslash, which is escaped once for `MySQL` and again for Rust. It must survive the recovery.
     let (session, results) = run(&paste(
         "CREATE TABLE `a` (id int AUTO_INCREMENT PRIMARY KEY, t varchar(9), KEY (t)); INSERT INTO a (t) VALUES ('x\\\\y');
          T1: BEGIN; SELECT t FROM a WHERE t = 'x\\\\y' FOR UPDATE\nT2: INSERT INTO a (t) VALUES ('z')",
     ));
     assert_eq!(results, "x\\y | waits");
     let again = Pasted::of_run(&*session).unwrap();
+    // The script's syntax has selected `MySQL`, and the recovered script keeps that engine.
     assert!(again.overrides().settings.contains(&overrides("engine=mysql").settings[0]));
     assert_eq!(results_of(&again), results);
 }

@@ -76,11 +76,15 @@ fn a_table_may_have_chinese_names_and_a_text_key_as_its_last_column() {
 
 #[test]
 fn sessions_are_marked_in_several_ways() {
+    // The marks stand after a statement (`-- t2, reads`, `— Either.`), before it (`T1：`) and above it (`-- T2`). The
+    // text also has typical side effects of copying: a byte order mark, a code fence, mixed line endings and typographic
+    // punctuation.
     let text = "\u{FEFF}```sql\r\ninsert x 1; -- T1s wait\r\nbegin； select v\r\nfrom t where k = ‘x’; -- t2, reads\r\n\
                 T1： begin; commit -- T2 goes on\rread x — Either.\nread x;\n-- T2\ncommit;\n```";
     let script = Script::read(text, Engine::Postgres).unwrap();
     let clients: Vec<u16> = script.statements().iter().map(|statement| statement.client.0).collect();
-    // The first mark is `t2`, and what precedes its statement is setup. `Either` stands for an extra session, number 3.
+    // `T1s wait` is no mark, so the `insert` and the first `begin` are setup. `Either` stands for an extra session,
+    // number 3, which also gets the unmarked `read x`.
     assert_eq!(clients, [2, 1, 1, 3, 3, 2]);
 }
 
@@ -90,10 +94,12 @@ fn a_step_number_or_a_time_may_precede_a_session_name() {
     for layout in
         ["-- Step # (Session @)", "-- (#) Session @", "-- #. Transaction @", "-- t#: session @", "-- T# 时刻，事务@"]
     {
-        let step =
-            |(number, name): (u8, char)| layout.replace('#', &number.to_string()).replace('@', &name.to_string());
-        let text: Vec<String> = (1..).zip("ABBAB".chars()).map(|numbered| step(numbered) + "\nread x;\n").collect();
-        let script = Script::read(&text.concat(), Engine::Postgres).expect(layout);
+        let mut text = String::new();
+        for (number, name) in [("1", "A"), ("2", "B"), ("3", "B"), ("4", "A"), ("5", "B")] {
+            text += &layout.replace('#', number).replace('@', name);
+            text += "\nread x;\n";
+        }
+        let script = Script::read(&text, Engine::Postgres).expect(layout);
         let clients: Vec<u16> = script.statements().iter().map(|statement| statement.client.0).collect();
         assert_eq!(clients, [1, 2, 2, 1, 2], "{layout}");
     }
@@ -134,10 +140,12 @@ fn common_session_names_are_recognised_in_every_layout() {
         "SQL /* NAME */",
         "SQL # NAME",
     ];
-    for ([first, second], layout) in names.into_iter().flat_map(|pair| layouts.map(|layout| (pair, layout))) {
-        let part = |name| layout.replace("NAME", name).replace("SQL", "SELECT * FROM stock;") + "\n";
-        let text = [first, second, first].map(part).concat();
-        assert_eq!(sessions(&text), [1, 2, 1], "{text}");
+    for [first, second] in names {
+        for layout in layouts {
+            let part = |name| layout.replace("NAME", name).replace("SQL", "SELECT * FROM stock;") + "\n";
+            let text = [first, second, first].map(part).concat();
+            assert_eq!(sessions(&text), [1, 2, 1], "{text}");
+        }
     }
     assert_eq!(sessions("A: begin;\nB: begin;\n-- A\ncommit;"), [1, 2, 1]);
 }
@@ -152,8 +160,11 @@ fn a_comment_that_only_mentions_a_session_is_no_mark_and_gets_a_note() {
         assert_eq!(sessions(text), [1, 2], "{text}");
         assert!(english(&report("", &format!("{SETUP}{text}")).summary()).contains("names session 2"), "{text}");
     }
+    // `user 1` and `user 2` are customers in the data, and not sessions.
     assert_eq!(sessions("read 2; -- user 1 pays\nread 10; -- user 2 is paid"), [1, 1]);
+    // A comment that names two sessions is no heading, so the last, unmarked `read` gets the extra session 3.
     assert_eq!(sessions("-- T1, T2: both read\nread 2; -- T2\n/*\nmysql> select 1;\n| 1 |\n*/\nread 2;"), [2, 3]);
+    // The two comments only introduce the sessions. The setup below them is not assigned to T2.
     let legend = format!("-- T1: the buyer\n-- T2: the seller\n{SETUP}read 2; -- T1");
     assert_eq!(Script::read(&legend, Engine::Postgres).unwrap().statements().len(), 1);
     // The table's name `t1` stands alone on a line, like the mark of a session.
@@ -202,6 +213,8 @@ fn a_column_refuses_what_its_type_cannot_store() {
 #[test]
 fn attempts_to_prevent_an_anomaly_succeed_or_fail_as_in_postgresql() {
     let level = "transaction isolation level repeatable read";
+    // T2 adds 1 between the two reads of T1. The second read returns 6 if T1 is at REPEATABLE READ, and 7 if the
+    // attempt to set that level had no effect.
     let read_twice = "begin; read 2\nT2: add 2 1\nT1: read 2";
     let settings = "engine=postgres level=read-committed";
     check(settings, &format!("T1: set session {level}; {read_twice}"), "6 | 1 row | 7");
@@ -238,8 +251,12 @@ fn a_known_difference_gets_a_note_beside_its_result() {
     let scan = on_stock("T1: begin; add 10 1\nT2: update stock set amount = 0");
     let mysql = "engine=mysql level=repeatable-read";
     let simplified = "engine=mysql level=repeatable-read server_details=off";
-    // Each case has the settings under which the simulator differs from the server, those under which it does not, the
-    // script, the start of the statement that gets the note, and the end of the note's key.
+    // Each case has:
+    // - the settings under which the simulator differs from a real server,
+    // - the settings under which it does not,
+    // - the script,
+    // - the start of the statement that gets the note,
+    // - the note's translation key without `sql.note.`.
     for (affected, unaffected, text, sql, note) in [
         (
             "level=serializable page_locks=off",
@@ -282,11 +299,15 @@ fn a_transaction_has_the_number_of_its_session() {
 #[test]
 fn each_engine_sets_levels_in_its_own_way() {
     let level = "transaction isolation level repeatable read";
+    // T2 adds 1 between the two reads of T1. The reads are equal only if T1 is at REPEATABLE READ.
     let read_twice = "read 2\nT2: add 2 1\nT1: read 2; commit";
     let set_before_begin = format!("T1: set {level}; begin; {read_twice}; begin; {read_twice}");
+    // Before `BEGIN`, `SET TRANSACTION` applies to the next transaction in `MySQL`, and to none in `PostgreSQL`.
     check("engine=mysql", &set_before_begin, "6 | 1 row | 6 | 7 | 1 row | 8");
     check("engine=postgres", &set_before_begin, "6 | 1 row | 7 | 7 | 1 row | 8");
+    // With `SESSION`, the level applies to both transactions.
     check("engine=mysql", &set_before_begin.replace("set", "SET SESSION"), "6 | 1 row | 6 | 7 | 1 row | 7");
+    // `PostgreSQL` needs the level after `BEGIN`, and before the first query.
     check("engine=postgres", &format!("T1: begin; set {level}; {read_twice}"), "6 | 1 row | 6");
     check(
         "engine=postgres",
@@ -347,6 +368,7 @@ fn an_error_names_the_refused_construct_and_its_line() {
         ("create table b (a point)", "The type point is not"),
         ("create trigger a after insert on stock for each row execute function f()", "“CREATE TRIGGER” is not"),
         ("create table stock (a int)", "each with its own name"),
+        // Four more tables make five.
         (&"abcd".chars().map(|name| format!("create table {name} (a int);")).collect::<Vec<_>>().concat(), "at most 4"),
         ("start transaction with consistent snapshot, read only", "read only” is not"),
         ("set autocommit = 0", "PostgreSQL refuses"),
@@ -374,6 +396,7 @@ fn typed_statements_have_their_results_at_once_and_replay_under_other_settings()
     enter(&mut session, 1, "UPDATE t SET value = value + 1 WHERE key = 'x'");
     enter(&mut session, 2, "UPDATE t SET v = 10 + 2 WHERE k = 'x'; COMMIT");
     assert!(results::console(&*session).unwrap().has_queued(ProcessId(2)));
+    // The mark sends this `commit` to session 1, although it is typed at the prompt of session 2.
     enter(&mut session, 2, "commit; -- T1");
     let link = session.link(ViewState::default(), codec());
     let failure = "ERROR: could not serialize access due to concurrent update | ROLLBACK";

@@ -22,7 +22,8 @@ impl Spec for Mutex {
     /// `holds n1`: the node is in the critical section.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let ["holds", name] = words else { return None };
-        let id = names_of(world).parse(0, name)?;
+        let client_count = 0;
+        let id = names_of(world).parse(client_count, name)?;
         Some(world.node(id).is_some_and(Node::holds_lock))
     }
 
@@ -31,7 +32,8 @@ impl Spec for Mutex {
         alive(world).all(|(_, node)| node.missing.is_empty())
     }
 
-    /// Two nodes that hold the lock at once write the same value, so the counter misses an entry.
+    /// Each entry into the critical section adds 1 to the counter, so its highest copy must equal the number of
+    /// entries. If two nodes hold the lock at once, both write the same value, and the counter falls behind.
     fn oracle(state: &FinalState<'_, Self>) -> Result<(), OracleError> {
         let entries: u32 = state.nodes().map(|(_, node)| node.durable.entries).sum();
         let counter = state.nodes().map(|(_, node)| node.durable.counter).max();
@@ -40,6 +42,7 @@ impl Spec for Mutex {
 
     fn setting_notes(node_count: u16, _config: &Config, notes: &mut SettingNotes) {
         notes.ignore_clock_jumps();
+        // A single node waits for no reply, so `retry` has no effect. The note names `nodes` as the cause.
         notes.ignore_if(node_count == 1, &["retry"], "nodes");
     }
 }

@@ -33,6 +33,7 @@ impl Render for Mutex {
             let missing = plain_list(missing.map(|id| names_of(cx.world).name(id)));
             table.push([Chip::from(id), Chip::plain(request).bare(), Chip::new(missing).bare()]);
         }
+        // The table is 32 digits wide. Its weight of 0 leaves all spare space to the cluster.
         let blocks = Block::row([Block::cluster(), Block::of(table).width(32).weight(0)]);
         Some(Diagram::new(blocks).note(Text::key("mutex.diagram.note")))
     }

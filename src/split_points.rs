@@ -79,11 +79,11 @@ pub(crate) const LOADER: Loader = Loader {
     library: || download(library()),
     chinese: || download(chinese()),
     protocol,
-    math: || download(math()),
+    math_typesetter: || download(math()),
     observations: || download(observations()),
-    sql: || download(sql()),
-    experiments: || download(experiments()),
-    programs: || download(program_grader()),
+    sql_runner: || download(sql()),
+    experiment_planner: || download(experiments()),
+    program_grader: || download(program_grader()),
 };
 
 /// Downloads lazily loaded components.
@@ -221,7 +221,7 @@ split_point! {
             link_words: glossary::linked_sentence,
             generated_caption: generated::caption,
             action_bar: || html! { <ActionBar /> },
-            selection_reason: |boxes| html! { <SelectionReason {boxes} /> },
+            selection_reason: |selection_and_view| html! { <SelectionReason {selection_and_view} /> },
             undo: Store::undo,
         };
         (library, i18n::lazy_english())

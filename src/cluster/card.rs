@@ -127,7 +127,8 @@ fn actions(store: &Store, id: ProcessId, status: Status, on_more: &OnMore) -> Ht
     });
     // "View as this node" is not offered in a comparison, a question or a challenge.
     let is_unrestricted = store.read_view(|view| view.question.is_none() && view.allowed.is_none());
-    let has_view = is_unrestricted && !store.is_follower() && store.read(|session| session.scene().has_node_views());
+    let has_view =
+        is_unrestricted && !store.is_run_in_comparison() && store.read(|session| session.scene().has_node_views());
     let label = store.text(&Text::key("stage.more").with("node", Arg::Process(id)));
     html! {
         <>

@@ -27,7 +27,7 @@ impl Layers<'_> {
     pub(super) fn below(&self) -> Html {
         let Self { store, scene, figure, layout, focus, partition } = *self;
         let lines = partition.placed.partition.lines_between(&figure.drawing.covered, layout);
-        let wall = Drawing::of_partition(&lines, layout);
+        let divider = Drawing::of_partition(&lines, layout);
         html! {
             <>
                 <svg class="edges" viewBox={self.view_box()} aria-hidden="true" focusable="false">
@@ -36,8 +36,8 @@ impl Layers<'_> {
                 </svg>
                 <DiagramLayer figure={figure.clone()} focus={focus.clone()} />
                 <svg class="edges" viewBox={self.view_box()} aria-hidden="true" focusable="false">
-                    { self.layer(&wall, Some(if partition.preview { "wall wall-preview" } else { "wall" })) }
-                    { partition.healing_line(store, &wall) }
+                    { self.layer(&divider, Some(if partition.preview { "wall wall-preview" } else { "wall" })) }
+                    { partition.healing_line(store, &divider) }
                 </svg>
             </>
         }

@@ -17,7 +17,7 @@ pub(crate) struct EditorBoxes(pub(crate) Vec<(ProcessId, Rect)>);
 pub(super) fn editors(store: &Store, figure: &Figure) -> Html {
     let boxes = &figure.drawing.inputs;
     let are_prompts = boxes.iter().any(|(id, _)| store.read(|session| session.scene().card(*id).is_none()));
-    let is_offered = !store.is_follower() && (!are_prompts || store.offers(&[Kind::Client]));
+    let is_offered = !store.is_run_in_comparison() && (!are_prompts || store.offers(&[Kind::Client]));
     html! {
         <div key="editors">
             if !boxes.is_empty() && is_offered {

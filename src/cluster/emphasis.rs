@@ -19,7 +19,7 @@ use yew::prelude::*;
 #[hook]
 pub(super) fn use_focus(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) -> Rc<Focus> {
     let is_paused = !store.clock().is_playing(store);
-    let named_by_pointed_word = store.pointing().word();
+    let named_by_pointed_word = store.pointing().word_targets();
     let pointed_targets =
         if named_by_pointed_word.is_empty() { causally_related(store, scene) } else { Some(named_by_pointed_word) };
     let is_at_step = is_paused && has_caption(store) && store.read(|session| session.is_at_step());

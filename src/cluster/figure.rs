@@ -34,7 +34,7 @@ pub(super) fn use_viewport(store: &Store, viewport: &NodeRef) -> (i32, i32) {
     let diagram = shown_diagram(store);
     // Scroll to the alert only if nothing else reports the violation. Captions, comparisons and the course all have
     // their own reports.
-    let is_in_comparison = store.is_follower();
+    let is_in_comparison = store.is_run_in_comparison();
     let is_only_reporter = !has_caption(store) && !is_in_comparison && store.read_view(|view| view.course.is_none());
     let has_alert = width > 0 && is_only_reporter && diagram.is_some_and(|diagram| diagram.recent_alert().is_some());
     // With the size among its dependencies, the effect scrolls to the alert again after a resize.

@@ -55,7 +55,7 @@ pub(crate) fn rules_off(store: &Store) -> Html {
     let describe =
         |rule: &Rule| store.text(&Text::key("stage.rule-off").with("effect", Arg::Text(Box::new(rule.says.clone()))));
     // The views of a comparison are too small for sentences.
-    let lines: Vec<String> = if rules.len() > DESCRIBED_MAX || store.is_follower() {
+    let lines: Vec<String> = if rules.len() > DESCRIBED_MAX || store.is_run_in_comparison() {
         vec![store.text(&Rule::list_disabled(&rules))]
     } else {
         rules.iter().map(describe).collect()

@@ -280,12 +280,12 @@ fn reason_beside(store: &Store, figure: &Figure, renderer: &Renderer) -> Option<
     selection_reason(store, Some([selected, Rect::from_top_left(0.0, 0.0, layout.width, layout.height)]))
 }
 
-/// Renders a [`SelectionReason`] through the lazily loaded library. `boxes` are those of the selection and of the view.
-fn selection_reason(store: &Store, boxes: Option<[Rect; 2]>) -> Option<Html> {
+/// Renders a [`SelectionReason`] through the lazily loaded library.
+fn selection_reason(store: &Store, selection_and_view: Option<[Rect; 2]>) -> Option<Html> {
     if !store.is_full_page() || store.read_view(|view| view.is_side_open) {
         return None;
     }
-    store.library().map(|library| (library.selection_reason)(boxes))
+    store.library().map(|library| (library.selection_reason)(selection_and_view))
 }
 
 fn stage_style(layout: &Layout, zoom: f64, left: f64) -> String {
@@ -300,7 +300,7 @@ fn stage_style(layout: &Layout, zoom: f64, left: f64) -> String {
 /// Returns whether the view has a caption below it. The caption shows the walkthrough's step or the diagram's own
 /// sentence.
 fn has_caption(store: &Store) -> bool {
-    let is_single_run = !store.is_follower() && store.read_view(|view| view.course.is_none());
+    let is_single_run = !store.is_run_in_comparison() && store.read_view(|view| view.course.is_none());
     let layout_has_caption = || !store.settings().embedded || param("story").is_some();
     store.is_narrated_program() || (is_single_run && layout_has_caption())
 }

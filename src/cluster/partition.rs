@@ -78,7 +78,7 @@ pub(super) fn use_partition_overlay(
     // The code for curved lines is in the lazily loaded library. When the library arrives, `can_draw_curves` changes,
     // and the partition is laid out again. The store of a run in a comparison never holds the library, so there is
     // nothing to wait for.
-    let is_in_comparison = store.is_follower();
+    let is_in_comparison = store.is_run_in_comparison();
     let can_draw_curves = store.library().is_some() || is_in_comparison;
     let placed = use_memo((layout.clone(), groups.clone(), can_draw_curves), |(layout, groups, _)| {
         let partition = Partition::new(layout, groups);

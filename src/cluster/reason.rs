@@ -22,7 +22,7 @@ const BUTTONS_HEIGHT: f64 = 40.0;
 pub(crate) struct SelectionReasonProps {
     /// The rectangle of the selection, followed by the rectangle of the whole view. They position the box beside the
     /// selection. `None` means that the explanation is shown inside a message's toolbar instead.
-    pub(crate) boxes: Option<[Rect; 2]>,
+    pub(crate) selection_and_view: Option<[Rect; 2]>,
 }
 
 /// The explanation, with a button for the details. If the explanation is in a box beside the selection, the box
@@ -34,14 +34,14 @@ pub(crate) fn SelectionReason(props: &SelectionReasonProps) -> Html {
     let (version_when_selected, was_playing) = *use_memo(selection, |_| (store.version(), playing));
     let has_started_playing = playing && !was_playing;
     let is_outdated = version_when_selected != store.version() || has_started_playing;
-    if props.boxes.is_some() && is_outdated {
+    if props.selection_and_view.is_some() && is_outdated {
         return Html::default();
     }
     let Some(selection) = selection else { return Html::default() };
     let Some(answer) = store.read_run(|run| answer(run, selection)).flatten() else { return Html::default() };
     let details = store.callback(|store: &Store, _| store.show_panel(Panel::Inspector));
     html! {
-        <div class={classes!("reason", props.boxes.map(|_| "reason-beside"))} ~style={props.boxes.map(style).unwrap_or_default()}>
+        <div class={classes!("reason", props.selection_and_view.map(|_| "reason-beside"))} ~style={props.selection_and_view.map(style).unwrap_or_default()}>
             <p role="status" aria-live={if playing { "off" } else { "polite" }}>
                 <strong>{ store.text(&answer.state) }</strong>
                 { answer.reason.map(|reason| store.text(&reason)) }

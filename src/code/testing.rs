@@ -13,8 +13,7 @@ const SLICE_MS: f64 = 40.0;
 
 /// Tests the editor's text, for as long as the returned timer is kept.
 pub(super) fn start(workspace: Rc<Workspace>, id: RequestId) -> Option<Interval> {
-    // If the text is not a valid script, `report` shows the error to the user.
-    let Some(script) = workspace.report(workspace.script()) else {
+    let Some(script) = workspace.ok_or_show_error(workspace.script()) else {
         workspace.dispatch(Event::TestStopped);
         return None;
     };

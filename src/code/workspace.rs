@@ -94,7 +94,7 @@ pub(super) fn use_workspace(store: &Store, address: &Rc<Address>) -> Rc<Workspac
     use_effect_with(due_source, move |source| {
         if let Some(source) = source {
             this.early_source.set(None);
-            this.report(this.replace_source(source));
+            this.ok_or_show_error(this.replace_source(source));
         }
     });
     let this = workspace.clone();
@@ -174,7 +174,7 @@ impl Workspace {
             window.confirm_with_message(&self.store.word("workspace.reset-question")) == Ok(true)
         };
         if web_sys::window().is_some_and(is_confirmed) {
-            self.report(self.replace_source(&self.starter(self.store.language())));
+            self.ok_or_show_error(self.replace_source(&self.starter(self.store.language())));
         }
     }
 
@@ -210,7 +210,7 @@ impl Workspace {
             },
             on_file: self.callback(move |this, picked: Picked| match picked {
                 Ok((name, bytes)) if is_log(&name, &bytes) => open_logs(&this.store, files.clone()),
-                picked => _ = this.report(picked.and_then(|(_, bytes)| this.open_file(&bytes))),
+                picked => _ = this.ok_or_show_error(picked.and_then(|(_, bytes)| this.open_file(&bytes))),
             }),
         }
     }
@@ -224,7 +224,7 @@ impl Workspace {
     }
 
     /// Returns the value of `result`, or shows its error to the user.
-    pub(super) fn report<T>(&self, result: Result<T, SessionError>) -> Option<T> {
+    pub(super) fn ok_or_show_error<T>(&self, result: Result<T, SessionError>) -> Option<T> {
         result.map_err(|problem| self.store.show_problem(problem)).ok()
     }
 
@@ -255,7 +255,7 @@ impl Workspace {
 
     /// Hands the run to the store, or shows the error. Returns whether the run was opened.
     fn show(&self, opened: Result<Opened, SessionError>) -> bool {
-        let Some(opened) = self.report(opened) else { return false };
+        let Some(opened) = self.ok_or_show_error(opened) else { return false };
         let is_script = Inspection::of(opened.session.as_ref()).is_some_and(|run| run.script().is_some());
         // The guard refuses every edit of a recording, and any restart (for which `edit` is `None`).
         let guard: Guard = Rc::new(move |_, edit| (!is_script || edit.is_none()).then(|| Text::key("workspace.fixed")));

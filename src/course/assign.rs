@@ -11,12 +11,13 @@ use consistory_course::Address;
 use yew::prelude::*;
 
 /// The length above which some applications cut a link off.
-pub(super) const LINK_LONG: usize = 8_000;
+pub(super) const SAFE_LINK_LENGTH_MAX: usize = 8_000;
 
 /// Renders the fields and buttons for a page. `printing` are the buttons that print it.
 pub(super) fn fields(store: &Store, title: &str, address: &Address, printing: Html) -> Html {
     let url = format!("{}{address}", page_url());
-    let remark = store.word(if url.len() > LINK_LONG { "course.assign.long" } else { "course.assign.link-note" });
+    let remark =
+        store.word(if url.len() > SAFE_LINK_LENGTH_MAX { "course.assign.long" } else { "course.assign.link-note" });
     let frame = iframe(&format!("{}?embed=1&lang={}{address}", page_url(), store.language().tag()), title);
     html! {
         <>

@@ -156,7 +156,7 @@ pub(super) fn LessonView(props: &LessonProps) -> Html {
                 if is_watching {
                     <div class="course-banner" role="status">
                         <span>{ store.word("course.watch") }</span>
-                        { button(store, "button button-small", "course.skip", player.finish.clone()) }
+                        { button(store, "button button-small", "course.skip", player.reopen_at_end.clone()) }
                     </div>
                 }
                 { has_run.then(|| player.banner(store, "course.back-to-lesson")) }

@@ -17,7 +17,7 @@ pub(super) fn typeset(markup: String) -> String {
 
 /// Downloads the typesetter.
 pub(super) async fn load(store: &Store) {
-    TYPESET.set((store.loader().math)().await);
+    TYPESET.set((store.loader().math_typesetter)().await);
 }
 
 /// Downloads the typesetter if it `is_needed`. Returns whether that is under way.

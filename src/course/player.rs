@@ -92,7 +92,7 @@ pub(super) struct Player {
     /// Plays the clip from its start.
     replay: Callback<MouseEvent>,
     /// Shows the end of the clip.
-    pub(super) finish: Callback<MouseEvent>,
+    pub(super) reopen_at_end: Callback<MouseEvent>,
 }
 
 /// Opens `clip` whenever it, its staging or the step changes. While a question `is_open`, the run cannot be changed or
@@ -144,7 +144,7 @@ pub(super) fn use_player(
         }
     });
     let phase = phase.as_ref().filter(|(played, _)| played == clip).map_or(Phase::Playing, |(_, phase)| phase.clone());
-    Player { phase, span, replay: open.reform(|_| Opening::Played), finish: open.reform(|_| Opening::AtEnd) }
+    Player { phase, span, replay: open.reform(|_| Opening::Played), reopen_at_end: open.reform(|_| Opening::AtEnd) }
 }
 
 fn wait_for_answer(store: &Store, shown: &RefCell<Option<Shown>>, is_open: bool) {
@@ -214,7 +214,7 @@ impl Player {
             Phase::Free => html! {
                 <div class="course-banner" role="status">
                     <span>{ store.word("course.free") }</span>
-                    { button(store, "button button-small button-primary", back, self.finish.clone()) }
+                    { button(store, "button button-small button-primary", back, self.reopen_at_end.clone()) }
                 </div>
             },
             Phase::Failed(problem) => {

@@ -47,7 +47,7 @@ fn violation(store: &Store, check: &Check) -> Html {
             <p class="check-broken">{ store.text(&sentence.with("time", Arg::Time(*time))) }</p>
             <div class="actions">
                 { button(store, "button", "safety.go", store.action(Action::Show(*step))) }
-                if store.course().is_none() && !store.is_follower() {
+                if store.course().is_none() && !store.is_run_in_comparison() {
                     { button(store, "button", "safety.causes", plot_causes) }
                 }
             </div>

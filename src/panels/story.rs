@@ -43,8 +43,8 @@ fn next_line_button(store: &Store, time: Time) -> Html {
 
 /// Renders the switch that pauses playback at each line.
 fn pause_switch(store: &Store) -> Html {
-    let on = store.settings().pauses_at_lines;
-    let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::PausesAtLines(!on)));
+    let on = store.settings().pauses_at_narration;
+    let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::PausesAtNarration(!on)));
     html! {
         <label class="switch">
             <input type="checkbox" role="switch" checked={on} onchange={toggle} />

@@ -22,8 +22,7 @@ impl Store {
 
     /// Returns whether the run is shown by itself, on the full page or in an embed.
     pub(super) fn is_alone(&self) -> bool {
-        // A follower is the store of one run within a comparison.
-        self.course().is_none() && !self.is_follower() && self.read(|session| session.as_contest().is_none())
+        self.course().is_none() && !self.is_run_in_comparison() && self.read(|session| session.as_contest().is_none())
     }
 
     /// Returns whether the run comes from a user's program or from imported logs, and gets generated captions.

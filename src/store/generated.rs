@@ -3,7 +3,7 @@
 //!
 //! This module keeps the narrator ahead of the cursor, and moves the cursor from step to step.
 
-use super::pace::{Goal, pauses_at_lines, shows_steps};
+use super::pace::{Goal, pauses_at_narration, shows_steps};
 use super::replay::Version;
 use super::view::{SPEED_DEFAULT, SPEED_LONG};
 use super::{Store, ViewChange};
@@ -141,7 +141,7 @@ impl Store {
         if let Some(generated) = self.0.generated.borrow_mut().as_mut() {
             generated.chosen = number.checked_sub(1);
         }
-        let pauses_at_steps = pauses_at_lines(self);
+        let pauses_at_steps = pauses_at_narration(self);
         let jumps_without_playing = playing || !pauses_at_steps || self.settings().reduced_motion;
         match target.map(|step| Goal { time: step.time, after: step.after }) {
             Some(goal) if goal.time > now && !jumps_without_playing => self.play_to(goal),

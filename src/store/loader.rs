@@ -37,15 +37,15 @@ pub(crate) struct Loader {
     /// Downloads the protocol with the given id.
     pub(crate) protocol: fn(&str) -> Download<(&'static AnySpec, &'static AnyInspector)>,
     /// Downloads the function that typesets the formulas in a lesson's markup.
-    pub(crate) math: fn() -> Download<Typeset>,
+    pub(crate) math_typesetter: fn() -> Download<Typeset>,
     /// Downloads and registers what a scenario needs for `expect history` and the like.
     pub(crate) observations: fn() -> Download<()>,
     /// Downloads the SQL parser.
-    pub(crate) sql: fn() -> Download<RunSql>,
+    pub(crate) sql_runner: fn() -> Download<RunSql>,
     /// Downloads the code of sweeps and searches.
-    pub(crate) experiments: fn() -> Download<Plan>,
+    pub(crate) experiment_planner: fn() -> Download<Plan>,
     /// Downloads the code that tests students' programs.
-    pub(crate) programs: fn() -> Download<GradePrograms>,
+    pub(crate) program_grader: fn() -> Download<GradePrograms>,
 }
 
 /// Grades submissions. The last argument is called with the number graded so far; if it returns `false`, grading is

@@ -14,7 +14,7 @@ const SLOW_MS: u32 = 400;
 
 impl Store {
     /// Returns whether this is the store of one run in a comparison.
-    pub(crate) fn is_follower(&self) -> bool {
+    pub(crate) fn is_run_in_comparison(&self) -> bool {
         self.0.edit_handler.borrow().is_some()
     }
 

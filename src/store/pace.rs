@@ -161,7 +161,7 @@ impl Pace {
     /// Returns the time of the next narration line or stop at which playback pauses, or at which the loop restarts.
     pub(crate) fn next_pause(&self, store: &Store) -> Option<Time> {
         let next_pause = self.next_pause.get().unwrap_or_else(|| {
-            let next_pause = if pauses_at_lines(store) { store.read(next_line) } else { None };
+            let next_pause = if pauses_at_narration(store) { store.read(next_line) } else { None };
             let now = store.read(|session| session.now());
             let others = [self.looped.get().map(restart_time), self.stop.get()].into_iter().flatten();
             others.filter(|time| *time > now).chain(next_pause).min().unwrap_or(NEVER)
@@ -247,7 +247,7 @@ fn leaves_time_to_read(store: &Store) -> bool {
     let usual = SPEED_DEFAULT + usize::from(store.read(|session| session.speed_offset()));
     // The clients of a program's test make dozens of steps in a second.
     let has_load = store.is_narrated_program() && store.read_run(|run| run.setup().clients > 0) == Some(true);
-    store.settings().pauses_at_lines && store.read_view(|view| view.speed) <= usual && !has_load
+    store.settings().pauses_at_narration && store.read_view(|view| view.speed) <= usual && !has_load
 }
 
 /// Returns the speed at which it takes `left_ms` of real time to get from `now` to `step`, if that is below `speed`.
@@ -301,8 +301,8 @@ pub(crate) fn shows_steps(store: &Store) -> bool {
 }
 
 /// Returns whether playback pauses at narration lines.
-pub(crate) fn pauses_at_lines(store: &Store) -> bool {
-    store.settings().pauses_at_lines && shows_steps(store)
+pub(crate) fn pauses_at_narration(store: &Store) -> bool {
+    store.settings().pauses_at_narration && shows_steps(store)
 }
 
 /// Returns the time of the next event, unless it is further off than any run lasts, like a timeout of `never`.

@@ -11,9 +11,9 @@ use std::rc::Rc;
 pub(crate) struct Pointing {
     vocabulary: RefCell<Rc<Vocabulary>>,
     /// The targets of the word under the pointer.
-    word: RefCell<Vec<Target>>,
+    word_targets: RefCell<Vec<Target>>,
     /// The targets that are under the pointer in the cluster view.
-    element: RefCell<Vec<Target>>,
+    element_targets: RefCell<Vec<Target>>,
     listeners: Listeners<()>,
 }
 
@@ -24,19 +24,20 @@ impl Pointing {
     }
 
     /// Returns the targets of the word under the pointer.
-    pub(crate) fn word(&self) -> Vec<Target> {
-        self.word.borrow().clone()
+    pub(crate) fn word_targets(&self) -> Vec<Target> {
+        self.word_targets.borrow().clone()
     }
 
     /// Returns whether the user points at a word with exactly these `targets`, or at any of them in the cluster view.
     pub(crate) fn is_at(&self, targets: &[Target]) -> bool {
-        *self.word.borrow() == targets || self.element.borrow().iter().any(|target| targets.contains(target))
+        *self.word_targets.borrow() == targets
+            || self.element_targets.borrow().iter().any(|target| targets.contains(target))
     }
 
     /// Replaces the vocabulary. Texts are then rendered again, so the word under the pointer is forgotten.
     pub(crate) fn set_vocabulary(&self, vocabulary: Vocabulary) {
         if *self.vocabulary() != vocabulary {
-            self.word.take();
+            self.word_targets.take();
             self.vocabulary.replace(Rc::new(vocabulary));
             self.listeners.notify(());
         }
@@ -44,12 +45,12 @@ impl Pointing {
 
     /// Records the targets of the word under the pointer.
     pub(crate) fn point_at_word(&self, targets: Vec<Target>) {
-        self.set(&self.word, targets);
+        self.set(&self.word_targets, targets);
     }
 
     /// Records what is under the pointer in the cluster view.
     pub(crate) fn point_at_element(&self, targets: Vec<Target>) {
-        self.set(&self.element, targets);
+        self.set(&self.element_targets, targets);
     }
 
     /// Calls `listener` after every change.

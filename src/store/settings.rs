@@ -20,7 +20,7 @@ pub(crate) struct Settings {
     /// Whether single-letter shortcuts are enabled.
     pub(crate) single_keys: bool,
     /// Whether playback pauses at each narration line.
-    pub(crate) pauses_at_lines: bool,
+    pub(crate) pauses_at_narration: bool,
     /// Whether the page is embedded in another.
     pub(crate) embedded: bool,
 }
@@ -65,7 +65,7 @@ pub(crate) enum SettingChange {
     /// Turns single-letter shortcuts on or off.
     SingleKeys(bool),
     /// Turns pausing at narration lines on or off.
-    PausesAtLines(bool),
+    PausesAtNarration(bool),
 }
 
 const KEY_LANGUAGE: &str = "consistory.language";
@@ -92,7 +92,7 @@ impl Settings {
                 .map_or_else(|| matches_media(window, "(prefers-reduced-motion: reduce)"), |value| value == "true"),
             single_keys: storage::get(window, KEY_SINGLE_KEYS).is_none_or(|value| value == "true"),
             embedded: is_embedded(),
-            pauses_at_lines: param("stops")
+            pauses_at_narration: param("stops")
                 .or_else(|| storage::get(window, KEY_STOPS))
                 .is_none_or(|value| value != "false" && value != "0"),
         }
@@ -117,8 +117,8 @@ impl Settings {
                 self.single_keys = on;
                 storage::set(window, KEY_SINGLE_KEYS, bool_value(on));
             }
-            SettingChange::PausesAtLines(on) => {
-                self.pauses_at_lines = on;
+            SettingChange::PausesAtNarration(on) => {
+                self.pauses_at_narration = on;
                 storage::set(window, KEY_STOPS, bool_value(on));
             }
         }

@@ -1,6 +1,6 @@
 //! The caption for the part of a run whose steps are generated from its events instead of written by an author.
 
-use super::narration::last_step_stay;
+use super::narration::last_step_virtual_duration;
 use crate::store::loader::GeneratedCaption;
 use crate::store::{Store, View};
 use consistory_scene::{Arg, Text};
@@ -17,7 +17,7 @@ pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
     let now = store.read(|session| session.now());
     let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
     let current_step_time = position.current.as_ref().map_or(0, |step| step.time);
-    let last_step_duration = last_step_stay(speed);
+    let last_step_duration = last_step_virtual_duration(speed);
     let has_been_shown_long_enough = current_step_time + last_step_duration < now;
     let is_last_step = position.next.is_none();
     let is_over = is_last_step && (position.is_past_end || has_been_shown_long_enough);

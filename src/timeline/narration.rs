@@ -4,7 +4,7 @@
 use crate::i18n;
 use crate::store::action::Action;
 use crate::store::loader::GeneratedCaption;
-use crate::store::pace::pauses_at_lines;
+use crate::store::pace::pauses_at_narration;
 use crate::store::replay::ReplayStatus;
 use crate::store::{SPEEDS, Store, View, ViewChange};
 use crate::ui::elements::{button, text_button};
@@ -21,12 +21,12 @@ use yew::prelude::*;
 /// The number of recent events that are searched for one that describes the present.
 const RECENT_EVENTS: usize = 20;
 /// How long the last step stays while playback goes on, in real time.
-const LAST_STEP_STAYS: Time = 6_000 * MS;
+const LAST_STEP_REAL_DURATION: Time = 6_000 * MS;
 
 /// Returns for how much virtual time the last step stays, at a speed that is an index into [`SPEEDS`].
-pub(super) fn last_step_stay(speed: usize) -> Time {
+pub(super) fn last_step_virtual_duration(speed: usize) -> Time {
     let (virtual_time, real_time) = SPEEDS[speed];
-    LAST_STEP_STAYS * Time::from(virtual_time) / Time::from(real_time)
+    LAST_STEP_REAL_DURATION * Time::from(virtual_time) / Time::from(real_time)
 }
 
 /// Returns the time at which the run left its walkthrough, if that is at or before the cursor.
@@ -58,12 +58,14 @@ enum Phase {
 impl Phase {
     /// Returns the phase at `now`, for playback at `speed`, which is an index into [`SPEEDS`].
     fn of(story: &Walkthrough, now: Time, interrupted_at: Option<Time>, speed: usize) -> Self {
-        let stay = last_step_stay(speed);
+        let last_step_duration = last_step_virtual_duration(speed);
         if !story.is_narrated || interrupted_at.is_some_and(|time| time <= now) {
             Self::Outside
         } else if story.until(now).is_empty() {
             Self::Introduction
-        } else if interrupted_at.is_none() && story.lines.last().is_some_and(|last| now > last.time + stay) {
+        } else if interrupted_at.is_none()
+            && story.lines.last().is_some_and(|last| now > last.time + last_step_duration)
+        {
             Self::Ended
         } else {
             Self::Step
@@ -314,7 +316,7 @@ fn play_button(store: &Store, has_more: bool) -> Html {
     // Playback may have passed a step since the button was rendered.
     let onclick = store.callback(move |store, _| {
         let playing = store.read_view(|view| view.playing);
-        let skips = playing || !pauses_at_lines(store) || store.settings().reduced_motion;
+        let skips = playing || !pauses_at_narration(store) || store.settings().reduced_motion;
         let (walkthrough, now) = store.read(|session| (session.story(), session.now()));
         match walkthrough.lines.get(walkthrough.until(now).len()) {
             Some(next) if skips => store.navigate(Command::Seek { to: next.time }),

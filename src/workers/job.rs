@@ -61,7 +61,7 @@ impl PartialEq for Job {
 impl Job {
     /// Downloads what an experiment needs and checks it, without starting it.
     pub(crate) async fn load(loader: Loader, work: Work) -> Result<Rc<Self>, SessionError> {
-        let plan = (loader.experiments)().await.ok_or_else(download_failed)?;
+        let plan = (loader.experiment_planner)().await.ok_or_else(download_failed)?;
         Ok(Rc::new(Self {
             experiment: RefCell::new(loader.with_protocols(|| plan(&work)).await?),
             work,

@@ -87,7 +87,7 @@ impl ConsistencyModel {
             Self::Basic(model) => model,
             Self::StrongSessionSerializable => Model::Serializable,
             Self::StrongSessionSnapshotIsolation => Model::SnapshotIsolation,
-            Self::Further(isolation) => isolation.level.basic(),
+            Self::Further(isolation) => isolation.level.implied_model(),
         }
     }
 
@@ -148,7 +148,7 @@ type Checker = fn(Case<'_>, Model, &mut Budget<'_>) -> Verdict;
 /// Decides one of Elle's further models from the dependencies between the transactions. If those are inconclusive, the
 /// history is invalid if it violates a weaker model, and valid if it satisfies a stronger one.
 fn further_verdict(isolation: Isolation, case: Case<'_>, budget: &mut Budget<'_>, check: Checker) -> Verdict {
-    let weaker = isolation.level.basic();
+    let weaker = isolation.level.implied_model();
     if let Some(reason) = inapplicable(case, weaker) {
         return Verdict::Undecided { reason };
     }

@@ -181,7 +181,7 @@ impl Isolation {
 
 impl Level {
     /// Returns the strongest [`Model`] that this level implies.
-    pub(crate) fn basic(self) -> Model {
+    pub(crate) fn implied_model(self) -> Model {
         match self {
             Self::ReadUncommitted => Model::ReadUncommitted,
             Self::ReadCommitted
@@ -196,7 +196,7 @@ impl Level {
 
     /// Returns whether this level always forbids a phenomenon, rather than never or only in some cases.
     pub(crate) fn forbids(self, phenomenon: Phenomenon) -> bool {
-        self.basic().is_at_least(phenomenon.forbidden_by())
+        self.implied_model().is_at_least(phenomenon.forbidden_by())
             || matches!(
                 (self, phenomenon),
                 (Self::ReadAtomic, Phenomenon::Internal)

@@ -102,7 +102,7 @@ pub(crate) struct Search {
 #[derive(Args)]
 pub(crate) struct Explain {
     #[command(flatten)]
-    pub(crate) course: Course,
+    pub(crate) options: ScenarioRun,
     /// Language of the steps
     #[arg(long = "lang", value_name = "LANGUAGE", default_value = "en", ignore_case = true)]
     pub(crate) language: LanguageTag,
@@ -144,7 +144,7 @@ pub(crate) struct Scenario {
 
 /// One run of a scenario.
 #[derive(Args)]
-pub(crate) struct Course {
+pub(crate) struct ScenarioRun {
     #[command(flatten)]
     pub(crate) scenario: Scenario,
     /// Random seed
@@ -159,7 +159,7 @@ pub(crate) struct Course {
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub(crate) struct Run {
     #[command(flatten)]
-    pub(crate) course: Course,
+    pub(crate) options: ScenarioRun,
     /// More runs to grade, one row each: links, or files of links (one per line, or a spreadsheet column)
     #[arg(value_name = "LINK")]
     pub(crate) more: Vec<String>,
@@ -194,7 +194,7 @@ pub(crate) struct Run {
 #[derive(Args)]
 pub(crate) struct Export {
     #[command(flatten)]
-    pub(crate) course: Course,
+    pub(crate) options: ScenarioRun,
     /// Output format
     #[arg(long)]
     pub(crate) format: ExportFormat,

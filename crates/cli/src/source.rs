@@ -1,6 +1,6 @@
 //! Resolves the SCENARIO argument: a file, a gallery id, a protocol id, standard input or a share link.
 
-use crate::arguments::{Course, Scenario};
+use crate::arguments::{Scenario, ScenarioRun};
 use crate::output::{CliError, describe_problem, note, warn_about_settings};
 use crate::{protocols, script};
 use consistory_grading::RunSource;
@@ -233,10 +233,10 @@ pub(crate) fn warn_about_run(mut session: Box<dyn Session>) {
 }
 
 /// Returns the overrides for a single run, including its seed and end time.
-pub(crate) fn run_overrides(course: &Course) -> Overrides {
-    let mut overrides = overrides(&course.scenario);
-    overrides.until = course.until;
-    overrides.settings.extend(course.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
+pub(crate) fn run_overrides(options: &ScenarioRun) -> Overrides {
+    let mut overrides = overrides(&options.scenario);
+    overrides.until = options.until;
+    overrides.settings.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
     overrides
 }
 

@@ -48,7 +48,7 @@ pub enum Part {
 impl Part {
     /// Returns which part a step's first figure shows. That figure stands below the step's text. Returns `None` if the
     /// step shows no run.
-    pub fn first_of(step: &Step) -> Option<Self> {
+    pub fn in_first_figure(step: &Step) -> Option<Self> {
         if !step.shows_run() {
             return None;
         }
@@ -57,8 +57,8 @@ impl Part {
 
     /// Returns which part a step's second figure shows. That figure stands below the step's question. Returns `None`
     /// unless the question asks for a prediction.
-    pub fn second_of(step: &Step) -> Option<Self> {
-        (Self::first_of(step) == Some(Self::Situation)).then_some(Self::Outcome)
+    pub fn in_second_figure(step: &Step) -> Option<Self> {
+        (Self::in_first_figure(step) == Some(Self::Situation)).then_some(Self::Outcome)
     }
 
     /// Returns the clip that the figure plays. For an outcome, the final caption is the question and its answer.
@@ -140,7 +140,7 @@ fn question_with_answer(question: &Question) -> Option<String> {
     // A Chinese question mark is wide enough without a space. The no-break space keeps the arrow on the answer's line.
     let arrow = if prompt.ends_with('？') { "→\u{a0}" } else { " →\u{a0}" };
     let sentence = [prompt.as_str(), arrow, &answer.to_plain()].concat();
-    let has_formula = [&question.prompt, answer].into_iter().any(|html| math::is_in(html.as_str()));
+    let has_formula = [&question.prompt, answer].into_iter().any(|html| math::has_formula(html.as_str()));
     (!has_formula && sentence.len() <= CAPTION_BYTES_MAX).then_some(sentence)
 }
 

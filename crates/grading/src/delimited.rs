@@ -1,6 +1,6 @@
 //! Splits CSV or tab-separated text into rows.
 
-use crate::header::{TOP_ROWS, is_common_title};
+use crate::header::{TOP_ROWS, is_known_column_title};
 use crate::links::evidence;
 use crate::spreadsheet::{COLUMNS_MAX, Evidence, ROWS_MAX, Row, SheetError};
 use csv::StringRecord;
@@ -114,7 +114,7 @@ fn score(text: &str, delimiter: u8) -> Option<Score> {
         if record.len() > 1 {
             *rows_by_width.entry(record.len()).or_default() += 1;
         }
-        has_header |= index < TOP_ROWS && record.iter().filter(|cell| is_common_title(cell.trim())).count() > 1;
+        has_header |= index < TOP_ROWS && record.iter().filter(|cell| is_known_column_title(cell.trim())).count() > 1;
         let link = record.iter().enumerate().find(|(_, cell)| evidence(cell) != Evidence::None);
         let Some((column, cell)) = link else { continue };
         rows_with_link += 1;

@@ -52,7 +52,7 @@ pub(crate) fn find(rows: &[Row], first_link: usize, column: usize, chosen_column
     let chosen_title =
         chosen_column.map(|title| title.trim().to_lowercase()).filter(|title| title.parse::<usize>().is_err());
     let is_chosen = |cell: &str| chosen_title.as_ref() == Some(&cell.to_lowercase());
-    let is_title = |cell: &str| is_common_title(cell) || is_chosen(cell);
+    let is_title = |cell: &str| is_known_column_title(cell) || is_chosen(cell);
     let title_count = |row: &Row| row.cells.iter().filter(|cell| is_title(cell)).count();
 
     // Find the row above the first link that looks most like a header.
@@ -139,7 +139,7 @@ pub(crate) fn below_link(rows: &[Row]) -> Option<usize> {
     let recurs =
         |column: usize, cell: &str| below.iter().any(|row| row.has_link() && row.cells.get(column) == Some(cell));
     let has_title =
-        header.cells.iter().enumerate().any(|(column, cell)| is_common_title(cell) && !recurs(column, cell));
+        header.cells.iter().enumerate().any(|(column, cell)| is_known_column_title(cell) && !recurs(column, cell));
     has_title.then_some(index)
 }
 
@@ -151,7 +151,7 @@ pub(crate) fn without_links(rows: &[Row]) -> Option<usize> {
 /// Returns the first row that repeats the header's titles in other columns. That happens when two lists with different
 /// column orders were joined.
 pub(crate) fn reordered<'a>(header: &Row, rows: &'a [Row]) -> Option<&'a Row> {
-    let titles: HashSet<&str> = header.cells.iter().filter(|cell| is_common_title(cell)).collect();
+    let titles: HashSet<&str> = header.cells.iter().filter(|cell| is_known_column_title(cell)).collect();
     rows.iter().filter(|row| !row.has_link()).find(|row| {
         let repeated: Vec<_> = row.cells.iter().enumerate().filter(|(_, cell)| titles.contains(cell)).collect();
         repeated.len() > 1 && repeated.iter().any(|(column, cell)| header.cells.get(*column) != Some(cell))
@@ -171,10 +171,10 @@ fn filled(row: &Row) -> usize {
 }
 
 fn known_title_count(row: &Row) -> usize {
-    row.cells.iter().filter(|cell| is_common_title(cell)).count()
+    row.cells.iter().filter(|cell| is_known_column_title(cell)).count()
 }
 
-pub(crate) fn is_common_title(cell: &str) -> bool {
+pub(crate) fn is_known_column_title(cell: &str) -> bool {
     let cell = cell.to_lowercase();
-    TITLES.contains(&cell.as_str()) || student_titles::is_title(&cell)
+    TITLES.contains(&cell.as_str()) || student_titles::is_student_title(&cell)
 }

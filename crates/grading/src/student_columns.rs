@@ -10,7 +10,7 @@ use crate::cells::{
 use crate::note::{Note, Remedy};
 use crate::spreadsheet::{Row, Sheet};
 use crate::student::{Field, Student};
-use crate::student_titles::{ID, NAME_PARTS, TITLES, is_title, subject};
+use crate::student_titles::{ID, NAME_PARTS, TITLES, is_student_title, subject};
 use consistory_scene::Text;
 use consistory_session::words::args::nested;
 use std::borrow::Cow;
@@ -264,7 +264,8 @@ impl<'a> Columns<'a> {
             let addresses: HashSet<&str> = self.cells(*column).filter(|cell| is_email(cell)).collect();
             addresses.len() * 2 > self.cells(*column).filter(|cell| !is_placeholder(cell)).count()
         };
-        let is_unknown = |column: &usize| self.sheet.title(*column).is_some() && !is_title(&self.subjects[*column]);
+        let is_unknown =
+            |column: &usize| self.sheet.title(*column).is_some() && !is_student_title(&self.subjects[*column]);
         let columns = (0..self.subjects.len()).filter(is_unknown).filter(has_addresses);
         columns.map(|column| Source::new(self.sheet, Field::Email, column)).collect()
     }
@@ -280,7 +281,7 @@ impl<'a> Columns<'a> {
             !self.is_from_canvas() && (is_forms_counter || self.has_serial_numbers(column))
         } else {
             // At least three rows are required. In two rows, the values 1 and 2 could be the students' sections.
-            column == 0 && rows > 2 && !is_title(&self.subjects[column]) && self.has_serial_numbers(column)
+            column == 0 && rows > 2 && !is_student_title(&self.subjects[column]) && self.has_serial_numbers(column)
         }
     }
 

@@ -25,13 +25,18 @@ const INSTRUCTIONS: [&str; 11] =
     ["digit", "required", "optional", "e.g.", "format", "as on", "填", "位", "数字", "如", "格式"];
 
 /// Returns whether a lower-case title is one of the known titles in [`TITLES`] or [`NAME_PARTS`].
-pub(crate) fn is_title(title: &str) -> bool {
+pub(crate) fn is_student_title(title: &str) -> bool {
     TITLES.iter().map(|(_, titles)| titles).chain(&NAME_PARTS).any(|titles| titles.contains(&title))
 }
 
 /// Returns whether the header of a list has a known title, or the title [`ID`].
 pub(crate) fn has_student_titles(sheet: &Sheet) -> bool {
-    sheet.header.iter().flat_map(|header| &header.cells).map(subject).any(|title| title == ID || is_title(&title))
+    sheet
+        .header
+        .iter()
+        .flat_map(|header| &header.cells)
+        .map(subject)
+        .any(|title| title == ID || is_student_title(&title))
 }
 
 /// Returns what a title asks for, in lower case: `student id` for `2. What is your student ID? (8 digits)`.

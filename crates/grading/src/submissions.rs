@@ -29,7 +29,7 @@ pub struct Submission {
     /// The programs in its links and files.
     pub(crate) programs: Vec<Submitted>,
     /// The links in it with which a whole assignment is handed in.
-    pub(crate) hand_ins: Vec<String>,
+    pub(crate) assignment_links: Vec<String>,
     /// The titles of its file's columns, all different.
     pub(crate) titles: Arc<[String]>,
     /// The cells of its row.
@@ -50,7 +50,7 @@ impl Submission {
             link: link.to_owned(),
             source,
             programs: Submitted::in_text(link).collect(),
-            hand_ins: hand_in_links(link),
+            assignment_links: hand_in_links(link),
             titles: Arc::default(),
             cells: StringRecord::new(),
             details: Vec::new(),
@@ -64,8 +64,8 @@ impl Submission {
     }
 
     /// Returns the URL fragments of its links that hand in a whole assignment.
-    pub fn hand_ins(&self) -> &[String] {
-        &self.hand_ins
+    pub fn assignment_links(&self) -> &[String] {
+        &self.assignment_links
     }
 
     /// Returns a copy of the submission whose only program is `source`, handed in for `challenge`.
@@ -241,7 +241,7 @@ fn submission(
         link: link.to_owned(),
         source,
         programs: programs(sheet, row),
-        hand_ins: if flaw == Some(&Flaw::Mismatch) { Vec::new() } else { hand_in_links(link) },
+        assignment_links: if flaw == Some(&Flaw::Mismatch) { Vec::new() } else { hand_in_links(link) },
         titles: Arc::clone(titles),
         cells: row.cells.clone(),
         details: row.plain_cells(sheet).filter(is_detail).map(|(column, _)| column).collect(),

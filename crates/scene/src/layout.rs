@@ -76,8 +76,8 @@ pub fn rows(counts: &[u16]) -> Vec<Point> {
     // Maps the fraction `index / total` to the range from -1 to 1.
     let coordinate = |index: usize, total: usize| {
         #[expect(clippy::cast_precision_loss, reason = "there are far fewer than 2^52 cards")]
-        let part = index as f64 / total as f64;
-        part * 2.0 - 1.0
+        let fraction = index as f64 / total as f64;
+        fraction * 2.0 - 1.0
     };
     let row = |(number, count): (usize, &u16)| {
         let y = coordinate(number, last);

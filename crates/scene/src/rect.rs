@@ -157,8 +157,8 @@ impl Rect {
     /// Returns where the line from the centre to `point` crosses the edge, or `point` if it is inside.
     pub(crate) fn edge_toward(self, point: Point) -> Point {
         let reach = |size: f64, distance: f64| size / 2.0 / distance.abs().max(1e-9);
-        let part = reach(self.width, point.x - self.centre.x).min(reach(self.height, point.y - self.centre.y));
-        self.centre.toward(point, part.min(1.0))
+        let fraction = reach(self.width, point.x - self.centre.x).min(reach(self.height, point.y - self.centre.y));
+        self.centre.toward(point, fraction.min(1.0))
     }
 
     /// Returns the distance to `point`; 0 if it is inside.

@@ -153,7 +153,7 @@ impl Route {
 
     /// Returns the progress at roughly `distance` before the end, but at least 0.5. It extrapolates from the last
     /// twentieth of the route, so the distance should be short.
-    pub(crate) fn part_before_end(&self, distance: f64) -> f64 {
+    pub(crate) fn fraction_before_end(&self, distance: f64) -> f64 {
         let near = self.at(0.95);
         let end = self.at(1.0);
         (1.0 - 0.05 * distance / near.distance(end).max(TOLERANCE)).max(0.5)
@@ -163,8 +163,8 @@ impl Route {
         self.first + (self.last - self.first) * progress
     }
 
-    fn on_curve(&self, part: f64) -> Point {
-        on_curve(self.curve, part)
+    fn on_curve(&self, parameter: f64) -> Point {
+        on_curve(self.curve, parameter)
     }
 }
 

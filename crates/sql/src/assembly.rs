@@ -7,7 +7,7 @@
 use crate::blocks::Blocks;
 use crate::errors::{Engine, Result, about, limit, quote, unsupported};
 use crate::names::Mark;
-use crate::script::{FIRST as SETUP_CLIENT, SESSIONS_MAX, Script, Statement};
+use crate::script::{SESSIONS_MAX, SETUP_CLIENT, Script, Statement};
 use crate::source::{Source, reading_notes};
 use crate::translate::{Translated, Translation, is_definition, translate};
 use consistory_kernel::ProcessId;
@@ -234,11 +234,11 @@ impl Assembly {
         if is_first_of_session {
             for setting in &self.settings {
                 // This call only lets `blocks` see the setting, which may turn autocommit off.
-                self.blocks.commits_before(statement.client, &setting.typed);
+                self.blocks.record_and_needs_commit(statement.client, &setting.typed);
                 self.script.statements.push(Statement { client: statement.client, ..setting.clone() });
             }
         }
-        if self.blocks.commits_before(statement.client, &statement.typed) {
+        if self.blocks.record_and_needs_commit(statement.client, &statement.typed) {
             let mut commit = Statement::implied(statement.client, language::Statement::Commit);
             commit.notes.push(Text::key("sql.note.implicit_commit"));
             self.script.statements.push(commit);

@@ -29,7 +29,7 @@ impl Blocks {
     }
 
     /// Records a client's next statement, and returns whether a commit must precede it.
-    pub(crate) fn commits_before(&mut self, client: ProcessId, statement: &Statement) -> bool {
+    pub(crate) fn record_and_needs_commit(&mut self, client: ProcessId, statement: &Statement) -> bool {
         let state = self.sessions.entry(client).or_default();
         let commits = statement.is_begin() && state.is_open && self.engine == Engine::MySql;
         match statement {

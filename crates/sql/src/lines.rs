@@ -73,7 +73,7 @@ pub(crate) fn read<'a>(tokens: &'a [TokenWithSpan], pieces: &'a [Piece]) -> Resu
     for tokens in tokens.chunk_by(|one, other| one.span.start.line == other.span.start.line) {
         let piece = piece_at(pieces, tokens[0].span.start.line);
         // This piece cannot continue the previous statement, even if the semicolon is missing.
-        if piece.is_first {
+        if piece.starts_statement {
             is_within_statement = false;
         }
         let line = RawLine::read(piece, tokens, is_within_statement);

@@ -122,7 +122,7 @@ impl Orders {
                 _ => statements.push(statement.clone()),
             }
             // This call only serves to track which transactions are open.
-            blocks.commits_before(statement.client, &statement.typed);
+            blocks.record_and_needs_commit(statement.client, &statement.typed);
         }
         // Drop the plain reads at the end, provided that the script leaves no transaction open.
         let is_final_query = |last: &mut Statement| last.is_plain_read() && blocks.open().next().is_none();

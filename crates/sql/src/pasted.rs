@@ -36,7 +36,7 @@ impl Pasted {
         let sources = split(text, engine)?;
         let reading = Reading::new(&sources, engine, &tables(console, engine));
         // A single statement on an unknown table is more likely a typing error than a script.
-        let is_script = is_script(&sources) || (reading.has_proposal && sources.len() > 1);
+        let is_script = is_script(&sources) || (reading.has_guessed_tables && sources.len() > 1);
         Ok(is_script.then(|| Self { reading, engine, overrides, setup: console.setup() }))
     }
 

@@ -78,7 +78,7 @@ pub fn statements(session: &dyn Session, client: ProcessId, text: &str) -> Resul
         check(&mut tables, &statement, engine).map_err(|error| source.locate(error))?;
         let invoke =
             |statement: Statement| EditCommand::Invoke { client, operation: statement.to_string(), target: None };
-        if blocks.commits_before(client, &statement) {
+        if blocks.record_and_needs_commit(client, &statement) {
             edits.push(invoke(Statement::Commit));
         }
         edits.push(invoke(statement));

@@ -34,7 +34,7 @@ pub struct Reading {
     /// The statements of the setup, one per line.
     pub setup: String,
     /// Whether the setup begins with tables that were guessed from the statements.
-    pub has_proposal: bool,
+    pub has_guessed_tables: bool,
     /// The statements after the setup.
     pub lines: Vec<Line>,
     /// The translation keys of the notes that tell the user that statements were merged or reordered.
@@ -50,7 +50,7 @@ impl Reading {
     pub(crate) fn new(sources: &[Source], engine: Engine, existing: &Tables) -> Self {
         let setup = proposal(sources, engine, existing);
         let mut reading =
-            Self { has_proposal: !setup.is_empty(), setup, lines: Vec::new(), notes: reading_notes(sources) };
+            Self { has_guessed_tables: !setup.is_empty(), setup, lines: Vec::new(), notes: reading_notes(sources) };
         for (source, session) in sources.iter().zip(sessions_of(sources)) {
             // A statement whose wait is interrupted ends with a clause such as `UNTIL TIMEOUT`.
             let until_clause = source.until.map(Interruption::clause).unwrap_or_default();

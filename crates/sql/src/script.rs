@@ -20,7 +20,7 @@ pub(crate) const SESSIONS_MAX: u8 = 4;
 pub(crate) const INTERVAL: Time = 20 * MS;
 const LATENCY: Time = MS;
 /// The client that runs the setup.
-pub(crate) const FIRST: ProcessId = ProcessId(1);
+pub(crate) const SETUP_CLIENT: ProcessId = ProcessId(1);
 
 /// A statement of a [`Script`].
 #[derive(Clone, Debug)]

@@ -54,7 +54,7 @@ pub(crate) struct Splitter {
 
 impl Splitter {
     pub(crate) fn read_line(&mut self, line: &Line<'_>) {
-        if line.piece.is_first {
+        if line.piece.starts_statement {
             self.is_open = false;
         }
         if let Some(answer) = line.piece.answer {

@@ -3,7 +3,7 @@
 use super::{programs, title};
 use crate::browser::files::download;
 use crate::browser::url::{page_url, param};
-use crate::course::assign::{LINK_LONG, copy_field, file_stem};
+use crate::course::assign::{SAFE_LINK_LENGTH_MAX, copy_field, file_stem};
 use crate::course::layout::{Page, problem_page};
 use crate::course::markup::link;
 use crate::course::progress;
@@ -27,7 +27,7 @@ pub(super) fn section(store: &Store, assignment: &Assignment, record: &Assignmen
     let url = page_url() + &hand_in.link();
     let name = format!("{}-hand-in.txt", file_stem(&title(store, assignment)));
     // Some applications cut long links off, so a long link is offered only as a file.
-    let is_short_enough = url.len() <= LINK_LONG;
+    let is_short_enough = url.len() <= SAFE_LINK_LENGTH_MAX;
     let content = format!("{url}\n");
     let save = Callback::from(move |_| _ = download(&name, content.as_bytes(), "text/plain"));
     html! {

@@ -174,8 +174,8 @@ pub(super) fn LiveFigure(props: &FigureProps) -> Html {
     let initial_slider = step.slider.as_ref().map(|slider| slider.initial);
     let on_reset = state.reset(initial_slider, is_changed).map(|reset| match reset {
         Reset::Slider(position) => on_move.reform(move |_| position),
-        // `finish` opens the clip again at its end, which discards the reader's changes.
-        Reset::Run => player.finish,
+        // Opening the clip again discards the reader's changes.
+        Reset::Run => player.reopen_at_end,
     });
     let rows = Rows {
         stage: match &player.phase {

@@ -78,7 +78,7 @@ pub(super) fn Section(props: &SectionProps) -> Html {
     let are_sweeps_loaded = use_latch(is_near && !step.sweeps.is_empty());
     let is_live = (is_near && step.shows_run()) || are_sweeps_loaded;
     let first_store = use_figure_store(page, step, is_live);
-    let second_store = use_figure_store(page, step, is_live && Part::second_of(step).is_some());
+    let second_store = use_figure_store(page, step, is_live && Part::in_second_figure(step).is_some());
     let column = if page.read_view(|view| view.layout) == Layout::Phone { Column::Narrow } else { Column::Wide };
     let frame = use_frame(props, column, is_live);
     let sequence = use_sequence(props, column, is_live);
@@ -101,11 +101,11 @@ pub(super) fn Section(props: &SectionProps) -> Html {
             <ContextProvider<Store> context={first_context}>
                 { prose(&step.text) }
                 { step.staging.illustration.map(|illustration| figure::illustration(page, illustration, column)) }
-                { Part::first_of(step).map(|part| figure(part, &first_store)) }
+                { Part::in_first_figure(step).map(|part| figure(part, &first_store)) }
                 <Prediction section={props.clone()} {prompt} />
             </ContextProvider<Store>>
             <ContextProvider<Store> context={second_context.clone()}>
-                { Part::second_of(step).map(|part| figure(part, &second_store)) }
+                { Part::in_second_figure(step).map(|part| figure(part, &second_store)) }
                 if step.staging.has_sequence {
                     { figure::sequence(&second_context, &sequence.draw(&second_context), is_question_open) }
                 }

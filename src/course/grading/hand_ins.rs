@@ -50,7 +50,7 @@ pub(super) async fn grade(
         // Programs are graded separately, by code that is downloaded on first use.
         let mut programs = Vec::new();
         for (challenge, program) in grader.programs(submission) {
-            let load_program_grader = store.loader().programs;
+            let load_program_grader = store.loader().program_grader;
             let grade_programs = load_program_grader().await.ok_or_else(download_failed)?;
             let Some(rows) = grade_programs(&[challenge], &[program], &|_| proceed(done)).await? else {
                 return Ok(None);

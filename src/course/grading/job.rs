@@ -149,7 +149,7 @@ async fn grade(
     let submissions = std::mem::take(&mut upload.submissions);
     let proceed = |done| report(Status::Running { done, total: submissions.len() });
     if let Some((whole, only)) = assignment.linked()
-        && submissions.iter().any(|submission| !submission.hand_ins().is_empty())
+        && submissions.iter().any(|submission| !submission.assignment_links().is_empty())
     {
         let Some(results) = hand_ins::grade(store, &whole, only, &submissions, &proceed).await? else {
             return Ok(None);
@@ -163,7 +163,7 @@ async fn grade(
     let grader =
         if options.has_programs { Grader::new(Criteria::default())? } else { assignment.grader(store).await? };
     let rows = if options.has_programs {
-        let grade_programs = (store.loader().programs)().await.ok_or_else(download_failed)?;
+        let grade_programs = (store.loader().program_grader)().await.ok_or_else(download_failed)?;
         grade_programs(&challenges, &submissions, &proceed).await?
     } else {
         grade_runs(store, &grader, &submissions, &proceed).await

@@ -129,7 +129,7 @@ fn Exercises(ExercisesProps { title, heading: kicker, address, again: next_quiz,
     let current = corrected.unwrap_or(responses.len());
     let posed = exercise.posed(responses.len());
     let part = &exercise.parts[current];
-    let harm = use_harm_search(corrected.and_then(|last| part.mistake_in(&responses[last])).cloned());
+    let harm = use_harm_search(corrected.and_then(|last| part.chosen_faulty_step(&responses[last])).cloned());
     let is_game = part.setting.is_some();
     let (clip, staging) = match (harm.clip(), corrected) {
         (Some(clip), _) => (clip, Staging::default()),

@@ -183,7 +183,7 @@ fn AnimationForm() -> Html {
     let exporter = use_exporter();
     let fields = use_range_fields(store);
     let speed = use_state_eq(|| store.read_view(|view| view.speed));
-    let is_pausing = use_state_eq(|| store.settings().pauses_at_lines);
+    let is_pausing = use_state_eq(|| store.settings().pauses_at_narration);
     let pauses = use_memo((), |()| reading_pauses(store));
 
     let chosen_pauses = if *is_pausing { pauses.as_slice() } else { &[] };

@@ -60,7 +60,7 @@ impl Field {
     /// Called when the field gets the focus. The parser's download starts, so that it proceeds while the user types.
     /// The result of the previous input is cleared.
     pub(super) fn prepare(&self) {
-        let download = (self.store.loader().sql)();
+        let download = (self.store.loader().sql_runner)();
         spawn_local(async {
             // A failed download is reported only later, when the input is run.
             download.await;
@@ -121,8 +121,7 @@ impl Field {
         self.set_status(Status::Loading);
         let field = self.clone();
         spawn_local(async move {
-            // The download yields the function that parses and runs SQL.
-            let download = (field.store.loader().sql)();
+            let download = (field.store.loader().sql_runner)();
             let result = match download.await {
                 Some(run_sql) => run_sql(&field.store, field.client, &text),
                 None => Err(download_failed()),

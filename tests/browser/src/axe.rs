@@ -9,7 +9,7 @@ use crate::engine::required_env;
 const TAGS: [&str; 5] = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
 /// Returns the accessibility violations of the current page, one line per rule and element.
-pub fn violations(browser: &Browser) -> Vec<String> {
+pub fn accessibility_violations(browser: &Browser) -> Vec<String> {
     let is_loaded = browser.execute("return typeof window.axe === 'object'", &[]);
     if is_loaded != json!(true) {
         let path = required_env("CONSISTORY_AXE");

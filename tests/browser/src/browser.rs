@@ -104,6 +104,12 @@ impl Browser {
         self.session.wait_until(&condition.to_string(), poll)
     }
 
+    /// Waits until an element matches a selector. The element need not be visible.
+    pub fn wait_for_element(&self, selector: &str) {
+        let script = "return document.querySelector(arguments[0]) !== null;";
+        self.wait_until(selector, || (self.execute(script, &[json!(selector)]) == json!(true)).then_some(()));
+    }
+
     /// Waits for an element that matches a selector and evaluates `element.<call>`, such as `click()`.
     pub fn call_on(&self, selector: &str, call: &str) {
         let script = format!(

@@ -25,7 +25,7 @@ mod stopwatch;
 mod translations;
 mod uploads;
 
-pub use axe::violations;
+pub use axe::accessibility_violations;
 pub use browser::Browser;
 pub use downloads::Downloads;
 pub use engine::{Engine, Settings};

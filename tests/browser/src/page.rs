@@ -51,6 +51,11 @@ impl<'browser> Page<'browser> {
         self.browser.execute(script, &[json!(name)]).as_str().map(str::to_owned)
     }
 
+    /// Waits until the run is open and paused.
+    pub fn wait_until_paused(&self) {
+        self.position();
+    }
+
     /// Waits until the run is paused and returns its position.
     pub fn position(&self) -> Position {
         self.wait_for_position("the run to pause", |_| true)

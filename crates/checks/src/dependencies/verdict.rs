@@ -35,7 +35,7 @@ pub(crate) fn check_transactions(case: Case<'_>, model: Model, budget: &mut Budg
         if let Some(first) = dependencies.anomalies(model).first() {
             return Verdict::Invalid { conflict: conflict(case, model, dependencies.candidates(first), budget) };
         }
-        match dependencies.completion(model, budget) {
+        match dependencies.complete_for_model(model, budget) {
             Completion::Order(order) => return Verdict::Valid { witness: dependencies.witness(model, &order) },
             Completion::Impossible(cycles) => {
                 return Verdict::Invalid { conflict: conflict(case, model, dependencies.members(&cycles), budget) };
@@ -88,16 +88,18 @@ fn in_every_order(case: Case<'_>, model: Model, conflict: &[usize], budget: &Bud
     let relevant = relevant(case.history.operations(), conflict, true);
     let dependencies = Dependencies::relaxed(case.history, case.initial, &relevant, conflict)?;
     let weaker = Model::TRANSACTIONAL.into_iter().rev().filter(|weaker| model.is_at_least(*weaker));
-    weaker.into_iter().find_map(|weaker| match dependencies.completion(weaker, &mut budget.with_steps(ATTEMPT_STEPS)) {
-        Completion::Impossible(cycles) => weakest(&dependencies.found, &cycles),
-        Completion::Order(_) | Completion::GaveUp => None,
+    weaker.into_iter().find_map(|weaker| {
+        match dependencies.complete_for_model(weaker, &mut budget.with_steps(ATTEMPT_STEPS)) {
+            Completion::Impossible(cycles) => weakest(&dependencies.found, &cycles),
+            Completion::Order(_) | Completion::GaveUp => None,
+        }
     })
 }
 
 impl Dependencies<'_> {
     /// Completes the version order so that `model` holds, assuming that it has no other anomaly. Gives up if reads
     /// cannot be traced to writes.
-    pub(super) fn completion(&self, model: Model, budget: &mut Budget<'_>) -> Completion<'_> {
+    pub(super) fn complete_for_model(&self, model: Model, budget: &mut Budget<'_>) -> Completion<'_> {
         let is_contradictory = |known: &Anomaly| known.phenomenon == Phenomenon::IncompatibleOrder;
         if !self.is_traceable || self.found.anomalies.iter().any(is_contradictory) {
             return Completion::GaveUp;
@@ -109,13 +111,13 @@ impl Dependencies<'_> {
             _ => return Completion::Order(Vec::new()),
         };
         if model == Model::StrictSerializable {
-            return self.complete(shape, RealTimeScope::All, budget);
+            return self.complete_for_shape(shape, RealTimeScope::All, budget);
         }
         // Try real-time order first, then real-time order of the updates only. Either satisfies every model and is
         // found much faster.
         for scope in [RealTimeScope::All, RealTimeScope::Updates] {
             let quick = (self.found.edges.all.len() as u64).min(budget.left / 4);
-            let completion = budget.with_limit(quick, |attempt| self.complete(shape, scope, attempt));
+            let completion = budget.with_limit(quick, |attempt| self.complete_for_shape(shape, scope, attempt));
             let needs_time = |cycles: &[Vec<Edge<'_>>]| cycles.iter().flatten().any(|edge| edge.kind == Kind::RealTime);
             match completion {
                 Completion::Order(order) => return Completion::Order(order),
@@ -123,10 +125,15 @@ impl Dependencies<'_> {
                 Completion::Impossible(_) | Completion::GaveUp => {}
             }
         }
-        self.complete(shape, RealTimeScope::Off, budget)
+        self.complete_for_shape(shape, RealTimeScope::Off, budget)
     }
 
-    pub(super) fn complete(&self, shape: Shape, scope: RealTimeScope, budget: &mut Budget<'_>) -> Completion<'_> {
+    pub(super) fn complete_for_shape(
+        &self,
+        shape: Shape,
+        scope: RealTimeScope,
+        budget: &mut Budget<'_>,
+    ) -> Completion<'_> {
         let only_reads = |node: u32| self.txns.get(node as usize).is_some_and(|txn| txn.operation.is_read_only());
         let keeps = |node: u32| match scope {
             RealTimeScope::All => true,
@@ -190,7 +197,7 @@ fn conflict(case: Case<'_>, model: Model, candidates: Vec<usize>, budget: &Budge
     let operations = case.history.operations();
     let contradicts = |relevant: &[usize], strict: &[usize]| {
         let Some(relaxed) = Dependencies::relaxed(case.history, case.initial, relevant, strict) else { return true };
-        let is_impossible = || matches!(relaxed.completion(model, &mut { *budget }), Completion::Impossible(_));
+        let is_impossible = || matches!(relaxed.complete_for_model(model, &mut { *budget }), Completion::Impossible(_));
         !relaxed.anomalies(model).is_empty() || is_impossible()
     };
     // Additions make reads untraceable, so ignore them if the conflict holds anyway.

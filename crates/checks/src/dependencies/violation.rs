@@ -190,7 +190,7 @@ impl Dependencies<'_> {
     /// Checks whether every version order has a forbidden cycle, and if so returns the least severe of these cycles.
     /// Returns `None` if some version order has no forbidden cycle.
     fn cycle_in_every_order(&self, isolation: Isolation, budget: &Budget<'_>) -> Result<Option<Finding>, Reason> {
-        let model = isolation.level.basic();
+        let model = isolation.level.implied_model();
         if !self.is_traceable {
             return Err(Reason::Ambiguous);
         }
@@ -199,7 +199,7 @@ impl Dependencies<'_> {
             // Consistent view has no search of its own, so borrow the search of the stronger snapshot isolation. That
             // search may find a cycle which consistent view allows. The result is then undecided.
             let mut budget = *budget;
-            return match self.completion(Model::SnapshotIsolation, &mut budget) {
+            return match self.complete_for_model(Model::SnapshotIsolation, &mut budget) {
                 Completion::Order(_) => Ok(None),
                 Completion::GaveUp => Err(Reason::Budget),
                 Completion::Impossible(cycles) => {
@@ -217,8 +217,8 @@ impl Dependencies<'_> {
         let mut budget = *budget;
         // Try to extend the known part of the version order to a complete order.
         let completion = match isolation.order {
-            Order::None => self.completion(model, &mut budget),
-            Order::Session | Order::RealTime => self.complete(shape, RealTimeScope::All, &mut budget),
+            Order::None => self.complete_for_model(model, &mut budget),
+            Order::Session | Order::RealTime => self.complete_for_shape(shape, RealTimeScope::All, &mut budget),
         };
         match completion {
             Completion::Order(_) => Ok(None),

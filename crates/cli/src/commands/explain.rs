@@ -11,8 +11,8 @@ use consistory_session::{Opened, Session, open_run};
 use serde_json::json;
 
 pub(crate) fn execute(arguments: &Explain) -> Result<Status, CliError> {
-    let overrides = source::run_overrides(&arguments.course);
-    let loaded = source::load_for(&arguments.course.scenario.name, &overrides)?;
+    let overrides = source::run_overrides(&arguments.options);
+    let loaded = source::load_for(&arguments.options.scenario.name, &overrides)?;
     let opened = open_run(loaded.source(), &overrides).map_err(|problem| loaded.error_for(&problem, &overrides))?;
     let Opened { session: mut run, notice, .. } = opened;
     // Play the run to its end, unless a resource limit stops it earlier.

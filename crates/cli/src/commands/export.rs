@@ -18,8 +18,8 @@ pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     if arguments.dir.is_some() && arguments.format != ExportFormat::Walkthrough {
         return Err(CliError::new("--dir applies only to --format walkthrough; redirect other formats to a file."));
     }
-    let overrides = source::run_overrides(&arguments.course);
-    let loaded = source::load_for(&arguments.course.scenario.name, &overrides)?;
+    let overrides = source::run_overrides(&arguments.options);
+    let loaded = source::load_for(&arguments.options.scenario.name, &overrides)?;
     let theme = if arguments.dark { Theme::Dark } else { Theme::Light };
     let colours = Colours::from_style_sheet(STYLE_SHEET, theme).expect("tokens.css declares every colour");
     let writer = Writer { format: arguments.format, dir: arguments.dir.clone().unwrap_or_default(), colours };

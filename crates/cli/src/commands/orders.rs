@@ -17,8 +17,8 @@ use serde_json::{Value, json};
 const TROUBLE_IDS: [&str; 3] = ["deadlock", "abort", "not_serializable"];
 
 pub(super) fn execute(arguments: &Run) -> Result<Status, CliError> {
-    let loaded = source::locate(&arguments.course.scenario.name)?;
-    let overrides = source::run_overrides(&arguments.course);
+    let loaded = source::locate(&arguments.options.scenario.name)?;
+    let overrides = source::run_overrides(&arguments.options);
     let sql =
         script::text_of(&loaded).ok_or_else(|| CliError::new("--all-orders needs a file whose name ends in .sql."))?;
     let progress = Progress::spinner("trying all orders");

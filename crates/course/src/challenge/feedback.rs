@@ -3,7 +3,7 @@
 
 use super::Challenge;
 use super::attempt::timed;
-use super::finding::{holds, since};
+use super::finding::{event_that_made_true, holds};
 use crate::markdown::{Html, problem};
 use consistory_grading::{Grader, expect};
 use consistory_kernel::{Moment, Time};
@@ -80,8 +80,7 @@ impl Mistake {
         // cause.
         let first = self.conditions.first().filter(|first| !first.expectation.starts_with("history satisfies"))?;
         let is_true = |run: &LiveRun| holds(run, &first.expectation);
-        // Search backward for the event since which the condition has been true.
-        since(run, first.moment(until), &is_true)
+        event_that_made_true(run, first.moment(until), &is_true)
     }
 }
 

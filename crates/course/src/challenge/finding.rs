@@ -10,8 +10,8 @@ use consistory_session::views::feed;
 use consistory_session::words::args::{nested, plain};
 use consistory_session::{Command, ErrorKind, LiveRun, Session, SessionError};
 
-/// The number of evenly spaced steps at which [`since`] evaluates a condition. It can miss a change between two of
-/// them.
+/// The number of evenly spaced steps at which [`event_that_made_true`] evaluates a condition. It can miss a change
+/// between two of them.
 const SAMPLES: u32 = 32;
 /// To find the actual value of a quantity, the numbers below this limit are tried in place of the goal's number.
 const VALUE_MAX: u32 = 256;
@@ -54,16 +54,19 @@ impl Challenge {
 
         let is_about = |keywords: &[&str]| expectation.split_whitespace().take(2).any(|word| keywords.contains(&word));
         // These expectations are about a client's latest operation, which was another operation earlier in the run.
-        let breaking_event =
-            if is_about(&["returned", "outcome"]) { None } else { since(run, end, &|run| !holds(run, expectation)) };
+        let breaking_event = if is_about(&["returned", "outcome"]) {
+            None
+        } else {
+            event_that_made_true(run, end, &|run| !holds(run, expectation))
+        };
         // An empty history has no verdict, so the first operation would wrongly seem to decide a goal about the
         // history.
         let is_measured = Finding::facts(&unmet.text).is_some() && !is_about(&["history"]);
         let has_same_facts = |run: &LiveRun| expect(run.timeline(), expectation) == Ok(Some(unmet.clone()));
         let was_met = breaking_event.is_some();
         let event = breaking_event
-            .or_else(|| if is_measured { since(run, end, &has_same_facts) } else { None })
-            .or_else(|| instead.and_then(|instead| since(run, end, &|run| holds(run, &instead))))
+            .or_else(|| if is_measured { event_that_made_true(run, end, &has_same_facts) } else { None })
+            .or_else(|| instead.and_then(|instead| event_that_made_true(run, end, &|run| holds(run, &instead))))
             .or(fallback);
         Ok(Some(Finding { goal, summary, state, event, was_met }))
     }
@@ -159,7 +162,11 @@ fn last_event(run: &dyn Session, subject: Option<ProcessId>) -> Option<FeedLine>
 
 /// Returns the event since which `is_true` has held until `end`, or `None` if it held throughout. The search goes
 /// backward in strides until the condition is false, and then bisects that stride.
-pub(super) fn since(run: &mut LiveRun, end: Moment, is_true: &dyn Fn(&LiveRun) -> bool) -> Option<FeedLine> {
+pub(super) fn event_that_made_true(
+    run: &mut LiveRun,
+    end: Moment,
+    is_true: &dyn Fn(&LiveRun) -> bool,
+) -> Option<FeedLine> {
     run.seek(end);
     let last = run.step().0.checked_sub(1)?;
     let mut is_true_after = |step| run.apply(Command::SeekStep { step: StepId(step) }).is_ok() && is_true(run);

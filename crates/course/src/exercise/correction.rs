@@ -8,7 +8,7 @@ use consistory_session::words::args::nested;
 impl Part {
     /// Returns the faulty protocol step that the learner has chosen, if any. Only games have options of this kind. In a
     /// game, the learner plays one node, and a wrong option can be a step that breaks a rule of the protocol.
-    pub fn mistake_in(&self, response: &Response) -> Option<&Mistake> {
+    pub fn chosen_faulty_step(&self, response: &Response) -> Option<&Mistake> {
         let Response::Chosen(chosen) = response else { return None };
         self.input.choices().get(*chosen.first()?)?.mistake.as_ref()
     }

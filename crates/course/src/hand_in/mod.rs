@@ -136,7 +136,7 @@ impl HandIn {
     /// Reads the hand-in of a submission. Fails if there is none, or if there are several different ones.
     fn of_submission(submission: &Submission) -> Result<Self, SessionError> {
         let unpack = |link: &String| Self::unpack(link.split_once(HAND_IN_PREFIX).map_or("", |(_, packed)| packed));
-        let mut hand_ins = submission.hand_ins().iter().map(unpack).collect::<Result<Vec<_>, _>>()?;
+        let mut hand_ins = submission.assignment_links().iter().map(unpack).collect::<Result<Vec<_>, _>>()?;
         hand_ins.dedup();
         if hand_ins.len() > 1 {
             return Err(SessionError::new(Text::key("course.hand-in.several")));

@@ -27,7 +27,7 @@ pub(crate) fn placeholder(formula: &str, dollars: &str) -> String {
 }
 
 /// Returns whether `markup` contains the placeholder of a formula.
-pub(crate) fn is_in(markup: &str) -> bool {
+pub(crate) fn has_formula(markup: &str) -> bool {
     markup.contains(OPENING)
 }
 

@@ -45,7 +45,8 @@ fn the_captions_of_the_outcomes_are_not_truncated() {
     for entry in sampling::of(LESSONS.iter().chain(INCIDENTS)) {
         for language in [Language::English, Language::Chinese] {
             // Only a step with an outcome has a second figure.
-            for step in lesson(entry.text(language)).steps.iter().filter(|step| Part::second_of(step).is_some()) {
+            for step in lesson(entry.text(language)).steps.iter().filter(|step| Part::in_second_figure(step).is_some())
+            {
                 let (run, _) = Part::Outcome.clip(step).open_at_end().expect("a run");
                 let translate = |text: &_| sentence_with(language, &WORDS, text, &|id| run.names().name(id));
                 for column in Column::ALL {

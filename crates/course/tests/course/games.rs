@@ -172,11 +172,11 @@ fn a_counterexample_becomes_a_game_in_which_the_wrong_answer_leads_to_its_violat
     assert!(
         game.english(&part.explanation).starts_with("“else if voted for another candidate” (votedFor = n1) is true.")
     );
-    assert_eq!(part.mistake_in(&part.input.answer()), None);
+    assert_eq!(part.chosen_faulty_step(&part.input.answer()), None);
 
     let wrong = part.input.choices().iter().position(|choice| !choice.is_correct).expect("a wrong option");
     // `harm` searches for a continuation of the run in which the mistake causes a violation.
-    let harm = part.mistake_in(&Response::Chosen([wrong].into())).expect("a mistake").harm().expect("a search");
+    let harm = part.chosen_faulty_step(&Response::Chosen([wrong].into())).expect("a mistake").harm().expect("a search");
     assert!(game.english(&harm.summary).contains("“Election Safety” is violated 10ms after your step"), "{harm:?}");
     let clip = harm.clip.expect("a violation");
     let run = open(&clip);

@@ -97,7 +97,7 @@ pub(super) fn sources(
     }
     if sources.iter().all(Option::is_none) {
         // The student may have sent the link for a whole assignment instead of a program.
-        let has_assignment_link = !submission.hand_ins.is_empty();
+        let has_assignment_link = !submission.assignment_links.is_empty();
         let reason = if has_assignment_link { Text::key("grading.link.hand-in") } else { why_no_program(&candidates) };
         return Err(SessionError::new(reason));
     }

@@ -18,9 +18,9 @@ pub(super) struct Grid {
     pub(super) name: String,
     pub(super) is_hidden: bool,
     /// The number of the first row that is wider than [`COLUMNS_MAX`], counted from 1. The excess cells are dropped.
-    pub(super) wide_line: Option<usize>,
+    pub(super) first_too_wide_line: Option<usize>,
     /// Whether a cell that was dropped for being beyond [`COLUMNS_MAX`] has a share link.
-    pub(super) has_far_link: bool,
+    pub(super) has_dropped_link: bool,
     /// The rows that are not blank, by index.
     lines: BTreeMap<usize, Line>,
     merges: Vec<Area>,
@@ -63,8 +63,8 @@ impl Grid {
         Ok(Self {
             name: format!("{name:.NAME_CHARS_MAX$}"),
             is_hidden,
-            wide_line: None,
-            has_far_link: false,
+            first_too_wide_line: None,
+            has_dropped_link: false,
             lines: BTreeMap::new(),
             merges: Vec::new(),
             hidden_columns: BTreeSet::new(),
@@ -78,8 +78,8 @@ impl Grid {
             return Ok(());
         }
         if at.column >= COLUMNS_MAX {
-            self.wide_line.get_or_insert(at.row.saturating_add(1));
-            self.has_far_link |= is_certain(text);
+            self.first_too_wide_line.get_or_insert(at.row.saturating_add(1));
+            self.has_dropped_link |= is_certain(text);
             return budget.add_items(1);
         }
         if !self.lines.contains_key(&at.row) {

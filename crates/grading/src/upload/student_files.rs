@@ -221,7 +221,7 @@ impl<'a> Group<'a> {
         let place = graded.or(unread).unwrap_or(self.entries[0]).path;
         let mut submission = Submission::new(place.to_owned(), &link, source).by(self.student);
         submission.programs = self.entries.iter().flat_map(|entry| entry.programs()).collect();
-        submission.hand_ins = hand_in_links(&joined);
+        submission.assignment_links = hand_in_links(&joined);
         submission
     }
 }

@@ -39,13 +39,13 @@ fn lists(grids: Vec<Grid>, file: Option<&str>, options: Options<'_>, budget: &mu
         let name = file.map_or_else(|| grid.name.clone(), |file| format!("{file}/{}", grid.name));
         if grid.is_hidden {
             hidden.push(name);
-        } else if let Some(line) = grid.wide_line {
+        } else if let Some(line) = grid.first_too_wide_line {
             // A sheet with too many columns is an error, unless it is one of several and has no links.
             let error = SheetError::TooManyColumns(line);
             if !has_several {
                 return Err(error);
             }
-            if grid.has_far_link || grid.into_table(budget)?.rows.iter().any(Row::has_link) {
+            if grid.has_dropped_link || grid.into_table(budget)?.rows.iter().any(Row::has_link) {
                 return Err(SheetError::InFile(name, Box::new(error)));
             }
             without_links.push(name);

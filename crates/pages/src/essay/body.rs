@@ -35,10 +35,10 @@ fn section(frame: &Frame<'_>, step: &Step) -> Result<Markup> {
             h2 { (step.title) }
             (prose(frame, &step.text))
             @if let Some(built_in) = step.staging.illustration { (illustration(frame, built_in)) }
-            @if let Some(part) = Part::first_of(step) { (figure(frame, step, part)?) }
+            @if let Some(part) = Part::in_first_figure(step) { (figure(frame, step, part)?) }
             @if let Some(asked) = &step.question {
                 (question(frame, asked))
-                @if let Some(part) = Part::second_of(step) { (figure(frame, step, part)?) }
+                @if let Some(part) = Part::in_second_figure(step) { (figure(frame, step, part)?) }
             }
             @if step.staging.has_sequence { (sequence(frame, step)?) }
             @if let Some(asked) = &step.question { .essay-conclusion { (prose(frame, &asked.conclusion)) } }

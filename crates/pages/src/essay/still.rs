@@ -40,7 +40,8 @@ impl<'a> Still<'a> {
     /// Chooses the figure for a lesson's preview image. Among the first few figures, the one with the most items wins.
     pub(super) fn for_preview(lesson: &'a Lesson, language: Language) -> Result<Self> {
         const CANDIDATES: usize = 4;
-        let figures = lesson.steps.iter().filter_map(|step| Some((step, Part::first_of(step)?))).take(CANDIDATES);
+        let figures =
+            lesson.steps.iter().filter_map(|step| Some((step, Part::in_first_figure(step)?))).take(CANDIDATES);
         let stills = figures.map(|(step, part)| Self::of(step, part, language)).collect::<Result<Vec<_>>>()?;
         let item_count = |still: &Self| {
             still.draw(|snapshot, wording| snapshot.figure(Column::Wide.viewport(), wording)).items().count()

@@ -175,7 +175,7 @@ impl LogOp {
     }
 
     /// Turns a [`Self::Consume`] or a [`Self::Scan`] into a poll from the client's positions.
-    pub(super) fn recall(&mut self, positions: &Positions) {
+    pub(super) fn resolve_to_poll(&mut self, positions: &Positions) {
         let (keys, next) = match &*self {
             Self::Consume(keys) => (keys.as_slice(), &positions.assigned),
             Self::Scan(scan) => (scan.batch(), &positions.scanned),

@@ -134,7 +134,9 @@ impl Op {
     pub(crate) fn with_result(&self, result: &Value, characters: usize) -> String {
         match self {
             _ if self.has_no_result() => self.to_string(),
-            Self::Txn(transaction) => abridged(&transaction.answered(result), self.to_string().len() + characters),
+            Self::Txn(transaction) => {
+                abridged(&transaction.format_with_reads(result), self.to_string().len() + characters)
+            }
             Self::Log(op) => format!("{self} → {}", abridged(&op.result_text(result), characters)),
             _ => format!("{self} → {}", abridged(&self.result_json(result).to_string(), characters)),
         }
@@ -230,7 +232,7 @@ impl Operation for Op {
 
     fn recall(&mut self, positions: &Positions) {
         if let Self::Log(op) = self {
-            op.recall(positions);
+            op.resolve_to_poll(positions);
         }
     }
 

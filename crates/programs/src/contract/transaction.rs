@@ -128,7 +128,7 @@ impl Transaction {
     }
 
     /// Formats the transaction with the values that it has read: `txn(r 1 → 8, w 1 6)`.
-    pub(super) fn answered(&self, reads: &Value) -> String {
+    pub(super) fn format_with_reads(&self, reads: &Value) -> String {
         let mut reads = reads.members();
         let completed = |access: &Access| match access {
             Access::Read { .. } => format!("{} → {}", access.text(), AsJson(reads.next().unwrap_or(&Value::Nil))),

@@ -106,7 +106,7 @@ pub(crate) fn fault(world: &World<Host>) -> Option<(ProcessId, &Fault)> {
 
 /// Returns whether exactly one node shows that it is the leader, and all show the same term.
 pub(crate) fn has_one_leader(world: &World<Host>) -> bool {
-    if world.monitor().raft.monitor.coverage.is_declared() {
+    if world.monitor().raft.monitor.coverage.is_raft_check_requested() {
         let [(_, term)] = leaders(world).collect::<Vec<_>>()[..] else { return false };
         let is_in_term = |id| Host::replica(world, id).is_some_and(|replica| replica.state.term == Some(term));
         return world.config().servers().all(is_in_term);

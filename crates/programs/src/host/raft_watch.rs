@@ -48,7 +48,10 @@ impl RaftWatch {
         let reporter = &server.reporter;
         // Stop checking if the inferred state turns out not to be Raft's. Keep going if a violation has already been
         // found, or if the program declares its state.
-        if reporter.is_unintelligible && self.monitor.finding.is_none() && !self.monitor.coverage.is_declared() {
+        if reporter.is_unintelligible
+            && self.monitor.finding.is_none()
+            && !self.monitor.coverage.is_raft_check_requested()
+        {
             *self = Self { is_abandoned: true, ..Self::default() };
         }
         if self.is_abandoned {
@@ -66,7 +69,7 @@ impl RaftWatch {
         }
         // A program that only calls `node.show` may have sent messages without showing its new state. The monitor
         // must then no longer assume that the node's records are complete.
-        if !self.monitor.coverage.is_declared() && !server.last_step.sent.is_empty() {
+        if !self.monitor.coverage.is_raft_check_requested() && !server.last_step.sent.is_empty() {
             self.monitor.unsettle(node);
         }
         for Issued { record, report } in &reporter.issued {

@@ -126,7 +126,7 @@ struct Wrapper {
 }
 
 /// Returns what a program has printed, if a tool has put that into a JSON string, or else the line itself.
-pub(super) fn unwrapped(line: &str) -> Cow<'_, str> {
+pub(super) fn without_json_wrapper(line: &str) -> Cow<'_, str> {
     let may_be_wrapped = line.starts_with('{') && !Printed::is_marked(line);
     if !may_be_wrapped {
         return line.into();

@@ -26,7 +26,7 @@ use crate::raft::Printed;
 use consistory_scene::Text;
 use consistory_session::SessionError;
 use consistory_session::words::args::{count, nested, plain};
-use files::{Place, unwrapped};
+use files::{Place, without_json_wrapper};
 use std::rc::Rc;
 
 /// The greatest number of records in all files.
@@ -95,7 +95,7 @@ impl RaftLogs {
         let mut etcd = etcd::Reader::default();
         for (index, file) in (0..).zip(&files) {
             for (place, line) in file.lines(index) {
-                let message = unwrapped(line);
+                let message = without_json_wrapper(line);
                 let reading = match records.read(place, &message)? {
                     Reading::Other => etcd.read(place, &message),
                     reading => reading,
@@ -148,7 +148,7 @@ impl LogFile {
     pub fn has_raft_state(&self) -> bool {
         let any_file_index = 0;
         self.lines(any_file_index)
-            .map(|(_, line)| unwrapped(line))
+            .map(|(_, line)| without_json_wrapper(line))
             .any(|line| Printed::find(&line).is_some() || etcd::has_state(&line))
     }
 }

@@ -120,7 +120,7 @@ impl Coverage {
 
     /// Returns whether the program has asked to be checked as Raft, by calling `node.reportRaft` or by printing
     /// records. Exactly those two sources meet `Need::Durability`, whereas `node.show` does not.
-    pub(crate) fn is_declared(self) -> bool {
+    pub(crate) fn is_raft_check_requested(self) -> bool {
         self.meets(Need::Durability)
     }
 

@@ -170,7 +170,7 @@ impl Execution {
         let calls = history::calls(self.journal.operations().iter(), |step| self.journal.step(step));
         let mut figures = Figures::of(world, &calls, &self.applied);
         figures.given_up = usize::from(self.plan.is_given_up);
-        let failure = judge::with_raft(world, judge::finished(&self, &calls, &figures));
+        let failure = judge::with_raft(world, judge::failure_of_run(&self, &calls, &figures));
         let executed =
             Plan { edits: self.applied, until: self.world.time(), ending: self.plan.ending, ..Plan::default() };
         let has_leader = world.halted().is_none() && has_one_leader(world);

@@ -24,17 +24,17 @@ impl Execution {
         let is_last_scan = |edit| matches!(operation(edit), Some(Op::Log(LogOp::Scan(scan))) if scan.is_last);
         let remaining = &self.plan.edits[position..];
         let is_at_last_scans = remaining.first().is_some_and(|(_, edit)| is_last_scan(edit));
-        let has_rounds_left = self.plan.spare_polls > 0;
+        let has_rounds_left = self.plan.final_poll_rounds_left > 0;
         if !has_rounds_left || !is_at_last_scans {
             return false;
         }
         let calls_so_far = calls(self.journal.operations().iter(), |step| self.journal.step(step));
         let keys = keys_behind(&calls_so_far);
         if keys.is_empty() {
-            self.plan.spare_polls = 0;
+            self.plan.final_poll_rounds_left = 0;
             return false;
         }
-        self.plan.spare_polls -= 1;
+        self.plan.final_poll_rounds_left -= 1;
         let last_scans = self.plan.edits.split_off(position);
         for (moment, edit) in &last_scans {
             if let Edit::Invoke { client, target, .. } = *edit

@@ -118,11 +118,11 @@ impl Inspection<'_> {
     pub fn failure(&self) -> Option<Failure> {
         let timeline = self.0.timeline();
         let world = self.world();
-        let failure = judge::halt(world, timeline.journal_of(StepId(world.steps().0 - 1))).or_else(|| {
+        let failure = judge::failure_from_halt(world, timeline.journal_of(StepId(world.steps().0 - 1))).or_else(|| {
             let path = timeline.path();
             let events =
                 path.iter().flat_map(|segment| segment.journal.operations_before(segment.until.min(world.steps())));
-            judge::results(world.config(), &history::calls(events, |step| timeline.record(step)))
+            judge::failure_in_results(world.config(), &history::calls(events, |step| timeline.record(step)))
         });
         judge::with_raft(world, failure)
     }

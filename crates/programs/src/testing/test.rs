@@ -146,9 +146,9 @@ impl Test {
         self.original_edits = trial.edits_until_failure().count();
         // As a first attempt, keep only the faults and the operations that the checker has named. They often suffice.
         let trial = self.failed.insert(trial);
-        let mut guess = trial.cause()?;
-        let evidence = &trial.failure.as_ref()?.evidence;
-        guess.edits.retain(|(moment, edit)| operation(edit).is_none() || evidence.contains(&moment.time));
+        let mut guess = trial.shrinkable_run()?;
+        let involved = &trial.failure.as_ref()?.involved_call_times;
+        guess.edits.retain(|(moment, edit)| operation(edit).is_none() || involved.contains(&moment.time));
         Some(trial.variant(guess))
     }
 
@@ -160,8 +160,8 @@ impl Test {
             return None;
         }
         let cost = trial.figures.events + START_EVENTS * u64::from(trial.config.options.nodes);
-        let kind = |trial: &Trial| trial.failure.as_ref().map(|failure| (failure.cause, failure.line));
-        let executed = if kind(&trial) == kind(best) { trial.cause() } else { None };
+        let kind = |trial: &Trial| trial.failure.as_ref().map(|failure| (failure.cause_id, failure.line));
+        let executed = if kind(&trial) == kind(best) { trial.shrinkable_run() } else { None };
         let is_better = match &mut self.shrinker {
             Some(shrinker) => shrinker.report(executed),
             None => executed.is_some(),
@@ -170,7 +170,7 @@ impl Test {
             *best = trial;
         }
         self.events_left = self.events_left.checked_sub(cost)?;
-        let start = best.cause()?;
+        let start = best.shrinkable_run()?;
         Some(best.variant(self.shrinker.get_or_insert_with(|| EditShrinker::new(start)).candidate()?))
     }
 }
@@ -178,10 +178,10 @@ impl Test {
 impl Trial {
     /// Returns the requests and faults that may have caused its failure, for the shrinker. The recovery and the final
     /// reads are left out, so that the shrinker cannot remove them: without the recovery, any program would fail.
-    fn cause(&self) -> Option<Run> {
-        let failure = self.failure.as_ref().filter(|failure| failure.cause.is_some())?;
+    fn shrinkable_run(&self) -> Option<Run> {
+        let failure = self.failure.as_ref().filter(|failure| failure.cause_id.is_some())?;
         let (_, time) = failure.at?;
-        let until = time.max(failure.explained_at.unwrap_or(0));
+        let until = time.max(failure.explaining_message_at.unwrap_or(0));
         let mut edits = self.executed.edits.clone();
         edits.retain(|(moment, _)| {
             moment.time <= until && self.executed.ending.is_none_or(|ending| moment.time < ending)

@@ -1,6 +1,6 @@
 //! [`Scale`]: the values along an axis, and the round values that get ticks.
 
-use crate::graphics::{as_length, whole};
+use crate::graphics::{as_length, floor_count};
 
 /// The room beyond the extreme values, relative to the distance between them.
 const MARGIN: f64 = 0.03;
@@ -52,7 +52,7 @@ impl Scale {
         for step in round_numbers() {
             let first = (self.start * MILLION / step).ceil();
             let last = (self.end * MILLION / step).floor();
-            let count = whole(last - first + 1.0);
+            let count = floor_count(last - first + 1.0);
             if count <= count_max {
                 let values = (0..count).map(|index| (first + as_length(index)) * step / MILLION);
                 return values.map(|value| (value, value.to_string())).collect();

@@ -7,7 +7,7 @@ use super::overlay::Stroke;
 use super::sizing::Sizing;
 use crate::chart::{Plane, as_value, widest};
 use crate::graphics::scale::{height, line, space, symbol};
-use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, whole};
+use crate::graphics::{Align, Font, Ink, Item, Shape, as_length, floor_count};
 use crate::layout::Point;
 use crate::{LineStyle, Plot, Rect, Text, Tone, Widget};
 
@@ -79,7 +79,7 @@ impl Chart {
     pub fn into_widget(self) -> Widget {
         let side = as_value(Plot::SIDE);
         let plane = Plane::from_origin(Rect::from_top_left(0.0, 0.0, side, side), as_values(self.ends));
-        let rounded = |point: Point| (whole(point.x.round()) as u64, whole(point.y.round()) as u64);
+        let rounded = |point: Point| (floor_count(point.x.round()) as u64, floor_count(point.y.round()) as u64);
         let at = |point| rounded(plane.at(as_values(point)));
         let mut plot = Plot::new(self.title);
         plot.line(LineStyle::Thin, Tone::Muted, &plane.axes().map(rounded));
@@ -139,7 +139,7 @@ impl Chart {
         let segments = self.lines.iter().flat_map(|(_, values)| values.windows(2));
         let sample_segment = |pair: &[(u64, u64)]| {
             let [from, to] = [pair[0], pair[1]].map(|value| plane.at(as_values(value)));
-            let parts = whole(from.distance(to) / SAMPLE_DISTANCE) + 1;
+            let parts = floor_count(from.distance(to) / SAMPLE_DISTANCE) + 1;
             (0..=parts).map(move |part| from.toward(to, as_length(part) / as_length(parts)))
         };
         let dots = self.dots.iter().map(|(_, value)| plane.at(as_values(*value)));

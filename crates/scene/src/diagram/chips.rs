@@ -5,7 +5,7 @@ use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, ROW};
 use super::sizing::Sizing;
 use crate::graphics::scale::space;
-use crate::graphics::{Align, as_length, whole};
+use crate::graphics::{Align, as_length, floor_count};
 use crate::{Rect, Text, Tone};
 
 /// The gap between two chips in a list.
@@ -140,9 +140,9 @@ impl Element for Chips {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let line_count_max = whole((rect.height + GAP + HEIGHT_TOLERANCE) / ROW).max(1);
+        let line_count_max = floor_count((rect.height + GAP + HEIGHT_TOLERANCE) / ROW).max(1);
         // An upper bound on the number of chips that fit, since no chip is narrower than a digit.
-        let count_max = self.items.len().min(line_count_max * whole(rect.width / CHARACTER));
+        let count_max = self.items.len().min(line_count_max * floor_count(rect.width / CHARACTER));
         let mut wrapped = self.wrapped(canvas, count_max, rect.width);
         if wrapped.ends.len() > line_count_max {
             // Find the greatest count that fits, by binary search. If none does, show no chip.

@@ -5,7 +5,7 @@ use super::canvas::Canvas;
 use super::sizing::Sizing;
 use crate::Rect;
 use crate::graphics::scale::space;
-use crate::graphics::{as_length, from_middle, whole};
+use crate::graphics::{as_length, floor_count, from_middle};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
@@ -28,7 +28,7 @@ struct ClientNames;
 
 /// Returns the number of rows that the clients need in a width.
 fn rows(sizing: &Sizing<'_>, width: f64) -> usize {
-    let clients_per_row = whole(width / (WIDTH + GAP)).max(1);
+    let clients_per_row = floor_count(width / (WIDTH + GAP)).max(1);
     sizing.scene.clients.len().div_ceil(clients_per_row)
 }
 

@@ -4,7 +4,7 @@ use super::block::{Element, into_block};
 use super::canvas::{CHARACTER, Canvas, Layer};
 use super::sizing::Sizing;
 use super::sizing::Verdicts;
-use crate::graphics::{Align, Font, Ink, Item, as_length, whole};
+use crate::graphics::{Align, Font, Ink, Item, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 
@@ -73,7 +73,7 @@ impl Label {
         }
         let text = canvas.translate(&self.text);
         let mut lines = self.font.wrap(&text, rect.width);
-        let lines_max = whole((rect.height + 0.5) / self.font.line_height()).max(1);
+        let lines_max = floor_count((rect.height + 0.5) / self.font.line_height()).max(1);
         if lines.len() > lines_max || lines.iter().any(|line| self.font.width(line) > rect.width) {
             if self.font != Font::REGULAR {
                 let font = if self.font == Font::LARGE { Font::HEADING } else { Font::REGULAR };

@@ -11,7 +11,7 @@ use crate::{Rect, Tone, length};
 use consistory_kernel::ProcessId;
 
 /// The fractions of a line's length at which its label may be, the best first.
-pub(super) const LABEL_PARTS: [f64; 7] = [0.5, 0.38, 0.62, 0.26, 0.74, 0.15, 0.85];
+pub(super) const LABEL_FRACTIONS: [f64; 7] = [0.5, 0.38, 0.62, 0.26, 0.74, 0.15, 0.85];
 
 /// A reference to a process or to an element of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -114,7 +114,7 @@ pub(super) fn label_positions(canvas: &Canvas<'_>, curve: [Point; 4], label: &Ch
     let on_or_beside = [(0.0, 0.0), (0.0, -down), (right, 0.0), (0.0, down), (-right, 0.0)];
     // Only a label with a box can be on the curve itself.
     let offsets = if label.is_bare() { &on_or_beside[1..] } else { &on_or_beside[..] };
-    let along = LABEL_PARTS.map(|t| on_curve(curve, t));
+    let along = LABEL_FRACTIONS.map(|t| on_curve(curve, t));
     offsets.iter().flat_map(|(x, y)| along.map(|point| Point { x: point.x + x, y: point.y + y })).collect()
 }
 

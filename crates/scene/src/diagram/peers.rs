@@ -8,7 +8,7 @@ use super::canvas::{Canvas, ROW};
 use super::sizing::Sizing;
 use crate::Rect;
 use crate::graphics::scale::{client, space};
-use crate::graphics::{Length, Stack, as_length, from_middle, whole};
+use crate::graphics::{Length, Stack, as_length, floor_count, from_middle};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
@@ -73,7 +73,7 @@ impl Peers {
             return Columns { count: 1, width: (total_width - GAP).min(STACKED_WIDTH_MAX), gap: 0.0 };
         }
         // The frames are divided evenly among the fewest rows that hold them.
-        let columns_max = whole((total_width + GAP) / (WIDTH_MIN + GAP)).max(1);
+        let columns_max = floor_count((total_width + GAP) / (WIDTH_MIN + GAP)).max(1);
         let rows = frames.div_ceil(columns_max);
         let count = frames.div_ceil(rows);
         let gap_count = as_length(count - 1);
@@ -98,7 +98,7 @@ impl Peers {
         let add_clients = |stack: &mut Stack<Band<'_>>, first_client: usize| {
             let clients = sizing.scene.clients.iter().skip(first_client).step_by(client_step);
             let ids: Vec<ProcessId> = clients.map(|client| client.id).collect();
-            for ids in ids.chunks(whole(total_width / client::WIDTH_MIN).max(1)) {
+            for ids in ids.chunks(floor_count(total_width / client::WIDTH_MIN).max(1)) {
                 stack.add(Band::Clients(ids.to_vec()), ROW + GAP);
             }
         };

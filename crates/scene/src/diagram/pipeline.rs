@@ -7,7 +7,7 @@ use super::canvas::{Canvas, Layer};
 use super::sizing::Sizing;
 use super::{Chip, Frame};
 use crate::graphics::scale::{client, font_size, height, radius, space};
-use crate::graphics::{Align, Font, Ink, Item, Length, Shape, Stack, as_length, from_middle, whole};
+use crate::graphics::{Align, Font, Ink, Item, Length, Shape, Stack, as_length, floor_count, from_middle};
 use crate::layout::Point;
 use crate::{Rect, Text};
 use consistory_kernel::ProcessId;
@@ -238,8 +238,8 @@ impl PipelineLine {
         let text_widths = self.items.iter().map(|item| Font::REGULAR.width(&canvas.translate(&item.text)));
         let slot_width_min = text_widths.fold(0.0, f64::max) + 2.0 * SLOT_GAP;
         let item_count = self.omitted + self.items.len();
-        let preferred_slots = whole(rect.width / SLOT_WIDTH).clamp(SLOTS_MIN, Self::ITEMS_MAX);
-        let fitting_slots = whole(rect.width / slot_width_min);
+        let preferred_slots = floor_count(rect.width / SLOT_WIDTH).clamp(SLOTS_MIN, Self::ITEMS_MAX);
+        let fitting_slots = floor_count(rect.width / slot_width_min);
         // Several items need at least two slots: one for the last item, and one for the count of the earlier items.
         let required_slots = item_count.clamp(1, 2);
         let slot_count = preferred_slots.min(fitting_slots).max(required_slots);

@@ -3,7 +3,7 @@
 use super::block::Element;
 use super::canvas::Canvas;
 use super::sizing::{MESSAGE_ROOM, Sizing};
-use crate::graphics::{Variant, as_length, from_middle, whole};
+use crate::graphics::{Variant, as_length, floor_count, from_middle};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -49,7 +49,7 @@ fn cells(ids: &[ProcessId], sizing: &Sizing<'_>, row_width: f64) -> Cells {
         width = width.max(process_width);
         height = height.max(process_height);
     }
-    let rows = ids.len().div_ceil(whole((row_width + GAP_ACROSS + 0.5) / (width + GAP_ACROSS)).max(1));
+    let rows = ids.len().div_ceil(floor_count((row_width + GAP_ACROSS + 0.5) / (width + GAP_ACROSS)).max(1));
     Cells { width, height, columns: ids.len().div_ceil(rows.max(1)).max(1) }
 }
 

@@ -57,7 +57,7 @@ pub(crate) struct Routing {
     /// The slots of the logs. An entry in a message has the size of a slot.
     pub(crate) entries: Option<Slots>,
     /// The height of a message's label, if it is not the usual one.
-    pub(crate) token_height: Option<f64>,
+    pub(crate) label_height: Option<f64>,
     /// Overrides the usual limit on the number of labels. If the prominent messages exceed the limit, equal messages
     /// share one label.
     pub(crate) labels_max: Option<usize>,
@@ -164,7 +164,7 @@ pub(crate) struct Reserved {
     pub(crate) has_shaded_groups: bool,
     /// If the cards are drawn as rows, their links are parallel vertical lines near the rows' right ends. This is the
     /// distance between those lines. It is `None` in other diagrams.
-    pub(crate) row_lanes: Option<f64>,
+    pub(crate) row_link_spacing: Option<f64>,
 }
 
 /// The areas into which a diagram has moved the sides of a partition.

@@ -9,7 +9,7 @@ use super::overlay::straight;
 use super::sizing::Sizing;
 use super::{Chip, Stroke};
 use crate::graphics::scale::{client, font_size, height, line, radius, space};
-use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length, whole};
+use crate::graphics::{Align, Font, Ink, Item, Shape, Target, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
@@ -359,7 +359,7 @@ impl Element for Schedule {
         let room = rect.height - HEADER_HEIGHT - self.footer_height();
         let pitch = (room / as_length(self.capacity)).clamp(PITCH_MIN, PITCH_MAX);
         // Half a pixel of tolerance keeps rounding errors from dropping a line.
-        let shown = whole((room + 0.5) / pitch);
+        let shown = floor_count((room + 0.5) / pitch);
         let first = self.lines.len().saturating_sub(shown);
         let header = rect.top_part(HEADER_HEIGHT);
         let mut sheet = Item::new("schedule", rect);

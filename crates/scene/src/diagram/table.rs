@@ -5,7 +5,7 @@ use super::canvas::{CHARACTER, CHIP_HEIGHT, Canvas, Layer};
 use super::chip::Chip;
 use super::sizing::Sizing;
 use crate::graphics::scale::{line, radius, space};
-use crate::graphics::{Align, Ink, Item, Shape, as_length, whole};
+use crate::graphics::{Align, Ink, Item, Shape, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Text, Tone, Widget};
 use core::ops::Range;
@@ -180,7 +180,7 @@ impl Table {
 
     /// Returns the rows that are shown in a height.
     fn visible_rows(&self, sizing: &Sizing<'_>, height: f64) -> Range<usize> {
-        let room = whole((height - self.head_height() + 0.5) / sizing.abridge(ROW)).max(1);
+        let room = floor_count((height - self.head_height() + 0.5) / sizing.abridge(ROW)).max(1);
         if self.rows.len() <= room {
             return 0..self.rows.len();
         }

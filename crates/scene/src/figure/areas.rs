@@ -2,7 +2,7 @@
 
 use crate::graphics::scale::space;
 use crate::graphics::variant::CLIENT_SIZE_MIN;
-use crate::graphics::{Variant, as_length, whole};
+use crate::graphics::{Variant, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Scene};
 use consistory_kernel::ProcessId;
@@ -28,7 +28,7 @@ pub(super) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
     let gap = variant.gap();
     let cards_per_line_max = match variant {
         _ if !scene.links.is_empty() => usize::MAX,
-        Variant::Mini | Variant::Tiny => whole((area.right - area.left + gap) / (width + gap)).max(1),
+        Variant::Mini | Variant::Tiny => floor_count((area.right - area.left + gap) / (width + gap)).max(1),
         Variant::Full | Variant::Medium | Variant::Compact | Variant::Heading | Variant::Name => usize::MAX,
     };
     // Divides a row into lines whose lengths differ by at most one, the longer ones first.
@@ -85,7 +85,7 @@ pub(super) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut 
     let (width_min, height_min) = CLIENT_SIZE_MIN;
     // A line is one row or column of clients. These lengths are measured along it.
     let (space, size, size_min) = if as_column { (space_y, height, height_min) } else { (space_x, width, width_min) };
-    let in_line_max = whole((space + CLIENT_GAP) / (size_min + CLIENT_GAP)).max(1);
+    let in_line_max = floor_count((space + CLIENT_GAP) / (size_min + CLIENT_GAP)).max(1);
     let lines = count.div_ceil(in_line_max);
     let in_line = count.div_ceil(lines);
     let gap = if lines > 1 { CLIENT_GAP / 2.0 } else { CLIENT_GAP };

@@ -7,7 +7,7 @@ use crate::diagram::canvas::CHARACTER;
 use crate::diagram::{Arrangement, Diagram};
 use crate::graphics::scale::{client, space};
 use crate::graphics::variant::CLIENT;
-use crate::graphics::{Variant, as_length, whole};
+use crate::graphics::{Variant, as_length, floor_count};
 use crate::layout::{self, Point};
 use crate::{Rect, Scene, Text};
 use consistory_kernel::ProcessId;
@@ -112,7 +112,7 @@ fn small_cards(scene: &Scene, width: f64, height: f64) -> Option<Layout> {
 /// Places the clients in rows at the bottom of the view.
 fn clients(scene: &Scene, width: f64, height: f64) -> Boxes {
     let count = scene.clients.len();
-    let rows = count.div_ceil(whole((width - GAP) / (client::WIDTH_MIN + GAP)).max(1));
+    let rows = count.div_ceil(floor_count((width - GAP) / (client::WIDTH_MIN + GAP)).max(1));
     let columns = count.div_ceil(rows.max(1)).max(1);
     let pitch = (width - GAP) / as_length(columns);
     let (regular_width, _) = CLIENT;

@@ -219,7 +219,7 @@ impl Layout {
     /// Returns the vertical route between two cards that are rows of equal width, or `None` if they are not. Links with
     /// different numbers get different lanes, counted from the right edge.
     fn row_route(&self, from: Rect, to: Rect, link: usize) -> Option<Route> {
-        let pitch = self.reserved.row_lanes? * self.scale;
+        let pitch = self.reserved.row_link_spacing? * self.scale;
         if (from.width - to.width).abs() > 0.5 || (from.centre.x - to.centre.x).abs() > 0.5 {
             return None;
         }

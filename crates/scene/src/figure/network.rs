@@ -90,7 +90,7 @@ impl Drawing {
             let route = layout.route(from, to)?;
             let mut item = Item::new(&format!("{name}/{}/{}", from.0, to.0), Rect::default());
             let line = Shape::route(route, 1.0 / layout.scale);
-            item.shapes = kind.shapes(line, at(route, visible_part(route, layout, 0.5)));
+            item.shapes = kind.shapes(line, at(route, visible_fraction(route, layout, 0.5)));
             Some((item, route))
         };
         for (from, to) in scene.flapping.iter().filter(|link| !scene.cuts.contains(link)) {
@@ -106,7 +106,7 @@ impl Drawing {
             });
             if !is_repeated {
                 // The label is nearer the receiver, since the reverse link may have another latency.
-                let centre = at(route, visible_part(route, layout, 0.62));
+                let centre = at(route, visible_fraction(route, layout, 0.62));
                 let half = Font::REGULAR.width(latency) / 2.0;
                 let x = centre.x.min(layout.width / layout.scale - half).max(half);
                 item.write_centred(latency.clone(), Point { x, ..centre }, Font::REGULAR, Ink::Tone(Tone::Warning));
@@ -202,7 +202,7 @@ impl Drawing {
         };
         let is_tinted =
             |client: &&Rect| partition.sides.iter().skip(1).flatten().any(|side| client.centre.is_inside(side));
-        drawing.add("open", partition.open.iter().filter(is_tinted).map(hole).collect());
+        drawing.add("open", partition.neutral.iter().filter(is_tinted).map(hole).collect());
         drawing
     }
 
@@ -242,11 +242,11 @@ fn cut_links(scene: &Scene, layout: &Layout) -> Vec<(ProcessId, ProcessId)> {
 }
 
 /// Returns the position along a route, from 0 to 1, that is nearest to `best` and not on a card.
-fn visible_part(route: &Route, layout: &Layout, best: f64) -> f64 {
-    let mut parts =
+fn visible_fraction(route: &Route, layout: &Layout, best: f64) -> f64 {
+    let mut fractions =
         (0..20).map(|step| f64::from(step) / 40.0).flat_map(|shift| [(best + shift).min(1.0), best - shift]);
-    parts
-        .find(|part| layout.boxes().all(|(_, card)| card.distance(route.at(*part)) > space::L * layout.scale))
+    fractions
+        .find(|fraction| layout.boxes().all(|(_, card)| card.distance(route.at(*fraction)) > space::L * layout.scale))
         .unwrap_or(best)
 }
 

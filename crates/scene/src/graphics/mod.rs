@@ -38,6 +38,6 @@ pub(crate) fn as_length(count: usize) -> f64 {
 
 /// Rounds a length down to a count.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "only a few items fit into a view")]
-pub(crate) fn whole(number: f64) -> usize {
+pub(crate) fn floor_count(number: f64) -> usize {
     number.max(0.0) as usize
 }

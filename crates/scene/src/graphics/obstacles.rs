@@ -36,7 +36,7 @@ impl Obstacles {
     pub(crate) fn points(&self, distance: f64) -> Vec<Point> {
         let mut points = Vec::new();
         for [start, end] in &self.0 {
-            let steps = super::whole(start.distance(*end) / distance) + 1;
+            let steps = super::floor_count(start.distance(*end) / distance) + 1;
             points.extend((0..=steps).map(|step| start.toward(*end, super::as_length(step) / super::as_length(steps))));
         }
         points

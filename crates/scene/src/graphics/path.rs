@@ -41,9 +41,9 @@ impl Path {
     }
 
     /// Returns the position that is about `distance` before the end, as a fraction. The distance should be short.
-    pub(crate) fn part_before_end(&self, distance: f64) -> f64 {
+    pub(crate) fn fraction_before_end(&self, distance: f64) -> f64 {
         match self {
-            Self::Curve(route) => route.part_before_end(distance),
+            Self::Curve(route) => route.fraction_before_end(distance),
             Self::Detour(_) => 1.0 - distance / self.length(),
         }
     }

@@ -3,7 +3,7 @@
 //! A *pill* is a box with round ends.
 
 use super::scale::{client, font_size, height, line, opacity, space};
-use super::{Font, Ink, Item, Shape, as_length, whole};
+use super::{Font, Ink, Item, Shape, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone};
 
@@ -135,7 +135,7 @@ fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool,
         return;
     }
     // No description fits into one line, so the brief description is wrapped.
-    let line_count_max = whole((room.height - space::M) / height::TEXT);
+    let line_count_max = floor_count((room.height - space::M) / height::TEXT);
     let lines = Font::REGULAR.wrap_at_most(&brief, room.width, line_count_max);
     let rows = Rect { height: as_length(lines.len()) * height::TEXT, ..room }.rows(lines.len(), 0.0);
     for (text, row) in lines.into_iter().zip(rows) {

@@ -52,7 +52,9 @@ impl TimerMark {
             let points = directions.map(|direction| rect.on_ring(direction, 1.0));
             Shape::arc(points, rect.width / 2.0)
         } else {
-            Shape::polyline(&[0.0, remaining].map(|part| Point { x: rect.left() + part * rect.width, ..rect.centre }))
+            Shape::polyline(
+                &[0.0, remaining].map(|fraction| Point { x: rect.left() + fraction * rect.width, ..rect.centre }),
+            )
         };
         line.stroked(Ink::Tone(self.tone), self.thickness())
     }

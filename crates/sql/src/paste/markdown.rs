@@ -28,7 +28,11 @@ pub(super) fn cell_lines(cell: &str) -> Vec<String> {
     // One pair of backticks may enclose several lines. The first line then has an odd number of backticks.
     let is_one_span =
         text.starts_with('`') && text.lines().next().is_some_and(|line| line.matches('`').count() % 2 == 1);
-    let text = if is_one_span { unwrapped(text) } else { text.lines().map(unwrapped).collect::<Vec<_>>().join("\n") };
+    let text = if is_one_span {
+        without_code_markup(text)
+    } else {
+        text.lines().map(without_code_markup).collect::<Vec<_>>().join("\n")
+    };
     text.lines().map(|line| with_comment(line.trim())).collect()
 }
 
@@ -56,7 +60,7 @@ fn without_tags(cell: &str) -> String {
 
 /// Removes the emphasis and the backticks around the code that a text begins with. Any text after the code moves to
 /// a line of its own.
-fn unwrapped(text: &str) -> String {
+fn without_code_markup(text: &str) -> String {
     let text = text.trim();
     // Remove the opening `**` of bold text, and replace the closing `**` with a space.
     let text = text.strip_prefix("**").map_or(text.to_owned(), |rest| rest.replacen("**", " ", 1));

@@ -71,7 +71,7 @@ pub(crate) struct Piece {
     pub(crate) text: String,
     pub(crate) place: Place,
     /// Whether this line certainly does not continue the statement of the previous line.
-    pub(crate) is_first: bool,
+    pub(crate) starts_statement: bool,
     /// The session of its column or its prompt.
     pub(crate) name: Option<Name>,
     /// What the dropped prose says about the next statement.
@@ -101,13 +101,13 @@ impl Answer {
 }
 
 /// Removes a byte order mark, and converts all line endings to line feeds.
-fn line_feeds(pasted: &str) -> String {
+fn normalize_line_endings(pasted: &str) -> String {
     pasted.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
 }
 
 /// Returns the statements and their comments, in the order in which they run.
 pub(crate) fn read(pasted: &str, engine: Engine) -> Result<Vec<Piece>> {
-    let numbered = rewrite::lines(&line_feeds(pasted));
+    let numbered = rewrite::lines(&normalize_line_endings(pasted));
     // Maps the number of a rewritten line (from 1) back to its number in the pasted text.
     let original_number = |line: usize| numbered.get(line.wrapping_sub(1)).map_or(line, |rewritten| rewritten.number);
     let lines: Vec<&str> = numbered.iter().map(|line| line.text.as_str()).collect();
@@ -222,7 +222,7 @@ impl Reader {
     /// Reads the result of `SHOW CREATE TABLE`, which ends with the line that closes its parenthesis.
     fn read_shown_table(&mut self, statement: &str, lines: &[&str], number: usize) -> Result<usize> {
         self.stream.close()?;
-        let is_new_table = self.sheet.note_shown(statement);
+        let is_new_table = self.sheet.accept_shown_table(statement);
         // If the text has already created this table, the result is read only to find its end, and then discarded.
         let mut discarded = Sheet::default();
         let sheet = if is_new_table { &mut self.sheet } else { &mut discarded };

@@ -55,12 +55,12 @@ impl Sheet {
         if piece.hint.is_some() || piece.text.contains("--") || Label::read(&piece.text).is_some() {
             self.databases.clear();
         }
-        let is_first = self.groups[group].is_empty();
-        self.groups[group].push(Piece { is_first, ..piece });
+        let starts_statement = self.groups[group].is_empty();
+        self.groups[group].push(Piece { starts_statement, ..piece });
     }
 
     pub(super) fn push_answer(&mut self, answer: Answer, place: Place) {
-        self.groups.push(vec![Piece { place, is_first: true, answer: Some(answer), ..Piece::default() }]);
+        self.groups.push(vec![Piece { place, starts_statement: true, answer: Some(answer), ..Piece::default() }]);
     }
 
     /// Removes the last `lines` lines of a group, because their statement was cancelled before it was sent.
@@ -73,7 +73,7 @@ impl Sheet {
     /// `SHOW` itself is removed from the sheet.
     ///
     /// Returns whether `statement` should run, which is the case if the text has not created the table yet.
-    pub(super) fn note_shown(&mut self, statement: &str) -> bool {
+    pub(super) fn accept_shown_table(&mut self, statement: &str) -> bool {
         let is_show =
             |piece: &Piece| begins_with(&piece.text, "show create table") && is_single_statement(piece.text.trim_end());
         if let Some(group) = self.groups.last_mut().filter(|group| group.len() == 1 && is_show(&group[0])) {

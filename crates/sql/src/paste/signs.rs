@@ -2,7 +2,7 @@
 
 use super::prompts::Prompt;
 use super::shape::{begins_with, is_among, may_begin, words};
-use super::{Piece, line_feeds, read};
+use super::{Piece, normalize_line_endings, read};
 use crate::errors::Engine;
 use crate::typed::Scanner;
 
@@ -16,7 +16,7 @@ const POSTGRES: &str = "on conflict,: :,generate_series (,pg_sleep (,for no key 
 /// Returns whether a text has a prompt of `mysql` or one of `MySQL`'s upserts. Such a text is always run on `MySQL`,
 /// unless the user chooses the engine.
 pub(crate) fn has_mysql_prompt_or_upsert(text: &str) -> bool {
-    let text = line_feeds(text).to_ascii_lowercase();
+    let text = normalize_line_endings(text).to_ascii_lowercase();
     let has_prompt = text.lines().filter_map(Prompt::read).any(|prompt| prompt.engine == Some(Engine::MySql));
     has_prompt || ["on duplicate key", "insert ignore"].iter().any(|phrase| text.contains(phrase))
 }
@@ -26,7 +26,7 @@ pub(crate) fn has_mysql_prompt_or_upsert(text: &str) -> bool {
 ///
 /// Syntax counts only within statements, and not in prose, output, comments or literals.
 pub(crate) fn engine_of(text: &str) -> Option<Engine> {
-    let text = line_feeds(text);
+    let text = normalize_line_endings(text);
     let prompts = text.lines().filter_map(Prompt::read).filter(|prompt| may_begin(prompt.input));
     let mut engines: Vec<Engine> = prompts.filter_map(|prompt| prompt.engine).collect();
     if let Some(code) = code_in_either_dialect(&text) {

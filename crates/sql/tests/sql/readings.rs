@@ -1,6 +1,6 @@
 //! Tests that the user can correct a pasted script before it runs, and that missing tables are proposed for it.
 
-use crate::support::{overrides, seen};
+use crate::support::{overrides, results_from};
 use consistory_session::{Session, open};
 use consistory_sql::pasted::{self, Pasted};
 
@@ -13,7 +13,7 @@ fn paste(text: &str) -> Pasted {
 fn run(pasted: &Pasted) -> (Box<dyn Session>, String) {
     let script = pasted.script().unwrap();
     let mut session = pasted::open(&script, &pasted.overrides()).unwrap().session;
-    let results = seen(&mut *session, script.time_of(0));
+    let results = results_from(&mut *session, script.time_of(0));
     (session, results)
 }
 
@@ -28,10 +28,10 @@ fn a_proposed_table_has_the_rows_that_the_statements_look_for() {
         "T1: BEGIN; UPDATE accounts SET balance = balance - 1.5 WHERE owner = 'Ann'
          T2: UPDATE accounts SET balance = 0 WHERE owner = 'Bo'; DELETE FROM accounts WHERE owner = 'Ann'",
     );
-    assert!(pasted.reading.has_proposal && pasted.reading.setup.starts_with("CREATE TABLE accounts"));
+    assert!(pasted.reading.has_guessed_tables && pasted.reading.setup.starts_with("CREATE TABLE accounts"));
     assert_eq!(results_of(&pasted), "1 row | 1 row | waits");
     // The open run already has the table `t`.
-    assert!(!paste("T1: SELECT v FROM t\nT2: DELETE FROM t").reading.has_proposal);
+    assert!(!paste("T1: SELECT v FROM t\nT2: DELETE FROM t").reading.has_guessed_tables);
 }
 
 #[test]

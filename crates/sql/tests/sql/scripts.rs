@@ -4,7 +4,7 @@
 //! `insert KEY VALUE`. A mark such as `T1:` names the session that runs them. An expected text lists the statements'
 //! results, separated by ` | `.
 
-use crate::support::{check_script, english, overrides, report, seen};
+use crate::support::{check_script, english, overrides, report, results_from};
 use consistory_kernel::ProcessId;
 use consistory_session::{Command, Overrides, Session, Source, ViewState, codec, open, open_with};
 use consistory_sql::prompt::{self, History, Recall, Submission};
@@ -404,7 +404,7 @@ fn typed_statements_have_their_results_at_once_and_replay_under_other_settings()
         let settings = overrides(&format!("engine={engine} level=repeatable-read"));
         let mut replay = open_with(Source::Address(&link), &settings).unwrap().session;
         replay.apply(Command::Seek { to: session.now() }).unwrap();
-        assert_eq!(seen(&mut *replay, start), format!("10 | 10 | 1 row | waits | {ending}"));
+        assert_eq!(results_from(&mut *replay, start), format!("10 | 10 | 1 row | waits | {ending}"));
         let lost = replay.checks().into_iter().find(|check| check.id == "lost-update").unwrap();
         assert_eq!(lost.state == consistory_scene::CheckState::Reached, is_lost);
     }
@@ -415,7 +415,7 @@ fn a_script_that_is_pasted_after_its_setup_keeps_the_table_and_the_settings() {
     let mut session = open("#/p/isolation/two-terminals?engine=mysql&level=read-uncommitted").unwrap().session;
     enter(&mut session, 1, SETUP);
     enter(&mut session, 1, "T1: begin; add 2 1\nT3: select * from stock");
-    assert!(seen(&mut *session, 0).ends_with("| -1=5 2=7 10=7"));
+    assert!(results_from(&mut *session, 0).ends_with("| -1=5 2=7 10=7"));
     let has_note = |session: &dyn Session| session.setting_notices().iter().any(|notice| notice.subject == "level");
     assert!(!has_note(&*session));
     enter(&mut session, 2, "BEGIN ISOLATION LEVEL SERIALIZABLE");
@@ -440,5 +440,5 @@ fn the_input_history_omits_duplicates_and_returns_to_the_unsent_draft() {
 #[test]
 fn a_released_link_keeps_its_results() {
     let mut session = open(include_str!("../released-a06be81e.link")).unwrap().session;
-    assert_eq!(seen(session.as_mut(), 0), "1 row | 100 | 100 | 1 row | 1 row | 1=130");
+    assert_eq!(results_from(session.as_mut(), 0), "1 row | 100 | 100 | 1 row | 1 row | 1=130");
 }

@@ -18,7 +18,7 @@ pub(crate) fn overrides(settings: &str) -> Overrides {
 }
 
 /// Returns the statements' results from the time `from` onwards, separated by ` | `. Plain `ok` results are left out.
-pub(crate) fn seen(session: &mut dyn Session, from: u64) -> String {
+pub(crate) fn results_from(session: &mut dyn Session, from: u64) -> String {
     let end = session.now();
     let entries = results::until(session, end).unwrap().into_iter().filter(|(time, _)| *time >= from);
     let texts = entries.map(|(_, entry)| english(&results::describe(&entry.response)));
@@ -31,7 +31,7 @@ pub(crate) fn check_script(settings: &str, text: &str, expected: &str) {
     let script = Script::read(text, Engine::of(&overrides(settings).settings)).expect(text);
     let mut run = script.open(&overrides(settings)).expect(text).session;
     let first_statement_time = script.time_of(0);
-    assert_eq!(seen(&mut run, first_statement_time), expected, "{text}");
+    assert_eq!(results_from(&mut run, first_statement_time), expected, "{text}");
     assert_eq!(run.findings(), []);
     let run: &dyn Session = &run;
     assert_eq!(open(&run.link(ViewState::default(), codec())).unwrap().session.digest(), run.digest());

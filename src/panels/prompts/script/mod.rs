@@ -38,7 +38,7 @@ struct LastScript {
 /// Runs a pasted script, or opens it in the dialog if the user should look at it first. That is the case if the script
 /// has an error, if its tables had to be guessed, or if it seems to lack session names such as `T1:`.
 pub(super) fn run_or_review(store: &Store, pasted: Pasted) {
-    let has_guessed_tables = pasted.reading.has_proposal;
+    let has_guessed_tables = pasted.reading.has_guessed_tables;
     let needs_review = has_guessed_tables || pasted.reading.may_lack_marks();
     let has_run = !needs_review && run(store, &pasted).is_ok();
     if !has_run {
@@ -153,7 +153,7 @@ fn setup(store: &Store, pasted: &Pasted, on_change: &Callback<Reading>) -> Html 
     let reading = pasted.reading.clone();
     // Allow two rows for each line, since long statements wrap.
     let rows = (2 * reading.setup.lines().count()).clamp(ROWS_MIN, ROWS_MAX);
-    let title = if reading.has_proposal { "sql.script.proposal" } else { "sql.script.setup" };
+    let title = if reading.has_guessed_tables { "sql.script.proposal" } else { "sql.script.setup" };
     // A script without a setup of its own uses the tables of the current run. Their setup is shown read-only.
     let inherited = pasted.inherited_setup();
     let value = reading.setup.clone();

@@ -12,23 +12,18 @@ pub(crate) fn links() {
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(15));
     let page = Page::open(&browser, &format!("{}?lang=en#/course/grade", site.address()));
-    // `call_on` waits until its element exists. The property that it then reads does not matter.
-    let wait_for_element = |selector: &str| {
-        browser.call_on(selector, "tagName");
-    };
-    wait_for_element(".course-drop");
+    browser.wait_for_element(".course-drop");
     // The first two options of the list are not challenges.
     let ids = strings(
         &browser.execute("return [...document.querySelectorAll('option')].slice(2).map((one) => one.value)", &[]),
     );
     let time = |id: &String| {
         page.set_fragment(&format!("#/course/challenge/{id}"));
-        wait_for_element(".course-goals");
-        // Wait until the run is open and paused.
-        page.position();
+        browser.wait_for_element(".course-goals");
+        page.wait_until_paused();
         let link = page.attribute("data-link");
         page.set_fragment("#/course/grade");
-        wait_for_element(".course-drop");
+        browser.wait_for_element(".course-drop");
         browser.execute_async(GRADE, &[json!(id), json!(link)]).as_f64().expect("a time in milliseconds")
     };
     let mut times: Vec<(f64, &String)> = ids.iter().map(|id| (time(id), id)).collect();

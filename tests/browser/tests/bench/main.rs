@@ -174,7 +174,7 @@ fn own_history_ms() {
     for (name, text) in files {
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&file={name}", site.address()));
         page.command("Check a history");
-        browser.call_on("#own-file", "tagName");
+        browser.wait_for_element("#own-file");
         let times = browser.execute_async(OPEN_FILE, &[json!(text)]);
         let time = |index: usize| times[index].as_f64().expect("a time in milliseconds");
         print(&format!("own_{name}_longest_task_ms"), time(0), "ms");
@@ -224,7 +224,7 @@ fn sample_scenario(page: &Page<'_>, id: &str, duration: Duration) -> Frames {
     page.set_fragment(&format!("#/p/{id}"));
     let is_open = |link: String| link.split('?').next() == Some(&format!("#/p/{id}"));
     browser.wait_until(id, || page.attribute("data-link").is_some_and(is_open).then_some(()));
-    page.position();
+    page.wait_until_paused();
     browser.execute_async(SEEK_BUSIEST, &[]);
     toggle_playback(browser);
     let frames = Frames::record(browser, duration);

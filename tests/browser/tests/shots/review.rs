@@ -83,7 +83,7 @@ fn capture_dialogs(browser: &Browser, query: &str, lang: &str, folder: &Path, th
 }
 
 fn capture(page: &Page, folder: &Path, name: &str) {
-    page.position();
+    page.wait_until_paused();
     page.browser().settle();
     let path = folder.join(format!("{name}.png"));
     std::fs::write(&path, page.browser().screenshot()).expect("the output directory is writable");

@@ -1,9 +1,9 @@
 //! axe-core finds no violation of WCAG 2.2 AA.
 
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites};
 
 fn audit(page: &Page, context: &str, found: &mut Vec<String>) {
-    let problems = violations(page.browser());
+    let problems = accessibility_violations(page.browser());
     found.extend(problems.into_iter().map(|line| format!("{context}: {line}")));
 }
 
@@ -84,7 +84,7 @@ pub(crate) fn dialogs_and_sizes_have_no_violations(engine: Engine) {
         for (width, height, extra_query) in [(1024, 768, ""), (390, 844, ""), (640, 400, "&embed=1")] {
             browser.resize(width, height);
             let page = Page::open(&browser, &address(extra_query));
-            page.position();
+            page.wait_until_paused();
             audit(&page, &format!("{query}{extra_query} {width}×{height}"), &mut found);
         }
     }

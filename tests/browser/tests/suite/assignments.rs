@@ -15,7 +15,7 @@ pub(crate) fn chosen_path_decides_the_next_lesson(engine: Engine) {
     wait_for_text(&browser, ".course-prerequisites", "Builds on:1. ");
     browser.click("link", "Start the first lesson");
     browser.click("link", "Go step by step");
-    browser.call_on(".course-stepper", "tagName");
+    browser.wait_for_element(".course-stepper");
     let advance_lesson = "const open = !document.querySelector('.course-option[aria-current]') && document.querySelector('.course-option');
         (open || document.querySelector('.course-banner button, .course-next'))?.click();
         return document.querySelector('.course-ending a.button')?.hash";
@@ -42,7 +42,7 @@ pub(crate) fn program_is_assigned_handed_in_and_graded(engine: Engine) {
     let has_editor = "return performance.getEntries().some(({ name }) => /-(editor.js|code.wasm)/.test(name))";
     assert_eq!(browser.execute(has_editor, &[]), false);
     browser.click("link", "Echo");
-    browser.call_on(".program-run", "tagName");
+    browser.wait_for_element(".program-run");
     drop_file(
         &browser,
         ".program-source",

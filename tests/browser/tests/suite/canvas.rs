@@ -33,8 +33,7 @@ pub(crate) fn is_narrower_than_the_view_and_clips_nothing(engine: Engine) {
     let browser = Browser::start(engine);
     browser.resize(1440, 900);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0&autoplay=0#/p/raft/start?t=196ms", site.address()));
-    // Wait until the run is open and paused.
-    page.position();
+    page.wait_until_paused();
     browser.settle();
     page.play();
     assert_eq!(browser.execute_async(WATCH_FRAMES, &[]), json!({ "painted": true, "narrow": true, "clipped": false }));
@@ -78,8 +77,7 @@ pub(crate) fn message_waits_for_the_card_of_its_sender(engine: Engine) {
     let browser = Browser::start(engine);
     let address = format!("{}?lang=en&stops=0&autoplay=0#/p/majority-vote/decides?t=25ms", site.address());
     let page = Page::open(&browser, &address);
-    // Wait until the run is open and paused.
-    page.position();
+    page.wait_until_paused();
     let messages_text = || browser.execute("return document.querySelector('.messages-text')?.textContent ?? ''", &[]);
     browser.wait_until("the request in the text alternative", || {
         messages_text().as_str()?.contains("c1 → n1").then_some(())

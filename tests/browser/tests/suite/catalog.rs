@@ -3,7 +3,7 @@
 use crate::layout::CLIPPED;
 use crate::lazy_loading::requested_modules;
 use crate::weak_consistency::wait_for_text;
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, strings, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites, strings};
 
 fn wait_for_fragment(browser: &Browser, start: &str) {
     browser
@@ -107,7 +107,7 @@ pub(crate) fn addresses_open_the_catalog_at_every_size(engine: Engine) {
         let page = Page::open(&browser, &format!("{}?{options}#/catalog{query}", site.address()));
         wait_for_text(&browser, selector, text);
         assert_eq!(
-            [violations(&browser), strings(&browser.execute(CLIPPED, &[]))].concat(),
+            [accessibility_violations(&browser), strings(&browser.execute(CLIPPED, &[]))].concat(),
             [""; 0],
             "{width} px {options} {query}"
         );

@@ -1,6 +1,6 @@
 //! Protocol comparisons: several runs share one clock, an edit applies to all of them, and the link contains it.
 
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, untranslated, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites, untranslated};
 use serde_json::{Value, json};
 
 /// Returns the time shown on each stage.
@@ -171,7 +171,7 @@ pub(crate) fn fits_every_size_and_theme(engine: Engine) {
             }
             browser.settle();
             let context = format!("{query} {width}×{height}");
-            found.extend(violations(&browser).into_iter().map(|line| format!("{context}: {line}")));
+            found.extend(accessibility_violations(&browser).into_iter().map(|line| format!("{context}: {line}")));
             found.extend(untranslated(&browser).into_iter().map(|text| format!("{context}: {text}")));
             let sizes = browser.execute(SIZES, &[]);
             let extent = |index: usize| sizes[index].as_f64().unwrap_or(f64::MAX);

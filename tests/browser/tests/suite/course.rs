@@ -2,8 +2,8 @@
 
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::{
-    Browser, Downloads, Engine, Key, Page, Settings, drop_file, layout_problems, sites, strings, untranslated,
-    violations,
+    Browser, Downloads, Engine, Key, Page, Settings, accessibility_violations, drop_file, layout_problems, sites,
+    strings, untranslated,
 };
 use serde_json::json;
 
@@ -180,7 +180,7 @@ fn do_lookup(page: &Page) {
         // The second half of a double click is no answer.
         browser.call_on(".course-option", "dispatchEvent(new MouseEvent('click', { bubbles: true, detail: 2 }))");
         assert!(!browser.has("button", "Replay"));
-        page.position();
+        page.wait_until_paused();
         browser.click("article", &format!("{},*", if index == 0 { &hops[1] } else { hop }));
     }
     let points = 10 * (hops.len() - 1) / hops.len();
@@ -215,9 +215,10 @@ pub(crate) fn every_page_fits_and_is_accessible(engine: Engine) {
         let page = Page::open(&browser, &format!("{}?{query}#/course", site.address()));
         for (path, selector) in pages {
             page.set_fragment(&format!("#/course{path}"));
-            browser.call_on(selector, "tagName");
+            browser.wait_for_element(selector);
             browser.settle();
-            let problems = [layout_problems(&browser), untranslated(&browser), violations(&browser)].concat();
+            let problems =
+                [layout_problems(&browser), untranslated(&browser), accessibility_violations(&browser)].concat();
             found.extend(problems.iter().map(|problem| format!("{path} at {width} px: {problem}")));
         }
         page.assert_no_errors();
@@ -270,7 +271,7 @@ pub(crate) fn progress_moves_between_devices_and_works_offline(engine: Engine) {
     browser.click("button", "Check");
     wait_for_text(&browser, ".course-verdict", "Not solved yet");
     page.set_fragment("#/course/quiz?topics=fingers&seed=1");
-    browser.call_on(".course-given", "tagName");
+    browser.wait_for_element(".course-given");
     assert_eq!(stored(), json!(later));
     page.assert_no_errors();
     browser.load(&address.replace("?lang=en", "protocols/en/raft.html"));
@@ -311,7 +312,7 @@ pub(crate) fn challenge_offers_its_actions_and_gives_partial_credit(engine: Engi
     page.set_fragment("#/course/challenge/lose-later-write");
     wait_for_text(&browser, ".course-allowed", "select a node");
     browser.click("button", "Faults");
-    browser.call_on("#effect-kind [value='jump +']:first-child", "tagName");
+    browser.wait_for_element("#effect-kind [value='jump +']:first-child");
     browser.press_key(&Key::Escape);
 
     page.set_fragment("#/course/assignment?item=challenge/tail-latency&at=1");

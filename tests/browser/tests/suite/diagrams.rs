@@ -72,7 +72,7 @@ pub(crate) fn diagram_is_drawn_described_and_selectable(engine: Engine) {
     let browser = Browser::start(engine);
     let page =
         Page::open(&browser, &format!("{}?lang=en&theme=light&autoplay=0#/p/raft/log-repair?t=10ms", site.address()));
-    page.position();
+    page.wait_until_paused();
     let read = |script: &str| browser.execute(&format!("return {script}"), &[]);
     let description = read("document.querySelector('.drawing-text').textContent");
     assert!(description.as_str().is_some_and(|text| text.contains("n3\n1: no-op, term 1")), "{description}");

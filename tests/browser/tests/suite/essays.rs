@@ -3,7 +3,7 @@
 
 use crate::weak_consistency::wait_for_text;
 use crate::widgets::wait_for_condition;
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, strings, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites, strings};
 use serde_json::{Value, json};
 
 /// A lesson of three sections: one with a figure, a slider and a task, one of text only, and one with a question.
@@ -110,7 +110,7 @@ pub(crate) fn figures_are_played_varied_and_dropped(engine: Engine) {
     wait_for_condition(&browser, &format!("{OUTCOME_OF_N1}.includes('Crashed')"));
     browser.call_on(".essay-outcome .essay-actions > [aria-disabled=false]", "click()");
     wait_for_condition(&browser, &format!("{OUTCOME_OF_N1}.includes('Leader')"));
-    assert_eq!(violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
 
     browser.call_on("h1", "scrollIntoView()");
     wait_for_cards(&browser, [3, 0, 0]);
@@ -150,11 +150,11 @@ pub(crate) fn static_essay_comes_alive_in_place(engine: Engine) {
         browser.resize(width, 800);
         browser.load(&format!("{}lessons/{language}/kafka-replication.html", site.address()));
         // Wait until the live body has replaced the still body.
-        browser.call_on(".essay-live:only-child .linked", "id");
+        browser.wait_for_element(".essay-live:only-child .linked");
         let live = geometry(&browser);
         // Choose the first option of the first question, and wait for the verdict.
         browser.call_on(".course-option", "click()");
-        browser.call_on(".course-verdict", "id");
+        browser.wait_for_element(".course-verdict");
         let loaded =
             strings(&browser.execute("return performance.getEntriesByType('resource').map((one) => one.name)", &[]));
         // The page downloads one protocol, none of the course's code, and the Chinese texts only if it needs them.

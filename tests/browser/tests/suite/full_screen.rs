@@ -40,7 +40,7 @@ pub(crate) fn full_screen_enlarges_the_run(engine: Engine) {
     for query in ["", "&embed=1&story=1"] {
         let address = format!("{}?lang=en&theme=light&autoplay=0{query}#/p/raft/start?t=900ms", site.address());
         let page = Page::open(&browser, &address);
-        page.position();
+        page.wait_until_paused();
         browser.settle();
         let sizes = || numbers::<4>(&browser.execute(SIZES, &[])).expect("four sizes");
         let before = sizes();

@@ -1,7 +1,7 @@
 //! Tests the game in which a learner makes one node's decisions, and the export of exercises as a Moodle question bank.
 
 use crate::weak_consistency::wait_for_text;
-use consistory_browser_tests::{Browser, Downloads, Engine, Page, Settings, sites, violations};
+use consistory_browser_tests::{Browser, Downloads, Engine, Page, Settings, accessibility_violations, sites};
 
 /// A run in which n2 gets two requests for its vote.
 const TWO_CANDIDATES: &str = "protocol raft\nset nodes=3 seed=4 latency=const:10ms\ncut n1 -- n3\n\
@@ -16,7 +16,7 @@ pub(crate) fn a_wrong_decision_is_played_up_to_its_violation(engine: Engine) {
     browser.click("button", "Play as n2");
     wait_for_text(&browser, ".node-own", "n2 (you)");
     assert!(!browser.has("button", "Reveal the cluster"));
-    assert_eq!(violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
 
     // The script returns `true` once the page reports a mistake. Until then, it clicks the option that grants a vote,
     // or else any option, or else the button that continues.

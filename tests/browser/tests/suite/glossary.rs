@@ -1,7 +1,7 @@
 //! The terms in walkthroughs and articles show their definitions on hover, on a tap and from the keyboard.
 
 use crate::weak_consistency::wait_for_text;
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites};
 
 const IS_WITHIN_THE_WINDOW: &str = "const card = document.querySelector('.definition').getBoundingClientRect();
     return card.left >= 0 && card.top >= 0 && card.right <= innerWidth && card.bottom <= innerHeight";
@@ -25,7 +25,7 @@ pub(crate) fn terms_show_their_definitions(engine: Engine) {
         browser.focus("button", "election timeout");
         browser.press_key(&Key::Space);
         wait_for_text(&browser, ".definition:focus", "Election timeout");
-        assert_eq!(violations(&browser), [""; 0]);
+        assert_eq!(accessibility_violations(&browser), [""; 0]);
         for key in keys {
             browser.press_key(key);
         }

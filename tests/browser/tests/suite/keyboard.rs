@@ -120,7 +120,7 @@ pub(crate) fn workflow_needs_no_pointer(engine: Engine) {
     keyboard.press(" ");
     let first = page.wait_for_leader_except(&[]);
     keyboard.press(" ");
-    page.position();
+    page.wait_until_paused();
 
     browser.execute("document.activeElement?.blur()", &[]);
     keyboard.tab_back_to("Skip to the nodes");
@@ -325,7 +325,7 @@ fn deliver_focused_message(keyboard: &Keyboard) {
         (browser.execute(buttons, &[]) == serde_json::json!(0)).then_some(())
     });
     // Playback pauses at the next step. A click on Pause would move the focus with the pointer.
-    page.position();
+    page.wait_until_paused();
 }
 
 fn finish_story(keyboard: &Keyboard) {

@@ -1,7 +1,7 @@
 //! The laboratory: sweeps, searches and futures, in workers and on the main thread.
 
 use consistory_browser_tests::{
-    Browser, Downloads, Engine, Key, Page, layout_problems, sites, untranslated, violations,
+    Browser, Downloads, Engine, Key, Page, accessibility_violations, layout_problems, sites, untranslated,
 };
 use serde_json::json;
 
@@ -50,7 +50,7 @@ fn finished_table(browser: &Browser) -> String {
 fn assert_usable(browser: &Browser) {
     let fits = "return [...document.querySelectorAll('.lab, .lab-results')].every((one) => one.scrollWidth <= one.clientWidth)";
     assert_eq!(browser.execute(fits, &[]), true);
-    assert_eq!([untranslated(browser), violations(browser)].concat(), [""; 0]);
+    assert_eq!([untranslated(browser), accessibility_violations(browser)].concat(), [""; 0]);
 }
 
 pub(crate) fn result_is_the_same_with_and_without_workers(engine: Engine) {

@@ -1,6 +1,6 @@
 //! The large-cluster view with ten thousand nodes: legend, search, keyboard navigation and zoom.
 
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites};
 
 /// The label of the search field.
 const FIND: &str = "Find a node";
@@ -63,7 +63,7 @@ pub(crate) fn nodes_are_counted_and_navigable(engine: Engine) {
     page.play();
     browser.wait_until("more to have heard", || counts(&browser).filter(|(_, left)| left + 500 < before));
     page.pause();
-    let problems = violations(&browser);
+    let problems = accessibility_violations(&browser);
     assert!(problems.is_empty(), "{engine:?}\n{}", problems.join("\n"));
     page.assert_no_errors();
 }

@@ -1,6 +1,6 @@
 //! At common viewport sizes nothing is clipped, nothing overlaps, and the page does not scroll.
 
-use consistory_browser_tests::{Browser, Engine, Page, sites, violations};
+use consistory_browser_tests::{Browser, Engine, Page, accessibility_violations, sites};
 use serde_json::Value;
 
 /// Width, height, whether embedded.
@@ -68,7 +68,7 @@ fn check(browser: &Browser, site: &str, scenario: &str, scripts: &[&str]) -> Vec
         for lang in ["en", "zh"] {
             let embed = if embedded { "&embed=1" } else { "" };
             let address = format!("{site}?lang={lang}&autoplay=0{embed}#/p/raft/{scenario}");
-            Page::open(browser, &address).position();
+            Page::open(browser, &address).wait_until_paused();
             browser.settle();
             let problems = scripts.iter().flat_map(|script| lines(&browser.execute(script, &[])));
             found.extend(problems.map(|line| format!("{width}×{height} {lang} {scenario}: {line}")));
@@ -106,11 +106,11 @@ pub(crate) fn dialogs_fit_on_a_phone(engine: Engine) {
     for (language, lang) in ["en", "zh"].into_iter().enumerate() {
         let address = format!("{}?lang={lang}&autoplay=0#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address);
-        page.position();
+        page.wait_until_paused();
         for dialog in DIALOGS {
             page.command(dialog[language]);
             browser.settle();
-            let problems = [lines(&browser.execute(CLIPPED, &[])), violations(&browser)].concat();
+            let problems = [lines(&browser.execute(CLIPPED, &[])), accessibility_violations(&browser)].concat();
             found.extend(problems.into_iter().map(|line| format!("{}: {line}", dialog[language])));
             browser.click("button", ["Close", "关闭"][language]);
         }

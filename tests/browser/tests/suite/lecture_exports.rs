@@ -1,6 +1,6 @@
 //! The walkthrough exports as one image per step, and a range of time as a GIF.
 
-use consistory_browser_tests::{Browser, Downloads, Engine, Page, sites, violations};
+use consistory_browser_tests::{Browser, Downloads, Engine, Page, accessibility_violations, sites};
 use std::io::{Cursor, Read};
 
 const ARCHIVE: &str = "consistory-walkthrough.zip";
@@ -89,7 +89,7 @@ pub(crate) fn walkthrough_exports_one_image_per_step(engine: Engine) {
         assert!(pair[0][caption..] != pair[1][caption..], "each step has its own sentence");
     }
     wait_for_text(&browser, "Exported consistory-walkthrough.zip");
-    assert_eq!(violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
     assert_eq!((page.position(), page.attribute("data-link")), before);
     page.assert_no_errors();
 }

@@ -2,7 +2,7 @@
 
 use crate::weak_consistency::wait_for_text;
 use crate::widgets::wait_for_condition;
-use consistory_browser_tests::{Browser, Engine, Page, sites, violations};
+use consistory_browser_tests::{Browser, Engine, Page, accessibility_violations, sites};
 
 /// Returns a JavaScript condition: the page has exactly `count` figures that show a node's view.
 fn has_figure_count(count: usize) -> String {
@@ -19,7 +19,7 @@ pub(crate) fn a_remote_crash_is_hidden_until_revealed(engine: Engine) {
     let shown = browser.execute("return document.querySelector('main').innerText.toLowerCase()", &[]);
     let shown = shown.as_str().expect("text");
     assert!(!shown.contains("crash") && !shown.contains("partition"), "{shown}");
-    assert_eq!(violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
 
     wait_for_condition(&browser, "location.hash.endsWith('as=n3')");
     let link = browser.execute("return location.hash", &[]);

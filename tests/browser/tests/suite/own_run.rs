@@ -2,7 +2,7 @@
 
 use crate::weak_consistency::wait_for_text;
 use crate::widgets::wait_for_condition;
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites};
 
 fn wait_for_caption(page: &Page, part: &str) {
     page.browser().wait_until(part, || page.step_text().contains(part).then_some(()));
@@ -23,8 +23,8 @@ pub(crate) fn actions_are_listed_explained_and_undone(engine: Engine) {
     wait_for_caption(&page, "c3 sends");
     // Click a client's name, and wait for the explanation that opens.
     browser.call_on(".client-name", "click()");
-    browser.call_on(".reason-beside", "tagName");
-    assert_eq!(violations(&browser), [""; 0]);
+    browser.wait_for_element(".reason-beside");
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
 
     browser.click("button", "Remove crash n2");
     page.wait_for_role("n2", "Follower");
@@ -47,12 +47,11 @@ pub(crate) fn an_edited_caption_reaches_the_embed(engine: Engine) {
     browser.click("button", "Edit caption");
     browser.fill("Caption at 200.0 ms", CAPTION);
     browser.click("checkbox", "Keep only the steps that I have written");
-    assert_eq!(violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
     browser.click("button", "Save and embed");
     wait_for_caption(&page, &format!("Step 1 of 1. {CAPTION}"));
 
-    // Wait for the field with the embedding code.
-    browser.call_on("#embed-iframe", "tagName");
+    browser.wait_for_element("#embed-iframe");
     // The embed's address is the first quoted attribute in the `<iframe>` snippet.
     let script = "return document.querySelector('#embed-iframe').value.split('\"')[1].replaceAll('&amp;', '&')";
     let embed = Page::open(&browser, browser.execute(script, &[]).as_str().expect("an address"));
@@ -95,7 +94,7 @@ pub(crate) fn typed_sql_replaces_the_script(engine: Engine) {
     browser.send_keys("UPDATE t SET v=v+10 WHERE k='x'");
     browser.press_key(&Key::Enter);
     // Wait for the button that restores the dropped actions.
-    browser.call_on(".action-restore", "tagName");
+    browser.wait_for_element(".action-restore");
     wait_for_caption(&page, "c1 gets its result");
     browser.click("button", "Next");
     wait_for_caption(&page, "All nodes are running");

@@ -13,7 +13,7 @@ pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     let browser = Browser::start(engine);
     browser.resize(1440, 1000);
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
-    page.position();
+    page.wait_until_paused();
     browser.settle();
     // Drag from between the two clients down to between n4 and n3.
     browser.drag_over("region", "Cluster view", [0.955, 0.008], [0.5, 0.97]);
@@ -42,7 +42,7 @@ pub(crate) fn loop_isolates_a_node(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
-    page.position();
+    page.wait_until_paused();
     browser.settle();
     let script =
         "const { left, top, right, bottom } = document.querySelectorAll('.cards .card')[1].getBoundingClientRect();
@@ -136,7 +136,7 @@ pub(crate) fn swipe_scrolls_the_host_page(engine: Engine) {
     browser.cdp("Emulation.setTouchEmulationEnabled", json!({ "enabled": true }));
     browser.load(&host.address());
     browser.enter_frame();
-    Page::attach(&browser).position();
+    Page::attach(&browser).wait_until_paused();
     browser.leave_frame();
     let top = browser.execute("return document.querySelector('iframe').getBoundingClientRect().top", &[]);
     let top = top.as_f64().expect("a coordinate");
@@ -188,7 +188,7 @@ pub(crate) fn swipe_scrolls_the_host_page(engine: Engine) {
 /// Runs on the top-level page, because device emulation does not apply to a cross-origin frame.
 fn button_enables_drawing_once(browser: &Browser, site: &str) {
     let page = Page::open(browser, &format!("{site}{LED_BY_N4}"));
-    page.position();
+    page.wait_until_paused();
     browser.click("button", "Partition network");
     browser.wait_until("drawing mode", || browser.has("button", "Draw a line *").then_some(()));
     browser.press_key(&Key::Escape);

@@ -2,7 +2,7 @@
 
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::{
-    Browser, Downloads, Engine, Key, Page, drop_file, layout_problems, sites, untranslated, violations,
+    Browser, Downloads, Engine, Key, Page, accessibility_violations, drop_file, layout_problems, sites, untranslated,
 };
 use serde_json::json;
 
@@ -33,7 +33,7 @@ pub(crate) fn a_challenge_is_typed_tested_and_kept(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en#/course", site.address()));
-    browser.call_on(".course-lead", "tagName");
+    browser.wait_for_element(".course-lead");
     assert_eq!(
         browser.execute("return performance.getEntries().some(({ name }) => name.includes('-editor'))", &[]),
         false
@@ -181,14 +181,15 @@ pub(crate) fn pages_fit_and_are_accessible(engine: Engine) {
         browser.resize(width, height);
         let page = open(&browser, &format!("{}?{address}", site.address()));
         browser.call_on(".program-toolbar .button-primary + .button", "click()");
-        browser.call_on(".program-verdict", "tagName");
+        browser.wait_for_element(".program-verdict");
         for tab in 1..=tabs {
             browser.call_on(&format!(".program-main .tab:nth-child({tab})"), "click()");
             if tab == 2 {
                 wait_for_text(&browser, ".program-main .tab-panel", text);
             }
             browser.settle();
-            let problems = [layout_problems(&browser), untranslated(&browser), violations(&browser)].concat();
+            let problems =
+                [layout_problems(&browser), untranslated(&browser), accessibility_violations(&browser)].concat();
             found.extend(problems.iter().map(|problem| format!("tab {tab} at {width} px: {problem}")));
         }
         page.assert_no_errors();

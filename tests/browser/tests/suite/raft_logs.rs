@@ -2,7 +2,7 @@
 
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::{
-    Browser, Downloads, Engine, Page, drop_file, layout_problems, sites, untranslated, violations,
+    Browser, Downloads, Engine, Page, accessibility_violations, drop_file, layout_problems, sites, untranslated,
 };
 
 const EXAMPLE: &str = include_str!("../../../../starters/raft-report/example.txt");
@@ -32,7 +32,10 @@ pub(crate) fn a_dropped_log_is_checked_stepped_and_exported(engine: Engine) {
     drop_file(&browser, ".log-page", "etcd.log", "2026-03-04 10:00:01.5 I | raft: a1 became leader at term 7");
     wait_for_text(&browser, ".log-verdict", "no log entries");
     browser.settle();
-    assert_eq!([layout_problems(&browser), untranslated(&browser), violations(&browser)].concat(), [""; 0]);
+    assert_eq!(
+        [layout_problems(&browser), untranslated(&browser), accessibility_violations(&browser)].concat(),
+        [""; 0]
+    );
     page.assert_no_errors();
 
     // A file that is not a log causes a notice, and the previous log stays open.

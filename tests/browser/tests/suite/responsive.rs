@@ -88,7 +88,7 @@ fn check_crowded_runs(browser: &Browser, variant: &str) {
         let page = Page::open(browser, &format!("{}?lang={lang}&autoplay=0", site.address()));
         for run in CROWDED {
             page.set_fragment(&format!("#/p/{run}"));
-            page.position();
+            page.wait_until_paused();
             found.extend(problems_at_sizes(browser, &SIZES, &format!("{lang} {run}, {variant}")));
         }
     }
@@ -122,7 +122,7 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
     for size in [(390, 844), (390, 664)] {
         browser.resize(size.0, size.1);
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/figure-8?t=480ms", site.address()));
-        page.position();
+        page.wait_until_paused();
         page.show_panel("Walkthrough");
         assert_eq!(problems_at_sizes(&browser, &[size], "story"), [""; 0]);
         // These words appear only where there is room for them.
@@ -138,7 +138,7 @@ pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
     }
     browser.resize(390, 844);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/log-repair?t=20ms", site.address()));
-    page.position();
+    page.wait_until_paused();
     page.show_panel("Walkthrough");
     assert_eq!(problems_at_sizes(&browser, &[(390, 844)], "seven logs"), [""; 0]);
     let ends = "return [...document.querySelectorAll('.card .face')].map((face) => [...face.querySelectorAll('text')].at(-1).textContent).join('')";

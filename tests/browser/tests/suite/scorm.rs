@@ -26,7 +26,7 @@ pub(crate) fn scorm_package_reports_the_score(engine: Engine) {
     download();
     let lesson = system(downloads.wait_for("surviving-a-crash-scorm.zip"));
     page.set_fragment("#/course/quiz");
-    browser.call_on(".course-topics", "tagName");
+    browser.wait_for_element(".course-topics");
     download();
     let quiz = system(downloads.wait_for("quiz-scorm.zip"));
 

@@ -47,7 +47,7 @@ pub(crate) fn first_screen_is_calm(engine: Engine) {
     assert_eq!(Page::open(&browser, &address).open_panel(), None);
 
     page.command("Check a history");
-    browser.call_on(".checker", "tagName");
+    browser.wait_for_element(".checker");
     page.assert_no_errors();
 }
 
@@ -119,7 +119,7 @@ pub(crate) fn status_leads_to_a_violation(engine: Engine) {
     let address = format!("{}?lang=en&autoplay=0#/p/raft/figure-8?mutant=count-old-terms&t=350ms", site.address());
     let page = Page::open(&browser, &address);
     wait_for_text(&browser, ".step-alert", "“Leader Completeness” violated");
-    browser.call_on(".mark-symbol.mark-finding", "tagName");
+    browser.wait_for_element(".mark-symbol.mark-finding");
     browser.click("button", "✗Leader Completeness: violated");
     wait_for_text(&browser, ".check[open]", "Go to the violation");
     browser.click("button", "Back to the walkthrough");

@@ -26,7 +26,7 @@ pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/check", site.address()));
     let address = "return location.href;";
     let before = browser.execute(address, &[]);
-    browser.call_on(".checker-empty", "tagName");
+    browser.wait_for_element(".checker-empty");
     assert_eq!(browser.execute("return document.querySelector('.verdicts')", &[]), json!(null), "no input, no verdict");
     browser.fill("Or paste it", STALE);
     browser.click("button", "Check");

@@ -1,6 +1,6 @@
 //! Weak consistency in the page: collaborative editing, plots, logical clocks, the map of consistency models, and CAP.
 
-use consistory_browser_tests::{Browser, Engine, Key, Page, sites, untranslated, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, sites, untranslated};
 use serde_json::json;
 
 pub(crate) fn wait_for_text(browser: &Browser, selector: &str, expected: &str) {
@@ -51,7 +51,7 @@ pub(crate) fn concurrent_edits_converge(engine: Engine) {
     wait_for_editors(&browser, ["<b> icicle奶"; 2]);
     assert_eq!(browser.execute("return document.body.textContent.includes('niunai')", &[]), json!(false));
     page.pause();
-    assert_eq!(violations(&browser), [""; 0], "{engine:?}");
+    assert_eq!(accessibility_violations(&browser), [""; 0], "{engine:?}");
     page.assert_no_errors();
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn plots_show_measurements(engine: Engine) {
     wait_for_text(&browser, ".plot", "al. (5");
     browser.click("button", "LinkedIn, SSD");
     wait_for_text(&browser, ".plot", "al. (2.");
-    assert_eq!(violations(&browser), [""; 0], "{engine:?}");
+    assert_eq!(accessibility_violations(&browser), [""; 0], "{engine:?}");
 
     page.set_fragment("#/p/clocks/two-is-not-before-three?t=95ms");
     wait_for_text(&browser, ".board", "[0 0 3]");
@@ -113,7 +113,7 @@ pub(crate) fn model_map_shows_separating_histories(engine: Engine) {
         // The order that explains a stale read ends with the write.
         browser.call_on(".atlas-example button", "click()");
         wait_for_text(&browser, ".atlas-example .witness-told", "x←1");
-        assert_eq!(violations(&browser), [""; 0], "{engine:?}");
+        assert_eq!(accessibility_violations(&browser), [""; 0], "{engine:?}");
         if language == "zh" {
             assert_eq!(untranslated(&browser), [""; 0]);
         }

@@ -1,7 +1,7 @@
 //! The protocol guide, the widgets of `MapReduce`, load balancing, Chord and data placement, and the editors of a CRDT.
 
 use crate::weak_consistency::{wait_for_editors, wait_for_text};
-use consistory_browser_tests::{Browser, Engine, Key, Page, layout_problems, sites, violations};
+use consistory_browser_tests::{Browser, Engine, Key, Page, accessibility_violations, layout_problems, sites};
 use serde_json::json;
 
 pub(crate) fn wait_for_condition(browser: &Browser, condition: &str) {
@@ -19,7 +19,7 @@ pub(crate) fn guide_recommends_and_opens_comparison(engine: Engine) {
     browser.send_keys(" ");
     wait_for_text(&browser, ".guide-advice h3", "No candidate meets all the requirements");
     wait_for_condition(&browser, "location.search.endsWith('guide=members.quick.many')");
-    assert_eq!(violations(&browser), [""; 0], "{engine:?}");
+    assert_eq!(accessibility_violations(&browser), [""; 0], "{engine:?}");
     browser.call_on(".guide-advice button", "click()");
     wait_for_text(&browser, ".versus-head h1", "A crash is detected within 300 ms on average");
     wait_for_text(&browser, ".versus-table", "False positives");
@@ -58,13 +58,13 @@ pub(crate) fn widgets_show_counts_queues_and_fingers(engine: Engine) {
     page.play();
     wait_for_text(&browser, ".exhibit-table", "tea3b2");
     page.pause();
-    assert_eq!(violations(&browser), [""; 0], "{engine:?}");
+    assert_eq!(accessibility_violations(&browser), [""; 0], "{engine:?}");
 
     page.set_fragment("#/p/load-balancing/old-news?t=1s");
     wait_for_text(&browser, ".figures", "p99");
     wait_for_text(&browser, ".drawing", "p99");
     wait_for_text(&browser, ".drawing", "last report");
-    assert_eq!(violations(&browser), [""; 0], "{engine:?}");
+    assert_eq!(accessibility_violations(&browser), [""; 0], "{engine:?}");
 
     page.set_fragment("#/p/chord/path-of-a-key?t=200ms");
     wait_for_text(&browser, ".plot", "The owner is n2");
@@ -112,7 +112,7 @@ pub(crate) fn replicas_are_edited_in_the_diagram(engine: Engine) {
     page.play();
     wait_for_editors(&browser, ["i🥛 x["; 2]);
     page.pause();
-    assert_eq!(violations(&browser), [""; 0], "{engine:?}");
+    assert_eq!(accessibility_violations(&browser), [""; 0], "{engine:?}");
     page.assert_no_errors();
 }
 
@@ -199,7 +199,7 @@ pub(crate) fn a_cell_of_the_anomaly_matrix_opens_its_run(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/isolation/two-deposits", site.address()));
     page.show_panel("Anomalies");
     wait_for_condition(&browser, "document.querySelectorAll('.anomalies button').length === 70");
-    assert_eq!(violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
     browser.focus("button", "Read skew (G-single), MySQL, Repeatable read: occurs only if the reader also writes");
     browser.send_keys(" ");
     wait_for_text(&browser, ".card", "MySQL");
@@ -253,6 +253,6 @@ pub(crate) fn a_node_is_made_byzantine_and_alters_a_message(engine: Engine) {
     browser.call_on(".flight:last-child .flight-line", "click()");
     browser.click_within("button", "Alter", "PrePrepare n1 → n4");
     wait_for_text(&browser, ".drawing-text", "n4: x = 101");
-    assert_eq!(violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), [""; 0]);
     page.assert_no_errors();
 }

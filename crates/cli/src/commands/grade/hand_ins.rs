@@ -1,7 +1,7 @@
 //! Grades hand-ins: links or files that each contain one student's work on a whole assignment.
 
 use super::submissions::Submissions;
-use super::{Grade, programs, row_of_each};
+use super::{Grade, grade_in_parallel, programs};
 use crate::commands::lesson::message;
 use crate::output::CliError;
 use consistory_course::Assignment;
@@ -27,7 +27,7 @@ pub(super) fn grade(
     let no_download = |_url: &str| None;
     let grader = HandInGrader::new(assignment, only_item, Language::English, &no_download)
         .map_err(|problem| CliError::new(format!("{option_at_fault}: {}", message(&problem))))?;
-    let results = row_of_each(submissions, |submission: &Submission| {
+    let results = grade_in_parallel(submissions, |submission: &Submission| {
         let programs_by_challenge = grader.programs(submission).into_iter();
         let program_rows =
             programs_by_challenge.map(|(challenge, program)| programs::row(&[challenge], &program)).collect();

@@ -31,10 +31,10 @@ pub(crate) fn is_requested(arguments: &Run) -> bool {
 pub(crate) fn execute_run(arguments: &Run) -> Result<Status, CliError> {
     reject_overrides(arguments)?;
     execute(&Grade {
-        links: std::iter::once(&arguments.course.scenario.name).chain(&arguments.more).cloned().collect(),
+        links: std::iter::once(&arguments.options.scenario.name).chain(&arguments.more).cloned().collect(),
         from: arguments.from.clone(),
         expect: arguments.expect.clone(),
-        until: arguments.course.until,
+        until: arguments.options.until,
         csv: arguments.csv,
         json: arguments.json,
         grading: arguments.grading.clone(),
@@ -54,7 +54,7 @@ pub(crate) fn execute(arguments: &Grade) -> Result<Status, CliError> {
         already_read = Some(submissions(arguments.links.iter(), options));
     }
     if let (Some(assignment), Some(Ok(submissions))) = (&assignment, &already_read)
-        && submissions.all.iter().any(|submission| !submission.hand_ins().is_empty())
+        && submissions.all.iter().any(|submission| !submission.assignment_links().is_empty())
     {
         print_notes(arguments, submissions);
         let (rows, wrong_answers) = hand_ins::grade(arguments, assignment, submissions)?;
@@ -69,7 +69,7 @@ pub(crate) fn execute(arguments: &Grade) -> Result<Status, CliError> {
     let grade = |submission: &Submission| {
         if options.has_programs { programs::row(&challenges, submission) } else { grader.row(submission) }
     };
-    finish(row_of_each(&submissions, grade)?, &[], &grader, arguments, &submissions)
+    finish(grade_in_parallel(&submissions, grade)?, &[], &grader, arguments, &submissions)
 }
 
 /// Prints the notes about the input to standard error. JSON output contains the notes, so there only the guesses are
@@ -83,7 +83,7 @@ fn print_notes(arguments: &Grade, submissions: &Submissions) {
 }
 
 /// Grades the submissions on all cores.
-fn row_of_each<T: Send>(
+fn grade_in_parallel<T: Send>(
     submissions: &Submissions,
     grade: impl Fn(&Submission) -> T + Sync,
 ) -> Result<Vec<T>, CliError> {
@@ -156,11 +156,11 @@ fn grader(arguments: &Grade, from: Option<&str>) -> Result<Grader, CliError> {
 
 /// Rejects arguments that do not apply to grading: submissions run unmodified.
 fn reject_overrides(arguments: &Run) -> Result<(), CliError> {
-    let course = &arguments.course;
+    let options = &arguments.options;
     let changes = [
-        ("--set", !course.scenario.settings.is_empty()),
-        ("--mutant", !course.scenario.mutants.is_empty()),
-        ("--seed", course.seed.is_some()),
+        ("--set", !options.scenario.settings.is_empty()),
+        ("--mutant", !options.scenario.mutants.is_empty()),
+        ("--seed", options.seed.is_some()),
         ("--trace", arguments.trace.is_some()),
         ("--history", arguments.history.is_some()),
     ];

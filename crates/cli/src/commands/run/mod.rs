@@ -32,8 +32,8 @@ pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
     if grade::is_requested(arguments) {
         return grade::execute_run(arguments);
     }
-    let loaded = source::locate(&arguments.course.scenario.name)?;
-    let overrides = source::run_overrides(&arguments.course);
+    let loaded = source::locate(&arguments.options.scenario.name)?;
+    let overrides = source::run_overrides(&arguments.options);
     let options = ReportOptions {
         trace: arguments.trace.is_some(),
         history: arguments.history.is_some(),

@@ -100,7 +100,7 @@ fn interpret(text: &str, original: &str) -> Result<Textbook, ParseError> {
         return Err(step.error("textbook.owner"));
     }
     // Threads are called `T1` too, but their operations have values and they do not commit.
-    if !rows.iter().all(Row::is_transaction) || steps(&rows).all(is_operation) {
+    if !rows.iter().all(Row::is_transaction) || steps(&rows).all(is_single_read_or_write) {
         return processes::read(&rows, notes);
     }
     let steps = order::of_transactions(&mut rows, &mut notes)?;
@@ -113,12 +113,12 @@ fn is_schedule(rows: &[Row<'_>]) -> bool {
     // Some books number the operations of a process too: `P1: W1(x)a`.
     let is_process = matches!(rows, [row] if !row.label.is_empty() && check_numbers(row).is_ok())
         && first.spelling == Spelling::Suffix
-        && steps(rows).all(is_operation);
+        && steps(rows).all(is_single_read_or_write);
     !first.number.is_empty() && !is_process && rows[1..].iter().all(|row| row.label.is_empty())
 }
 
 /// Returns whether a process could perform a step: it reads or writes one value.
-fn is_operation(step: &Step<'_>) -> bool {
+fn is_single_read_or_write(step: &Step<'_>) -> bool {
     step.operands.len() == 1 && !step.lacks_value()
 }
 

@@ -39,7 +39,7 @@ fn is_one_step_per_line(rows: &[Row<'_>]) -> bool {
     let has_repeated_label = labels.len() < rows.len();
     // If every step has one item and states its value, as `W(x)1` does, the text is a history of processes. Labels
     // such as `T1` then name processes, not transactions.
-    let are_processes = steps(rows).all(super::is_operation);
+    let are_processes = steps(rows).all(super::is_single_read_or_write);
     has_repeated_label
         && rows.iter().all(|row| row.is_transaction() && row.steps.len() == 1)
         && !are_processes

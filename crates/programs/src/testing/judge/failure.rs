@@ -40,16 +40,16 @@ pub struct Failure {
     pub(in crate::testing) time_allowed: Option<Time>,
     /// An id for the cause of the failure, such as an anomaly's name. Shrinking accepts a smaller run only if it fails
     /// with the same id. `None` means that the run is not worth shrinking.
-    pub(in crate::testing) cause: Option<&'static str>,
+    pub(in crate::testing) cause_id: Option<&'static str>,
     /// The invocation times of the operations that are involved.
-    pub(in crate::testing) evidence: Vec<Time>,
+    pub(in crate::testing) involved_call_times: Vec<Time>,
     /// The time of the message that explains an unanswered request, such as a late response. A shrunk run must last
     /// until that message is sent, even if the client has timed out earlier.
-    pub(in crate::testing) explained_at: Option<Time>,
+    pub(in crate::testing) explaining_message_at: Option<Time>,
     pub(in crate::testing) focus: Option<Focus>,
     pub(in crate::testing) missing: Option<Missing>,
     /// The translation key of the reason why Maelstrom, whose checks are less strict, might accept the run.
-    pub(in crate::testing) stricter: Option<&'static str>,
+    pub(in crate::testing) strictness_key: Option<&'static str>,
     pub(in crate::testing) raft_steps: Vec<Clue>,
     pub(in crate::testing) raft_states: Vec<Text>,
 }
@@ -96,7 +96,7 @@ pub(in crate::testing) enum Missing {
 impl Failure {
     /// Says why Maelstrom might accept the run, if the rule that it breaks is stricter here.
     pub fn strictness(&self) -> Option<Text> {
-        Some(Text::key("program.stricter").with("reason", nested(Text::key(self.stricter?))))
+        Some(Text::key("program.stricter").with("reason", nested(Text::key(self.strictness_key?))))
     }
 
     pub(super) fn new(text: Text) -> Self {
@@ -109,12 +109,12 @@ impl Failure {
             logs: Vec::new(),
             is_undecided: false,
             time_allowed: None,
-            cause: None,
-            evidence: Vec::new(),
-            explained_at: None,
+            cause_id: None,
+            involved_call_times: Vec::new(),
+            explaining_message_at: None,
             focus: None,
             missing: None,
-            stricter: None,
+            strictness_key: None,
             raft_steps: Vec::new(),
             raft_states: Vec::new(),
         }
@@ -141,8 +141,8 @@ impl Failure {
             anomaly: Some(name),
             details: calls.iter().map(|call| describe(config, call)).collect(),
             at,
-            cause: Some(name),
-            evidence: calls.iter().map(|call| call.invoked_at).collect(),
+            cause_id: Some(name),
+            involved_call_times: calls.iter().map(|call| call.invoked_at).collect(),
             ..Self::new(text.with("reason", nested(reason)))
         }
     }
@@ -156,7 +156,7 @@ impl Failure {
     ) -> Option<Self> {
         let (end, value) = call.result()?;
         let names = config.names();
-        let cause = reason.key;
+        let cause_id = reason.key;
         let json = abridged(&call.op.result_json(value).to_string(), VALUE_MAX);
         let text = Text::key("program.wrong")
             .with("time", rounded(end.time))
@@ -165,8 +165,8 @@ impl Failure {
             .with("operation", plain(&call.op))
             .with("value", error_meaning(call).map_or(plain(json), nested))
             .with("reason", nested(reason));
-        let evidence = others.into_iter().chain([call]).map(|call| call.invoked_at).collect();
-        Some(Self { at: Some((end.step, end.time)), cause: Some(cause), evidence, ..Self::new(text) })
+        let involved_call_times = others.into_iter().chain([call]).map(|call| call.invoked_at).collect();
+        Some(Self { at: Some((end.step, end.time)), cause_id: Some(cause_id), involved_call_times, ..Self::new(text) })
     }
 
     /// Returns whether the failure is about the response to this call.

@@ -19,9 +19,9 @@ pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Optio
         let failure = unanswered(run, calls, call).unwrap_or_else(|| Failure::new(Text::plain("")));
         Failure { text: goal.with("request", nested(failure.text)), ..failure }
     };
-    // The same for a goal of the whole run. Its failure gets no `cause`, which prevents shrinking: a smaller run would
-    // miss the goal for other reasons.
-    let of_whole_run = |goal, call| Failure { cause: None, ..with_request(goal, call) };
+    // The same for a goal of the whole run. Its failure gets no `cause_id`, which prevents shrinking: a smaller run
+    // would miss the goal for other reasons.
+    let of_whole_run = |goal, call| Failure { cause_id: None, ..with_request(goal, call) };
     let unsuccessful = calls.iter().filter(|call| call.result().is_none());
     // The availability is given in parts per million.
     let requires_total_availability = options.availability == Some(PPM.into());
@@ -39,8 +39,8 @@ pub(super) fn goals(run: &Execution, calls: &[Call], figures: &Figures) -> Optio
     let mut calls_from_final_reads = calls.iter().skip_while(|call| !is_final_read(call));
     if let Some(call) = calls_from_final_reads.find(|call| call.result().is_none()) {
         // Maelstrom may accept a run whose final reads fail.
-        let stricter = options.workload.is_eventual().then_some("program.stricter.final");
-        return Some(Failure { stricter, ..of_whole_run(Text::key("program.missed.final"), call) });
+        let strictness_key = options.workload.is_eventual().then_some("program.stricter.final");
+        return Some(Failure { strictness_key, ..of_whole_run(Text::key("program.missed.final"), call) });
     }
     let missed = |key, value, goal| Some(Failure::new(Text::key(key).with("value", value).with("goal", goal)));
     // Compare `ok / operations` with `goal / PPM` without dividing.

@@ -11,7 +11,7 @@ use consistory_session::words::args::{nested, plain};
 
 /// Returns the failure for the error or the limit that has halted a run, if any. `journal` must contain the run's last
 /// step.
-pub(in crate::testing) fn halt(world: &World<Host>, journal: &Journal) -> Option<Failure> {
+pub(in crate::testing) fn failure_from_halt(world: &World<Host>, journal: &Journal) -> Option<Failure> {
     let halt = Halt::recorded(world, journal)?;
     // Without an error in a node's program, the run has reached one of the simulator's limits.
     let Some((node, fault)) = fault(world) else {
@@ -32,12 +32,14 @@ pub(in crate::testing) fn halt(world: &World<Host>, journal: &Journal) -> Option
         logs: last_logs(world, Some(node), halt.time, LOGS_MAX),
         ..Failure::new(text.with("error", nested(fault.text.clone())))
     };
-    let cause = Some(fault.text.key);
+    let cause_id = Some(fault.text.key);
     Some(match fault.kind {
-        FaultKind::Error => Failure { cause, ..failure },
-        FaultKind::MalformedResponse => Failure { cause, stricter: Some("program.stricter.malformed"), ..failure },
-        FaultKind::Deadline(time) => Failure { cause, time_allowed: Some(time), ..failure },
-        // The failure gets no `cause`, so that the run is not repeated to find a smaller one. Each repetition could
+        FaultKind::Error => Failure { cause_id, ..failure },
+        FaultKind::MalformedResponse => {
+            Failure { cause_id, strictness_key: Some("program.stricter.malformed"), ..failure }
+        }
+        FaultKind::Deadline(time) => Failure { cause_id, time_allowed: Some(time), ..failure },
+        // The failure gets no `cause_id`, so that the run is not repeated to find a smaller one. Each repetition could
         // block the page for seconds.
         FaultKind::Exhaustion => failure,
         FaultKind::RealTime => Failure { is_undecided: true, at: None, ..failure },

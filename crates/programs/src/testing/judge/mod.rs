@@ -12,7 +12,7 @@ mod unanswered;
 
 pub use failure::Failure;
 pub(super) use failure::{Focus, Missing};
-pub(super) use halt::halt;
+pub(super) use halt::failure_from_halt;
 use overload::{allow_for_lag, goals_despite_lag};
 pub(super) use raft::with_raft;
 
@@ -40,18 +40,17 @@ pub(super) const LOGS_MAX: usize = 20;
 const REASONS_MAX: usize = 2;
 
 /// Judges a run that has ended. Returns its failure, with the relevant log lines attached, or `None` if the run passes.
-pub(super) fn finished(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
+pub(super) fn failure_of_run(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
     let world = run.world.typed::<Host>();
-    if let Some(failure) = halt(world, &run.journal) {
+    if let Some(failure) = failure_from_halt(world, &run.journal) {
         return Some(allow_for_lag(&run.config, failure));
     }
-    let wrong_response = results(&run.config, calls).map(|failure| allow_for_lag(&run.config, failure));
+    let wrong_response = failure_in_results(&run.config, calls).map(|failure| allow_for_lag(&run.config, failure));
     let missed_goal =
         || goals_despite_lag(run, calls, figures).or_else(|| transactions::require_writes_and_reads(calls));
     let mut failure = wrong_response.or_else(missed_goal)?;
     if failure.anomaly.is_some() {
-        // `evidence` identifies the calls of the anomaly by their invocation times.
-        let is_involved = |call: &Call| failure.evidence.contains(&call.invoked_at);
+        let is_involved = |call: &Call| failure.involved_call_times.contains(&call.invoked_at);
         let failed = calls.iter().filter(|call| call.result().is_none() && is_involved(call));
         let reasons = failed.take(REASONS_MAX).filter_map(|call| unanswered::unanswered(run, calls, call));
         failure.details.extend(reasons.map(|reason| reason.text));
@@ -66,7 +65,7 @@ pub(super) fn finished(run: &Execution, calls: &[Call], figures: &Figures) -> Op
 }
 
 /// Checks the results of the calls against the workload's consistency model, and returns the first failure.
-pub(super) fn results(config: &Config, calls: &[Call]) -> Option<Failure> {
+pub(super) fn failure_in_results(config: &Config, calls: &[Call]) -> Option<Failure> {
     let workload = config.options.workload;
     let mut calls: Vec<&Call> = calls.iter().filter(|call| call.op.belongs_to(workload)).collect();
     calls.sort_by_cached_key(|call| (key_of(call), call.end.as_ref().map(|end| end.step)));
@@ -155,9 +154,9 @@ fn check_linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Op
     let reason = Text::key("program.wrong.order").with("values", plain(values.join(", ")));
     // Maelstrom may overlook a conflict that involves a result which is sent as an error, such as a missing key.
     let involves_error = conflict.clone().any(|call| error_meaning(call).is_some());
-    let stricter = involves_error.then_some("program.stricter.errors");
+    let strictness_key = involves_error.then_some("program.stricter.errors");
     let failure = Failure::of_response(config, calls[first.operation], reason, conflict);
-    Some(failure.map_or_else(Failure::undecided, |failure| Failure { stricter, ..failure }))
+    Some(failure.map_or_else(Failure::undecided, |failure| Failure { strictness_key, ..failure }))
 }
 
 /// Adds a hint for a common bug: a node reports a write as failed, but applies the write anyway. The hint is added if
@@ -183,7 +182,7 @@ fn with_refused_write(config: &Config, calls: &[&Call], mut failure: Failure) ->
         failure.details.push(
             describe_earlier_response(config, "program.wrong.refused", write).with("operation", plain(&write.op)),
         );
-        failure.evidence.push(write.invoked_at);
+        failure.involved_call_times.push(write.invoked_at);
     }
     failure
 }
@@ -193,7 +192,7 @@ fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option
     let with_value = |key, value: &Value| Text::key(key).with("value", shown(value));
     let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS));
     let missing = divergence.as_ref().and_then(|divergence| missing_update(config, divergence, calls));
-    let stricter = divergence.as_ref().and_then(|divergence| why_maelstrom_may_accept(config, divergence, calls));
+    let strictness_key = divergence.as_ref().and_then(|divergence| why_maelstrom_may_accept(config, divergence, calls));
     let time_allowed = missing.is_some().then_some(config.options.recovery);
     let (read, reason, write_index) = match divergence {
         // Missing final reads are reported as a missed goal instead.
@@ -213,7 +212,7 @@ fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option
         ),
         Some(Divergence::WrongSum { read, acknowledged, unknown }) => {
             // If some additions have an unknown outcome, a remark is appended to the sentence. The remark is an
-            // argument, so that the sentence always has the same translation key. That key is the failure's `cause`,
+            // argument, so that the sentence always has the same translation key. That key is the failure's `cause_id`,
             // and shrinking a run must not change the cause even if it removes those additions.
             let remark = Text::key("program.wrong.unknown").with("unknown", plain(unknown));
             let remark = if unknown == 0 { plain("") } else { nested(remark) };
@@ -227,7 +226,7 @@ fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option
         time_allowed,
         focus,
         missing,
-        stricter,
+        strictness_key,
         ..failure
     }))
 }

@@ -30,14 +30,14 @@ pub(in crate::testing) fn with_raft(world: &World<Host>, other: Option<Failure>)
     // A protocol other than Raft may also show a role and a term. So a violation counts in only three cases: the
     // program has declared that it implements Raft, the run fails anyway, or the run is a stage of the Raft challenge.
     let violation_counts = || {
-        world.monitor().raft.monitor.coverage.is_declared()
+        world.monitor().raft.monitor.coverage.is_raft_check_requested()
             || other.as_ref().is_some_and(|other| !other.is_undecided)
             || Challenge::has_stage(&world.config().options)
     };
-    // A failure without a `cause` is a missed goal. Goals are checked at the end of the run, so a missed goal counts as
-    // later than any violation, whatever its `at` says.
+    // A failure without a `cause_id` is a missed goal. Goals are checked at the end of the run, so a missed goal counts
+    // as later than any violation, whatever its `at` says.
     let other_at =
-        other.as_ref().filter(|other| other.cause.is_some() && !other.is_undecided).and_then(|other| other.at);
+        other.as_ref().filter(|other| other.cause_id.is_some() && !other.is_undecided).and_then(|other| other.at);
     let comes_first = |violation: &Failure| other_at.is_none() || violation.at <= other_at;
     if let Some(violation) = violation(world)
         && violation_counts()
@@ -80,7 +80,7 @@ fn violation(world: &World<Host>) -> Option<Failure> {
         at: Some((violation.step, violation.time)),
         line,
         logs: last_logs(world, Some(last.node), violation.time, LOGS_MAX),
-        cause: Some(rule.id),
+        cause_id: Some(rule.id),
         focus: Some(Focus::at(last.node, violation.time)),
         raft_steps: lead_up.steps.into_iter().map(|(step, change)| clue(config, step, change)).collect(),
         ..Failure::new(with_names(text, config.names()))

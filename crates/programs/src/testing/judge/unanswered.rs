@@ -20,13 +20,13 @@ struct Request<'a> {
     arrival: &'a StepRecord,
 }
 
-/// Describes why `call`, which is one of `calls`, has no result. The failure's `cause` is the translation key of the
+/// Describes why `call`, which is one of `calls`, has no result. The failure's `cause_id` is the translation key of the
 /// reason.
 pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option<Failure> {
     let end = call.end.as_ref()?;
     let arrival = run.journal.step(call.arrival(&run.journal)?)?;
     let (reason, message) = Request { run, call, end, arrival }.reason(calls);
-    let cause = reason.key;
+    let cause_id = reason.key;
     let names = run.config.names();
     // Blame the node that sent the quoted message. Without such a message, blame the node that got the request.
     let node = message.map_or(arrival.actor, |message| message.node);
@@ -48,9 +48,9 @@ pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option
     Some(Failure {
         at: Some((end.step, end.time)),
         line,
-        cause: Some(cause),
-        evidence: vec![call.invoked_at],
-        explained_at: sent_at,
+        cause_id: Some(cause_id),
+        involved_call_times: vec![call.invoked_at],
+        explaining_message_at: sent_at,
         focus: Some(Focus { node, time: focus_time, period: call.invoked_at..=end.time }),
         ..Failure::new(text)
     })

@@ -26,7 +26,7 @@ impl Plan {
         self.ending = Some(start);
         // Since version 4 of the test rules, the final polls are repeated if they lack acknowledged messages.
         if options.workload == Workload::Kafka && options.version >= Version::Fourth {
-            self.spare_polls = final_polls::ROUNDS_MAX;
+            self.final_poll_rounds_left = final_polls::ROUNDS_MAX;
         }
         // Every edit of a plan is either an operation or a fault.
         let has_faults = self.edits.iter().any(|(_, edit)| operation(edit).is_none());

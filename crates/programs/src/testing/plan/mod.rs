@@ -27,7 +27,7 @@ pub(crate) struct Plan {
     /// Whether the schedule was cut short by the time limit.
     pub(crate) is_given_up: bool,
     /// How many more times the final polls of `kafka` may be repeated.
-    pub(crate) spare_polls: u32,
+    pub(crate) final_poll_rounds_left: u32,
 }
 
 impl Plan {
@@ -47,7 +47,7 @@ impl Plan {
 
     /// Returns whether the plan's edits depend on what the program does.
     pub(crate) fn is_adaptive(&self) -> bool {
-        self.schedule.is_some() || self.spare_polls > 0
+        self.schedule.is_some() || self.final_poll_rounds_left > 0
     }
 
     fn push(&mut self, time: Time, edit: Edit) {

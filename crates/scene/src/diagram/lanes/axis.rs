@@ -3,7 +3,7 @@
 //! The axis of a *timeline* shows time. An axis of *rounds* shows a protocol's rounds instead.
 
 use super::geometry::Geometry;
-use super::{AXIS as AXIS_HEIGHT, Lanes};
+use super::{AXIS_HEIGHT, Lanes};
 use crate::diagram::canvas::{Canvas, Layer};
 use crate::diagram::{Bracket, Chip};
 use crate::graphics::scale::{line, space};

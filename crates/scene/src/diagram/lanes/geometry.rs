@@ -2,7 +2,7 @@
 //! is the distance between two lanes.
 
 use super::heads::STACKED_PITCH;
-use super::{AXIS, LanePoint, Lanes};
+use super::{AXIS_HEIGHT, LanePoint, Lanes};
 use crate::Rect;
 use crate::chart::fraction;
 use crate::diagram::bracket::DEPTH_MIN;
@@ -10,7 +10,7 @@ use crate::diagram::canvas::CHIP_HEIGHT;
 use crate::diagram::routing::ROUTE_LENGTH_MIN;
 use crate::diagram::sizing::Sizing;
 use crate::graphics::scale::{font_size, space};
-use crate::graphics::{LaneGrid, Length, Stack, as_length, whole};
+use crate::graphics::{LaneGrid, Length, Stack, as_length, floor_count};
 use crate::layout::Point;
 use core::ops::Range;
 
@@ -41,8 +41,8 @@ impl Geometry {
     }
 
     pub(super) fn x(&self, time: u64) -> f64 {
-        let part = fraction(time.saturating_sub(self.range.start), self.range.end.saturating_sub(self.range.start));
-        self.plot.left() + part * self.plot.width
+        let elapsed = fraction(time.saturating_sub(self.range.start), self.range.end.saturating_sub(self.range.start));
+        self.plot.left() + elapsed * self.plot.width
     }
 
     pub(super) fn y(&self, lane: usize) -> f64 {
@@ -96,7 +96,7 @@ impl Lanes {
         }
         let is_last_bare = self.has_rounds || self.rows.last().is_some_and(|row| row.is_close);
         stack.gap(gap(if is_last_bare { close / 2.0 + space::XS } else { BOTTOM }, self.close_weight()));
-        stack.add((), AXIS);
+        stack.add((), AXIS_HEIGHT);
         stack
     }
 
@@ -124,7 +124,7 @@ impl Lanes {
         let mut range = self.range.clone();
         if self.has_rounds {
             let rounds = plot.width / (rect.width / ROUNDS_ACROSS).max(ROUTE_LENGTH_MIN);
-            let length = whole(rounds * f64::from(Self::ROUND)) as u64;
+            let length = floor_count(rounds * f64::from(Self::ROUND)) as u64;
             range.start = range.end.saturating_sub(length);
             range.end = range.start + length;
         }

@@ -6,8 +6,8 @@ use super::{LanePoint, Lanes};
 use crate::chart::fraction;
 use crate::diagram::Chip;
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::{LABEL_PARTS, Stroke, label_positions, straight};
-use crate::diagram::process_lines::Leg;
+use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke, label_positions, straight};
+use crate::diagram::process_lines::MessageLine;
 use crate::diagram::routing::{Carried, Carrier, ROUTE_LENGTH_MIN};
 use crate::graphics::scale::{height, opacity, space, symbol};
 use crate::graphics::{Ink, Item, Shape, as_length};
@@ -97,19 +97,18 @@ impl Lanes {
     }
 
     pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
-        // A `Leg` describes a message's route from lane to lane, with both ends in pixels.
-        let leg = |message, ends: [LanePoint; 2]| Leg {
+        let message_line = |message, ends: [LanePoint; 2]| MessageLine {
             message,
             lanes: ends.map(|(lane, _)| lane),
             ends: self.ends(geometry, ends),
         };
         for (id, ends) in &self.flights {
-            let mut leg = leg(Some(*id), *ends);
+            let mut message_line = message_line(Some(*id), *ends);
             // If the route between the edges of the intervals is too short to read, it runs between the lanes' lines.
-            if leg.ends[0].distance(leg.ends[1]) < ROUTE_LENGTH_MIN {
-                leg.ends = ends.map(|end| geometry.at(end));
+            if message_line.ends[0].distance(message_line.ends[1]) < ROUTE_LENGTH_MIN {
+                message_line.ends = ends.map(|end| geometry.at(end));
             }
-            self.lines.add_flight(canvas, &geometry.grid, *id, leg);
+            self.lines.add_flight(canvas, &geometry.grid, *id, message_line);
         }
         for trail in &self.messages {
             // On an axis of rounds, an arrow is drawn if its send is in view. On a timeline, its receipt must be in
@@ -128,7 +127,7 @@ impl Lanes {
                 continue;
             }
             let key = format!("{}/lost/{from:?}/{to_lane}", self.key);
-            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, leg(*id, *ends), *loss);
+            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, message_line(*id, *ends), *loss);
             canvas.routing.obstacles.add(&drawn);
             lost_ends.push((ends, drawn));
         }
@@ -147,8 +146,8 @@ impl Lanes {
             let near_sender = 1.0 / as_length(3 * lanes_crossed);
             let width = label.natural_width(canvas);
             let label_box = Rect { width, height: height::TEXT, ..Rect::default() };
-            let fractions_of_arrow = [near_sender, 1.0 - near_sender].into_iter().chain(LABEL_PARTS);
-            let mut centres: Vec<Point> = fractions_of_arrow.map(|part| start.toward(end, part)).collect();
+            let fractions_of_arrow = [near_sender, 1.0 - near_sender].into_iter().chain(LABEL_FRACTIONS);
+            let mut centres: Vec<Point> = fractions_of_arrow.map(|fraction| start.toward(end, fraction)).collect();
             if label.is_bare() {
                 // A label without a box may also go beside each of those places on the line.
                 for index in 0..centres.len() {
@@ -181,9 +180,9 @@ impl Lanes {
             return;
         }
         let key = format!("{}/message/{from:?}/{to_lane}", self.key);
-        let leg = Leg { message: *carried, lanes: [from_lane, to_lane], ends: [start, end] };
+        let message_line = MessageLine { message: *carried, lanes: [from_lane, to_lane], ends: [start, end] };
         // If the message had to wait for a partition to heal, its arrow starts where the partition ends.
-        let start = self.lines.delivered(canvas, &geometry.grid, &key, leg);
+        let start = self.lines.paint_arrow_background(canvas, &geometry.grid, &key, message_line);
         let curve = straight(start, end);
         canvas.routing.obstacles.add(&[start, end]);
         let mut item = Item::new(&key, Rect::around_points(&curve));

@@ -22,7 +22,7 @@ use geometry::Geometry;
 /// The number of messages beyond which their labels would hide the arrows, which are close together at the present.
 const LABELS_MAX: usize = 2;
 /// The height of a timeline's axis labels.
-const AXIS: f64 = height::LINE;
+const AXIS_HEIGHT: f64 = height::LINE;
 
 /// A lane's index, and a position on the time axis.
 pub type LanePoint = (usize, u64);

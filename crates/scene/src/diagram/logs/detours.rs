@@ -21,14 +21,13 @@ const LABELLED_MIN: f64 = 80.0;
 /// The room around the rows, in unscaled CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Detours {
-    /// The box of the first row.
-    pub(crate) first: Rect,
+    pub(crate) first_row: Rect,
     /// The y coordinate of the top of the highest node below the clients. That node may be a row or a pill.
-    pub(crate) top: f64,
+    pub(crate) nodes_top: f64,
     /// The x coordinate of the left edge of the brackets, which mark sets of nodes at the left of the rows.
-    pub(crate) margin: f64,
+    pub(crate) brackets_left: f64,
     /// The x coordinate of the right edge of the rightmost client.
-    pub(crate) last_pill: f64,
+    pub(crate) clients_right: f64,
     /// The x coordinate of the right edge of the view.
     pub(crate) view_right: f64,
 }
@@ -39,7 +38,7 @@ pub(crate) struct Detour {
     /// The start, the corners and the end. A detour with only two corners repeats its end.
     points: [Point; 5],
     /// Where a travelling message slows down so that its label can be read, as a fraction of the detour's length.
-    pub(crate) rest: f64,
+    pub(crate) slowest_at: f64,
 }
 
 impl Detours {
@@ -47,19 +46,19 @@ impl Detours {
     pub(crate) fn above(&self, x: f64, pill: Rect) -> Option<Detour> {
         // The route ends on the straight part of the pill's bottom edge, which extends this far from the middle.
         let reach = (pill.width - pill.height).max(0.0) / 2.0;
-        let start = Point { x, y: self.first.top() };
+        let start = Point { x, y: self.first_row.top() };
         let end = Point { x: x.clamp(pill.centre.x - reach, pill.centre.x + reach), y: pill.bottom() + 1.0 };
         let y = f64::midpoint(start.y, end.y);
         let points = [start, Point { y, ..start }, Point { y, ..end }, end, end];
-        (start.y - end.y >= ROUTE_LENGTH_MIN).then_some(Detour { points, rest: 0.5 })
+        (start.y - end.y >= ROUTE_LENGTH_MIN).then_some(Detour { points, slowest_at: 0.5 })
     }
 
     /// Returns the detour from the right end of a row to a client, if there is room for it.
     pub(crate) fn right(&self, row: Rect, pill: Rect) -> Option<Detour> {
         let room = self.view_right - row.right();
         // The passage is the gap between the client and the first row.
-        let passage = self.first.top() - pill.bottom();
-        let is_rightmost = pill.right() >= self.last_pill - 1.0;
+        let passage = self.first_row.top() - pill.bottom();
+        let is_rightmost = pill.right() >= self.clients_right - 1.0;
         let passage_min = if is_rightmost { 0.0 } else { PASSAGE_MIN };
         if room < ROOM_MIN || passage < passage_min {
             return None;
@@ -78,7 +77,7 @@ impl Detours {
             let x_min = pill.left() + pill.height;
             Point { x: pill.centre.x.min(x_for_label).max(x_min), y: pill.bottom() + 1.0 }
         };
-        let y = if enters_side { end.y } else { pill.bottom() + (self.top - pill.bottom()).max(0.0) / 2.0 };
+        let y = if enters_side { end.y } else { pill.bottom() + (self.nodes_top - pill.bottom()).max(0.0) / 2.0 };
         let points = [start, outside, Point { y, ..outside }, Point { y, ..end }, end];
         // The detour runs right, then up to a corner, and then left toward the client. `to_corner` and `to_label` are
         // distances along the detour from its start.
@@ -97,17 +96,17 @@ impl Detours {
 
     /// Returns the detour from the left end of a row to the first pill, if there is room for it and for a label on it.
     pub(crate) fn left(&self, row: Rect, pill: Rect) -> Option<Detour> {
-        let is_margin_narrow = self.margin < 2.0 * DISTANCE_MAX;
+        let is_margin_narrow = self.brackets_left < 2.0 * DISTANCE_MAX;
         let is_pill_indented = pill.left() > row.left() + 1.0;
-        let is_pill_above_rows = pill.bottom() <= self.first.top();
+        let is_pill_above_rows = pill.bottom() <= self.first_row.top();
         if is_margin_narrow || is_pill_indented || !is_pill_above_rows {
             return None;
         }
         let start = Point { x: row.left() - 1.0, ..row.centre };
-        let outside = Point { x: self.margin - DISTANCE_MAX, ..start };
+        let outside = Point { x: self.brackets_left - DISTANCE_MAX, ..start };
         let end = Point { x: pill.left() - 1.0, ..pill.centre };
         // The label rests on the vertical line, level with the gap between the pill and the first row.
-        let label_y = f64::midpoint(pill.bottom(), self.first.top());
+        let label_y = f64::midpoint(pill.bottom(), self.first_row.top());
         let leftward = start.x - outside.x;
         let to_label = leftward + start.y - label_y;
         Some(Detour::with_label_at([start, outside, Point { x: outside.x, ..end }, end, end], to_label))
@@ -117,13 +116,13 @@ impl Detours {
 impl Detour {
     /// Creates a detour whose label is at a distance from its start.
     fn with_label_at(points: [Point; 5], distance: f64) -> Self {
-        Self { points, rest: distance / Path::Detour(points).length() }
+        Self { points, slowest_at: distance / Path::Detour(points).length() }
     }
 
     /// Returns the detour from the pill to the row.
     pub(crate) fn reversed(mut self) -> Self {
         self.points.reverse();
-        Self { rest: 1.0 - self.rest, ..self }
+        Self { slowest_at: 1.0 - self.slowest_at, ..self }
     }
 
     /// Returns the detour's line, with its coordinates multiplied by `scale`.

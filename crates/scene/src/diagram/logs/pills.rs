@@ -7,7 +7,7 @@ use crate::diagram::canvas::Canvas;
 use crate::graphics::card_parts::{background, border};
 use crate::graphics::pill::Pill;
 use crate::graphics::scale::{breakpoint, client, space};
-use crate::graphics::{as_length, whole};
+use crate::graphics::{as_length, floor_count};
 use crate::{Card, Rect};
 use consistory_kernel::ProcessId;
 
@@ -29,7 +29,7 @@ const WIDTH_MIN: f64 = 68.0;
 /// Returns the number of lines that `count` pills need in a width.
 fn line_count(count: usize, width: f64) -> usize {
     // A line holds at least one pill, however narrow it is.
-    let pills_per_line = whole((width + GAP) / (WIDTH_MIN + GAP)).max(1);
+    let pills_per_line = floor_count((width + GAP) / (WIDTH_MIN + GAP)).max(1);
     count.div_ceil(pills_per_line)
 }
 

@@ -15,11 +15,11 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
     for client in &canvas.sizing.scene.clients {
         let Some((log, entry)) = awaited_entry(canvas, logs, client) else { continue };
         let (Some(pill), Some(row)) = (canvas.card(client.id), canvas.card(log.id)) else { continue };
-        let is_above_rows = pill.bottom() <= detours.first.top();
+        let is_above_rows = pill.bottom() <= detours.first_row.top();
         if !is_above_rows || !slots.indices.contains(&entry.index) {
             continue;
         }
-        let detour = if row == detours.first {
+        let detour = if row == detours.first_row {
             in_first_row.push((client.id, slots.middle(entry.index)));
             detours.above(slots.middle(entry.index), pill)
         } else {

@@ -13,7 +13,7 @@ const SIDES_MAX: usize = 3;
 /// The processes, grouped by their side of a partition. Without a partition there is one side, which has only the logs.
 pub(super) struct Sides<'a> {
     /// The clients and the nodes without a log that belong to no side. Without a partition, these are all of them.
-    pub(super) open: Vec<ProcessId>,
+    pub(super) neutral: Vec<ProcessId>,
     pub(super) all: Vec<Side<'a>>,
 }
 
@@ -31,8 +31,8 @@ pub(super) fn everyone(scene: &Scene) -> impl Iterator<Item = ProcessId> + Clone
 impl<'a> Sides<'a> {
     /// Returns the processes as they are without a partition.
     pub(super) fn whole(logs: &'a Logs, scene: &Scene) -> Self {
-        let open = everyone(scene).filter(|id| logs.logs.iter().all(|log| log.id != *id)).collect();
-        Self { open, all: vec![Side { logs: logs.logs.iter().collect(), others: Vec::new() }] }
+        let neutral = everyone(scene).filter(|id| logs.logs.iter().all(|log| log.id != *id)).collect();
+        Self { neutral, all: vec![Side { logs: logs.logs.iter().collect(), others: Vec::new() }] }
     }
 
     /// Returns the sides of the scene's partition, in the order of their first logs.
@@ -44,12 +44,13 @@ impl<'a> Sides<'a> {
         }
         let side = |group: &Vec<ProcessId>| Side {
             logs: logs.logs.iter().filter(|log| group.contains(&log.id)).collect(),
-            others: whole.open.iter().copied().filter(|id| group.contains(id)).collect(),
+            others: whole.neutral.iter().copied().filter(|id| group.contains(id)).collect(),
         };
         let mut all: Vec<Side<'_>> = groups.iter().map(side).collect();
         all.sort_by_key(|side| side.logs.first().map(|log| log.id));
-        let open = whole.open.iter().copied().filter(|id| groups.iter().all(|group| !group.contains(id))).collect();
-        Self { open, all }
+        let neutral =
+            whole.neutral.iter().copied().filter(|id| groups.iter().all(|group| !group.contains(id))).collect();
+        Self { neutral, all }
     }
 
     pub(super) fn is_divided(&self) -> bool {

@@ -6,7 +6,7 @@ use super::entry::{empty_slot, outline_in_red, outline_solidly, remark_on, viola
 use super::{Entry, EntryLabel, Log, Logs};
 use crate::diagram::canvas::Canvas;
 use crate::graphics::scale::{opacity, radius, space};
-use crate::graphics::{Ink, Item, Shape, Target, whole};
+use crate::graphics::{Ink, Item, Shape, Target, floor_count};
 use crate::layout::Point;
 use crate::{Arg, Rect, Subject, Text, Tone};
 use core::ops::Range;
@@ -31,7 +31,7 @@ pub(crate) struct Slots {
 impl Slots {
     /// Returns how many slots to show in a width, if `wanted` slots would be useful and each needs `pitch_min`.
     pub(super) fn count(wanted: u32, width: f64, pitch_min: f64) -> u32 {
-        let most = u32::try_from(whole(width / pitch_min)).unwrap_or(u32::MAX);
+        let most = u32::try_from(floor_count(width / pitch_min)).unwrap_or(u32::MAX);
         wanted.clamp(COUNT_MIN, Logs::WINDOW).min(most).max(1)
     }
 

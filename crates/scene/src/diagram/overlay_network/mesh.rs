@@ -208,7 +208,7 @@ impl Element for Mesh {
                 between(from, to, control, aside)
             });
         }
-        canvas.routing.token_height = Some(height::ROW);
+        canvas.routing.label_height = Some(height::ROW);
     }
 }
 

@@ -1,10 +1,10 @@
 //! [`Tie`]: what connects two nodes of an overlay network.
 //!
-//! A *trail* is the arrow that a past message leaves behind. A *part* is a position along a curve, from 0 to 1.
+//! A *trail* is the arrow that a past message leaves behind.
 
 use super::peer::is_disc;
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::{LABEL_PARTS, label_positions, stop};
+use crate::diagram::overlay::{LABEL_FRACTIONS, label_positions, stop};
 use crate::diagram::{Chip, Stroke};
 use crate::graphics::card_parts::cross;
 use crate::graphics::scale::{TOLERANCE, line, opacity, space, symbol};
@@ -131,7 +131,7 @@ impl Tie {
             }
             Kind::Trail(tone) => {
                 // The line ends where the arrowhead starts.
-                let shaft_end = route.part_before_end(symbol::LARGE_ARROWHEAD);
+                let shaft_end = route.fraction_before_end(symbol::LARGE_ARROWHEAD);
                 let head = Shape::arrowhead(route.at(shaft_end), curve[3], symbol::LARGE_ARROWHEAD);
                 item.shapes = vec![pale_shaft(tone, shaft_end), head.filled(Ink::Tone(tone))];
             }
@@ -158,7 +158,8 @@ impl Tie {
 /// opposite direction runs on the right.
 fn places_beside(route: &Route, label: Rect) -> Vec<Point> {
     // A point just ahead on the route gives the route's direction.
-    let places = LABEL_PARTS.map(|part| label.beside_line(route.at(part), route.at(part + TOLERANCE), GAP));
+    let places =
+        LABEL_FRACTIONS.map(|fraction| label.beside_line(route.at(fraction), route.at(fraction + TOLERANCE), GAP));
     [places.map(|[left, _]| left), places.map(|[_, right]| right)].concat()
 }
 
@@ -172,8 +173,8 @@ pub(crate) fn between(from: Rect, to: Rect, control: Point, aside: f64) -> [Poin
     let shift = aside / length(across, down).max(1.0);
     let control = Point { x: control.x + down * shift, y: control.y - across * shift };
     let route = Route::along(quadratic(from.centre, control, to.centre));
-    let is_clear = |node: Rect, part: f64| {
-        let at = route.at(part);
+    let is_clear = |node: Rect, fraction: f64| {
+        let at = route.at(fraction);
         if is_disc(node) {
             // A square of radius 0 is just the disc's centre.
             let distance_from_centre = Rect::square(node.centre, 0.0).distance(at);
@@ -183,9 +184,9 @@ pub(crate) fn between(from: Rect, to: Rect, control: Point, aside: f64) -> [Poin
         }
     };
     // The curve runs from centre to centre, so the parts inside the two nodes are cut off.
-    let mut parts = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
-    let start = parts.find(|part| is_clear(from, *part)).unwrap_or(0.5);
-    // `parts` now holds only the samples after `start`, so `end` cannot precede `start`.
-    let end = parts.rfind(|part| is_clear(to, *part)).unwrap_or(start);
+    let mut fractions = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
+    let start = fractions.find(|fraction| is_clear(from, *fraction)).unwrap_or(0.5);
+    // `fractions` now holds only the samples after `start`, so `end` cannot precede `start`.
+    let end = fractions.rfind(|fraction| is_clear(to, *fraction)).unwrap_or(start);
     route.piece(start, end)
 }

@@ -6,7 +6,7 @@ mod partitions;
 mod trails;
 
 pub use partitions::{DrawnPartition, LanePartition};
-pub(super) use trails::Leg;
+pub(super) use trails::MessageLine;
 pub use trails::{DrawnPast, DrawnTrail};
 
 use super::canvas::{Canvas, Layer};

@@ -48,7 +48,7 @@ pub struct DrawnTrail {
 
 /// The straight line of a message from one lane to another.
 #[derive(Clone, Copy)]
-pub(in crate::diagram) struct Leg {
+pub(in crate::diagram) struct MessageLine {
     pub(in crate::diagram) message: Option<MessageId>,
     pub(in crate::diagram) lanes: [usize; 2],
     pub(in crate::diagram) ends: [Point; 2],
@@ -80,8 +80,8 @@ impl DrawnPartition {
 }
 
 impl ProcessLines {
-    fn processes_of(&self, leg: Leg) -> Option<[ProcessId; 2]> {
-        Some([self.process(leg.lanes[0])?, self.process(leg.lanes[1])?])
+    fn processes_of(&self, message_line: MessageLine) -> Option<[ProcessId; 2]> {
+        Some([self.process(message_line.lanes[0])?, self.process(message_line.lanes[1])?])
     }
 
     /// Returns the bands that lie between the lanes of a message and separate its sender from its receiver.
@@ -89,10 +89,10 @@ impl ProcessLines {
         &self,
         canvas: &'c Canvas<'_>,
         grid: &LaneGrid,
-        leg: Leg,
+        message_line: MessageLine,
     ) -> impl Iterator<Item = &'c DrawnPartition> {
-        let processes = self.processes_of(leg);
-        let [from, to] = leg.lanes.map(|lane| grid.across(lane));
+        let processes = self.processes_of(message_line);
+        let [from, to] = message_line.lanes.map(|lane| grid.across(lane));
         canvas.routing.past.partitions.iter().filter(move |band| {
             // The product is negative if the two lanes are on opposite sides of the band.
             let is_between_lanes = (band.across - from) * (band.across - to) < 0.0;
@@ -109,7 +109,7 @@ impl ProcessLines {
         &self,
         canvas: &Canvas<'_>,
         grid: &LaneGrid,
-        leg: Leg,
+        message_line: MessageLine,
         along: f64,
         is_in_flight: bool,
     ) -> Option<Point> {
@@ -118,25 +118,31 @@ impl ProcessLines {
             let margin = symbol::CROSS.min((band.along.end - band.along.start) / 2.0);
             along.min(band.along.end - margin).max(band.along.start + margin)
         };
-        let sender = grid.across(leg.lanes[0]);
+        let sender = grid.across(message_line.lanes[0]);
         let rank = |band: &DrawnPartition| {
             let is_outdated = is_in_flight && !band.is_current;
             let distance_in_time = (on_band(band) - along).abs();
             let distance_from_sender = (band.across - sender).abs();
             (is_outdated, distance_in_time, distance_from_sender)
         };
-        let bands = self.separating(canvas, grid, leg);
+        let bands = self.separating(canvas, grid, message_line);
         let band =
             bands.min_by(|one, other| rank(one).partial_cmp(&rank(other)).unwrap_or(core::cmp::Ordering::Equal))?;
         Some(grid.point(on_band(band), band.across))
     }
 
     /// Makes a message in flight travel along the axis.
-    pub(in crate::diagram) fn add_flight(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, id: MessageId, leg: Leg) {
-        let [sent, due] = leg.ends.map(|end| grid.along_of(end));
+    pub(in crate::diagram) fn add_flight(
+        &self,
+        canvas: &mut Canvas<'_>,
+        grid: &LaneGrid,
+        id: MessageId,
+        message_line: MessageLine,
+    ) {
+        let [sent, due] = message_line.ends.map(|end| grid.along_of(end));
         let is_in_flight = true;
-        let at_partition = self.stopping_point(canvas, grid, leg, sent.midpoint(due), is_in_flight);
-        canvas.routing.along_time.push(TimedFlight { id, ends: leg.ends, at_partition });
+        let at_partition = self.stopping_point(canvas, grid, message_line, sent.midpoint(due), is_in_flight);
+        canvas.routing.along_time.push(TimedFlight { id, ends: message_line.ends, at_partition });
     }
 
     /// Draws the trail of a lost message, and returns the trail's ends. The trail stops where the loss happened: at a
@@ -146,18 +152,20 @@ impl ProcessLines {
         canvas: &mut Canvas<'_>,
         grid: &LaneGrid,
         key: &str,
-        leg: Leg,
+        message_line: MessageLine,
         loss: Loss,
     ) -> [Point; 2] {
-        let [start, destination] = leg.ends;
+        let [start, destination] = message_line.ends;
         let is_in_flight = false;
         let end = match loss {
-            Loss::Partition => self.stopping_point(canvas, grid, leg, grid.along_of(destination), is_in_flight),
+            Loss::Partition => {
+                self.stopping_point(canvas, grid, message_line, grid.along_of(destination), is_in_flight)
+            }
             Loss::Receiver => Some(grid.lost_end(start, destination)),
             Loss::Network => None,
         };
         let mut ends = [start, end.unwrap_or_else(|| LaneGrid::lost_on_way(start, destination))];
-        for band in self.separating(canvas, grid, leg) {
+        for band in self.separating(canvas, grid, message_line) {
             let [from, to] = ends;
             ends = match band.crossing(grid, ends) {
                 Some(fraction) if loss == Loss::Partition => [from, from.toward(to, fraction)],
@@ -171,7 +179,7 @@ impl ProcessLines {
         let line = Stroke::thin(Tone::Bad).apply(Shape::polyline(&ends));
         canvas.cover(Rect::square(ends[1], symbol::SMALL_DOT));
         canvas.add(Layer::Lines, Item::new(key, Rect::around_points(&ends)).with(line).with(cross(ends[1])));
-        self.record(canvas, key, Leg { ends, ..leg }, Some(loss));
+        self.record(canvas, key, MessageLine { ends, ..message_line }, Some(loss));
         ends
     }
 
@@ -180,18 +188,24 @@ impl ProcessLines {
     /// A message may be delivered after a partition that separated its ends, for example because it was sent again.
     /// Then a dotted line shows it waiting on the sender's lane until the partition has ended. If the arrow crosses the
     /// band of a partition between other processes, the band gets a gap there.
-    pub(in crate::diagram) fn delivered(&self, canvas: &mut Canvas<'_>, grid: &LaneGrid, key: &str, leg: Leg) -> Point {
-        let [sent, received] = leg.ends;
+    pub(in crate::diagram) fn paint_arrow_background(
+        &self,
+        canvas: &mut Canvas<'_>,
+        grid: &LaneGrid,
+        key: &str,
+        message_line: MessageLine,
+    ) -> Point {
+        let [sent, received] = message_line.ends;
         let crosses = |band: &DrawnPartition, start: Point| band.crossing(grid, [start, received]).is_some();
         let ended_before_receipt =
-            self.separating(canvas, grid, leg).filter(|band| band.along.end <= grid.along_of(received));
+            self.separating(canvas, grid, message_line).filter(|band| band.along.end <= grid.along_of(received));
         let mut start = sent;
         for band in ended_before_receipt {
             if crosses(band, start) {
                 start = grid.point(band.along.end, grid.across_of(sent));
             }
         }
-        let mut item = Item::new(&format!("{key}/below"), Rect::around_points(&leg.ends));
+        let mut item = Item::new(&format!("{key}/below"), Rect::around_points(&message_line.ends));
         if start != sent {
             item.shapes.push(Shape::line(&[sent, start], Ink::Soft, line::REGULAR).patterned(dashes::DOTTED));
         }
@@ -205,14 +219,15 @@ impl ProcessLines {
             canvas.cover(Rect::square(start.toward(received, fraction), space::S));
         }
         canvas.add(Layer::Regions, item);
-        self.record(canvas, key, Leg { ends: [start, received], ..leg }, None);
+        self.record(canvas, key, MessageLine { ends: [start, received], ..message_line }, None);
         start
     }
 
     /// Adds a trail to the [`DrawnPast`], if both of its lanes belong to processes.
-    fn record(&self, canvas: &mut Canvas<'_>, key: &str, leg: Leg, loss: Option<Loss>) {
-        let Some(processes) = self.processes_of(leg) else { return };
-        let trail = DrawnTrail { key: key.to_owned(), message: leg.message, processes, ends: leg.ends, loss };
+    fn record(&self, canvas: &mut Canvas<'_>, key: &str, message_line: MessageLine, loss: Option<Loss>) {
+        let Some(processes) = self.processes_of(message_line) else { return };
+        let trail =
+            DrawnTrail { key: key.to_owned(), message: message_line.message, processes, ends: message_line.ends, loss };
         canvas.routing.past.trails.push(trail);
     }
 }

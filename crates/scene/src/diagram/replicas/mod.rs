@@ -18,7 +18,7 @@ use crate::diagram::canvas::{CHIP_HEIGHT, Canvas, Layer};
 use crate::diagram::routing::{ARCH_HEIGHT_MAX, UP};
 use crate::diagram::sizing::Sizing;
 use crate::graphics::scale::{client, radius, space};
-use crate::graphics::{Align, Item, Length, Shape, Stack, as_length, from_middle, whole};
+use crate::graphics::{Align, Item, Length, Shape, Stack, as_length, floor_count, from_middle};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
@@ -76,7 +76,7 @@ struct Grid {
 
 impl Grid {
     fn new(count: usize, width: f64, pitch_min: f64, pitch_max: f64) -> Self {
-        let rows = count.div_ceil(whole(width / pitch_min).max(1));
+        let rows = count.div_ceil(floor_count(width / pitch_min).max(1));
         let columns = count.div_ceil(rows.max(1)).max(1);
         Self { rows, columns, pitch: (width / as_length(columns)).min(pitch_max) }
     }

@@ -4,7 +4,7 @@
 use crate::Rect;
 use crate::diagram::overlay_network::between;
 use crate::graphics::scale::{height, space};
-use crate::graphics::{Shape, as_length, whole};
+use crate::graphics::{Shape, as_length, floor_count};
 use crate::layout::{Point, on_circle};
 use core::f64::consts::TAU;
 
@@ -103,7 +103,7 @@ impl Circle {
 
     /// Returns the arc that starts at the angle `start` and covers the angle `span`.
     pub(super) fn arc(&self, start: f64, span: f64) -> Shape {
-        let pieces = whole(span * SEGMENTS_PER_TURN) + 1;
+        let pieces = floor_count(span * SEGMENTS_PER_TURN) + 1;
         let point = |piece| self.at_turn(start + span * as_length(piece) / as_length(pieces), 0.0);
         Shape::polyline(&(0..=pieces).map(point).collect::<Vec<_>>())
     }

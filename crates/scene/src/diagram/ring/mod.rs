@@ -52,16 +52,55 @@ const CENTRE_TEXT_WIDTH: f64 = 0.8;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Ring {
     ticks: u32,
-    /// The nodes with their positions, in ascending order.
-    nodes: Vec<(u32, Peer)>,
+    /// The nodes, in ascending order of position.
+    nodes: Vec<Node>,
     ties: Vec<Tie>,
-    tags: Vec<(ProcessId, Chip)>,
-    dots: Vec<(u32, Tone, Option<Chip>)>,
-    keys: Vec<(u32, Chip)>,
-    /// The arcs and the chords, each with the positions of its start and its end.
-    arcs: Vec<(u32, u32, Stroke)>,
-    chords: Vec<(u32, u32, Stroke, Option<Chip>)>,
+    tags: Vec<Tag>,
+    dots: Vec<Dot>,
+    keys: Vec<Key>,
+    arcs: Vec<Arc>,
+    chords: Vec<Chord>,
     centre: Option<Text>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Node {
+    position: u32,
+    peer: Peer,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Tag {
+    node: ProcessId,
+    label: Chip,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Dot {
+    position: u32,
+    tone: Tone,
+    label: Option<Chip>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Key {
+    position: u32,
+    chip: Chip,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Arc {
+    from: u32,
+    to: u32,
+    stroke: Stroke,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Chord {
+    from: u32,
+    to: u32,
+    stroke: Stroke,
+    label: Option<Chip>,
 }
 
 impl Ring {
@@ -77,7 +116,7 @@ impl Ring {
 
     /// Adds a node like [`Self::node`], but `peer` defines how the node looks.
     pub fn peer(&mut self, position: u32, peer: Peer) {
-        self.nodes.insert(self.nodes.partition_point(|(other, _)| *other <= position), (position, peer));
+        self.nodes.insert(self.nodes.partition_point(|other| other.position <= position), Node { position, peer });
     }
 
     /// Adds lines between nodes.
@@ -87,7 +126,7 @@ impl Ring {
 
     /// Adds a label beside a node, which is shown if there is room.
     pub fn tag(&mut self, id: ProcessId, label: Chip) {
-        self.tags.push((id, label));
+        self.tags.push(Tag { node: id, label });
     }
 
     /// Returns a block with the ring in the middle, and the small block `side` at the top left. In a narrow view,
@@ -111,23 +150,23 @@ impl Ring {
 
     /// Adds a dot without a card, such as a virtual node. Its label is shown if there is room.
     pub fn dot(&mut self, position: u32, tone: Tone, label: Option<Chip>) {
-        self.dots.push((position, tone, label));
+        self.dots.push(Dot { position, tone, label });
     }
 
     /// Adds a key. Its chip is shown if there is room; earlier keys take precedence.
     pub fn key(&mut self, position: u32, chip: Chip) {
-        self.keys.push((position, chip));
+        self.keys.push(Key { position, chip });
     }
 
     /// Colours the arc from one position clockwise to another. Equal positions give the whole circle.
     pub fn arc(&mut self, from: u32, to: u32, stroke: Stroke) {
-        self.arcs.push((from, to, stroke));
+        self.arcs.push(Arc { from, to, stroke });
     }
 
     /// Adds an arrow through the circle between any two positions. If there are nodes at both positions, the messages
     /// from the first node to the second travel on the arrow, unless the stroke is muted.
     pub fn chord(&mut self, from: u32, to: u32, stroke: Stroke, label: Option<Chip>) {
-        self.chords.push((from, to, stroke, label));
+        self.chords.push(Chord { from, to, stroke, label });
     }
 
     /// Sets a text of up to three short lines in the centre.
@@ -164,7 +203,7 @@ impl Ring {
             Circle { centre: rect.centre, radius, diameter: 2.0 * symbol::DOT, is_wide, discs: Vec::new() };
         if self.has_discs() {
             circle.diameter = diameter;
-            circle.separate(self.nodes.iter().map(|(position, _)| *position));
+            circle.separate(self.nodes.iter().map(|node| node.position));
         }
         circle
     }
@@ -175,7 +214,7 @@ impl Ring {
         let tick =
             |index: u32| [-space::XS, space::XS].map(|outward| circle.at(index * (u32::MAX / self.ticks), outward));
         item.shapes.push(Shape::segments((0..self.ticks).map(tick)).stroked(Ink::LineStrong, line::THIN));
-        for (from, to, stroke) in &self.arcs {
+        for Arc { from, to, stroke } in &self.arcs {
             let start = circle.turn(*from);
             let span = if from == to { 1.0 } else { (circle.turn(*to) - start).rem_euclid(1.0) };
             item.shapes.push(stroke.apply(circle.arc(start, span)).thickened(space::M));
@@ -184,7 +223,7 @@ impl Ring {
     }
 
     fn paint_nodes(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
-        for (index, (position, peer)) in self.nodes.iter().enumerate() {
+        for (index, Node { position, peer }) in self.nodes.iter().enumerate() {
             let disc = circle.node(index, *position);
             if self.has_discs() {
                 peer.paint(canvas, disc);
@@ -192,20 +231,20 @@ impl Ring {
                 canvas.set_port(peer.id, disc.centre);
                 paint_dot(canvas, circle, *position, peer.tone.unwrap_or(Tone::Muted), Some(&peer.id.into()));
             }
-            for (_, tag) in self.tags.iter().filter(|(id, _)| *id == peer.id) {
+            for Tag { label: tag, .. } in self.tags.iter().filter(|tag| tag.node == peer.id) {
                 let places =
                     circle.places(*position, tag.rect_at(canvas, disc.centre, f64::MAX), disc.width / 2.0 + space::XXS);
                 canvas.describe(tag.describe(canvas));
                 canvas.float_with_leader(&format!("ring/tag/{}", peer.id.0), tag.clone(), places, disc.centre);
             }
         }
-        for (position, tone, label) in &self.dots {
+        for Dot { position, tone, label } in &self.dots {
             paint_dot(canvas, circle, *position, *tone, label.as_ref());
         }
     }
 
     fn paint_keys(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
-        for (index, (position, chip)) in self.keys.iter().enumerate() {
+        for (index, Key { position, chip }) in self.keys.iter().enumerate() {
             let at = circle.at(*position, 0.0);
             let key = format!("ring/key/{index}");
             let mut item = Item::new(&format!("{key}/dot"), Rect::square(at, symbol::DOT));
@@ -219,15 +258,14 @@ impl Ring {
             let places = circle.places(*position, chip.rect_at(canvas, at, f64::MAX), space::XL);
             canvas.float_with_leader(&key, chip.clone(), places, at);
         }
-        let keys: Vec<String> = self.keys.iter().map(|(_, chip)| chip.describe(canvas)).collect();
+        let keys: Vec<String> = self.keys.iter().map(|key| key.chip.describe(canvas)).collect();
         canvas.describe(keys.join(", "));
     }
 
     fn paint_lines(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
         let node = |id| {
-            let index = self.nodes.iter().position(|(_, peer)| peer.id == id)?;
-            let (position, _) = self.nodes[index];
-            Some(circle.node(index, position))
+            let index = self.nodes.iter().position(|node| node.peer.id == id)?;
+            Some(circle.node(index, self.nodes[index].position))
         };
         for tie in self.ties.iter().filter(|tie| tie.from != tie.to) {
             if let (Some(from), Some(to)) = (node(tie.from), node(tie.to)) {
@@ -236,15 +274,15 @@ impl Ring {
                 tie.paint_along(canvas, circle.chord(from, to, aside));
             }
         }
-        for (from, to, stroke, label) in self.chords.iter().filter(|(from, to, ..)| from != to) {
+        for Chord { from, to, stroke, label } in self.chords.iter().filter(|chord| chord.from != chord.to) {
             let key = format!("ring/chord/{from}/{to}");
-            let end_nodes = [from, to].map(|end| self.nodes.iter().find(|(position, _)| position == end));
+            let end_nodes = [from, to].map(|end| self.nodes.iter().find(|node| node.position == *end));
             let [from_box, to_box] = [*from, *to].map(|end| Rect::square(circle.at(end, 0.0), circle.diameter / 2.0));
             let curve = circle.chord(from_box, to_box, 0.0);
-            if let [Some((_, sender)), Some((_, receiver))] = end_nodes
+            if let [Some(sender), Some(receiver)] = end_nodes
                 && stroke.tone != Tone::Muted
             {
-                let carries = Carried::Link(sender.id, receiver.id);
+                let carries = Carried::Link(sender.peer.id, receiver.peer.id);
                 canvas.routing.carriers.push(Carrier { carries, curve, is_labelled: false });
             }
             let mut item = Item::new(&key, Rect::around_points(&curve));
@@ -297,7 +335,7 @@ impl Element for Ring {
 
     fn processes(&self, _: &Sizing<'_>, placed: &mut Vec<ProcessId>) {
         if self.has_discs() {
-            placed.extend(self.nodes.iter().map(|(_, peer)| peer.id));
+            placed.extend(self.nodes.iter().map(|node| node.peer.id));
         }
     }
 
@@ -305,7 +343,7 @@ impl Element for Ring {
         let circle = self.circle(rect);
         canvas.traffic = Some(circle.bounds());
         if self.has_discs() {
-            canvas.routing.token_height = Some(height::CHIP + space::XXS);
+            canvas.routing.label_height = Some(height::CHIP + space::XXS);
         }
         self.paint_circle(canvas, &circle);
         if let Some(text) = &self.centre {

@@ -8,7 +8,7 @@ use super::{Chip, LanePoint, SpaceTime};
 use crate::Rect;
 use crate::diagram::canvas::Canvas;
 use crate::graphics::scale::{height, space};
-use crate::graphics::{LaneGrid, as_length, whole};
+use crate::graphics::{LaneGrid, as_length, floor_count};
 use crate::layout::Point;
 use core::ops::{Deref, Range};
 use std::collections::BTreeMap;
@@ -116,10 +116,10 @@ impl Grid {
         let cell = self.point(length / to_f64(diagram.last + 1), self.pitch);
         self.zoom = (cell.x / ZOOM_THRESHOLD.x).min(cell.y / ZOOM_THRESHOLD.y).clamp(1.0, ZOOM_MAX);
         // The distance between positions must fit the longest of the events that could be in view.
-        let oldest = diagram.present.saturating_sub(whole(length / STEP_MIN) as u64);
+        let oldest = diagram.present.saturating_sub(floor_count(length / STEP_MIN) as u64);
         let recent = diagram.events.iter().filter(|event| event.position() >= oldest);
         let longest = recent.map(|event| self.length_of(event.size(canvas, self))).fold(STEP_MIN, f64::max);
-        let fitting = whole(length / (longest + GAP)).max(2) as u64;
+        let fitting = floor_count(length / (longest + GAP)).max(2) as u64;
         let count = fitting.min(diagram.last + 1);
         // The view ends one position after the present, or later if there is room to spare.
         let newest = (diagram.present + 1).min(diagram.last);

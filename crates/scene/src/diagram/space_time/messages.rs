@@ -7,8 +7,8 @@
 use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
 use crate::diagram::canvas::{Canvas, Layer};
-use crate::diagram::overlay::{LABEL_PARTS, Stroke, straight};
-use crate::diagram::process_lines::Leg;
+use crate::diagram::overlay::{LABEL_FRACTIONS, Stroke, straight};
+use crate::diagram::process_lines::MessageLine;
 use crate::diagram::routing::{Carried, Carrier};
 use crate::graphics::Item;
 use crate::graphics::scale::{line, opacity, space};
@@ -212,11 +212,11 @@ impl SpaceTime {
             let is_in_past_phase = is_within_phases && message.received_at() <= self.present;
             let opacity = if is_in_past_phase { opacity::PALE } else { opacity::HALF };
             let [sent, _, _, received] = curve;
-            let leg = Leg { message: message.ended, lanes: message.lanes(), ends: [sent, received] };
+            let message_line = MessageLine { message: message.ended, lanes: message.lanes(), ends: [sent, received] };
             let drawn = match (message.flight, message.loss) {
                 // The figure draws the straight arrow of a message in flight. A bent one is drawn here.
                 (Some(id), _) if bend == 0.0 => {
-                    self.lines.add_flight(canvas, grid, id, leg);
+                    self.lines.add_flight(canvas, grid, id, message_line);
                     continue;
                 }
                 (Some(id), _) => {
@@ -226,15 +226,18 @@ impl SpaceTime {
                 }
                 (None, Some(Loss::Partition)) if !self.is_on_partition(canvas, message) => continue,
                 (None, Some(loss)) => {
-                    let [start, end] = self.lines.paint_lost(canvas, grid, &message.key(), leg, loss);
+                    let [start, end] = self.lines.paint_lost(canvas, grid, &message.key(), message_line, loss);
                     straight(start, end)
                 }
                 (None, None) => {
                     // A receipt after the present means that the message is still waiting in its channel. Such a
                     // message has not crossed any partition yet.
                     let has_arrived = message.received_at() <= self.present || !self.phases.is_empty();
-                    let start =
-                        if has_arrived { self.lines.delivered(canvas, grid, &message.key(), leg) } else { sent };
+                    let start = if has_arrived {
+                        self.lines.paint_arrow_background(canvas, grid, &message.key(), message_line)
+                    } else {
+                        sent
+                    };
                     let curve = if start == sent { curve } else { straight(start, received) };
                     canvas.add(Layer::Lines, message.draw(curve, opacity));
                     curve
@@ -247,7 +250,7 @@ impl SpaceTime {
         }
         // The labels of later messages get the first choice of places.
         for (key, label, curve) in labelled.into_iter().rev() {
-            let centres = LABEL_PARTS.map(|fraction| on_curve(curve, fraction));
+            let centres = LABEL_FRACTIONS.map(|fraction| on_curve(curve, fraction));
             grid.label(canvas, &format!("{key}/label"), label, centres.into());
         }
     }

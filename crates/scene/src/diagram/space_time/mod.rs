@@ -223,7 +223,7 @@ impl Element for SpaceTime {
             .routing
             .lanes
             .extend(scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id)));
-        canvas.routing.token_height = Some(TOKEN_HEIGHT * grid.zoom);
+        canvas.routing.label_height = Some(TOKEN_HEIGHT * grid.zoom);
         canvas.routing.labels_max = Some(LABELS_MAX);
         self.paint_lanes(canvas, &grid);
         let events: Vec<_> = self.events.iter().filter(|event| grid.shows(event.at)).collect();

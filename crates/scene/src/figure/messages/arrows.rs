@@ -5,7 +5,7 @@ use super::{MessageContext, Track, losses};
 use crate::figure::PartitionLine;
 use crate::graphics::card_parts::circled_cross;
 use crate::graphics::scale::{dashes, line, opacity, space, symbol};
-use crate::graphics::{Ink, Item, Path, Shape, as_length, whole};
+use crate::graphics::{Ink, Item, Path, Shape, as_length, floor_count};
 use crate::layout::Point;
 use crate::{Rect, Route, Tone};
 
@@ -41,7 +41,7 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
             }
         }
         if is_thick
-            && track.loss.is_none()
+            && track.lost_at.is_none()
             && let Some(columns) = &cx.diagram.routing.columns
         {
             item.shapes.extend(columns.extent(&track.message, cx.layout));
@@ -69,14 +69,14 @@ pub(super) fn draw(tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) ->
 /// Paints a gap into the line of a partition wherever a prominent message passes it without being lost.
 fn add_partition_gaps(shapes: &mut Vec<Shape>, tracks: &[Track], texts: &[Rect], cx: &MessageContext<'_>) {
     let radius = space::L * cx.layout.scale;
-    for track in tracks.iter().filter(|track| track.loss.is_none() && !track.is_background) {
+    for track in tracks.iter().filter(|track| track.lost_at.is_none() && !track.is_background) {
         let path = &track.motion.path;
         let is_near = |line: &PartitionLine| Rect::around_points(&line.points).gap(path.bounds()) <= 0.0;
         if cx.partition.iter().any(is_near)
-            && let Some(part) = losses::crossing(path, cx.partition)
-            && Rect::square(path.at(part), radius).is_clear_of(texts, 0.0)
+            && let Some(fraction) = losses::crossing(path, cx.partition)
+            && Rect::square(path.at(fraction), radius).is_clear_of(texts, 0.0)
         {
-            add(shapes, Shape::circle(path.at(part), radius).filled(Ink::Paper));
+            add(shapes, Shape::circle(path.at(fraction), radius).filled(Ink::Paper));
         }
     }
 }
@@ -117,8 +117,8 @@ fn add_arrow(
     let head = scale * if is_thick { symbol::LARGE_ARROWHEAD } else { symbol::ARROWHEAD };
     let arrow = track.motion.arrow;
     // The neck is where the line ends and the arrowhead begins.
-    let neck = (path.part_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
-    let drawn = Span { end: track.loss.unwrap_or(neck), ..arrow };
+    let neck = (path.fraction_before_end(head) - (1.0 - arrow.end)).max(arrow.start);
+    let drawn = Span { end: track.lost_at.unwrap_or(neck), ..arrow };
     let mut add_line = |from: f64, to: f64, is_faint: bool| {
         let stroke = path.shape(from, to).stroked(ink, width);
         let stroke_opacity = if is_faint { opacity::PALE } else { opacity::STRONG };
@@ -129,9 +129,9 @@ fn add_arrow(
     } else {
         for_each_piece(path, drawn, texts, &mut add_line);
     }
-    if let Some(loss) = track.loss {
+    if let Some(lost_at) = track.lost_at {
         let radius = head + if track.is_background { -scale } else { scale };
-        return Some(Rect::square(path.at(loss), radius));
+        return Some(Rect::square(path.at(lost_at), radius));
     }
     let opacity = if track.is_background { opacity::PALE } else { opacity::STRONG };
     let tip = Shape::arrowhead(path.at(neck), path.at(arrow.end), head);
@@ -146,15 +146,15 @@ fn for_each_piece(path: &Path, span: Span, texts: &[Rect], piece: &mut dyn FnMut
     let is_passed =
         |text: &Rect| text.gap(bounds) < 1.0 && !text.contains(path.at(0.0)) && !text.contains(path.at(1.0));
     let near: Vec<Rect> = texts.iter().copied().filter(is_passed).collect();
-    let samples = if near.is_empty() { 0 } else { whole(path.length() / SAMPLE_DISTANCE) };
+    let samples = if near.is_empty() { 0 } else { floor_count(path.length() / SAMPLE_DISTANCE) };
     let mut start = span.start;
     let mut was_over_text = false;
     for sample in 1..samples {
-        let part = span.start + (span.end - span.start) * as_length(sample) / as_length(samples);
-        let is_over_text = !Rect::square(path.at(part), 0.0).is_clear_of(&near, 2.0);
+        let fraction = span.start + (span.end - span.start) * as_length(sample) / as_length(samples);
+        let is_over_text = !Rect::square(path.at(fraction), 0.0).is_clear_of(&near, 2.0);
         if is_over_text != was_over_text {
-            piece(start, part, was_over_text);
-            start = part;
+            piece(start, fraction, was_over_text);
+            start = fraction;
             was_over_text = is_over_text;
         }
     }

@@ -91,7 +91,7 @@ impl Columns {
             arrow: Span { start: edges.start - reach, end: edges.end + reach },
             travel: if has_entries { Span::WHOLE } else { edges },
             stop: edges.end,
-            rest: (!is_routine).then_some(slow_point),
+            slowest_at: (!is_routine).then_some(slow_point),
         })
     }
 
@@ -100,7 +100,7 @@ impl Columns {
         let row = layout.rect(link.row)?.scaled(1.0 / layout.scale);
         let pill = layout.rect(link.pill)?.scaled(1.0 / layout.scale);
         let is_from_row = link.row == message.flight.from;
-        let is_first_row = row.contains(self.detours.first.centre);
+        let is_first_row = row.contains(self.detours.first_row.centre);
         // Once a client's request has arrived, it is an entry in the log. The request's path then ends at that entry,
         // and the response's path starts there.
         let has_entry = is_from_row || message.delivery == Delivery::Arrived;
@@ -120,8 +120,14 @@ impl Columns {
         };
         let detour = if is_from_row { detour } else { detour.reversed() };
 
-        let rest = (!is_routine).then_some(detour.rest);
-        Some(Motion { path: detour.path(layout.scale), arrow: Span::WHOLE, travel: DETOUR_TRAVEL, stop: 1.0, rest })
+        let slowest_at = (!is_routine).then_some(detour.slowest_at);
+        Some(Motion {
+            path: detour.path(layout.scale),
+            arrow: Span::WHOLE,
+            travel: DETOUR_TRAVEL,
+            stop: 1.0,
+            slowest_at,
+        })
     }
 
     /// Returns the x coordinate of a straight message between a pill and a row. The two directions are a little apart.

@@ -5,10 +5,10 @@
 //!
 //! A *track* is a message with its path, and a *token* is one way to draw its label. An *aligned* token shows log
 //! entries in the columns of their indices, and so must not move sideways. A message without a label is drawn as a
-//! *dot*. A *part* is a position along a path, from 0 to 1. A *group* lists equal messages, and a *kind* lists messages
-//! with the same name. Both are lists of indices into the tracks.
+//! *dot*. A *fraction* is a position along a path, from 0 to 1. A *group* lists equal messages, and a *kind* lists
+//! messages with the same name. Both are lists of indices into the tracks.
 
-use super::nearby::{nearby, nearby_parts};
+use super::nearby::{nearby, nearby_fractions};
 use super::still::{CROSS_RADIUS, MessageLabel};
 use super::tokens::{self, Token};
 use super::{MessageContext, Track, losses};
@@ -65,12 +65,13 @@ pub(super) struct Labeller<'a> {
     lines: Vec<(Option<Route>, Obstacles)>,
     pub(super) labels: Vec<MessageLabel>,
     /// The lines to the labels that are away from their routes, and the names beside entries.
-    pub(super) remarks: Vec<Item>,
+    pub(super) annotations: Vec<Item>,
 }
 
 impl<'a> Labeller<'a> {
     pub(super) fn new(tracks: &[Track], time: Time, occupied: Vec<Rect>, cx: &'a MessageContext<'a>) -> Self {
-        let arriving = tracks.iter().filter(|track| track.is_pending() && track.loss.is_none() && !track.is_background);
+        let arriving =
+            tracks.iter().filter(|track| track.is_pending() && track.lost_at.is_none() && !track.is_background);
         let arriving = arriving.flat_map(Track::arrow_points).collect();
         Self {
             cx,
@@ -79,7 +80,7 @@ impl<'a> Labeller<'a> {
             arriving,
             lines: lines_to_avoid(tracks, cx),
             labels: Vec::new(),
-            remarks: Vec::new(),
+            annotations: Vec::new(),
         }
     }
 
@@ -122,8 +123,7 @@ impl<'a> Labeller<'a> {
     pub(super) fn label_clear(&mut self, track: &mut Track, token: &Token, side: Side) -> bool {
         let path = track.motion.path;
         let is_beside = side == Side::Beside;
-        // If the message is lost, `track.loss` says where on the path its arrow ends.
-        let ends = [0.0, track.loss.unwrap_or(1.0)].map(|part| path.at(part));
+        let ends = [0.0, track.lost_at.unwrap_or(1.0)].map(|fraction| path.at(fraction));
         let end_gap = space::XL * self.cx.layout.scale;
         let pieces_max = if !is_beside && self.has_diagram_line(track) { OWN_LINE_PIECES_MAX } else { 0 };
         let is_clear = |place: &Point| {
@@ -138,11 +138,13 @@ impl<'a> Labeller<'a> {
                 && other_lines.all(|(_, line)| line.crossing(with_margin) == 0)
                 && self.is_on_senders_side(track, *place)
         };
-        let place = nearby_parts(track, self.time, WHOLE_ROUTE).find_map(|part| {
-            let at = path.at(part);
+        let place = nearby_fractions(track, self.time, WHOLE_ROUTE).find_map(|fraction| {
+            let at = path.at(fraction);
             match side {
                 Side::OnArrow => is_clear(&at).then_some(at),
-                Side::Beside => token.bounds.beside_line(at, path.at(part - TOLERANCE), 1.0).into_iter().find(is_clear),
+                Side::Beside => {
+                    token.bounds.beside_line(at, path.at(fraction - TOLERANCE), 1.0).into_iter().find(is_clear)
+                }
             }
         });
         let Some(place) = place else { return false };
@@ -200,8 +202,9 @@ impl<'a> Labeller<'a> {
 
     /// Returns places beside an arrow if a label at `place` would hide most of it, and otherwise none.
     fn beside_short_arrow(&self, track: &Track, label: Rect, place: Point) -> Vec<Point> {
-        let arrow = Rect::around_points(&[0.0, track.loss.unwrap_or(1.0)].map(|part| track.motion.path.at(part)));
-        let cross = if track.loss.is_some() { CROSS_RADIUS * self.cx.layout.scale } else { 0.0 };
+        let arrow =
+            Rect::around_points(&[0.0, track.lost_at.unwrap_or(1.0)].map(|fraction| track.motion.path.at(fraction)));
+        let cross = if track.lost_at.is_some() { CROSS_RADIUS * self.cx.layout.scale } else { 0.0 };
         if arrow.width >= label.width + cross + VISIBLE_MIN || arrow.height >= label.height + cross + VISIBLE_MIN {
             return Vec::new();
         }
@@ -211,7 +214,7 @@ impl<'a> Labeller<'a> {
         }
         // Only the label of a lost message may move sideways. Between the rows of logs, even that label must stay in
         // its column.
-        if track.loss.is_none() || self.cx.diagram.routing.columns.is_some() {
+        if track.lost_at.is_none() || self.cx.diagram.routing.columns.is_some() {
             return Vec::new();
         }
         let right = arrow.right() + space::S - label.left();
@@ -225,7 +228,7 @@ impl<'a> Labeller<'a> {
         let layout = self.cx.layout;
         let anchor = nearby(track, self.time, WHOLE_ROUTE)
             .find(|point| Rect::square(*point, symbol::SMALL_DOT).is_clear_of(&self.occupied, 0.0));
-        let anchor = anchor.unwrap_or(track.motion.path.at(track.loss.unwrap_or(1.0) / 2.0));
+        let anchor = anchor.unwrap_or(track.motion.path.at(track.lost_at.unwrap_or(1.0) / 2.0));
         // Returns the coordinates from `first` up to `end`, at intervals of `step` unscaled pixels.
         let steps = |first: f64, step: f64, end: f64| {
             (0..).map(move |index| first + f64::from(index) * step * layout.scale).take_while(move |at| *at < end)
@@ -254,7 +257,7 @@ impl<'a> Labeller<'a> {
         let mut leader = Item::new("leader", Rect::default());
         leader.shapes.push(Shape::line(&[anchor, token.bounds.translated(place).nearest(anchor)], ink, layout.scale));
         leader.shapes.push(Shape::circle(anchor, symbol::SMALL_DOT * layout.scale).filled(ink));
-        self.remarks.push(leader);
+        self.annotations.push(leader);
         self.put(track, token, place);
     }
 
@@ -298,7 +301,7 @@ impl<'a> Labeller<'a> {
                 line.has_halo = true;
             }
             self.occupied.push(rect);
-            self.remarks.push(item);
+            self.annotations.push(item);
             return;
         }
     }
@@ -323,7 +326,7 @@ impl<'a> Labeller<'a> {
     /// Returns `false` if the message is lost and `place` is across the partition from its sender.
     fn is_on_senders_side(&self, track: &Track, place: Point) -> bool {
         let start = track.motion.path.at(track.motion.arrow.start);
-        track.loss.is_none() || losses::crosses(start, place, self.cx.partition).is_none()
+        track.lost_at.is_none() || losses::crosses(start, place, self.cx.partition).is_none()
     }
 
     fn is_off_commit_lines(&self, rect: Rect) -> bool {

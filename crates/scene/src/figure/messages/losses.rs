@@ -28,13 +28,13 @@ const CARD_TEST_STRIDE: usize = 4;
 /// A message between the sides of a partition may be lost for another reason, such as a crashed receiver. Its arrow is
 /// then shortened, so that it ends before the partition's line. `is_timed` turns this shortening off, for messages that
 /// travel along a time axis.
-pub(super) fn part(message: &Message, motion: Motion, is_timed: bool, cx: &MessageContext<'_>) -> f64 {
+pub(super) fn lost_at(message: &Message, motion: Motion, is_timed: bool, cx: &MessageContext<'_>) -> f64 {
     let flight = &message.flight;
     let is_dropped_on_the_way = matches!(flight.fate, Fate::Doomed { .. }) && message.loss != Some(Loss::Receiver);
-    let has_constant_speed = motion.rest.is_none();
+    let has_constant_speed = motion.slowest_at.is_none();
     let without_partition = if is_dropped_on_the_way && has_constant_speed {
         // A dropped message stops progressing, so its progress at `Time::MAX` is where it is dropped.
-        motion.part(flight.progress(Time::MAX)).max(DRAWN_FRACTION_MIN)
+        motion.fraction_at(flight.progress(Time::MAX)).max(DRAWN_FRACTION_MIN)
     } else {
         motion.stop
     };
@@ -64,7 +64,9 @@ pub(super) fn diverted(message: &Message, motion: Motion, cx: &MessageContext<'_
     let is_clear = |end: Point| {
         // The cards are shrunk by a pixel, so that an arrow may touch their edges.
         let mut cards = cx.layout.boxes().map(|(_, card)| card.expanded(-1.0));
-        cards.all(|card| parts().step_by(CARD_TEST_STRIDE).all(|fraction| !card.contains(start.toward(end, fraction))))
+        cards.all(|card| {
+            sample_fractions().step_by(CARD_TEST_STRIDE).all(|fraction| !card.contains(start.toward(end, fraction)))
+        })
     };
     // Prefer an end near the usual path, but penalise an arrow that is too short for its label.
     let cost = |end: &Point| {
@@ -96,7 +98,7 @@ fn is_at_partition(message: &Message, cx: &MessageContext<'_>) -> bool {
 }
 
 /// Returns evenly spaced fractions from 0 to 1, at which a path is sampled.
-pub(super) fn parts() -> impl Iterator<Item = f64> {
+pub(super) fn sample_fractions() -> impl Iterator<Item = f64> {
     (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES))
 }
 
@@ -119,7 +121,7 @@ pub(super) fn crosses(start: Point, end: Point, lines: &[PartitionLine]) -> Opti
 /// Returns the first fraction at which a path crosses one of the lines.
 pub(super) fn crossing(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
     let step = 1.0 / f64::from(SAMPLES);
-    parts().skip(1).find_map(|end| {
+    sample_fractions().skip(1).find_map(|end| {
         let start = end - step;
         let within_piece = crosses(path.at(start), path.at(end), lines)?;
         Some(start + step * within_piece)
@@ -132,7 +134,7 @@ fn nearest_fraction(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
         let at = path.at(fraction);
         lines.iter().flat_map(|line| &line.points).map(|point| point.distance(at)).reduce(f64::min)
     };
-    let distances = parts().filter_map(|fraction| Some((fraction, distance(fraction)?)));
+    let distances = sample_fractions().filter_map(|fraction| Some((fraction, distance(fraction)?)));
     distances.min_by(|(_, one), (_, other)| one.total_cmp(other)).map(|(fraction, _)| fraction)
 }
 

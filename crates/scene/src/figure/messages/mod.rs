@@ -4,7 +4,7 @@
 //! messages are dots. The submodules share these terms:
 //!
 //! - A *track* is the layout of one message, and a *token* is one way to draw its label.
-//! - A *part* is a position along a path, from 0 at the sender to 1 at the receiver.
+//! - A *fraction* is a position along a path, from 0 at the sender to 1 at the receiver.
 //! - A message that *recedes* into the background has a faint arrow and no label. The others are *prominent*.
 //! - A *still picture* is that of a paused run. Its labels move aside so as to cover nothing.
 
@@ -135,9 +135,9 @@ impl MessageLayer {
         let mut items = vec![arrows::draw(&tracks, &texts, cx)];
         let mut labels = Vec::new();
         if let Some(time) = cx.paused_at {
-            let (placed_labels, remarks) = still::settle(&mut tracks, time, &texts, cx);
+            let (placed_labels, annotations) = still::settle(&mut tracks, time, &texts, cx);
             labels = placed_labels;
-            items.extend(remarks);
+            items.extend(annotations);
         } else {
             tracks::label_moving(&mut tracks, cx);
         }

@@ -18,27 +18,27 @@ const WHOLE_ROUTE: f64 = 1.0;
 /// The least gap between a dot and an obstacle.
 const DOT_GAP: f64 = 0.5;
 
-/// Converts the fractions of [`nearby_parts`] to points on the track's arrow.
+/// Converts the fractions of [`nearby_fractions`] to points on the track's arrow.
 pub(super) fn nearby(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = Point> + use<> {
     let path = track.motion.path;
-    nearby_parts(track, time, reach).map(move |fraction| path.at(fraction))
+    nearby_fractions(track, time, reach).map(move |fraction| path.at(fraction))
 }
 
 /// Returns the fractions of a track's path at which its label may be placed.
 ///
 /// The ideal position comes first. The others follow on alternating sides, up to the distance `reach`, which is also a
 /// fraction of the path.
-pub(super) fn nearby_parts(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = f64> + use<> {
+pub(super) fn nearby_fractions(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = f64> + use<> {
     let motion = track.motion;
-    let lost_at = track.loss;
-    let best = match (motion.rest, lost_at) {
+    let lost_at = track.lost_at;
+    let best = match (motion.slowest_at, lost_at) {
         // Some messages slow down at one position, so that they can be read. The label belongs there.
         (Some(slowest_at), _) => slowest_at,
         // A message that has arrived or been lost has its label in the middle.
         _ if track.message.delivery != Delivery::Pending => 0.5,
         // The label of a message that will be lost leaves both its sender and its cross visible.
         (None, Some(lost_at)) => LOST_LABEL_FRACTION * lost_at,
-        (None, None) => motion.part(track.message.flight.progress(time)),
+        (None, None) => motion.fraction_at(track.message.flight.progress(time)),
     };
     let end = lost_at.unwrap_or(motion.arrow.end);
     let shifts = (0..=PLACES).map(|step| f64::from(step) / f64::from(PLACES)).take_while(move |shift| *shift <= reach);

@@ -109,8 +109,7 @@ pub(super) fn settle(
         }
         track.place = Some(dot_place(track, time, &obstacles));
     }
-    let annotations = labeller.remarks;
-    (labeller.labels, annotations)
+    (labeller.labels, labeller.annotations)
 }
 
 /// Labels the messages in flight that have no label yet. If a response's label has no room, only its tick or cross is
@@ -125,7 +124,7 @@ fn label_remaining(labeller: &mut Labeller<'_>, tracks: &mut [Track], pending: &
         }
         let track = &mut tracks[index];
         // Messages that end at a partition's line are too close together for more than a few labels.
-        let is_crowded_at_partition = track.loss.is_some() && !cx.partition.is_empty() && !are_at_most_two;
+        let is_crowded_at_partition = track.lost_at.is_some() && !cx.partition.is_empty() && !are_at_most_two;
         if track.token.is_some() || is_crowded_at_partition {
             continue;
         }

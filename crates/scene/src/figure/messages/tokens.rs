@@ -67,7 +67,7 @@ pub(super) fn outcome(message: &Message, tone: Tone, cx: &MessageContext<'_>) ->
 }
 
 fn height(cx: &MessageContext<'_>) -> f64 {
-    cx.diagram.routing.token_height.unwrap_or(HEIGHT)
+    cx.diagram.routing.label_height.unwrap_or(HEIGHT)
 }
 
 /// Creates a token from drawn items. The token grows with the diagram, but by at most [`ZOOM_MAX`].

@@ -23,12 +23,12 @@ pub(super) const DOT: f64 = symbol::DOT;
 const MOVING_LABELS_MAX: usize = 14;
 /// With more prominent arrows than this, the messages that have arrived give way to those in flight.
 const ARROWS_WITH_TRAILS_MAX: usize = 7;
-/// The part of its route at which a message starts. By then, the routes of a broadcast have separated.
+/// The fraction of its route at which a message starts. By then, the routes of a broadcast have separated.
 const START: f64 = 0.15;
 /// The greatest fraction of the view's width that a moving label takes.
 const LABEL_WIDTH_MAX: f64 = 0.5;
 
-/// An interval of a route, in parts from 0 to 1.
+/// An interval of a route, in fractions from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Span {
     pub(super) start: f64,
@@ -47,35 +47,34 @@ pub(super) struct Motion {
     pub(super) arrow: Span,
     /// The span along which the message moves.
     pub(super) travel: Span,
-    /// The part at which the message ends if it is lost on arrival.
+    /// The fraction at which the message ends if it is lost on arrival.
     pub(super) stop: f64,
-    /// The part at which the message slows down halfway through its flight, and at which it stands in a still picture.
-    /// Without one, it moves at a constant speed.
-    pub(super) rest: Option<f64>,
+    /// The fraction at which the message slows down halfway through its flight, and at which it stands in a still
+    /// picture. Without one, it moves at a constant speed.
+    pub(super) slowest_at: Option<f64>,
 }
 
 impl Motion {
     /// Creates a motion at a constant speed along the whole of a path.
     pub(super) fn steady(path: Path) -> Self {
-        Self { path, arrow: Span::WHOLE, travel: Span::WHOLE, stop: 1.0, rest: None }
+        Self { path, arrow: Span::WHOLE, travel: Span::WHOLE, stop: 1.0, slowest_at: None }
     }
 
-    /// Returns the part of the route that is reached after a fraction of the flight.
-    pub(super) fn part(self, progress: f64) -> f64 {
+    /// Returns the fraction of the route that is reached when the flight has made this progress.
+    pub(super) fn fraction_at(self, progress: f64) -> f64 {
         let Span { start, end } = self.travel;
-        let Some(rest) = self.rest else { return start + (end - start) * progress };
-        // `phase` goes from -1 to 1. The cubic easing is slowest at 0, where the message is at `rest`.
+        let Some(slowest_at) = self.slowest_at else { return start + (end - start) * progress };
+        // `phase` goes from -1 to 1. The cubic easing is slowest at 0.
         let phase = 2.0 * progress - 1.0;
-        let distance = if phase < 0.0 { rest - start } else { end - rest };
-        rest + distance * (0.9 * phase * phase + 0.1) * phase
+        let distance = if phase < 0.0 { slowest_at - start } else { end - slowest_at };
+        slowest_at + distance * (0.9 * phase * phase + 0.1) * phase
     }
 
     /// Shortens the travel so that a label of this size keeps off the cards at both ends. The label always travels at
-    /// least from part 0.42 to part 0.58.
+    /// least from 0.42 to 0.58 of the route.
     fn clear_ends(&mut self, label: Rect) {
         let length = self.path.length().max(1.0);
-        // How much of the path a label covers when it is centred on the part `end`, in the direction of the part
-        // `near`.
+        // How much of the path a label covers when it is centred on the fraction `end`, in the direction of `near`.
         let covered = |near: f64, end: f64| {
             let centre = self.path.at(end);
             let far_ahead = centre.toward(self.path.at(near), 1_000.0);
@@ -113,8 +112,8 @@ pub struct Track {
     dot_radius: f64,
     /// Where it stands in a still picture.
     pub(super) place: Option<Point>,
-    /// The part of the route at which the message is lost, or will be.
-    pub(super) loss: Option<f64>,
+    /// The fraction of the route at which the message is lost, or will be.
+    pub(super) lost_at: Option<f64>,
 }
 
 impl Track {
@@ -135,8 +134,8 @@ impl Track {
         }
         // A lost message covers only a fraction of its flight. Rescale that, so it reaches its cross as it is lost.
         let final_progress =
-            if self.loss.is_some() { self.message.flight.progress(Time::MAX).max(TOLERANCE) } else { 1.0 };
-        self.motion.path.at(self.motion.part((progress / final_progress).min(1.0)))
+            if self.lost_at.is_some() { self.message.flight.progress(Time::MAX).max(TOLERANCE) } else { 1.0 };
+        self.motion.path.at(self.motion.fraction_at((progress / final_progress).min(1.0)))
     }
 
     /// Returns the radius of its dot, or half the height of its label.
@@ -184,12 +183,12 @@ impl Track {
 
     /// Returns where its arrow ends in a cross, if it is lost or will be.
     pub fn cross(&self) -> Option<Point> {
-        Some(self.motion.path.at(self.loss?))
+        Some(self.motion.path.at(self.lost_at?))
     }
 
     /// Returns points along its path, up to the cross of a lost message.
     pub(super) fn arrow_points(&self) -> impl Iterator<Item = Point> {
-        losses::parts().map(|part| self.motion.path.at(part * self.loss.unwrap_or(1.0)))
+        losses::sample_fractions().map(|fraction| self.motion.path.at(fraction * self.lost_at.unwrap_or(1.0)))
     }
 
     /// Returns whether this layer should label the message. Entries that have arrived or been lost need no label.
@@ -243,17 +242,17 @@ impl Track {
                 .or_else(|| default_route(flight, &name, cx))?;
             Some(motion_along_route(route, cx))
         })?;
-        let mut loss = along_time.and_then(|(_, loss)| loss);
-        if loss.is_none() {
+        let mut lost_at = along_time.and_then(|(_, lost_at)| lost_at);
+        if lost_at.is_none() {
             motion = losses::diverted(message, motion, cx).unwrap_or(motion);
             let is_to_crashed_node = is_pending && routing.crashed.contains(&flight.to) && !is_background;
             if matches!(flight.fate, Fate::Doomed { .. }) || is_to_crashed_node {
-                loss = Some(losses::part(message, motion, timed.is_some(), cx));
+                lost_at = Some(losses::lost_at(message, motion, timed.is_some(), cx));
             }
         }
-        if let Some(loss) = loss {
-            motion.travel = Span { start: motion.travel.start.min(loss / 2.0), end: loss };
-            motion.rest = motion.rest.filter(|rest| *rest < loss);
+        if let Some(lost_at) = lost_at {
+            motion.travel = Span { start: motion.travel.start.min(lost_at / 2.0), end: lost_at };
+            motion.slowest_at = motion.slowest_at.filter(|slowest_at| *slowest_at < lost_at);
         }
         Some(Self {
             message: message.clone(),
@@ -262,14 +261,14 @@ impl Track {
             is_dot: true,
             is_hidden: is_after_violation || (is_receding && cx.paused_at.is_some() && !cx.caption.is_empty()),
             // A lost message gets its own arrow, since the diagram's would go on beyond the cross.
-            carrier: carrier.filter(|carrier| carrier.is_labelled || loss.is_none()).cloned(),
+            carrier: carrier.filter(|carrier| carrier.is_labelled || lost_at.is_none()).cloned(),
             name,
             label,
             motion,
             token: None,
             dot_radius: layout.scale * if is_background { DOT } else { DOT + 1.0 },
             place: None,
-            loss,
+            lost_at,
         })
     }
 }
@@ -290,10 +289,10 @@ fn carrier_of<'a>(flight: &Flight, cx: &MessageContext<'a>) -> Option<&'a Carrie
     is_long_enough(&diagram_route(carrier.curve, cx), cx).then_some(carrier)
 }
 
-/// Returns the motion of a message along a time axis, and the part at which a partition stops it, if one does.
+/// Returns the motion of a message along a time axis, and the fraction at which a partition stops it, if one does.
 fn motion_along_time(message: &Message, timed: &TimedFlight, cx: &MessageContext<'_>) -> (Motion, Option<f64>) {
     let [sent, mut end] = timed.ends;
-    let mut loss = None;
+    let mut lost_at = None;
     if message.loss == Some(Loss::Partition)
         && let Some(on_line) = timed.at_partition
     {
@@ -301,9 +300,9 @@ fn motion_along_time(message: &Message, timed: &TimedFlight, cx: &MessageContext
         // it.
         let stretch = (ROUTE_LENGTH_MIN / sent.distance(on_line).max(1.0) + TOLERANCE).max(2.0);
         end = sent.toward(on_line, stretch);
-        loss = Some(stretch.recip());
+        lost_at = Some(stretch.recip());
     }
-    (Motion::steady(Path::Curve(Route::straight(sent, end).scaled(cx.diagram.scale))), loss)
+    (Motion::steady(Path::Curve(Route::straight(sent, end).scaled(cx.diagram.scale))), lost_at)
 }
 
 fn motion_along_route(route: Route, cx: &MessageContext<'_>) -> Motion {
@@ -313,8 +312,8 @@ fn motion_along_route(route: Route, cx: &MessageContext<'_>) -> Motion {
         path: Path::Curve(route),
         arrow: Span::WHOLE,
         travel: Span { start: START, end },
-        stop: route.part_before_end(CROSS_RADIUS * cx.layout.scale),
-        rest: None,
+        stop: route.fraction_before_end(CROSS_RADIUS * cx.layout.scale),
+        slowest_at: None,
     }
 }
 
@@ -327,13 +326,13 @@ fn follow_named(tracks: &mut [Track], step: &Step, cx: &MessageContext<'_>) {
         if track.is_subject_of(step) {
             continue;
         }
-        let is_on_same_link = |other: &Track| link(other) == link(track) && other.loss == track.loss;
+        let is_on_same_link = |other: &Track| link(other) == link(track) && other.lost_at == track.lost_at;
         let Some(subject) = tracks.iter().find(|other| is_on_same_link(other) && other.is_subject_of(step)) else {
             continue;
         };
         let motion = subject.motion;
         let track = &mut tracks[index];
-        track.motion = Motion { rest: Some(motion.arrow.start), ..motion };
+        track.motion = Motion { slowest_at: Some(motion.arrow.start), ..motion };
         track.route = motion.path.route();
         track.is_background = true;
         track.dot_radius = cx.layout.scale * (DOT - 1.0);
@@ -378,7 +377,7 @@ pub(super) fn of(messages: &[Message], step: &Step, cx: &MessageContext<'_>) -> 
         !track.is_background && (!has_prominent_flight || is_discussed || track.message.delivery == Delivery::Lost)
     };
     tracks.retain(|track| track.is_pending() || is_worth_a_trail(track));
-    tracks.sort_by_key(|track| (track.is_background, track.message.delivery, track.loss.is_some()));
+    tracks.sort_by_key(|track| (track.is_background, track.message.delivery, track.lost_at.is_some()));
     tracks
 }
 
@@ -398,7 +397,7 @@ pub(super) fn label_moving(tracks: &mut [Track], cx: &MessageContext<'_>) {
         let is_between_cards = !is_in_column && track.motion.travel != Span::WHOLE;
         if let Some(token) = &token
             && is_between_cards
-            && track.loss.is_none()
+            && track.lost_at.is_none()
         {
             track.motion.clear_ends(token.bounds);
         }

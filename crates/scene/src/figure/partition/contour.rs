@@ -1,7 +1,7 @@
 //! Samples a function on a grid over the view, and traces where it changes sign by marching squares.
 
 use crate::figure::Layout;
-use crate::graphics::{as_length, whole};
+use crate::graphics::{as_length, floor_count};
 use crate::layout::Point;
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ pub(super) struct Field {
 
 impl Field {
     pub(super) fn new(layout: &Layout, function: &dyn Fn(Point) -> f64) -> Self {
-        let cells = |length: f64| whole((length / (GRID * layout.scale)).ceil()).clamp(1, 1_000);
+        let cells = |length: f64| floor_count((length / (GRID * layout.scale)).ceil()).clamp(1, 1_000);
         let (columns, rows) = (cells(layout.width) + 1, cells(layout.height) + 1);
         let mut field = Self {
             columns,
@@ -62,7 +62,7 @@ impl Field {
 
     /// Returns the index of the grid point that is nearest to a point.
     pub(super) fn index_of(&self, point: Point) -> usize {
-        let (column, row) = (whole(point.x / self.step_x + 0.5), whole(point.y / self.step_y + 0.5));
+        let (column, row) = (floor_count(point.x / self.step_x + 0.5), floor_count(point.y / self.step_y + 0.5));
         row.min(self.rows - 1) * self.columns + column.min(self.columns - 1)
     }
 
@@ -100,8 +100,8 @@ impl Field {
         if (here > 0.0) == (there > 0.0) {
             return None;
         }
-        let part = here / (here - there);
-        Some(self.point(column, row).toward(self.point(other_column, other_row), part))
+        let fraction = here / (here - there);
+        Some(self.point(column, row).toward(self.point(other_column, other_row), fraction))
     }
 }
 

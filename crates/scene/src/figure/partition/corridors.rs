@@ -4,7 +4,7 @@ use super::contour::Field;
 use super::curved::distance;
 use crate::Rect;
 use crate::figure::Layout;
-use crate::graphics::whole;
+use crate::graphics::floor_count;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
@@ -74,7 +74,7 @@ fn corridors(layout: &Layout, area: Rect, own: &[Rect], foreign: &[Rect]) -> (Ve
         for next in costs.neighbours(at).filter(|next| *next != start && costs.values[*next].is_finite()) {
             if previous[next].is_none() {
                 previous[next] = Some(at);
-                queue.push(Reverse((cost + whole(costs.values[next]), next)));
+                queue.push(Reverse((cost + floor_count(costs.values[next]), next)));
             }
         }
     }

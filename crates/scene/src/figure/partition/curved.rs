@@ -40,7 +40,7 @@ pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition
         let keep_every_point = |_| true;
         Field::new(layout, &depth).contours(&keep_every_point)
     };
-    Partition { sides: sides.iter().enumerate().map(outlines).collect(), lines, open: neutral, ..Partition::default() }
+    Partition { sides: sides.iter().enumerate().map(outlines).collect(), lines, neutral, ..Partition::default() }
 }
 
 /// Returns the partition by one straight line, if there are two sides and room for it.

@@ -14,7 +14,7 @@ use super::layout::Layout;
 use crate::Rect;
 use crate::diagram::routing::Division;
 use crate::graphics::scale::{breakpoint, space};
-use crate::graphics::{as_length, whole};
+use crate::graphics::{as_length, floor_count};
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 use std::cell::Cell;
@@ -67,7 +67,7 @@ pub struct Partition {
     pub(super) is_straight: bool,
     label_end: LabelEnd,
     /// The clients on no side, which the tint of a side leaves out.
-    pub(super) open: Vec<Rect>,
+    pub(super) neutral: Vec<Rect>,
 }
 
 /// The part of a partition's line that messages seldom cross, where its label goes.
@@ -103,7 +103,7 @@ impl Division {
             lines,
             is_straight: true,
             label_end,
-            open: Vec::new(),
+            neutral: Vec::new(),
         }
     }
 }
@@ -120,7 +120,7 @@ fn line_between(one: Rect, other: Rect) -> PartitionLine {
 
 impl PartitionLine {
     fn straight(start: Point, end: Point) -> Self {
-        let steps = whole(start.distance(end) / POINT_DISTANCE).max(1);
+        let steps = floor_count(start.distance(end) / POINT_DISTANCE).max(1);
         Self { points: (0..=steps).map(|step| start.toward(end, as_length(step) / as_length(steps))).collect() }
     }
 }

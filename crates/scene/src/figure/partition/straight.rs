@@ -106,7 +106,7 @@ pub(super) fn partition(sides: [&[Rect]; 2], neutral: &[Rect], area: Rect, scale
         lines: vec![PartitionLine::straight(start, end)],
         is_straight: true,
         label_end: LabelEnd::Either,
-        open: neutral.to_vec(),
+        neutral: neutral.to_vec(),
     })
 }
 

@@ -17,7 +17,7 @@ pub(crate) const STAGE_WORDS: [&str; 4] = ["invokes", "ok", "failed", "unknown"]
 pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
     let names = setup.names();
     let name = |id| names.name(id);
-    let answers = registry::answers(setup.spec.id);
+    let inspector = registry::answers(setup.spec.id);
     let mut text = String::new();
     let is_large_cluster = setup.nodes >= LARGE_CLUSTER_MIN;
     let edits: Vec<_> = timeline.edits().collect();
@@ -53,7 +53,7 @@ pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
             let what = match &event.stage {
                 OperationStage::Invoked(op) => format!("{word} {}", setup.spec.op_text(op)),
                 OperationStage::Ended(Outcome::Ok(reply)) => {
-                    format!("{word} {}", answers.map(|answers| answers.reply_fact(reply)).unwrap_or_default())
+                    format!("{word} {}", inspector.map(|inspector| inspector.reply_fact(reply)).unwrap_or_default())
                 }
                 OperationStage::Ended(Outcome::Failed | Outcome::Unknown) => word.to_owned(),
             };

@@ -257,7 +257,7 @@ pub fn states(timeline: &Recording, at: Instant) -> Option<Vec<NodeState>> {
 
 fn states_of(spec: &'static AnySpec, world: &AnyWorld) -> Vec<NodeState> {
     let state = |card: Card| {
-        let inspector_fields = registry::answers(spec.id).and_then(|answers| answers.node_fields(world, card.id));
+        let inspector_fields = registry::answers(spec.id).and_then(|inspector| inspector.node_fields(world, card.id));
         NodeState::new(card, inspector_fields.unwrap_or_default())
     };
     scene_builder::scene(spec, world).cards.into_iter().map(state).collect()

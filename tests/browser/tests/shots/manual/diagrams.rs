@@ -23,8 +23,7 @@ const FIGURES: [(&str, &str, &str); 10] = [
 fn figures() {
     let camera = Camera::start(sites::plain());
     for (name, scenario_and_time, selector) in FIGURES {
-        // `position` waits until the run is open and paused.
-        camera.open(&format!("#/p/{scenario_and_time}"), NARROW_WINDOW).position();
+        camera.open(&format!("#/p/{scenario_and_time}"), NARROW_WINDOW).wait_until_paused();
         camera.take(name, selector);
     }
 }
@@ -36,7 +35,7 @@ fn fitting() {
     const PHONE_WIDTH: u32 = 360;
     let camera = Camera::start(sites::plain());
     for (name, height) in [("fitting-tall", 740), ("fitting-short", 500), ("fitting-cards", 400)] {
-        camera.open("#/p/quorum-store/quorums-overlap?t=127ms", [PHONE_WIDTH, height]).position();
+        camera.open("#/p/quorum-store/quorums-overlap?t=127ms", [PHONE_WIDTH, height]).wait_until_paused();
         camera.take(name, DIAGRAM);
     }
 }

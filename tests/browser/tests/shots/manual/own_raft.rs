@@ -34,13 +34,11 @@ fn tutorial() {
     camera.open("#/code/challenge/raft", WINDOW);
     camera.wait_for_text(tutorial.label("Open"));
     camera.wait_for_text("Start over");
-    // Wait until the program's nodes are drawn. `call_on` waits for the element, and reading `tagName` has no effect.
-    browser.call_on(".program .card", "tagName");
+    browser.wait_for_element(".program .card");
     // The bug: the leader assumes that a follower has its whole log, instead of the acknowledged part.
     let with_bug = SOLUTION.replace("Math.max(matchIndex[src], index)", "log.length");
     drop_file(browser, ".program-source", "raft.js", &with_bug);
-    // Wait for the notice that follows the drop.
-    browser.call_on(".notice", "tagName");
+    browser.wait_for_element(".notice");
     tutorial.click("button", "Test");
     tutorial.see_quotation();
     camera.take("own-raft-editor", ".app");

@@ -39,8 +39,7 @@ fn parts() {
     camera.take("page-pseudocode", ".stage, .side");
 
     camera.open("#/p/raft/log-replication?t=355ms", WINDOW).show_panel("Events");
-    // Wait until the panel lists an event.
-    camera.browser.call_on(".event", "tagName");
+    camera.browser.wait_for_element(".event");
     camera.browser.settle();
     camera.browser.execute(NUMBER_PARTS, &[json!(PARTS)]);
     camera.take("page-parts", ".app");

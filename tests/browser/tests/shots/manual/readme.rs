@@ -20,8 +20,8 @@ const RULE: &str = "A server votes for at most one candidate per term.";
 fn animation() {
     let camera = Camera::start(sites::plain());
     let browser = &camera.browser;
-    // `stops=0` turns off the walkthrough's pauses. `position` waits until the run is open and paused.
-    camera.open("&stops=0#/p/raft/start?t=228ms", WINDOW).position();
+    // `stops=0` turns off the walkthrough's pauses.
+    camera.open("&stops=0#/p/raft/start?t=228ms", WINDOW).wait_until_paused();
     browser.click_within("button", "More panels", "Toolbar");
     browser.click("button", "Rules");
     camera.wait_for_text("Counterexample");
@@ -48,13 +48,11 @@ fn animation() {
 fn comparison_and_lesson() {
     let camera = Camera::start(sites::plain());
     let page = camera.open("#/vs/partition?t=1500ms", [1160, 900]);
-    // Wait until the run is paused, and then until the results have been computed.
-    page.position();
-    camera.browser.call_on(".results[aria-busy=false]", "tagName");
+    page.wait_until_paused();
+    camera.browser.wait_for_element(".results[aria-busy=false]");
     camera.take_with_margin("comparison", ".versus-stages, .results", 4);
 
     camera.open("#/course/lesson/raft-elections/two-votes", WINDOW);
-    // Wait until the question's options are shown.
-    camera.browser.call_on(".course-option", "tagName");
+    camera.browser.wait_for_element(".course-option");
     camera.take("lesson", ".app");
 }

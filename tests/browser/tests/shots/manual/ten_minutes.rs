@@ -66,7 +66,7 @@ fn tutorial() {
     page.wait_for_role("n1", "Leader");
     page.show_panel(tutorial.label("What if?"));
     // Wait until the table of outcomes has been computed, and open the outcome of the current setting.
-    browser.call_on("[aria-busy=false] .outcome-open", "tagName");
+    browser.wait_for_element("[aria-busy=false] .outcome-open");
     browser.call_on(".outcome-current .outcome-open", "click()");
     tutorial.see_quotation();
     camera.take("ten-minutes-what-if", ".toolbar, .stage, .side");

@@ -27,8 +27,9 @@ properties! { "map-reduce.property." {
 pub(super) struct AttemptSpan {
     pub(super) worker: ProcessId,
     pub(super) attempt: Attempt,
-    pub(super) from: Time,
-    pub(super) to: Option<Time>,
+    pub(super) started_at: Time,
+    /// `None` while the task runs.
+    pub(super) ended_at: Option<Time>,
     /// Whether the task had an earlier attempt.
     pub(super) is_repeated: bool,
 }
@@ -95,16 +96,16 @@ impl Observer<MapReduce> for Monitor {
             .spans
             .iter_mut()
             .rfind(|attempt_span| attempt_span.worker == me)
-            .filter(|attempt_span| attempt_span.to.is_none());
+            .filter(|attempt_span| attempt_span.ended_at.is_none());
         if open.as_ref().map(|attempt_span| attempt_span.attempt) != current_attempt {
             if let Some(attempt_span) = open {
-                attempt_span.to = Some(observation.time);
+                attempt_span.ended_at = Some(observation.time);
             }
             self.spans.extend(current_attempt.map(|attempt| AttemptSpan {
                 worker: me,
                 attempt,
-                from: observation.time,
-                to: None,
+                started_at: observation.time,
+                ended_at: None,
                 is_repeated: self.spans.iter().any(|attempt_span| attempt_span.attempt.task == attempt.task),
             }));
         }

@@ -172,7 +172,7 @@ fn lanes(world: &World<MapReduce>) -> Widget {
     let lane = control_nodes::lanes(&mut plot, world.node_count());
     plot.columns = (0..=2).map(|half| (half * Plot::SIDE / 2, axes::time(span * half / 2))).collect();
     for attempt_span in spans {
-        let [left, right] = [attempt_span.from, attempt_span.to.unwrap_or(world.time())]
+        let [left, right] = [attempt_span.started_at, attempt_span.ended_at.unwrap_or(world.time())]
             .map(|time| (time - started).min(span) * Plot::SIDE / span);
         let (top, bottom) = lane(attempt_span.worker);
         plot.line(

@@ -10,7 +10,7 @@ use consistory_kernel::{MarkKind, ProcessId, trace};
 impl Replica {
     /// Returns whether a sequence number is between the water marks, which are two checkpoints apart.
     pub(super) fn is_in_window(&self, cx: &Cx<'_>, sequence: u32) -> bool {
-        (1..=2 * cx.config().checkpoint_every).contains(&sequence.saturating_sub(self.log.low()))
+        (1..=2 * cx.config().checkpoint_every).contains(&sequence.saturating_sub(self.log.low_water_mark()))
     }
 
     /// As the primary, assigns sequence numbers to the waiting requests.
@@ -19,7 +19,7 @@ impl Replica {
             return;
         }
         while let Some(request) = self.waiting.iter().copied().find(|request| !self.is_proposed(*request)) {
-            let last = self.log.proposals().next_back().map_or(self.log.low(), |proposal| proposal.sequence);
+            let last = self.log.proposals().next_back().map_or(self.log.low_water_mark(), |proposal| proposal.sequence);
             let sequence = last.max(self.state.executed) + 1;
             if !self.is_in_window(cx, sequence) {
                 return;

@@ -36,7 +36,7 @@ impl Replica {
 
     /// Adopts a checkpoint if it is proven and new, and fetches its state if necessary.
     pub(super) fn learn_checkpoint(&mut self, cx: &mut Cx<'_>, proof: Certificate<Checkpoint>) {
-        if proof.subject.sequence <= self.log.low() {
+        if proof.subject.sequence <= self.log.low_water_mark() {
             return;
         }
         trace!(cx, "checkpoint-certificate", proof.subject.sequence);
@@ -58,7 +58,7 @@ impl Replica {
 
     fn discard_up_to(&mut self, cx: &mut Cx<'_>, proof: Certificate<Checkpoint>) {
         self.persist(cx, Record::Stable(proof));
-        let low = self.log.low();
+        let low = self.log.low_water_mark();
         for votes in [&mut self.prepares, &mut self.commits] {
             votes.0.retain(|certificate| certificate.subject.sequence > low);
         }
@@ -67,7 +67,7 @@ impl Replica {
     }
 
     pub(super) fn lacks_state(&self) -> bool {
-        self.log.snapshot.executed < self.log.low()
+        self.log.snapshot.executed < self.log.low_water_mark()
     }
 
     /// Asks the next of the checkpoint's signers, of whom f + 1 are correct.
@@ -75,7 +75,7 @@ impl Replica {
         let signers = self.log.stable.signers.without(cx.me()).to_vec();
         if let Some(&signer) = signers.get(index(self.fetches.into(), signers.len())) {
             self.fetches += 1;
-            self.send(cx, signer, Message::FetchState(self.log.low()));
+            self.send(cx, signer, Message::FetchState(self.log.low_water_mark()));
         }
     }
 
@@ -96,7 +96,7 @@ impl Replica {
         state: Rc<State>,
     ) {
         trace!(cx, "state", from, state.executed);
-        if !self.lacks_state() || proof.subject.sequence < self.log.low() {
+        if !self.lacks_state() || proof.subject.sequence < self.log.low_water_mark() {
             trace!(cx, "state-unwanted");
             return;
         }

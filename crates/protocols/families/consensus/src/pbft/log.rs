@@ -48,13 +48,13 @@ impl Log {
         self.view > self.new_view.as_ref().map_or(0, |message| message.view)
     }
 
-    /// Returns h, the low water mark.
-    pub(super) fn low(&self) -> u32 {
+    /// Returns the paper's h, which is the sequence number of the latest stable checkpoint.
+    pub(super) fn low_water_mark(&self) -> u32 {
         self.stable.subject.sequence
     }
 
     pub(super) fn last(&self) -> u32 {
-        self.slots.last_key_value().map_or(self.low(), |(sequence, _)| *sequence)
+        self.slots.last_key_value().map_or(self.low_water_mark(), |(sequence, _)| *sequence)
     }
 
     pub(super) fn slot(&self, sequence: u32) -> Slot {

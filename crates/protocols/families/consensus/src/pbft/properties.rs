@@ -175,7 +175,7 @@ impl Monitor {
                 }
                 first => *first = Some((id, certificate.subject)),
             },
-            Record::Snapshot(state) if state.executed == replica.log.low() => {
+            Record::Snapshot(state) if state.executed == replica.log.low_water_mark() => {
                 let is_wrong = state.checkpoint() != replica.log.stable.subject;
                 let digests = || [replica.log.stable.subject.digest, state.checkpoint().digest];
                 let evidence = is_wrong.then(|| Evidence::WrongState(id, state.executed, digests()));

@@ -57,7 +57,7 @@ impl Spec for Pbft {
                 let sequence = sequence.parse().ok()?;
                 let holds = |replica: &Replica| match keyword {
                     "prepared" => replica.log.slot(sequence).prepared.is_some(),
-                    "stable" => replica.log.low() >= sequence,
+                    "stable" => replica.log.low_water_mark() >= sequence,
                     _ => replica.state.executed >= sequence,
                 };
                 match *place {

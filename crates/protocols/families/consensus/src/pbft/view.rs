@@ -153,7 +153,7 @@ impl Render for Pbft {
         let own = [
             field("pbft.field.view", replica.log.view),
             field("pbft.field.executed", replica.state.executed),
-            field("pbft.field.stable", replica.log.low()),
+            field("pbft.field.stable", replica.log.low_water_mark()),
             field("pbft.field.waiting", replica.waiting.len()),
         ];
         let behaviour = world.behaviour(id).map(|behaviour| word_field("pbft.role.faulty", behaviour.word()));
@@ -165,7 +165,7 @@ impl Render for Pbft {
         Some(log_view::matrix(world, lengths, ["pbft.field.executed", "pbft.field.stable"], |id| {
             let log = world.disk(id);
             let executed = world.node(id).map(|replica| replica.state.executed);
-            (log.map(|log| cells(log, executed.unwrap_or(0))), [executed, log.map(Log::low)].map(or_dash))
+            (log.map(|log| cells(log, executed.unwrap_or(0))), [executed, log.map(Log::low_water_mark)].map(or_dash))
         }))
     }
 }
@@ -229,10 +229,17 @@ fn cells(log: &Log, executed: u32) -> LogView<impl Fn(u32) -> Cell> {
             Some(Proposal { view, request, .. }) => {
                 Cell::new(view.to_string(), Tone::nth(view.into()), request_text(request))
             }
-            None if index <= log.low() => Cell::new("·".to_owned(), Tone::Muted, Text::key("pbft.cell.discarded")),
+            None if index <= log.low_water_mark() => {
+                Cell::new("·".to_owned(), Tone::Muted, Text::key("pbft.cell.discarded"))
+            }
             None => Cell::new("?".to_owned(), Tone::Muted, Text::key("pbft.cell.missing")),
         };
-        Cell { index, committed: slot.committed.is_some() || index <= log.low(), applied: index <= executed, ..cell }
+        Cell {
+            index,
+            committed: slot.committed.is_some() || index <= log.low_water_mark(),
+            applied: index <= executed,
+            ..cell
+        }
     };
     LogView { last: log.last(), cell }
 }

@@ -156,7 +156,7 @@ impl Replica {
             }
         }
         for proposal in &message.pre_prepares {
-            if proposal.sequence > self.log.low() {
+            if proposal.sequence > self.log.low_water_mark() {
                 self.accept(cx, *proposal);
             }
         }

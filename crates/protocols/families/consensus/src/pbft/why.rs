@@ -92,11 +92,11 @@ fn explain_role(world: &World<Pbft>, id: ProcessId, replica: &Replica) -> Explan
 fn explain_slot(world: &World<Pbft>, id: ProcessId, sequence: u32) -> Option<Explanation> {
     let replica = world.node(id)?;
     let log = &replica.log;
-    if sequence <= log.low() {
+    if sequence <= log.low_water_mark() {
         let claim = node_text(if replica.lacks_state() { "pbft.why.fetching" } else { "pbft.why.discarded" }, id);
         let facts = tally_facts(world, id, Tally { signers: log.stable.signers, needed: quorum(world.node_count()) });
         return Some(explanation(
-            claim.with("sequence", number(log.low())),
+            claim.with("sequence", number(log.low_water_mark())),
             Text::key("pbft.why.rule.stable"),
             "§4.3",
             facts,

@@ -3,8 +3,8 @@
 //! The names G1b, PMP and OTV are those of Adya (1999) and of Kleppmann's Hermitage. The parameters `own` and `reader`
 //! hold the reads and writes of the transaction that is being examined.
 //!
-//! Sets of columns are bit masks. `Read::fields` is the set of columns that a read depends on. If it is `None`, the
-//! read depends on each version as a whole, so every new version counts as a change even if its values are the same.
+//! Sets of columns are bit masks. If `Read::column_mask` is `None`, the read depends on each version as a whole, so
+//! every new version counts as a change even if its values are the same.
 
 use super::TxnId;
 use super::dependencies::{Accesses, Dependency, Edge, Read};
@@ -31,7 +31,7 @@ pub(super) fn loses_update(own: &Accesses, execution: &Execution, change: &Chang
     // Find the transaction's last read of the value. The read must use an overwritten column. Its filter must also
     // select the row, either in the version that the read saw or in the version that is now being replaced.
     let has_read = |read: &&Read| {
-        let uses_overwritten_column = read.fields.is_none_or(|fields| fields & overwritten != 0);
+        let uses_overwritten_column = read.column_mask.is_none_or(|column_mask| column_mask & overwritten != 0);
         read.covers(key) && uses_overwritten_column && (read.selects(key) || read.scan.filter.selects(Some(old_row)))
     };
     let read = own.reads.iter().rfind(has_read)?;
@@ -41,8 +41,8 @@ pub(super) fn loses_update(own: &Accesses, execution: &Execution, change: &Chang
     let tests_only_key = prepared.filter.always_selects(old_row);
     let is_unprotected = tests_only_key || (read_row != Some(old_row) && prepared.filter.selects(read_row));
     // Nothing is lost if the overwritten columns still have the values that were read.
-    let is_value_unchanged = match (read.fields, read_row) {
-        (Some(fields), Some(row)) => row.agrees_with(old_row, fields & overwritten),
+    let is_value_unchanged = match (read.column_mask, read_row) {
+        (Some(column_mask), Some(row)) => row.agrees_with(old_row, column_mask & overwritten),
         _ => false,
     };
     let has_missed_version = read.version_number(key)? < old.number;
@@ -81,7 +81,7 @@ pub(super) fn reads_intermediate(reader: &Accesses, txn: TxnId, writer: &Accesse
         for (key, version) in read.seen.iter().filter(|(key, version)| version.writer == txn && read.selects(key)) {
             let Some(last) = writer.writes.get(key) else { continue };
             let is_replaced = last.new.number > version.number;
-            let depends_on_whole_version = read.fields.is_none();
+            let depends_on_whole_version = read.column_mask.is_none();
             if is_replaced && (depends_on_whole_version || last.new.row != version.row) {
                 return true;
             }
@@ -105,7 +105,7 @@ pub(super) fn vanishes(reader: &Accesses, txn: TxnId, writer: &Accesses) -> bool
 
 /// Classifies a cycle of dependencies, and returns the index of the property that the cycle violates. The class depends
 /// on the number of read-write dependencies on single rows and on predicates.
-pub(super) fn name_of(cycle: &[Edge], loses_update: bool) -> u8 {
+pub(super) fn violated_property(cycle: &[Edge], loses_update: bool) -> u8 {
     if loses_update {
         return LOST_UPDATE;
     }

@@ -123,20 +123,20 @@ impl Catalog {
     /// Formats a key's values in the columns of its index. A row of a table without a key is formatted as its number,
     /// such as `#3`.
     pub(super) fn value_of(&self, key: &Key) -> String {
-        let column_count = self.table_of(key).indexes[key.index.index].columns.len();
+        let column_count = self.table_of(key).indexes[key.index.position].columns.len();
         let is_row_number = column_count == 0 && key.integer().is_some();
         if is_row_number {
             return format!("#{key}");
         }
         // In an index without columns, a key that is no row number marks an end of the index. Its only value is shown.
         let value_count = column_count.max(1);
-        key.beginning(value_count).to_string()
+        key.prefix(value_count).to_string()
     }
 
     /// Names a key for a reader: `x`, `id=1`, or `jobs.id=1` if there are several tables.
     pub(super) fn describe(&self, key: &Key) -> String {
         let table = self.table_of(key);
-        let index = &table.indexes[key.index.index];
+        let index = &table.indexes[key.index.position];
         if table.is_short {
             return key.to_string();
         }
@@ -249,7 +249,7 @@ impl Table {
             });
         }
         for (_, index) in ranked {
-            indexes.push(Index { id: IndexId { table: position, index: indexes.len() }, ..index });
+            indexes.push(Index { id: IndexId { table: position, position: indexes.len() }, ..index });
         }
         Ok(indexes)
     }
@@ -280,7 +280,7 @@ impl Table {
         for check in &self.definition.checks {
             let condition = Resolver::new(self, engine, DEFINITION_TIME).condition(&check.condition)?;
             // `PostgreSQL` includes the column in the name of a constraint on a single column.
-            let column = match only_column(condition.fields()) {
+            let column = match only_column(condition.column_mask()) {
                 Some(position) => format!("_{}", self.columns()[position].name),
                 None => String::new(),
             };
@@ -329,7 +329,7 @@ impl Table {
 
     /// Returns the positions of the key column and of the value column, if this is a key-value table. A key-value table
     /// has exactly two columns, and its value column has integers.
-    pub(super) fn pair(&self) -> Option<[usize; 2]> {
+    pub(super) fn key_value_columns(&self) -> Option<[usize; 2]> {
         let [key] = self.key().columns[..] else { return None };
         if self.columns().len() != 2 {
             return None;
@@ -341,7 +341,7 @@ impl Table {
 
     /// Describes the table for the short statements, if they can use it.
     pub(super) fn schema(&self) -> Option<Schema> {
-        let [key, value] = self.pair()?;
+        let [key, value] = self.key_value_columns()?;
         let columns = self.columns();
         let mut schema = Schema {
             table: self.definition.name.to_string(),
@@ -402,7 +402,7 @@ impl Table {
 
     /// Returns the key of the row that an entry of any index belongs to.
     pub(super) fn row_key(&self, entry: &Key) -> Key {
-        let key_start = if entry.index.holds_rows() { 0 } else { self.indexes[entry.index.index].columns.len() };
+        let key_start = if entry.index.holds_rows() { 0 } else { self.indexes[entry.index.position].columns.len() };
         Key::new(self.key().id, entry.values[key_start..].iter().cloned())
     }
 
@@ -415,19 +415,19 @@ impl Table {
 
 impl Index {
     /// Returns a row's values in the indexed columns, as a key prefix.
-    pub(super) fn beginning(&self, row: &[Value]) -> Key {
+    pub(super) fn prefix(&self, row: &[Value]) -> Key {
         Key::new(self.id, self.columns.iter().map(|column| row[*column].clone()))
     }
 
     /// Returns this index's entry for the row with the given key.
     pub(super) fn entry(&self, key: &Key, row: &[Value]) -> Key {
-        if self.id.holds_rows() { key.clone() } else { self.beginning(row).extended(&key.values) }
+        if self.id.holds_rows() { key.clone() } else { self.prefix(row).extended(&key.values) }
     }
 
     /// Returns the prefix of an entry that must be unique. Returns `None` if the index is not unique, or if the entry
     /// lacks a column or has a `NULL`.
     pub(super) fn unique_part(&self, entry: &Key) -> Option<Key> {
-        let part = entry.beginning(self.columns.len());
+        let part = entry.prefix(self.columns.len());
         let is_whole = part.values.len() == self.columns.len() && !part.values.iter().any(Value::is_null);
         (self.is_unique && is_whole).then_some(part)
     }

@@ -226,7 +226,7 @@ fn access(prepared: &Prepared, engine: Engine) -> Option<Access> {
     let plan = &prepared.plan;
     // In `MySQL`, even a full scan counts as using an index if it reads a secondary index.
     let uses_index = plan.uses_index(prepared) || (engine == Engine::MySql && !plan.index.holds_rows());
-    let index = uses_index.then(|| prepared.table.indexes[plan.index.index].name.to_string());
+    let index = uses_index.then(|| prepared.table.indexes[plan.index.position].name.to_string());
     let searches_rows = !plan.ranges.is_empty() && !prepared.action.is_insert();
     searches_rows.then(|| Access {
         index,

@@ -30,7 +30,7 @@ pub(super) struct Transaction {
     /// Below repeatable read, a transaction has a snapshot only during a statement.
     pub(super) snapshot: Option<Snapshot>,
     /// The statement that `Database::run` executes next. Between steps, this is a statement that waits for a lock.
-    pub(super) blocked: Option<Execution>,
+    pub(super) execution: Option<Execution>,
     /// The level that becomes the session's default if this transaction commits.
     pub(super) later_level: Option<Level>,
     /// Whether the transaction has read or written rows, after which its level cannot change.
@@ -91,7 +91,7 @@ pub struct Database {
     /// The number of statements that the server has received since it started.
     pub(super) received: Unhashed<u32>,
     /// Counts the transaction numbers that have been used or reserved. This is also the next transaction's number.
-    pub(super) begun: TxnId,
+    pub(super) next_txn: TxnId,
     pub(super) events: Unhashed<Vec<Event>>,
 }
 
@@ -119,7 +119,7 @@ impl Database {
                 level,
                 is_autocommit,
                 snapshot: None,
-                blocked: None,
+                execution: None,
                 later_level: None,
                 has_queried: false,
                 checks_duplicates: false,
@@ -148,7 +148,7 @@ impl Database {
     }
 
     /// Returns a transaction's snapshot, or the one that it would take now.
-    pub(super) fn view(&self, txn: TxnId) -> Snapshot {
+    pub(super) fn current_snapshot(&self, txn: TxnId) -> Snapshot {
         let Transaction { snapshot, level, .. } = self.open[&txn];
         snapshot.unwrap_or(Snapshot {
             owner: txn,
@@ -159,7 +159,7 @@ impl Database {
 
     /// Returns a transaction's snapshot, and first takes one if it has none.
     pub(super) fn snapshot(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Snapshot {
-        let mut snapshot = self.view(txn);
+        let mut snapshot = self.current_snapshot(txn);
         snapshot.is_dirty |= cx.has_mutant(Mutant::SeeUncommitted);
         // Each `trace!` marks a line of the pseudocode as executed, including the line that tests for a snapshot.
         trace!(cx, "snapshot");
@@ -191,8 +191,8 @@ impl Database {
             Ok(prepared) => {
                 let prepared = Rc::new(prepared);
                 self.events.0.push(Event::Prepared(prepared.clone()));
-                // `run` takes its statement from `blocked`, for a new statement as well as for a resumed one.
-                self.transaction(txn).blocked = Some(Execution::new(txn, level, statement, prepared, first_write));
+                // `run` takes its statement from `execution`, for a new statement as well as for a resumed one.
+                self.transaction(txn).execution = Some(Execution::new(txn, level, statement, prepared, first_write));
                 self.run(cx, txn);
             }
             Err(error) => self.fail(cx, txn, first_write, error),
@@ -201,7 +201,7 @@ impl Database {
 
     /// Executes a transaction's statement until it completes, fails or has to wait.
     pub(super) fn run(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
-        let mut execution = self.transaction(txn).blocked.take().expect("a waiting transaction has a statement");
+        let mut execution = self.transaction(txn).execution.take().expect("a waiting transaction has a statement");
         trace!(cx, "run", txn);
         // Every lock that is granted from now on records this statement's number.
         self.locks.statement = self.open[&txn].statement;
@@ -213,7 +213,7 @@ impl Database {
         match result {
             Ok(()) => self.complete(cx, execution),
             Err(Stop::Wait(request)) => {
-                self.transaction(txn).blocked = Some(execution);
+                self.transaction(txn).execution = Some(execution);
                 self.wait(cx, request);
                 self.interrupt(cx, txn);
             }
@@ -228,11 +228,11 @@ impl Database {
         if !is_waiting {
             return;
         }
-        let blocked = self.open.get(&txn).and_then(|transaction| transaction.blocked.as_ref());
-        let Some(Execution { statement: Statement::Query(query), first_write, .. }) = blocked else { return };
+        let execution = self.open.get(&txn).and_then(|transaction| transaction.execution.as_ref());
+        let Some(Execution { statement: Statement::Query(query), first_write, .. }) = execution else { return };
         let Some(interruption) = query.until else { return };
         let first_write = *first_write;
-        self.transaction(txn).blocked = None;
+        self.transaction(txn).execution = None;
         self.locks.withdraw(txn);
         self.fail(cx, txn, first_write, Error::Interrupted(interruption));
     }
@@ -287,7 +287,7 @@ impl Database {
     /// Aborts a transaction that is idle or waits for a lock. A waiting statement fails with `error`.
     pub(super) fn kill(&mut self, cx: &mut Cx<'_>, txn: TxnId, error: Error) {
         let client = self.open[&txn].client;
-        let is_blocked = self.open[&txn].blocked.is_some();
+        let is_blocked = self.open[&txn].execution.is_some();
         self.abort(cx, txn, Some(error.clone()));
         if error == Error::Deadlock && cx.config().engine == Engine::MySql {
             // After a deadlock, `MySQL` also ends the `BEGIN` block. The next statement is a transaction of its own.
@@ -318,14 +318,14 @@ impl Database {
     fn take_number(&mut self, client: ProcessId) -> TxnId {
         let reserved = TxnId::from(self.catalog.sessions());
         let client_number = TxnId::from(client.0);
-        let next = self.begun;
+        let next = self.next_txn;
         let settings = &mut self.session(client).settings.0;
         let has_setup_begun = next > 0;
         if has_setup_begun && client_number <= reserved && !settings.has_used_number {
             settings.has_used_number = true;
             return client_number;
         }
-        self.begun = next.max(reserved) + 1;
+        self.next_txn = next.max(reserved) + 1;
         next
     }
 

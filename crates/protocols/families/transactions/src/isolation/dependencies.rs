@@ -54,7 +54,7 @@ pub(super) struct Read {
     is_partial: bool,
     /// The columns that the scan depends on, as a bit mask. `None` means that the scan depends on each version as a
     /// whole, so every new version counts as a change even if its values are the same.
-    pub(super) fields: Option<u128>,
+    pub(super) column_mask: Option<u128>,
 }
 
 impl Read {
@@ -77,8 +77,8 @@ impl Read {
         // unless the scanned index has all the columns that the statement needs.
         let all_columns = u128::MAX;
         let uses_named_columns = matches!(execution.statement, Statement::Query(_)) || scan.plan.is_covering;
-        let used = if uses_named_columns { scan.fields() } else { all_columns };
-        Some(Self { scan, seen, is_partial, fields: tracks_columns.then_some(used) })
+        let used = if uses_named_columns { scan.column_mask() } else { all_columns };
+        Some(Self { scan, seen, is_partial, column_mask: tracks_columns.then_some(used) })
     }
 
     /// Returns whether a key is among those that the scan counts as having read, whether or not its row exists.
@@ -109,8 +109,8 @@ impl Read {
     /// whether the scan has selected that row.
     pub(super) fn is_affected(&self, is_selected: bool, old: Option<&Row>, new: Option<&Row>) -> bool {
         let changes_selection = self.scan.filter.selects(old) != self.scan.filter.selects(new);
-        let is_same = match (self.fields, old, new) {
-            (Some(fields), Some(old), Some(new)) => old.agrees_with(new, fields),
+        let is_same = match (self.column_mask, old, new) {
+            (Some(column_mask), Some(old), Some(new)) => old.agrees_with(new, column_mask),
             _ => false,
         };
         changes_selection || (is_selected && !is_same)

@@ -80,7 +80,7 @@ impl Error {
     }
 
     /// Returns two translation keys: the error's name, and a sentence that gives its cause.
-    pub(super) fn words(&self) -> [&'static str; 2] {
+    pub(super) fn translation_keys(&self) -> [&'static str; 2] {
         match self {
             Self::ConcurrentUpdate | Self::ConcurrentDelete => {
                 ["isolation.error.concurrent_update", "isolation.cause.concurrent_update"]
@@ -115,7 +115,7 @@ impl Error {
                 Text::key("isolation.error.refused_part").with("sql", Arg::Plain(part.to_string()))
             }
             (None, _) => {
-                let [name, _] = self.words();
+                let [name, _] = self.translation_keys();
                 Text::key(name)
             }
         }

@@ -162,7 +162,7 @@ pub(super) fn cells(catalog: &Catalog, key: &Key, row: Option<&Row>, columns: u1
     let table = catalog.table_of(key);
     let content = |column: usize| row.map_or(Value::Nil, |row| value(&row[column]));
     if key.index.table == 0
-        && let Some([_key_column, value_column]) = table.pair()
+        && let Some([_key_column, value_column]) = table.key_value_columns()
     {
         return vec![(value(&key.values[0]), content(value_column))];
     }
@@ -188,12 +188,13 @@ pub(super) fn accesses(execution: &Execution, catalog: &Catalog) -> Vec<Access> 
         for (key, row) in &execution.rows {
             // A statement that uses no column, such as `count(*)`, counts as reading the first column.
             let first_column_bit = 1;
-            let columns = if prepared.fields() == 0 { first_column_bit } else { prepared.fields() };
+            let columns = if prepared.column_mask() == 0 { first_column_bit } else { prepared.column_mask() };
             add(key, Some(row), columns, READ);
         }
     }
     // Sets of columns are bit masks.
-    let assigned = prepared.action.settings().iter().fold(0, |columns, setting| columns | (1 << setting.column));
+    let assigned =
+        prepared.action.assignments().iter().fold(0, |columns, assignment| columns | (1 << assignment.column));
     for change in &execution.changes {
         let new = change.new.row.as_ref();
         let (Some(old_row), Some(new_row)) = (change.old_row(), new) else {
@@ -274,9 +275,8 @@ fn add_answered(
     // Whether a row with this key would be selected regardless of its value.
     let is_always_selected = |key: &language::Value| {
         let Some(condition) = condition else { return true };
-        // `fields` is the bit set of the columns in the condition.
         let key_column_bit = 1;
-        let uses_only_key = (condition.fields() & !key_column_bit) == 0;
+        let uses_only_key = (condition.column_mask() & !key_column_bit) == 0;
         uses_only_key && condition.holds(core::slice::from_ref(key))
     };
     let known_keys: Set<&language::Value> = keys.iter().chain(rows.keys()).collect();

@@ -60,7 +60,7 @@ impl Database {
                         execution.affected += 1;
                         Stage::Next
                     }
-                    Err(Stop::Duplicate { existing, .. }) if new_rows.arbiters.contains(&existing.index.index) => {
+                    Err(Stop::Duplicate { existing, .. }) if new_rows.arbiters.contains(&existing.index.position) => {
                         // Take back the parts of the new row that have been written.
                         execution.writes.clear();
                         execution.changes.retain(|change| change.new.number < first_write);
@@ -149,7 +149,7 @@ impl Database {
 
     /// Advances `MySQL`'s id counter if an update has changed a row's id. The counter moves past the new id, and past
     /// every id that has ever been written. That includes the ids of insertions that were undone.
-    pub(super) fn pass_updated_id(&mut self, cx: &mut Cx<'_>, table: &Table, old: &Row, new: &Row) {
+    pub(super) fn advance_id_counter(&mut self, cx: &mut Cx<'_>, table: &Table, old: &Row, new: &Row) {
         let id = id_of(table, new);
         if id != id_of(table, old) {
             let greatest_written = self.written_ids.get(&table.key().id.table).copied();
@@ -188,8 +188,7 @@ impl Database {
     ) -> Result<Stage, Stop> {
         let table = execution.prepared.table.clone();
         // The row's key consists of its values in the key columns. A table without key columns numbers its rows.
-        let key =
-            if table.key().columns.is_empty() { self.next_row_number(&table) } else { table.key().beginning(&row) };
+        let key = if table.key().columns.is_empty() { self.next_row_number(&table) } else { table.key().prefix(&row) };
         if cx.config().engine == Engine::Postgres {
             trace!(cx, "pg-insert", key.fact());
             for index in &new_rows.arbiters {
@@ -249,7 +248,7 @@ impl Database {
             _ => return Ok(Stage::Proposed(row)),
         };
         let updated = match &new_rows.resolution {
-            Resolution::Update { settings, condition } => {
+            Resolution::Update { assignments, condition } => {
                 // The statement's expressions see the existing row's columns, followed by the proposed row's columns.
                 let values = [&old[..], &row[..]].concat();
                 if let Some(condition) = condition
@@ -257,11 +256,11 @@ impl Database {
                 {
                     return Ok(Stage::Next);
                 }
-                self.updated(cx, execution, settings, &values)?
+                self.apply_assignments(cx, execution, assignments, &values)?
             }
             // The new row may have further duplicates in later unique indexes. So `REPLACE` deletes the existing row,
             // and tries the insertion again.
-            Resolution::Replace if new_rows.arbiters.last() != Some(&existing.index.index) => {
+            Resolution::Replace if new_rows.arbiters.last() != Some(&existing.index.position) => {
                 self.delete(cx, execution, &key, &old)?;
                 execution.affected += 1;
                 return Ok(Stage::Proposed(row));

@@ -6,12 +6,12 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Identifies an index. `table` is the table's position in the catalog, and `index` is the position among that table's
-/// indexes. A table's first index holds the table's rows.
+/// Identifies an index. `table` is the table's position in the catalog, and `position` is the index's among that
+/// table's indexes. A table's first index holds the table's rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct IndexId {
     pub(super) table: usize,
-    pub(super) index: usize,
+    pub(super) position: usize,
 }
 
 impl IndexId {
@@ -19,11 +19,11 @@ impl IndexId {
     pub(super) const FIRST: Self = Self::rows_of(0);
 
     pub(super) const fn rows_of(table: usize) -> Self {
-        Self { table, index: 0 }
+        Self { table, position: 0 }
     }
 
     pub(super) fn holds_rows(self) -> bool {
-        self.index == 0
+        self.position == 0
     }
 }
 
@@ -58,7 +58,7 @@ impl Key {
     }
 
     /// Returns the prefix with the first `length` values.
-    pub(super) fn beginning(&self, length: usize) -> Self {
+    pub(super) fn prefix(&self, length: usize) -> Self {
         Self::new(self.index, self.values.iter().take(length).cloned())
     }
 
@@ -115,11 +115,11 @@ pub(super) struct Range {
 
 impl Range {
     pub(super) fn all(index: IndexId) -> Self {
-        Self::beginning_with(Key::new(index, []))
+        Self::with_prefix(Key::new(index, []))
     }
 
-    pub(super) fn beginning_with(beginning: Key) -> Self {
-        Self { end: beginning.after(), start: beginning }
+    pub(super) fn with_prefix(prefix: Key) -> Self {
+        Self { end: prefix.after(), start: prefix }
     }
 
     /// Creates a range that includes both keys.
@@ -139,7 +139,7 @@ impl Range {
     pub(super) fn last(&self) -> Option<Key> {
         // An inclusive bound is stored as the key followed by `Greatest`.
         match &self.end.values[..] {
-            [bound @ .., Value::Greatest] if !bound.is_empty() => Some(self.end.beginning(bound.len())),
+            [bound @ .., Value::Greatest] if !bound.is_empty() => Some(self.end.prefix(bound.len())),
             _ => None,
         }
     }
@@ -199,7 +199,7 @@ impl fmt::Display for Range {
             return point.fmt(formatter);
         }
         match &self.start.values[..] {
-            [bound @ .., Value::Greatest] => write!(formatter, "{}<..", self.start.beginning(bound.len()))?,
+            [bound @ .., Value::Greatest] => write!(formatter, "{}<..", self.start.prefix(bound.len()))?,
             _ => write!(formatter, "{}..", self.start)?,
         }
         match self.last() {

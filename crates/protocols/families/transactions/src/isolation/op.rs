@@ -63,7 +63,7 @@ impl Reply {
         let prepared = &execution.prepared;
         let mut reply = Self { is_single: prepared.is_single(), ..Self::empty(Some(execution.txn)) };
         let is_short = !matches!(execution.statement, Statement::Query(_));
-        if is_short && let Some([key_column, value_column]) = prepared.table.pair() {
+        if is_short && let Some([key_column, value_column]) = prepared.table.key_value_columns() {
             let pair = |row: &[language::Value]| (row[key_column].clone(), row[value_column].integer().unwrap_or(0));
             reply.rows = execution.rows.iter().map(|(_, row)| pair(row)).collect();
         } else {

@@ -257,7 +257,7 @@ impl Monitor {
         }
         if let Some(cycle) = cycle {
             self.troubles.0[Trouble::NotSerializable as usize] = true;
-            let anomaly = anomalies::name_of(&cycle, loses_update);
+            let anomaly = anomalies::violated_property(&cycle, loses_update);
             let terminals = &mut self.terminals.0;
             report.reach(anomaly);
             // A phantom or a vanished transaction also forms a read-skew cycle. Keep the more specific finding.

@@ -54,7 +54,7 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
         return vec![ResultRow { values, writer: None, is_pair: false }];
     }
     let key_and_value =
-        prepared.table.pair().map(|columns| columns.map(|field| Output::Value(Expression::Field(field))));
+        prepared.table.key_value_columns().map(|columns| columns.map(|field| Output::Value(Expression::Field(field))));
     let is_pair = key_and_value.is_some_and(|key_and_value| outputs == key_and_value);
     let result = |(key, row): &(_, Row)| {
         // A row that the statement has changed has the statement's own transaction as its writer.

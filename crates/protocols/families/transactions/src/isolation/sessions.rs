@@ -52,7 +52,7 @@ pub struct Durable {
     pub(super) rows: Map<Key, Version>,
     sessions: Map<ProcessId, Session>,
     /// The counter from which transactions get their numbers. It is 0 until the first transaction begins.
-    begun: TxnId,
+    next_txn: TxnId,
     /// The table of the short statements, such as `read x`, if it was created explicitly.
     pub(super) schema: Option<Rc<Schema>>,
     /// The tables from `CREATE TABLE`.
@@ -93,9 +93,9 @@ impl Storage for Durable {
                 self.ids.insert(*table, *next);
             }
             Record::Commit(rows) => self.rows.extend(rows.iter().cloned()),
-            Record::Session(client, session, begun) => {
+            Record::Session(client, session, next_txn) => {
                 self.sessions.insert(*client, session.clone());
-                self.begun = *begun;
+                self.next_txn = *next_txn;
             }
         }
     }
@@ -114,7 +114,7 @@ impl Database {
             catalog: durable.catalog(config),
             has_table: durable.schema.is_some() || !durable.tables.is_empty(),
             ids: durable.ids.clone(),
-            begun: durable.begun,
+            next_txn: durable.next_txn,
             ..Self::default()
         }
     }
@@ -185,7 +185,7 @@ impl Database {
                 Response::Done(Reply { serial: session.serial, ..reply })
             }
             Err(error) => {
-                let [error_name, ..] = error.words();
+                let [error_name, ..] = error.translation_keys();
                 cx.note("isolation.fails", &[("client", Fact::Process(client)), ("error", Fact::Word(error_name))]);
                 Response::Failed
             }
@@ -197,7 +197,7 @@ impl Database {
 
     fn persist_session(&mut self, cx: &mut Cx<'_>, client: ProcessId) {
         trace!(cx, "save-session", client);
-        cx.persist(Record::Session(client, self.session(client).clone(), self.begun));
+        cx.persist(Record::Session(client, self.session(client).clone(), self.next_txn));
     }
 
     fn dispatch(&mut self, cx: &mut Cx<'_>, client: ProcessId, statement: &Statement) {
@@ -298,7 +298,7 @@ impl Database {
 
     /// Defines the table of the short statements. Fails if a table exists or a transaction has begun.
     fn create(&mut self, cx: &mut Cx<'_>, schema: &Rc<Schema>) -> Result<(), Error> {
-        if self.has_table || self.begun > 0 {
+        if self.has_table || self.next_txn > 0 {
             return Err(Error::TableExists(self.catalog.tables[0].name().clone()));
         }
         self.catalog = Catalog::new(&[], Some(schema), cx.config());
@@ -310,7 +310,7 @@ impl Database {
     /// Adds a table, before the first transaction.
     fn define(&mut self, cx: &mut Cx<'_>, definition: &TableDefinition) -> Result<(), Error> {
         let has_short_table = self.has_table && self.catalog.declared().is_empty();
-        if self.begun > 0 || has_short_table {
+        if self.next_txn > 0 || has_short_table {
             return Err(Error::refused(format!("CREATE TABLE {}", definition.name)));
         }
         let table = self.catalog.define(definition, cx.config())?;

@@ -131,7 +131,8 @@ impl Spec for Isolation {
         let client_named =
             |name| names_of(world).parse(client_count_max, name).filter(|id| world.client(*id).is_some());
         let key_named = |word| parse_key(word, KeyType::Text).map(Key::short);
-        let key_and_value_columns = world.disk(DATABASE).and_then(|disk| disk.catalog(world.config()).tables[0].pair());
+        let key_and_value_columns =
+            world.disk(DATABASE).and_then(|disk| disk.catalog(world.config()).tables[0].key_value_columns());
         let value_column = key_and_value_columns.map(|[_, value]| value);
         let value_of = |row: &Row| row[value_column?].integer();
         match *words {
@@ -149,7 +150,7 @@ impl Spec for Isolation {
                 let client = client_named(client)?;
                 let key = key_named(key)?;
                 let seen = world.node(DATABASE).and_then(|node| {
-                    let snapshot = node.view(node.transaction_of(client)?);
+                    let snapshot = node.current_snapshot(node.transaction_of(client)?);
                     value_of(node.store.visible(&key, snapshot)?.row.as_ref()?)
                 });
                 Some(seen == Some(value.parse().ok()?))

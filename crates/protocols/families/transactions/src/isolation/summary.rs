@@ -28,7 +28,7 @@ pub(super) struct Summary {
     /// Whether the statement, at repeatable read, has rewritten another transaction's row with identical values.
     pub(super) is_rewrite: bool,
     /// Whether all the statement's changes created new rows.
-    pub(super) is_new: bool,
+    pub(super) has_created_rows: bool,
     pub(super) unseen: Option<Unseen>,
 }
 
@@ -44,7 +44,7 @@ impl Summary {
             results: results::project(execution, &shown_outputs(execution), engine),
             affected: execution.affected,
             is_rewrite,
-            is_new: execution.changes.iter().all(|change| change.old_row().is_none()),
+            has_created_rows: execution.changes.iter().all(|change| change.old_row().is_none()),
             unseen: unseen(execution, store),
         }
     }
@@ -56,17 +56,16 @@ fn shown_outputs(execution: &Execution) -> Vec<Output> {
     if !prepared.outputs.is_empty() {
         return prepared.outputs.clone();
     }
-    let assigned: Vec<usize> = prepared.action.settings().iter().map(|setting| setting.column).collect();
+    let assigned: Vec<usize> = prepared.action.assignments().iter().map(|assignment| assignment.column).collect();
     let is_sql = matches!(execution.statement, Statement::Query(_));
     // The text of a statement on a single row already shows the key, so the result shows only the value. An SQL
     // statement without `SET`, such as a `DELETE`, shows both.
     let is_sql_without_set = is_sql && assigned.is_empty();
     let shows_only_value = prepared.is_single() && !is_sql_without_set;
     let first_column = 0;
-    // `pair` has the key column and the value column of a table that has only these two.
-    let columns = match prepared.table.pair() {
+    let columns = match prepared.table.key_value_columns() {
         Some([_, value]) if shows_only_value => vec![value],
-        Some(pair) => pair.to_vec(),
+        Some(columns) => columns.to_vec(),
         None if matches!(prepared.action, Action::Update(_)) => assigned,
         None if prepared.table.key().columns.is_empty() => vec![first_column],
         None => prepared.table.key().columns.clone(),
@@ -92,7 +91,7 @@ fn unseen(execution: &Execution, store: &Store) -> Option<Unseen> {
         let old = seen.and_then(|seen| seen.row.as_ref()).filter(is_selected);
         let new = newer.row.as_ref().filter(is_selected);
         let is_same = match (old, new) {
-            (Some(old), Some(new)) => old.agrees_with(new, prepared.fields()),
+            (Some(old), Some(new)) => old.agrees_with(new, prepared.column_mask()),
             _ => old.is_none() && new.is_none(),
         };
         (!is_same).then(|| Unseen { key: key.clone(), seen: seen.map(|seen| seen.writer), newer: newer.clone() })

@@ -235,9 +235,9 @@ impl Terminals {
         line.prepared = Some(prepared.clone());
         // `used` is a bit mask of columns. `SELECT *` does not say which columns matter, so only its condition counts.
         let omits_columns = prepared.outputs.len() < prepared.table.columns().len();
-        let mut used = if omits_columns { prepared.fields() } else { prepared.fields_of_condition() };
-        for setting in prepared.action.settings() {
-            used |= 1 << setting.column;
+        let mut used = if omits_columns { prepared.column_mask() } else { prepared.condition_column_mask() };
+        for assignment in prepared.action.assignments() {
+            used |= 1 << assignment.column;
         }
         if line.txn != SETUP_TXN {
             *self.used_columns.entry(prepared.table.key().id.table).or_default() |= used;

@@ -75,7 +75,9 @@ fn transaction(world: &World<Isolation>, terminal: &Terminal) -> Explanation {
     if let Some(database) = world.node(DATABASE).filter(|database| database.open.contains_key(txn)) {
         facts.extend(database.locks.awaited_by(*txn).and_then(|request| waiting(database, request)));
         for (key, chain) in database.store.rows() {
-            let Some(latest) = chain.last().filter(|latest| !database.view(*txn).sees(latest)) else { continue };
+            let Some(latest) = chain.last().filter(|latest| !database.current_snapshot(*txn).sees(latest)) else {
+                continue;
+            };
             let reason = if latest.commit.is_some() { "isolation.why.later" } else { "isolation.why.uncommitted" };
             facts.push(txn_text(reason, latest.writer).with("key", key_arg(&database.catalog, key)));
         }
@@ -111,7 +113,7 @@ pub(super) fn unseen_text(catalog: &Catalog, reader: TxnId, Unseen { key, seen, 
 }
 
 fn failure(txn: TxnId, error: &Error) -> Text {
-    let [_, cause] = error.words();
+    let [_, cause] = error.translation_keys();
     txn_text(cause, txn)
 }
 

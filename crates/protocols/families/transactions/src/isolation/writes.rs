@@ -10,7 +10,7 @@ use super::error::Error;
 use super::execution::{Change, Execution, Stop};
 use super::key::Key;
 use super::language::{Time, Value};
-use super::prepare::{Action, Setting};
+use super::prepare::{Action, ResolvedAssignment};
 use super::store::Row;
 use super::{Cx, Engine};
 
@@ -50,8 +50,8 @@ impl Database {
     ) -> Result<(), Error> {
         let prepared = execution.prepared.clone();
         match &prepared.action {
-            Action::Update(settings) => {
-                let new_row = self.updated(cx, execution, settings, row)?;
+            Action::Update(assignments) => {
+                let new_row = self.apply_assignments(cx, execution, assignments, row)?;
                 let is_affected = self.update(cx, execution, key, row, new_row)?;
                 if is_affected {
                     execution.affected += 1;
@@ -69,16 +69,16 @@ impl Database {
 
     /// Applies assignments to a row, and returns the new row. `values` are the row's old values, followed in an upsert
     /// by the proposed ones.
-    pub(super) fn updated(
+    pub(super) fn apply_assignments(
         &self,
         cx: &Cx<'_>,
         execution: &Execution,
-        settings: &[Setting],
+        assignments: &[ResolvedAssignment],
         values: &[Value],
     ) -> Result<Row, Error> {
         let table = &execution.prepared.table;
         let mut new = values.to_vec();
-        for Setting { column, value } in settings {
+        for ResolvedAssignment { column, value } in assignments {
             // In `MySQL`, an assignment sees the ones before it.
             let result = value.evaluate(if cx.config().engine == Engine::MySql { &new } else { values })?;
             let row_number = execution.rows.len() + 1;
@@ -90,7 +90,7 @@ impl Database {
         if new.iter().zip(values).any(|(new, old)| !new.is_identical(old)) {
             let now = Value::Time(Time::after_start(self.clock()));
             for (column, _) in table.columns().iter().enumerate().filter(|(_, definition)| definition.has_update_time) {
-                if settings.iter().all(|setting| setting.column != column) {
+                if assignments.iter().all(|assignment| assignment.column != column) {
                     // `store` needs a row number only for an error message, so any number will do.
                     let row_number = 1;
                     new[column] = table.store(column, &now, row_number)?;
@@ -113,7 +113,7 @@ impl Database {
         // A row's key consists of its values in the primary key's columns. Without a primary key, a row has a hidden
         // key that never changes.
         let has_primary_key = !table.key().columns.is_empty();
-        let new_key = if has_primary_key { table.key().beginning(&new) } else { key.clone() };
+        let new_key = if has_primary_key { table.key().prefix(&new) } else { key.clone() };
         execution.rows.push((new_key.clone(), new.clone()));
         if cx.config().has_innodb_details() && new == *old {
             // `MySQL` skips an update that changes nothing. Report the update to the monitor anyway, since it can still
@@ -146,7 +146,7 @@ impl Database {
             }
         }
         // If the update has changed a generated id, `MySQL` advances its id counter beyond the new id.
-        self.pass_updated_id(cx, &table, old, &new);
+        self.advance_id_counter(cx, &table, old, &new);
         Ok(true)
     }
 
@@ -209,7 +209,7 @@ impl Database {
 
     /// Returns the duplicate-key error for a new index entry that conflicts with an existing one.
     pub(super) fn duplicate(table: &Table, new: &Key, existing: &Key) -> Stop {
-        let index_position = new.index.index;
+        let index_position = new.index.position;
         let index = &table.indexes[index_position];
         let values: Vec<String> = new.values[..index.columns.len()].iter().map(Value::to_string).collect();
         let error = Error::DuplicateKey {

@@ -103,7 +103,7 @@ impl CommitDiagram for PaxosCommit {
     }
 
     /// Returns the chips on a node's card, or `None` for an RM's default chips.
-    fn held(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Vec<Chip>> {
+    fn card_chips(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Vec<Chip>> {
         if roles(focus.world).is_acceptor(id) {
             return Some(seats(focus, id));
         }
@@ -217,7 +217,7 @@ fn doubt_of(focus: &Focus<'_, PaxosCommit>, rm: ProcessId) -> Option<Doubt> {
     };
     let highest_leader = leaders.max();
     // The RM is not blocked, so its doubt will pass.
-    Some(Doubt::passing(match (highest_leader, outcome) {
+    Some(Doubt::transient(match (highest_leader, outcome) {
         // A ballot above zero means that a leader has taken over.
         (Some((ballot, id)), _) if ballot > Ballot::ZERO => {
             let key =

@@ -253,7 +253,7 @@ impl Node {
         trace!(cx, "response", from);
         trace!(cx, "is-awaited");
         if !self.transactions().contains_key(&txn) {
-            self.reports.0.push(Report::Unawaited(Wait::Attempt(txn)));
+            self.reports.0.push(Report::LateResponse(Wait::Attempt(txn)));
         }
         let coordination = self.transactions().get_mut(&txn).filter(|coordination| coordination.phase == phase)?;
         coordination.awaited.remove(&cx.config().layout.shard_of(from)).then(|| {

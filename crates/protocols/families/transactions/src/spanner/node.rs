@@ -55,7 +55,7 @@ pub(super) enum Report {
     /// The server has given up waiting.
     TimedOut(Wait),
     /// The server has received a response that it no longer waits for.
-    Unawaited(Wait),
+    LateResponse(Wait),
     /// The server has decided to commit a transaction, or has completed a read-only one.
     Succeeded {
         client: ProcessId,

@@ -97,7 +97,7 @@ impl Observer<Spanner> for Monitor {
                 Report::Finished(..)
                 | Report::Synchronised(..)
                 | Report::TimedOut(_)
-                | Report::Unawaited(_)
+                | Report::LateResponse(_)
                 | Report::Succeeded { .. } => {}
             }
         }

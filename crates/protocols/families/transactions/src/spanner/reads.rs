@@ -98,7 +98,7 @@ impl Node {
         trace!(cx, "snapshot");
         trace!(cx, "has-all");
         let Some(reader) = self.reads.readers.get_mut(&id.client).filter(|reader| reader.id == id) else {
-            return self.reports.0.push(Report::Unawaited(Wait::Read(id)));
+            return self.reports.0.push(Report::LateResponse(Wait::Read(id)));
         };
         reader.versions.extend(versions);
         let Some(values) = reader.keys.iter().map(|key| Some(reader.versions.get(key)?.value)).collect() else {

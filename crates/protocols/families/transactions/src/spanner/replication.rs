@@ -167,7 +167,7 @@ impl Node {
         if term == self.durable.term && !self.votes.is_empty() {
             self.votes.insert(from);
         } else if term < self.durable.term {
-            self.reports.0.push(Report::Unawaited(Wait::Term(term)));
+            self.reports.0.push(Report::LateResponse(Wait::Term(term)));
         }
         trace!(cx, "is-elected", self.votes);
         if 2 * self.votes.count() > cx.config().layout.size(self.shard) {
@@ -250,7 +250,7 @@ impl Node {
             trace!(cx, "appended-stale");
             // A longer timeout would not have helped if the lease vote has already ended.
             if self.now.latest < until {
-                self.reports.0.push(Report::Unawaited(Wait::Term(term)));
+                self.reports.0.push(Report::LateResponse(Wait::Term(term)));
             }
             return;
         };

@@ -70,7 +70,7 @@ impl Stalls {
         for report in &node.reports.0 {
             if let Report::TimedOut(wait) = *report {
                 self.time_out(server, node.shard, wait);
-            } else if let Report::Unawaited(wait) = *report {
+            } else if let Report::LateResponse(wait) = *report {
                 // A response has arrived that the server no longer waits for.
                 self.record_late_response(server, node.shard, wait);
             } else if let Report::Succeeded { client, serial } = *report {

@@ -65,7 +65,7 @@ impl Statistics {
                 | Report::Served(..)
                 | Report::ReadWaits
                 | Report::TimedOut(_)
-                | Report::Unawaited(_)
+                | Report::LateResponse(_)
                 | Report::Succeeded { .. } => {}
             }
         }

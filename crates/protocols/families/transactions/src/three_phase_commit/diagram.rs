@@ -5,7 +5,6 @@
 //!
 //! A [`Focus`] is the transaction that the diagram shows, and a node's "part" is its state in that transaction. A
 //! [`Doubt`] says why a participant does not know the decision, and an "informant" is a reachable node that knows it.
-//! A doubt is "passing" if it will end even if no fault is repaired.
 
 use super::ThreePhaseCommit;
 use super::message::{Message, MessageKind};
@@ -116,11 +115,11 @@ impl CommitDiagram for ThreePhaseCommit {
         }
         if !part.has_failed {
             let cause = Text::key("three-phase-commit.diagram.electing").with("node", Arg::Process(part.coordinator));
-            return Some(Doubt::passing(cause));
+            return Some(Doubt::transient(cause));
         }
         let missing = last_to_fail(focus, waiter)?;
         if missing.is_empty() {
-            return Some(Doubt::passing(Text::key("three-phase-commit.diagram.recovering")));
+            return Some(Doubt::transient(Text::key("three-phase-commit.diagram.recovering")));
         }
         let cause =
             Text::key("three-phase-commit.diagram.last_to_fail").with("missing", names(focus.world, &missing.to_vec()));
@@ -129,7 +128,7 @@ impl CommitDiagram for ThreePhaseCommit {
 
     /// Returns the chips on a coordinator's card: one for each participant's acknowledgement of the pre-commit. `None`
     /// keeps the card's usual content.
-    fn held(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Vec<Chip>> {
+    fn card_chips(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Vec<Chip>> {
         let CoordinatorState::Acks { waiting } = focus.part(id)?.lead.as_ref()? else { return None };
         let ack_chip = |member| {
             if waiting.contains(member) {

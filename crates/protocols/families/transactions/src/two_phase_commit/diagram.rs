@@ -1,8 +1,8 @@
 //! The diagram: the two phases between the lanes of the coordinator and the participants.
 //!
 //! A [`Focus`] is the transaction that the diagram shows. A [`Doubt`] says why a participant does not know the
-//! decision, and an "informant" is a reachable node that knows it. A doubt is "passing" if it will end even if no
-//! fault is repaired. A "note" is an entry that a node adds to the run's journal.
+//! decision, and an "informant" is a reachable node that knows it. A "note" is an entry that a node adds to the
+//! run's journal.
 
 use super::message::{Message, MessageKind};
 use super::notes;
@@ -95,7 +95,7 @@ impl CommitDiagram for TwoPhaseCommit {
                     focus.members.nodes().filter(|id| !state.votes.contains_key(id)).collect();
                 focus.collecting("transaction.diagram.missing_votes", COORDINATOR, &missing)
             }
-            None => Doubt::passing(coordinator_text("two-phase-commit.diagram.unknown")),
+            None => Doubt::transient(coordinator_text("two-phase-commit.diagram.unknown")),
         })
     }
 
@@ -131,7 +131,7 @@ fn help_from_peer(focus: &Focus<'_, TwoPhaseCommit>, id: ProcessId) -> Option<Do
     let can_abort =
         |peer: &ProcessId| focus.reaches(id, *peer) && focus.part(*peer).is_some() && !waiting.contains(peer);
     let peer = focus.members.nodes().find(can_abort)?;
-    Some(Doubt::passing(Text::key("two-phase-commit.diagram.unvoted_peer").with("node", Arg::Process(peer))))
+    Some(Doubt::transient(Text::key("two-phase-commit.diagram.unvoted_peer").with("node", Arg::Process(peer))))
 }
 
 pub(super) fn message_label(world: &World<TwoPhaseCommit>, message: &Message) -> Text {

@@ -12,7 +12,7 @@ use super::{EntryLabel, Log, Logs, Slots, pills};
 use crate::diagram::canvas::Canvas;
 use crate::diagram::routing::Division;
 use crate::graphics::scale::{TOLERANCE, breakpoint, client, font_size, height, space};
-use crate::graphics::{Length, Stack, as_length, whole};
+use crate::graphics::{Length, Stack, as_length, floor_count};
 use crate::layout::{self, Point};
 use crate::{Rect, Scene};
 use core::ops::RangeInclusive;
@@ -104,7 +104,7 @@ struct Ring<'a> {
     size: Size,
     pill_height: f64,
     /// The horizontal strip for the pills that belong to no side of a partition. Without a partition, it has all pills.
-    open_band: Rect,
+    neutral_band: Rect,
     /// The area of each side.
     areas: Vec<Rect>,
     cards: Vec<(&'a Log, Rect)>,
@@ -133,7 +133,7 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     else {
         return false;
     };
-    let free = pills::paint(canvas, logs, &ring.sides.open, ring.open_band, ring.pill_height, None);
+    let free = pills::paint(canvas, logs, &ring.sides.neutral, ring.neutral_band, ring.pill_height, None);
     logs.paint_status(canvas, ring.status_line(area, free));
     if ring.sides.is_divided() {
         for (side, side_area) in ring.sides.all.iter().zip(&ring.areas) {
@@ -159,7 +159,7 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
         ring.paint_seats(canvas, log, *rect, area);
     }
     // The labels of messages grow with the cards.
-    canvas.routing.token_height =
+    canvas.routing.label_height =
         Some((ring.size.height / 4.0 - space::XXS).clamp(height::LINE + space::XXS, height::TALL));
     true
 }
@@ -204,7 +204,7 @@ impl<'a> Ring<'a> {
         let below = bounds(&sides.all[1])?.top();
         // The title of the upper side is above its cards.
         let top = bounds(&sides.all[0])?.top() - LINE - space::L;
-        let has_room = below - above >= CUT_MIN && top >= self.open_band.bottom();
+        let has_room = below - above >= CUT_MIN && top >= self.neutral_band.bottom();
         if !has_room || sides.all.iter().any(|side| !side.others.is_empty()) {
             return None;
         }
@@ -231,22 +231,26 @@ impl<'a> Ring<'a> {
         } else {
             (PILL_PER_CARD_HEIGHT * size.height).clamp(LINE, height::TALL - space::XXS)
         };
-        let is_status_brief = logs.has_headline() && sides.open.len() == 1 && area.width >= breakpoint::WIDE / 2.0;
+        let is_status_brief = logs.has_headline() && sides.neutral.len() == 1 && area.width >= breakpoint::WIDE / 2.0;
         let has_room_beside_pills = area.width >= breakpoint::FULL || is_status_brief;
         let has_nodes_without_log = scene.cards.len() > logs.logs.len();
         let has_status_line =
             logs.status.is_some() && (!has_room_beside_pills || sides.is_divided() || has_nodes_without_log);
         let top = area.top() + if has_status_line { LINE } else { 0.0 };
-        let open_band =
-            Rect::from_top_left(area.left(), top, area.width, pills::height(sides.open.len(), area.width, pill_height));
+        let neutral_band = Rect::from_top_left(
+            area.left(),
+            top,
+            area.width,
+            pills::height(sides.neutral.len(), area.width, pill_height),
+        );
         // A ring with an odd number of cards has one card at its top, and may have room for pills in the corner beside
         // it.
         let corner_width = area.width / 2.0 - size.width;
-        let width_for_pills = (client::WIDTH + 4.0 * space::XXL) * as_length(sides.open.len());
+        let width_for_pills = (client::WIDTH + 4.0 * space::XXL) * as_length(sides.neutral.len());
         let has_free_corner = corner_width >= width_for_pills && logs.logs.len() % 2 == 1 && logs.logs.len() > FEW_MAX;
-        let starts_level_with_pills = sides.open.is_empty() || (has_free_corner && !sides.is_divided());
+        let starts_level_with_pills = sides.neutral.is_empty() || (has_free_corner && !sides.is_divided());
         let passage = if sides.is_divided() { space::M } else { (2.0 * size.clearance()).min(PASSAGE_MAX) };
-        let top = if starts_level_with_pills { top + space::M } else { open_band.bottom() + passage };
+        let top = if starts_level_with_pills { top + space::M } else { neutral_band.bottom() + passage };
         let rest = area.with_top(top);
         let areas = strips(&sides, rest, is_side_by_side(area));
         let mut cards = Vec::new();
@@ -272,13 +276,13 @@ impl<'a> Ring<'a> {
             }
             cards.extend(side.logs.iter().copied().zip(places));
         }
-        Some(Self { sides, size, pill_height, open_band, areas, cards, is_in_place: false })
+        Some(Self { sides, size, pill_height, neutral_band, areas, cards, is_in_place: false })
     }
 
     /// Returns the place of the status. That is its own line if one is reserved. Otherwise it is the `free` width
     /// beside the pills, shortened if a card is in the way.
     fn status_line(&self, area: Rect, free: f64) -> Rect {
-        if self.open_band.top() > area.top() {
+        if self.neutral_band.top() > area.top() {
             return area.top_part(LINE);
         }
         let beside = area.top_part(self.pill_height).left_part(free).inset(space::M, 0.0);
@@ -304,7 +308,7 @@ impl<'a> Ring<'a> {
         }
 
         let line = rect.inset(padding - 1.0, padding).bottom_part(entry_height);
-        let fitting = u32::try_from(whole(line.width / pitch)).unwrap_or(1);
+        let fitting = u32::try_from(floor_count(line.width / pitch)).unwrap_or(1);
         let needed = logs.end().max(logs.last_index + 1) - logs.first_index;
         let count = fitting.min(needed.max(SLOTS_MIN)).max(1);
         // All cards normally show the same indices. A card whose log is far behind shows earlier indices, so that its

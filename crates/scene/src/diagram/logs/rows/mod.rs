@@ -38,11 +38,11 @@ const GAP_MAX: f64 = 68.0;
 /// The least height of a gap that holds the seats, if they are not beside the logs.
 const SEATS_GAP: f64 = 52.0;
 /// The width of the headings in a wide view.
-const HEADING: Share = Share { part: 0.21, least: 186.0, most: 250.0 };
+const HEADING: Share = Share { fraction: 0.21, least: 186.0, most: 250.0 };
 /// The width of the headings in a narrow view.
 const NARROW_HEADING: f64 = 89.0;
 /// The width of the column of facts beside the logs.
-const FACTS: Share = Share { part: 0.15, least: 140.0, most: 190.0 };
+const FACTS: Share = Share { fraction: 0.15, least: 140.0, most: 190.0 };
 /// The width of a detour for the messages of clients on either side of the rows.
 const SIDE_DETOUR: f64 = 56.0;
 /// The least distance between two slots that show commands.
@@ -60,16 +60,16 @@ struct PitchMin {
     narrow: f64,
 }
 
-/// A width that is a part of the view's, within limits.
+/// A width that is a fraction of the view's, within limits.
 struct Share {
-    part: f64,
+    fraction: f64,
     least: f64,
     most: f64,
 }
 
 impl Share {
     fn of(&self, width: f64) -> f64 {
-        (self.part * width).clamp(self.least, self.most)
+        (self.fraction * width).clamp(self.least, self.most)
     }
 }
 
@@ -78,7 +78,7 @@ impl Share {
 enum Band<'a> {
     Status,
     /// The pills that belong to no side of a partition. Without a partition, these are all pills.
-    OpenPills,
+    NeutralPills,
     /// The pills of the side with this index.
     Pills(usize),
     /// The line for the title of the side with this index.
@@ -162,7 +162,7 @@ impl<'a> Rows<'a> {
         let sides = Sides::of(logs, scene);
         let has_room_for_status = width >= pills::STATUS_WIDTH + 2.0 * (client::WIDTH + space::XXL + space::L);
         let is_status_beside_clients =
-            has_room_for_status && (1..=2).contains(&sides.open.len()) && scene.cards.len() == logs.logs.len();
+            has_room_for_status && (1..=2).contains(&sides.neutral.len()) && scene.cards.len() == logs.logs.len();
         let mut rows = Self {
             logs,
             sides,
@@ -240,7 +240,7 @@ impl<'a> Rows<'a> {
             // The gap below the pills is smaller, because their messages can also use the title line that follows.
             stack.gap(if count > 0 { (self.gap - space::XXL).max(space::M) } else { 0.0 });
         };
-        add_pills(&mut stack, Band::OpenPills, self.sides.open.len());
+        add_pills(&mut stack, Band::NeutralPills, self.sides.neutral.len());
         for (index, side) in self.sides.all.iter().enumerate() {
             stack.gap(if index > 0 { self.divider_height() } else { 0.0 });
             if side.logs.is_empty() {
@@ -277,7 +277,7 @@ impl<'a> Rows<'a> {
         for (band, rect) in bands {
             match band {
                 Band::Status => self.logs.paint_status(canvas, rect),
-                Band::OpenPills => self.paint_open_pills(canvas, rect),
+                Band::NeutralPills => self.paint_neutral_pills(canvas, rect),
                 Band::Pills(side) => {
                     pills::paint(canvas, self.logs, &self.sides.all[side].others, rect, self.pill_height(), None);
                     areas.push(rect);
@@ -317,9 +317,9 @@ impl<'a> Rows<'a> {
         self.set_routing(canvas, area, slots, boundaries);
     }
 
-    fn paint_open_pills(&self, canvas: &mut Canvas<'_>, band: Rect) {
+    fn paint_neutral_pills(&self, canvas: &mut Canvas<'_>, band: Rect) {
         let middle = self.clients_middle(canvas.sizing.scene, band);
-        let free = pills::paint(canvas, self.logs, &self.sides.open, band, self.pill_height(), middle);
+        let free = pills::paint(canvas, self.logs, &self.sides.neutral, band, self.pill_height(), middle);
         if self.is_status_beside_clients {
             self.logs.paint_status(canvas, band.left_part(free - space::XL));
         }
@@ -327,7 +327,7 @@ impl<'a> Rows<'a> {
 
     /// Makes messages travel in the columns of the slots.
     fn set_routing(&self, canvas: &mut Canvas<'_>, area: Rect, slots: Slots, boundaries: Vec<Rect>) {
-        canvas.reserved.row_lanes = Some(if self.is_wide { space::XL + space::XXS } else { space::L });
+        canvas.reserved.row_link_spacing = Some(if self.is_wide { space::XL + space::XXS } else { space::L });
         let detours = self.detours(canvas, area);
         let requests =
             if self.sides.is_divided() { Vec::new() } else { requests::paint(canvas, self.logs, &slots, detours) };
@@ -352,7 +352,7 @@ impl<'a> Rows<'a> {
             next_index: last_of_first_row.map_or(self.logs.first_index, |entry| entry.index + 1),
         });
         let tallest = if self.is_wide { height::TALL } else { height::ROW };
-        canvas.routing.token_height = Some((self.gap - space::XL).clamp(height::LINE, tallest));
+        canvas.routing.label_height = Some((self.gap - space::XL).clamp(height::LINE, tallest));
         canvas.routing.entries = Some(slots);
     }
 
@@ -374,16 +374,16 @@ impl<'a> Rows<'a> {
 
     /// Returns the room around the rows, once they and the pills are placed.
     fn detours(&self, canvas: &Canvas<'_>, area: Rect) -> Detours {
-        let first = self.sides.all.iter().flat_map(|side| &side.logs).find_map(|log| canvas.card(log.id));
+        let first_row = self.sides.all.iter().flat_map(|side| &side.logs).find_map(|log| canvas.card(log.id));
         let clients = canvas.sizing.scene.clients.iter().filter_map(|client| canvas.card(client.id));
-        let first = first.unwrap_or(area);
+        let first_row = first_row.unwrap_or(area);
         let clients_bottom = clients.clone().map(Rect::bottom).fold(0.0, f64::max);
         let tops = canvas.sizing.scene.cards.iter().filter_map(|card| Some(canvas.card(card.id)?.top()));
         Detours {
-            first,
-            top: tops.filter(|top| *top > clients_bottom).fold(first.top(), f64::min),
-            margin: area.left() - self.margin,
-            last_pill: clients.map(Rect::right).fold(0.0, f64::max),
+            first_row,
+            nodes_top: tops.filter(|top| *top > clients_bottom).fold(first_row.top(), f64::min),
+            brackets_left: area.left() - self.margin,
+            clients_right: clients.map(Rect::right).fold(0.0, f64::max),
             view_right: canvas.view().right(),
         }
     }

@@ -20,7 +20,8 @@ impl Rows<'_> {
             area.with_left(area.left() - self.margin).expanded(SIDE_DETOUR + space::L).clipped(canvas.view());
         // A client that belongs to no side can reach every node. If that holds for all clients, the line stops at the
         // right end of the rows, so that the clients' messages can pass it.
-        let clients_reach_all = canvas.sizing.scene.clients.iter().all(|client| self.sides.open.contains(&client.id));
+        let clients_reach_all =
+            canvas.sizing.scene.clients.iter().all(|client| self.sides.neutral.contains(&client.id));
         let line_span = if clients_reach_all { line_span.with_right(area.right()) } else { line_span };
         let line_between = |pair: &[Rect]| Rect {
             centre: Point { y: pair[0].bottom().midpoint(pair[1].top()), ..line_span.centre },

@@ -62,8 +62,8 @@ impl LiveRun {
             self.setup.spec.properties.iter().enumerate().find(|(_, property)| property.id == id)?;
         let violation =
             self.timeline.world().violations().iter().find(|violation| usize::from(violation.property) == number)?;
-        // `beyond` returns `None` if the violation happened within the protocol's assumptions, and so is not by design.
-        panels::beyond(&self.timeline, property, number)?;
+        // Without a caveat, the violation happened within the protocol's assumptions, and so is not by design.
+        panels::caveat(&self.timeline, property, number)?;
         self.timeline.world_after(violation.step)
     }
 }

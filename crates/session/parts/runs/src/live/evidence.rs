@@ -39,11 +39,11 @@ fn explain_finding(
     // Disabled rules come first, since they are the likely cause.
     let rules = timeline.spec.mutants.iter().zip(0..).filter(|(_, number)| world_then.has_mutant(*number));
     let off = rules.map(|(mutant, _)| Text::key("because.rule-off").with("rule", Arg::Word(mutant.says)));
-    let beyond = super::panels::beyond(timeline, property, usize::from(finding.property)).map(Text::key);
+    let caveat = super::panels::caveat(timeline, property, usize::from(finding.property)).map(Text::key);
     Some(Explanation {
         claim: claim.with("time", Arg::Time(finding.time)),
         rule: Text::key(property.says),
-        facts: off.chain(beyond).chain(facts).collect(),
+        facts: off.chain(caveat).chain(facts).collect(),
         source: property.source,
         since: None,
     })

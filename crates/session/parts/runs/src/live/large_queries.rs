@@ -67,7 +67,7 @@ impl LargeQueries for LiveRun {
     }
 
     fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
-        let inspector = self.answers()?;
+        let inspector = self.inspector()?;
         scene_builder::large_cluster_by(inspector, self.timeline.world(), aspect)
     }
 

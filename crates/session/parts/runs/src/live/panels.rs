@@ -213,7 +213,7 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
             explanation: Text::key(property.says),
             source: property.source,
             expectation: property.expectation,
-            beyond: beyond(timeline, property, number).map(Text::key),
+            beyond: caveat(timeline, property, number).map(Text::key),
             // Omit the category if it only repeats the property's name.
             part: property.part.filter(|part| part.id() != property.id).map(|part| Text::key(part.name())),
             harm: property.harm,
@@ -240,7 +240,7 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
 
 /// Returns the translation key of the conditions under which a property is not guaranteed. For a violated property,
 /// returns it only if those conditions applied at the violation.
-pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -> Option<&'static str> {
+pub(super) fn caveat(timeline: &Recording, property: &Property, number: usize) -> Option<&'static str> {
     let world = timeline.world();
     let finding = world.violations().iter().find(|finding| usize::from(finding.property) == number);
     let Some(finding) = finding else { return property.beyond };
@@ -333,16 +333,16 @@ fn recent_lines(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
 
 fn inspect_message(timeline: &Recording, id: MessageId) -> Option<Inspection> {
     let flight = timeline.world().flights().find(|flight| flight.id == id)?;
-    let answers = registry::answers(timeline.spec.id)?;
+    let inspector = registry::answers(timeline.spec.id)?;
     let mut fields = match &flight.body {
-        Body::Peer { message, .. } => answers.message_fields(message),
+        Body::Peer { message, .. } => inspector.message_fields(message),
         Body::Request { serial, op } => {
             vec![
                 Field { name: Text::key("inspect.operation"), value: timeline.spec.label(op) },
                 Field { name: Text::key("inspect.serial"), value: Text::plain(serial.to_string()) },
             ]
         }
-        Body::Response { serial, answer } => response_fields(answers, *serial, answer),
+        Body::Response { serial, answer } => response_fields(inspector, *serial, answer),
     };
     fields.push(time_field("inspect.sent", flight.sent_at));
     fields.push(time_field("inspect.arrives", flight.arrives_at));
@@ -381,11 +381,11 @@ pub(crate) fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
     title.with("from", Arg::Process(flight.from)).with("to", Arg::Process(flight.to))
 }
 
-fn response_fields(answers: &AnyInspector, serial: u32, answer: &consistory_kernel::Response<Opaque>) -> Vec<Field> {
+fn response_fields(inspector: &AnyInspector, serial: u32, answer: &consistory_kernel::Response<Opaque>) -> Vec<Field> {
     use consistory_kernel::Response;
     let value = match answer {
         _ if let Some(error) = answer.error() => Text::key(error.word),
-        Response::Done(reply) => Text::plain(answers.reply_text(reply)),
+        Response::Done(reply) => Text::plain(inspector.reply_text(reply)),
         Response::Redirect(Some(node)) => Text::key("inspect.redirect").with("node", Arg::Process(*node)),
         Response::Redirect(None) => Text::key("inspect.redirect.nowhere"),
         Response::Failed => Text::key("inspect.failed"),

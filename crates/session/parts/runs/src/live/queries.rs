@@ -72,19 +72,19 @@ impl LiveRun {
     pub(super) fn cached_matrix(&self) -> Option<Matrix> {
         // The matrix needs the protocol's inspector, which is loaded lazily. `answers` returns `None` until the
         // inspector has loaded, and nothing must be cached before then.
-        self.answers()?;
+        self.inspector()?;
         self.panel_cache.matrix.get(cursor(&self.timeline), || commits::matrix(&self.timeline))
     }
 
     /// Returns the table of node state at the cursor.
     pub(super) fn cached_board(&self) -> Option<Board> {
-        let inspector = self.answers()?;
+        let inspector = self.inspector()?;
         self.panel_cache.board.get(cursor(&self.timeline), || inspector.board(self.timeline.world()))
     }
 
     /// Returns the protocol's time series.
     pub(super) fn cached_curve(&self) -> Option<Curve> {
-        let inspector = self.answers()?;
+        let inspector = self.inspector()?;
         let tip = self.timeline.tip();
         let key = (cursor(&self.timeline), tip.steps(), tip.time());
         self.panel_cache.curve.get(key, || curve(inspector, &self.timeline))
@@ -92,13 +92,13 @@ impl LiveRun {
 
     /// Returns the route that the large-cluster view draws at the cursor.
     pub(super) fn cached_featured_path(&self) -> Option<FeaturedPath> {
-        let inspector = self.answers()?;
+        let inspector = self.inspector()?;
         self.panel_cache.featured_path.get(cursor(&self.timeline), || inspector.featured_path(self.timeline.world()))
     }
 
     /// Returns the chart that the large-cluster view draws at the cursor.
     pub(super) fn cached_bar_chart(&self) -> Option<BarChart> {
-        let inspector = self.answers()?;
+        let inspector = self.inspector()?;
         self.panel_cache.bar_chart.get(cursor(&self.timeline), || inspector.bar_chart(self.timeline.world()))
     }
 

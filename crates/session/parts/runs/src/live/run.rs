@@ -120,7 +120,7 @@ impl LiveRun {
     }
 
     /// Returns the protocol's query functions if they are loaded.
-    pub(super) fn answers(&self) -> Option<&'static AnyInspector> {
+    pub(super) fn inspector(&self) -> Option<&'static AnyInspector> {
         registry::answers(self.setup.spec.id)
     }
 

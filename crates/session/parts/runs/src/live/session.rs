@@ -326,7 +326,7 @@ impl Session for LiveRun {
     }
 
     fn figures(&self) -> Vec<Metric> {
-        self.answers().map(|answers| answers.figures(self.timeline.world())).unwrap_or_default()
+        self.inspector().map(|inspector| inspector.figures(self.timeline.world())).unwrap_or_default()
     }
 
     fn card(&self, id: ProcessId) -> Option<Card> {
@@ -338,15 +338,15 @@ impl Session for LiveRun {
     }
 
     fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
-        self.answers().map(|answers| answers.thread(self.timeline.world(), id)).unwrap_or_default()
+        self.inspector().map(|inspector| inspector.thread(self.timeline.world(), id)).unwrap_or_default()
     }
 
     fn aspects(&self) -> &'static [ColourScheme] {
-        self.answers().map_or(&[], |answers| answers.aspects)
+        self.inspector().map_or(&[], |inspector| inspector.aspects)
     }
 
     fn explain(&self, subject: Subject) -> Vec<Explanation> {
-        self.answers().map(|answers| answers.why(self.timeline.world(), subject)).unwrap_or_default()
+        self.inspector().map(|inspector| inspector.why(self.timeline.world(), subject)).unwrap_or_default()
     }
 
     fn setting_notices(&self) -> Vec<SettingNotice> {

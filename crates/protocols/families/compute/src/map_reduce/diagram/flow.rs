@@ -1,9 +1,8 @@
 //! Draws the tasks on each worker: input splits with their key–value pairs, the shuffle, and the sums.
 //!
 //! The map tasks are numbered first, and then come the reduce tasks. With 3 map tasks, task 3 sums partition 0 of the
-//! map outputs. A pair is a word with its count. An [`AttemptSpan`] is one execution of a task by a worker; its end
-//! time `to` is `None` while the task runs. The functions named `…_key` return the ids by which arrows refer to the
-//! elements of the figure.
+//! map outputs. A pair is a word with its count. An [`AttemptSpan`] is one execution of a task by a worker. The
+//! functions named `…_key` return the ids by which arrows refer to the elements of the figure.
 
 use super::{clipped, lost_on, reduce_tone, task_name};
 use crate::map_reduce::MapReduce;
@@ -97,7 +96,7 @@ impl Flow<'_> {
         let config = self.world.config();
         let worker = worker(self.world, id);
         let reduces = config.maps..config.maps + config.reduces;
-        let has_ended = span.is_some_and(|span| span.to.is_some());
+        let has_ended = span.is_some_and(|span| span.ended_at.is_some());
         let output: Vec<Chip> = if !has_ended {
             let unusual_speed = worker.map(|worker| worker.speed).filter(|percent| *percent != NORMAL_SPEED);
             let speed_chip =

@@ -129,7 +129,7 @@ fn lost_on(world: &World<MapReduce>, task: u32) -> Option<ProcessId> {
     let has_output = |id| flow::worker(world, id).is_some_and(|worker| worker.outputs.contains_key(&task));
     let last = attempts.clone().next_back()?;
     let is_lost = attempts.all(|span| {
-        let has_ended = span.to.is_some();
+        let has_ended = span.ended_at.is_some();
         has_ended && !has_output(span.worker)
     });
     is_lost.then_some(last.worker)

@@ -1,7 +1,6 @@
 //! Draws what each process has at the end of each phase: a request, or a certificate.
 //!
 //! A certificate is drawn as [`Seats`]: a row of places that fill as matching messages arrive.
-//! [`Log::low`] is the paper's low water mark, which is the sequence number of the latest stable checkpoint.
 
 use super::{Column, Focus, reply_text};
 use crate::pbft::log::Log;
@@ -99,8 +98,9 @@ impl Focus<'_> {
         let at = self.end_of(id, Column::PrePrepare)?;
         let Some(proposal) = self.accepted(log) else {
             // The replica may have discarded the request because a stable checkpoint covers it.
-            let sequence = self.sequence().filter(|sequence| *sequence <= log.low())?;
-            let chip = Chip::new(sequence_text(log.low())).tone(Tone::Muted).tag(self.heading(Column::Checkpoint));
+            let sequence = self.sequence().filter(|sequence| *sequence <= log.low_water_mark())?;
+            let chip =
+                Chip::new(sequence_text(log.low_water_mark())).tone(Tone::Muted).tag(self.heading(Column::Checkpoint));
             return Some(LaneEvent::new(Entry::key(id, sequence), at, chip));
         };
         let detail = if id == self.primary() { sequence_text(proposal.sequence) } else { Text::plain("") };
@@ -140,7 +140,7 @@ impl Focus<'_> {
     /// having accepted the request; the request is then shown beside the commits.
     fn votes(&self, id: ProcessId, log: &Log, column: Column) -> Option<LaneEvent> {
         let replica = self.world.node(id)?;
-        let is_discarded = self.sequence().is_some_and(|sequence| sequence <= log.low());
+        let is_discarded = self.sequence().is_some_and(|sequence| sequence <= log.low_water_mark());
         if is_discarded {
             return None;
         }
@@ -176,7 +176,7 @@ impl Focus<'_> {
     /// Shows the certificate of a replica's stable checkpoint. It is empty unless the checkpoint covers the shown
     /// request.
     fn checkpoint(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
-        let signers = if log.low() >= self.sequence()? { log.stable.signers } else { NodeSet::EMPTY };
+        let signers = if log.low_water_mark() >= self.sequence()? { log.stable.signers } else { NodeSet::EMPTY };
         self.seats(id, Column::Checkpoint, signers, Tone::Neutral)
     }
 

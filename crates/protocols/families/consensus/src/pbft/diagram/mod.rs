@@ -2,8 +2,7 @@
 //! replica's certificates on its lane. A view change takes the place of the first two phases, and a checkpoint has
 //! phases of its own.
 //!
-//! A [`Round`] is the agreement on one sequence number in one view. [`Log::low`] is the paper's low water mark, which
-//! is the sequence number of the latest stable checkpoint.
+//! A [`Round`] is the agreement on one sequence number in one view.
 
 mod certificates;
 mod messages;
@@ -116,7 +115,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
 
 fn log_entry(world: &World<Pbft>, id: ProcessId, sequence: u32) -> Option<Entry> {
     let log = world.disk(id)?;
-    if sequence <= log.low() {
+    if sequence <= log.low_water_mark() {
         return Some(log_diagram::compacted(sequence));
     }
     let slot = log.slot(sequence);
@@ -180,7 +179,7 @@ impl<'a> Focus<'a> {
         use Column::{
             Checkpoint, Commit, Fetch, NewView, PrePrepare, Prepare, Relay, Reply, Request, State, ViewChange,
         };
-        let latest_checkpoint = alive(self.world).map(|(_, replica)| replica.log.low()).max();
+        let latest_checkpoint = alive(self.world).map(|(_, replica)| replica.log.low_water_mark()).max();
         let is_checkpointed =
             self.sequence().zip(latest_checkpoint).is_some_and(|(sequence, checkpoint)| sequence <= checkpoint);
         let traffic = &self.world.monitor().traffic.0;

@@ -104,7 +104,7 @@ impl State<'_> {
     }
 
     /// Returns whether a server has joined or left in the last change.
-    fn has_new_members(&self) -> bool {
+    fn has_membership_changed(&self) -> bool {
         self.change.from.members != self.view.layout.members
     }
 

@@ -99,11 +99,11 @@ pub(super) fn figure(state: &State<'_>, live: Vec<Tie>) -> Block {
 /// are then too many to draw, the other arcs are left out.
 fn add_arcs(state: &State<'_>, ring: &mut Ring) {
     let Outline { arcs, dots } = &state.change.outline;
-    let has_new_members = state.has_new_members();
+    let has_membership_changed = state.has_membership_changed();
     for arc in arcs {
-        if has_new_members && arc.has_new_owner {
+        if has_membership_changed && arc.has_new_owner {
             ring.arc(arc.from, arc.to, Stroke::thick(tone(arc.owner)));
-        } else if !has_new_members || !dots.is_empty() {
+        } else if !has_membership_changed || !dots.is_empty() {
             ring.arc(arc.from, arc.to, Stroke::thin(tone(arc.owner)));
         }
     }

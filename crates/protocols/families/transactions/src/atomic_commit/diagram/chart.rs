@@ -201,7 +201,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
         }
         let store = self.world.node(id).map(|node| &P::site(node).store);
         let is_locked = store.is_some_and(|store| store.entries().any(|(.., lock)| lock.is_some()));
-        let chips = P::held(self, id).unwrap_or_else(|| self.default_card_chips(id, past));
+        let chips = P::card_chips(self, id).unwrap_or_else(|| self.default_card_chips(id, past));
         lanes.hold(lane, chips, is_locked.then_some(Tone::Warning));
         if let Some(wait) = store.and_then(|store| store.waits().next()) {
             let text = Text::key("transaction.diagram.waits").with("client", Arg::Process(wait.txn.client));

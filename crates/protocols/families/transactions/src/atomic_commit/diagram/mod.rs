@@ -77,7 +77,7 @@ pub(crate) trait CommitDiagram: CommitView + Render {
     }
 
     /// Returns the chips on a node's card. `None` selects the default: a participant's value or the manager's votes.
-    fn held(_: &Focus<'_, Self>, _: ProcessId) -> Option<Vec<Chip>> {
+    fn card_chips(_: &Focus<'_, Self>, _: ProcessId) -> Option<Vec<Chip>> {
         None
     }
 }

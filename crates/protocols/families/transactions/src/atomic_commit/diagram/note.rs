@@ -17,14 +17,14 @@ pub(crate) struct Doubt {
 
 impl Doubt {
     /// Describes a wait that will end even if no fault is repaired.
-    pub(crate) fn passing(cause: Text) -> Self {
+    pub(crate) fn transient(cause: Text) -> Self {
         Self { cause, is_blocked: false }
     }
 
     /// Describes a wait for a decision that `node` knows.
     pub(crate) fn uninformed((node, outcome): (ProcessId, super::Outcome)) -> Self {
         let cause = Text::key("transaction.diagram.uninformed").with("node", Arg::Process(node));
-        Self::passing(cause.with("outcome", Arg::Word(outcome.word())))
+        Self::transient(cause.with("outcome", Arg::Word(outcome.word())))
     }
 }
 
@@ -37,7 +37,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
 
     /// Describes a wait for a coordinator that lacks the responses of `missing`.
     pub(crate) fn collecting(&self, key: &'static str, node: ProcessId, missing: &[ProcessId]) -> Doubt {
-        Doubt::passing(Text::key(key).with("node", Arg::Process(node)).with("missing", names(self.world, missing)))
+        Doubt::transient(Text::key(key).with("node", Arg::Process(node)).with("missing", names(self.world, missing)))
     }
 
     /// Adds the note to a diagram. `doubt` is `None` if no running participant is in doubt.

@@ -56,7 +56,7 @@ impl State<'_> {
         let slots = self.slots(index);
         let entries = slots.iter().map(|slot| self.entry(slot)).collect();
         let mut drawing =
-            IndexLine::new(format!("index/{}/{}", index.table, index.index), self.heading(index), entries);
+            IndexLine::new(format!("index/{}/{}", index.table, index.position), self.heading(index), entries);
         // Returns where a key is drawn on the line. Gaps and slots are numbered alternately: place 0 is the gap before
         // the first slot, place 1 is the first slot, place 2 is the next gap, and so on.
         let place = |key: &Key| {
@@ -96,7 +96,7 @@ impl State<'_> {
 
     fn heading(&self, id: IndexId) -> Text {
         let table = &self.catalog.tables[id.table];
-        let index = &table.indexes[id.index];
+        let index = &table.indexes[id.position];
         let key = match (id.holds_rows(), index.is_unique) {
             (true, false) => "isolation.index.rows",
             (true, true) => "isolation.index.primary",

@@ -137,7 +137,7 @@ fn connection_lines(cx: &DiagramContext<'_, Isolation>, client: ProcessId, lines
     let is_error_shown = matches!(last_outcome, Some(Outcome::Error(_)));
     let is_disconnected = status == Some(Status::Aborted(Some(Error::Disconnected))) && !is_error_shown;
     if is_disconnected {
-        let [error_name, _] = Error::Disconnected.words();
+        let [error_name, _] = Error::Disconnected.translation_keys();
         drawn.push(ScheduleLine::error(Some(client), Text::key(error_name)));
     }
     let is_cut_off = world.node(DATABASE).is_none() || !world.network().can_reach(client, DATABASE);
@@ -200,7 +200,7 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     let status = |key, tone| vec![Chip::from(Text::key(key)).tone(tone).strong()];
     let results = match &line.outcome {
         Outcome::Error(error) => {
-            let [error_name, _] = error.words();
+            let [error_name, _] = error.translation_keys();
             let error_line = ScheduleLine::error(Some(line.client), Text::key(error_name));
             let Some(message) = error.message(world.config().engine, &line.statement) else { return error_line };
             // The message spans all columns, so with more than two clients it must name its transaction.
@@ -228,7 +228,7 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
         return ScheduleLine::new(line.client, None, Text::key("isolation.diagram.resumes"), results).small();
     }
     // An upsert is printed as `INSERT` if it has created its rows, and otherwise as `UPDATE`.
-    let has_created_rows = line.summary().is_some_and(|summary| summary.is_new);
+    let has_created_rows = line.summary().is_some_and(|summary| summary.has_created_rows);
     let text = portable_sql(&line.statement, schema, has_created_rows);
     let drawn = |text| ScheduleLine::new(line.client, line.number, Text::plain(text), results);
     // A run that was written in SQL always shows SQL. Other runs show short statements, and SQL only if it fits.

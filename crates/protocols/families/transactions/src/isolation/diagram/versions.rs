@@ -136,7 +136,7 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
     // Fill any remaining room with indexes that are locked at another time of the run, if they already exist.
     let ever_locked = &cx.end().monitor().locked_indexes.0;
     for index in ever_locked {
-        let exists = database.catalog.tables.get(index.table).is_some_and(|table| index.index < table.indexes.len());
+        let exists = database.catalog.tables.get(index.table).is_some_and(|table| index.position < table.indexes.len());
         if indexes.len() < count && exists {
             indexes.insert(*index);
         }
@@ -193,7 +193,7 @@ fn row(engine: Engine, database: &Database, key: &Key, columns: u128, arrows: &m
     };
     let readers = database.open.keys().copied().filter(|txn| !is_blocked(*txn));
     let visible_versions: Vec<_> =
-        readers.filter_map(|txn| Some((txn, database.store.visible(key, database.view(txn))?))).collect();
+        readers.filter_map(|txn| Some((txn, database.store.visible(key, database.current_snapshot(txn))?))).collect();
     let readers_of = |version: &Version| -> Vec<TxnId> {
         let matching = visible_versions.iter().filter(|(_, visible)| visible.number == version.number);
         matching.map(|(txn, _)| *txn).collect()
@@ -303,7 +303,7 @@ fn other_locks(database: &Database, keys: &[Key], has_indexes: bool) -> Chips {
         let tables = predicate_locks.tables.iter().map(|table| database.catalog.tables[*table].name().to_string());
         let ranges = predicate_locks.ranges.iter().map(|range| {
             let table = database.catalog.table_of(&range.start);
-            let columns = table.names_of(&table.indexes[range.start.index.index].columns, ",");
+            let columns = table.names_of(&table.indexes[range.start.index.position].columns, ",");
             if table.is_short { range.to_string() } else { format!("{}({columns}) {range}", table.name()) }
         });
         let read: Vec<String> = tables.chain(ranges).collect();

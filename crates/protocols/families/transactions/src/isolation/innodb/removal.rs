@@ -40,7 +40,7 @@ impl Database {
         for Lock { owner, resource } in self.locks.waiting.clone() {
             let Resource::Row(key, mode) = resource else { continue };
             let aborted_held_row = self.locks.holds(&Lock::row(aborted, &key, Mode::Exclusive));
-            let Some(execution) = &self.open[&owner].blocked else { continue };
+            let Some(execution) = &self.open[&owner].execution else { continue };
             let locks_gaps = execution.is_repeatable() || execution.prepared.action.is_insert();
             if aborted_held_row && !self.store.has_record(&key) && locks_gaps {
                 trace!(cx, "my-inherit-gap", owner);

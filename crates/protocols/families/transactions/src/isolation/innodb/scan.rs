@@ -67,7 +67,7 @@ impl RangeScan<'_> {
         // Sets of columns are bit masks.
         let indexed = bits(&self.prepared.table.order_of(self.index));
         let terms = self.prepared.filter.condition.iter().flat_map(|condition| condition.conjuncts());
-        let uses_only_indexed_columns = |term: &&Expression| (term.fields() & !indexed) == 0;
+        let uses_only_indexed_columns = |term: &&Expression| (term.column_mask() & !indexed) == 0;
         terms.filter(uses_only_indexed_columns).all(|term| term.holds(row))
     }
 }
@@ -76,9 +76,9 @@ impl Database {
     pub(super) fn locking_scan(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, mode: Mode) -> Result<(), Stop> {
         let prepared = execution.prepared.clone();
         let table = &prepared.table;
-        let index = &table.indexes[prepared.plan.index.index];
+        let index = &table.indexes[prepared.plan.index.position];
         self.lock_table(execution.txn, index.id, mode);
-        let assigned: Vec<usize> = prepared.action.settings().iter().map(|setting| setting.column).collect();
+        let assigned: Vec<usize> = prepared.action.assignments().iter().map(|assignment| assignment.column).collect();
         let needs_sort = !prepared.plan.is_ordered;
         let indexed = table.order_of(index);
         let updates_scanned_index = (bits(&assigned) & bits(&indexed)) != 0;

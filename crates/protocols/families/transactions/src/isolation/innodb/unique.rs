@@ -74,8 +74,8 @@ impl Database {
     /// new entry. It also locks the gaps before and after these entries, at every isolation level.
     fn check_unique_entry(&mut self, cx: &mut Cx<'_>, execution: &Execution, request: Request<'_>) -> Result<(), Stop> {
         let table = &execution.prepared.table;
-        let Some(unique) = table.indexes[request.key.index.index].unique_part(request.key) else { return Ok(()) };
-        let range = Range::beginning_with(unique);
+        let Some(unique) = table.indexes[request.key.index.position].unique_part(request.key) else { return Ok(()) };
+        let range = Range::with_prefix(unique);
         let equal: Vec<Key> = self.store.records(&range).cloned().collect();
         if equal.is_empty() {
             return Ok(());

@@ -44,7 +44,7 @@ impl Expression {
 
     /// Returns the expression's value if it uses no column and does not fail.
     pub(crate) fn constant(&self) -> Option<Value> {
-        if self.fields() == 0 { self.evaluate(&[]).ok() } else { None }
+        if self.column_mask() == 0 { self.evaluate(&[]).ok() } else { None }
     }
 }
 

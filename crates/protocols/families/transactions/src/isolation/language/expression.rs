@@ -173,11 +173,11 @@ impl Expression {
     }
 
     /// Returns the fields that the expression uses, as a set of bits. Fields from position 128 on are left out.
-    pub(crate) fn fields(&self) -> u128 {
+    pub(crate) fn column_mask(&self) -> u128 {
         match self {
             Self::Field(field) if *field < u128::BITS as usize => 1 << field,
             Self::Field(_) => 0,
-            _ => self.operands().into_iter().fold(0, |fields, operand| fields | operand.fields()),
+            _ => self.operands().into_iter().fold(0, |fields, operand| fields | operand.column_mask()),
         }
     }
 
@@ -203,7 +203,7 @@ impl Expression {
 
     /// If the expression applies an operator to the column `value` and an integer, returns the operator and the
     /// integer. For example, `value > 5` gives `(Greater, 5)`.
-    pub(crate) fn on_value(&self) -> Option<(Operator, i64)> {
+    pub(crate) fn as_operation_on_value(&self) -> Option<(Operator, i64)> {
         let Self::Binary(left, operator, right) = self else { return None };
         let Self::Literal(Value::Integer(number)) = **right else { return None };
         (**left == Self::VALUE).then_some((*operator, number))
@@ -223,7 +223,7 @@ impl Expression {
 /// `(">", 5)`. Any other expression is hashed as its text.
 impl Hash for Expression {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        match self.on_value() {
+        match self.as_operation_on_value() {
             Some((operator, number)) => (operator.symbol(), number).hash(state),
             None => self.text(Spelling::Short).hash(state),
         }

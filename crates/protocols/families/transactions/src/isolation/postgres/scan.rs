@@ -24,7 +24,7 @@ fn histories_in(chain: &[Version]) -> impl Iterator<Item = &[Version]> {
 
 /// Returns whether a version's entry in the scanned index is within the scanned ranges.
 fn is_scanned(prepared: &Prepared, key: &Key, version: &Version) -> bool {
-    let index = &prepared.table.indexes[prepared.plan.index.index];
+    let index = &prepared.table.indexes[prepared.plan.index.position];
     let entry =
         if index.id.holds_rows() { Some(key.clone()) } else { version.row.as_ref().map(|row| index.entry(key, row)) };
     entry.is_some_and(|entry| prepared.plan.ranges.iter().any(|range| range.contains(&entry)))
@@ -36,7 +36,7 @@ impl Database {
         trace!(cx, "pg-scan");
         let statement_number = self.received.0;
         self.conflicts.lock_plan(cx, execution.txn, &prepared, statement_number);
-        let assigned: Vec<usize> = prepared.action.settings().iter().map(|setting| setting.column).collect();
+        let assigned: Vec<usize> = prepared.action.assignments().iter().map(|assignment| assignment.column).collect();
         let updates_key = (bits(&assigned) & bits(&prepared.table.key().columns)) != 0;
         // A scan in key order visits one key at a time. Any other scan first finds all its rows.
         let is_in_key_order = !cx.config().server_details
@@ -132,7 +132,7 @@ impl Database {
             return Ok(());
         }
         let mut waiting = Vec::new();
-        for other in self.open.values().filter_map(|transaction| transaction.blocked.as_ref()) {
+        for other in self.open.values().filter_map(|transaction| transaction.execution.as_ref()) {
             if let Some(Write::Insert(key, _)) = other.writes.front()
                 && key.index == prepared.table.key().id
             {

@@ -36,8 +36,8 @@ impl Database {
     /// uncommitted writes. A committed duplicate is found at once, even if its row is locked.
     pub(in crate::isolation) fn find_duplicate(&self, execution: &Execution, new: &Key) -> Result<Option<Key>, Stop> {
         let table = &execution.prepared.table;
-        let Some(unique) = table.indexes[new.index.index].unique_part(new) else { return Ok(None) };
-        for entry in self.store.records(&Range::beginning_with(unique)) {
+        let Some(unique) = table.indexes[new.index.position].unique_part(new) else { return Ok(None) };
+        for entry in self.store.records(&Range::with_prefix(unique)) {
             let key = table.row_key(entry);
             if self.store.latest(&key).is_some_and(|version| version.commit.is_none()) {
                 self.wait_for_row(execution.txn, &key, Mode::Exclusive)?;
@@ -68,7 +68,7 @@ impl Database {
         if is_write && is_sql && is_from_this_statement {
             return Err(Error::AffectedTwice.into());
         }
-        if !self.view(execution.txn).sees(existing) {
+        if !self.current_snapshot(execution.txn).sees(existing) {
             Self::allow_newer(cx, execution)?;
         }
         Ok(())

@@ -19,7 +19,7 @@ pub(crate) struct Filter {
     /// The parts of `keys` in which the condition can hold, in order.
     pub(crate) ranges: Vec<Range>,
     /// The columns of the key, as a set of bits.
-    key_fields: u128,
+    key_column_mask: u128,
     /// Whether the filter names exactly one key.
     is_single: bool,
 }
@@ -27,7 +27,8 @@ pub(crate) struct Filter {
 impl Filter {
     pub(super) fn new(table: &Table, keys: Range, condition: Option<Expression>) -> Self {
         let key = table.key();
-        let mut filter = Self { keys, condition, ranges: Vec::new(), key_fields: bits(&key.columns), is_single: false };
+        let mut filter =
+            Self { keys, condition, ranges: Vec::new(), key_column_mask: bits(&key.columns), is_single: false };
         // `MySQL`'s rules give the narrowest ranges, so they describe the filter in both engines.
         filter.ranges = filter.ranges_in(table, key, Engine::MySql);
         if let [only] = &filter.ranges[..]
@@ -115,7 +116,7 @@ impl Filter {
     /// Returns whether a row in the range is selected because of its key alone, regardless of its other columns.
     pub(crate) fn always_selects(&self, row: &[Value]) -> bool {
         let Some(condition) = &self.condition else { return true };
-        let uses_only_key = (condition.fields() & !self.key_fields) == 0;
+        let uses_only_key = (condition.column_mask() & !self.key_column_mask) == 0;
         uses_only_key && condition.holds(row)
     }
 }
@@ -134,7 +135,7 @@ fn is_impossible(table: &Table, condition: &Expression) -> bool {
         }
     }
     let is_pattern = |term: &Expression| matches!(term, Expression::Binary(_, Operator::Like, _));
-    let uses_only_known = |term: &Expression| (term.fields() & !known) == 0;
+    let uses_only_known = |term: &Expression| (term.column_mask() & !known) == 0;
     terms.iter().any(|term| uses_only_known(term) && !is_pattern(term) && !term.holds(&row))
 }
 
@@ -227,7 +228,7 @@ impl Column<'_> {
     /// column with constants.
     fn accepted(self, condition: &Expression) -> Option<Vec<Range>> {
         let this_column = Expression::Field(self.position);
-        let point = |value: &Value| Range::beginning_with(self.key(value));
+        let point = |value: &Value| Range::with_prefix(self.key(value));
         let ranges = match condition {
             Expression::IsNull(operand) if **operand == this_column => {
                 let is_nullable = !self.non_null().is_all();
@@ -247,7 +248,7 @@ impl Column<'_> {
     /// Returns the ranges in which `column operator value` can hold, or `None` for a pattern without a fixed prefix.
     fn compared(self, operator: Operator, value: &Value) -> Option<Vec<Range>> {
         let all = Range::all(self.index);
-        let equal = Range::beginning_with(self.key(value));
+        let equal = Range::with_prefix(self.key(value));
         let below = Range { start: all.start, end: equal.start.clone() };
         let above = Range { start: equal.end.clone(), end: all.end };
         Some(match operator {

@@ -24,7 +24,7 @@ use std::rc::Rc;
 
 /// An assignment `column = value`, with the column's name resolved to its position.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Setting {
+pub(super) struct ResolvedAssignment {
     pub(super) column: usize,
     pub(super) value: Expression,
 }
@@ -38,7 +38,7 @@ pub(super) enum Resolution {
     Ignore,
     Replace,
     Update {
-        settings: Vec<Setting>,
+        assignments: Vec<ResolvedAssignment>,
         condition: Option<Expression>,
     },
 }
@@ -57,7 +57,7 @@ pub(super) struct NewRows {
 pub(super) enum Action {
     Read,
     Lock(Locking),
-    Update(Vec<Setting>),
+    Update(Vec<ResolvedAssignment>),
     Delete,
     Insert(NewRows),
 }
@@ -81,11 +81,10 @@ impl Action {
     }
 
     /// Returns the assignments to an existing row.
-    pub(super) fn settings(&self) -> &[Setting] {
+    pub(super) fn assignments(&self) -> &[ResolvedAssignment] {
         match self {
-            Self::Update(settings) | Self::Insert(NewRows { resolution: Resolution::Update { settings, .. }, .. }) => {
-                settings
-            }
+            Self::Update(assignments)
+            | Self::Insert(NewRows { resolution: Resolution::Update { assignments, .. }, .. }) => assignments,
             _ => &[],
         }
     }
@@ -135,7 +134,7 @@ impl Prepared {
             return None;
         };
         let is_descending = function == Aggregate::Max;
-        let is_in_condition = has_bit(self.fields_of_condition(), column);
+        let is_in_condition = has_bit(self.condition_column_mask(), column);
         // An ascending scan without a bound would meet the `NULL`s first, which `min` ignores.
         let starts_with_null = !is_descending && !is_in_condition && !self.table.columns()[column].is_required;
         let is_locking = matches!(self.action, Action::Lock(_));
@@ -146,7 +145,7 @@ impl Prepared {
         let order = vec![Order { value: Expression::Field(column), is_descending }];
         let mut extreme = Self { order, limit: Some(1), ..self.clone() };
         extreme.plan = Plan::choose(&extreme, hint, config).ok()?;
-        let columns = &self.table.indexes[extreme.plan.index.index].columns;
+        let columns = &self.table.indexes[extreme.plan.index.position].columns;
         let position = columns.iter().position(|indexed| *indexed == column)?;
         // The first scanned entry is the result only if the condition cannot reject that entry. So the condition may
         // contain only bounds, on the aggregated column or on the columns before it in the index.
@@ -160,8 +159,8 @@ impl Prepared {
     }
 
     /// Returns the columns that the statement's condition uses, as a set of bits.
-    pub(super) fn fields_of_condition(&self) -> u128 {
-        self.filter.condition.as_ref().map_or(0, Expression::fields)
+    pub(super) fn condition_column_mask(&self) -> u128 {
+        self.filter.condition.as_ref().map_or(0, Expression::column_mask)
     }
 
     /// Creates a statement without an order and outputs, whose plan is still to be chosen.
@@ -180,29 +179,33 @@ impl Prepared {
     }
 
     /// Returns the columns whose values the statement uses, as a set of bits.
-    pub(super) fn fields(&self) -> u128 {
+    pub(super) fn column_mask(&self) -> u128 {
         let outputs = self.outputs.iter().filter_map(|output| match output {
             Output::Value(value) | Output::Aggregate(_, value) => Some(value),
             Output::All => None,
         });
-        let settings = self.action.settings().iter().map(|setting| &setting.value);
+        let assignments = self.action.assignments().iter().map(|assignment| &assignment.value);
         let order = self.order.iter().map(|term| &term.value);
-        let all = outputs.chain(settings).chain(order).chain(&self.filter.condition);
-        all.fold(0, |fields, expression| fields | expression.fields())
+        let all = outputs.chain(assignments).chain(order).chain(&self.filter.condition);
+        all.fold(0, |fields, expression| fields | expression.column_mask())
     }
 
     /// Returns the columns that the statement overwrites blindly, as a set of bits. An assignment is blind if it does
     /// not use the column's old value: `n = 5` is blind, and `n = n + 1` is not.
     pub(super) fn overwritten(&self) -> u128 {
-        let blind = self.action.settings().iter().filter(|setting| !has_bit(setting.value.fields(), setting.column));
-        blind.fold(0, |columns, setting| columns | (1 << setting.column))
+        let blind = self
+            .action
+            .assignments()
+            .iter()
+            .filter(|assignment| !has_bit(assignment.value.column_mask(), assignment.column));
+        blind.fold(0, |columns, assignment| columns | (1 << assignment.column))
     }
 
     /// Returns whether the statement has assignments, and all of them overwrite their columns blindly.
     pub(super) fn only_overwrites(&self) -> bool {
-        let settings = self.action.settings();
+        let assignments = self.action.assignments();
         let overwritten_count = self.overwritten().count_ones() as usize;
-        !settings.is_empty() && overwritten_count == settings.len()
+        !assignments.is_empty() && overwritten_count == assignments.len()
     }
 
     /// Returns whether the statement names at most one row.

@@ -121,7 +121,7 @@ impl Plan {
         let direction = direction(prepared, ordering_columns);
         let is_descending = direction == Some(Direction::Descending);
         // Sets of columns are bit masks.
-        let has_all_used_columns = || (prepared.fields() & !bits(&columns)) == 0;
+        let has_all_used_columns = || (prepared.column_mask() & !bits(&columns)) == 0;
         if is_descending {
             ranges.reverse();
         }

@@ -1,10 +1,10 @@
 //! Prepares a `SELECT`, `INSERT`, `UPDATE` or `DELETE`: resolves its names, and refuses the forms that are invalid or
 //! not simulated.
 //!
-//! A set of columns, as `bits` and `Expression::fields` return it, is a bit mask: bit `n` stands for column `n`.
+//! A set of columns, as `bits` and `Expression::column_mask` return it, is a bit mask: bit `n` stands for column `n`.
 
 use super::resolver::VisibleRows;
-use super::{Action, Filter, NewRows, Prepared, Resolution, Resolver, Setting};
+use super::{Action, Filter, NewRows, Prepared, Resolution, ResolvedAssignment, Resolver};
 use crate::isolation::Engine;
 use crate::isolation::catalog::{Index, Table, bits};
 use crate::isolation::error::Error;
@@ -21,7 +21,7 @@ pub(super) fn prepare(query: &Query, table: &Rc<Table>, engine: Engine, clock: u
     let action = match &query.verb {
         Verb::Select(locking) => locking.map_or(Action::Read, Action::Lock),
         Verb::Insert(insertion) => Action::Insert(new_rows(insertion, table, &resolver, engine)?),
-        Verb::Update(assignments) => Action::Update(settings(assignments, table, &resolver)?),
+        Verb::Update(assignments) => Action::Update(resolve_assignments(assignments, table, &resolver)?),
         Verb::Delete => Action::Delete,
     };
     let condition = condition.as_ref().map(|condition| resolver.condition(condition)).transpose()?;
@@ -44,7 +44,7 @@ pub(super) fn prepare(query: &Query, table: &Rc<Table>, engine: Engine, clock: u
         }
     }
     let is_aggregate = prepared.outputs.iter().any(|output| matches!(output, Output::Aggregate(..)));
-    let uses_column = |output: &Output| matches!(output, Output::Value(value) if value.fields() != 0);
+    let uses_column = |output: &Output| matches!(output, Output::Value(value) if value.column_mask() != 0);
     let has_plain_column = prepared.outputs.iter().any(uses_column);
     let is_write = !prepared.action.is_read();
     let is_unsupported_aggregate = is_aggregate && (has_plain_column || is_write || *limit == Some(0));
@@ -59,17 +59,21 @@ pub(super) fn prepare(query: &Query, table: &Rc<Table>, engine: Engine, clock: u
 }
 
 /// Resolves the assignments of a `SET` clause.
-fn settings(assignments: &[Assignment], table: &Table, resolver: &Resolver<'_>) -> Result<Vec<Setting>, Error> {
-    let setting = |Assignment { column: name, value }: &Assignment| {
+fn resolve_assignments(
+    assignments: &[Assignment],
+    table: &Table,
+    resolver: &Resolver<'_>,
+) -> Result<Vec<ResolvedAssignment>, Error> {
+    let resolve = |Assignment { column: name, value }: &Assignment| {
         let column = table.position(name)?;
         let is_writable = table.columns()[column].generation != Some(Generation::Always);
         match resolver.assigned(column, value)? {
-            Some(value) if is_writable => Ok(Setting { column, value }),
+            Some(value) if is_writable => Ok(ResolvedAssignment { column, value }),
             // The column is `GENERATED ALWAYS`, or the statement sets a generated id to `DEFAULT`.
             _ => Err(Error::refused(format!("SET {name}"))),
         }
     };
-    assignments.iter().map(setting).collect()
+    assignments.iter().map(resolve).collect()
 }
 
 fn new_rows(insertion: &Insertion, table: &Table, resolver: &Resolver<'_>, engine: Engine) -> Result<NewRows, Error> {
@@ -81,7 +85,7 @@ fn new_rows(insertion: &Insertion, table: &Table, resolver: &Resolver<'_>, engin
         OnConflict::Update { target, assignments, condition } => {
             let resolver = resolver.with_rows(VisibleRows::ExistingAndProposed);
             let condition = condition.as_ref().map(|condition| resolver.condition(condition)).transpose()?;
-            (Resolution::Update { settings: settings(assignments, table, &resolver)?, condition }, target)
+            (Resolution::Update { assignments: resolve_assignments(assignments, table, &resolver)?, condition }, target)
         }
     };
     let target_columns = bits(&table.positions(target)?);
@@ -91,7 +95,7 @@ fn new_rows(insertion: &Insertion, table: &Table, resolver: &Resolver<'_>, engin
     let arbiters: Vec<usize> = if resolution == Resolution::Fail {
         Vec::new()
     } else {
-        table.indexes.iter().filter(is_arbiter).map(|index| index.id.index).collect()
+        table.indexes.iter().filter(is_arbiter).map(|index| index.id.position).collect()
     };
     if has_target && arbiters.is_empty() {
         return Err(Error::refused(format!("ON CONFLICT ({})", target.join(", "))));

@@ -1,7 +1,7 @@
 //! Prepares a short statement: one in the simulator's own notation, such as `read x`. It applies to the first table,
 //! which must consist of a key column and an integer column.
 
-use super::{Action, Filter, NewRows, Prepared, Resolution, Setting};
+use super::{Action, Filter, NewRows, Prepared, Resolution, ResolvedAssignment};
 use crate::isolation::Engine;
 use crate::isolation::catalog::{Table, has_bit};
 use crate::isolation::error::Error;
@@ -17,7 +17,7 @@ const COLUMN_COUNT: usize = 2;
 
 pub(super) fn prepare(statement: &Statement, table: &Rc<Table>, engine: Engine) -> Result<Prepared, Error> {
     // The positions of the key column and of the value column.
-    let columns = table.pair().ok_or_else(|| Error::refused(statement.to_string()))?;
+    let columns = table.key_value_columns().ok_or_else(|| Error::refused(statement.to_string()))?;
     match statement.scan() {
         Some(scan) => Ok(prepare_scan(scan, table, columns, engine)),
         None => prepare_inserts(statement.inserts(), table, columns),
@@ -36,9 +36,9 @@ fn prepare_scan(scan: &Scan, table: &Rc<Table>, columns: [usize; 2], engine: Eng
             // In `MySQL`, arithmetic on an unsigned column fails if its result is negative.
             let is_unsigned = engine == Engine::MySql
                 && table.columns()[value_column].column_type.is_unsigned()
-                && has_bit(sum.fields(), value_column);
+                && has_bit(sum.column_mask(), value_column);
             let value = if is_unsigned { Expression::Call(Function::Unsigned, vec![sum]) } else { sum };
-            Action::Update(vec![Setting { column: value_column, value }])
+            Action::Update(vec![ResolvedAssignment { column: value_column, value }])
         }
         (short::Action::Lock(mode), _) => Action::Lock(Locking { mode: *mode, contention: Contention::Wait }),
         (short::Action::Delete, _) => Action::Delete,
@@ -78,9 +78,10 @@ fn prepare_inserts(
     }
     let new = if inserts.iter().any(|insert| insert.is_upsert) {
         // Assign the proposed value. The proposed row's fields are numbered after the existing row's fields.
-        let settings = vec![Setting { column: value_column, value: Expression::Field(COLUMN_COUNT + value_column) }];
+        let assignments =
+            vec![ResolvedAssignment { column: value_column, value: Expression::Field(COLUMN_COUNT + value_column) }];
         let primary_index = 0;
-        NewRows { rows, resolution: Resolution::Update { settings, condition: None }, arbiters: vec![primary_index] }
+        NewRows { rows, resolution: Resolution::Update { assignments, condition: None }, arbiters: vec![primary_index] }
     } else {
         NewRows { rows, resolution: Resolution::Fail, arbiters: Vec::new() }
     };

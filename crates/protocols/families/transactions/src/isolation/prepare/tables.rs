@@ -78,6 +78,6 @@ impl Tables {
     /// Returns the type of the first table's key, which short statements such as `read x` use.
     pub fn key_type(&self) -> KeyType {
         let table = &self.catalog.tables[0];
-        table.pair().map_or(KeyType::Text, |[key, _]| table.columns()[key].column_type.key_type())
+        table.key_value_columns().map_or(KeyType::Text, |[key, _]| table.columns()[key].column_type.key_type())
     }
 }

@@ -138,8 +138,9 @@ impl Scan {
     /// Returns whether the scan uses a feature that mainly exists to represent SQL: a select list, a computed value or
     /// a complex condition.
     pub(super) fn is_sql(&self) -> bool {
-        // `on_value` recognises a simple condition, which compares the value with a number, as in `value > 5`.
-        let has_complex_condition = self.condition.as_ref().is_some_and(|condition| condition.on_value().is_none());
+        // A simple condition compares the value with a number, as in `value > 5`.
+        let has_complex_condition =
+            self.condition.as_ref().is_some_and(|condition| condition.as_operation_on_value().is_none());
         self.output.0.is_some() || matches!(self.action, Action::Compute(_)) || has_complex_condition
     }
 }

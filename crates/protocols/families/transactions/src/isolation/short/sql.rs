@@ -49,12 +49,12 @@ fn create_sql(schema: &Schema) -> String {
 }
 
 /// Writes a statement as SQL that both engines accept, which excludes `UPSERT`. An upsert becomes an `INSERT` if it has
-/// only created rows (`is_new`), and otherwise an `UPDATE`. An upsert of several rows that are not all new has no such
-/// equivalent, and keeps its short notation.
-pub(crate) fn portable_sql(statement: &Statement, schema: &Schema, is_new: bool) -> String {
+/// only created rows (`has_created_rows`), and otherwise an `UPDATE`. An upsert of several rows that are
+/// not all new has no such equivalent, and keeps its short notation.
+pub(crate) fn portable_sql(statement: &Statement, schema: &Schema, has_created_rows: bool) -> String {
     let Schema { table, key, value, .. } = schema;
     match statement.inserts() {
-        [row, ..] if row.is_upsert && is_new => sql(statement, schema).replacen("UPSERT", "INSERT", 1),
+        [row, ..] if row.is_upsert && has_created_rows => sql(statement, schema).replacen("UPSERT", "INSERT", 1),
         [row] if row.is_upsert => format!("UPDATE {table} SET {value}={} WHERE {key}={}", row.value, literal(&row.key)),
         [row, ..] if row.is_upsert => statement.to_string(),
         _ => sql(statement, schema),
@@ -92,7 +92,7 @@ fn where_clause(Scan { keys, condition, .. }: &Scan, schema: &Schema) -> String 
         None => format!(" WHERE {range}"),
         Some(condition) if *keys == Keys::ALL => format!(" WHERE {}", with_column_names(condition, schema)),
         // A single comparison such as `value > 5` needs no parentheses.
-        Some(condition) if condition.on_value().is_some() => {
+        Some(condition) if condition.as_operation_on_value().is_some() => {
             format!(" WHERE {range} AND {}", with_column_names(condition, schema))
         }
         Some(condition) => format!(" WHERE {range} AND ({})", with_column_names(condition, schema)),

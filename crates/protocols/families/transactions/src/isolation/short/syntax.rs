@@ -127,7 +127,7 @@ fn parse_scan(verb: &str, words: &[&str], default_type: KeyType) -> Option<State
 /// `Add(-2)`.
 fn update_action(new: Expression) -> Action {
     let constant = new.constant().and_then(|constant| constant.integer());
-    let operation_on_old_value = new.on_value();
+    let operation_on_old_value = new.as_operation_on_value();
     match (constant, operation_on_old_value) {
         (Some(value), _) => Action::Update(value),
         (_, Some((Operator::Add, amount))) => Action::Add(amount),

@@ -9,7 +9,9 @@ use std::path::Path;
 #[serde(deny_unknown_fields)]
 struct Card {
     id: String,
+    /// The URL fragment that opens the card.
     address: String,
+    /// For a question, the document that supports the answer.
     source: Option<String>,
     en: Translation,
     zh: Translation,
@@ -25,7 +27,7 @@ struct Translation {
     summary: String,
 }
 
-/// Returns the cards of a YAML file as Rust source code: an expression of type `&[Card]`.
+/// Returns the cards of a YAML file as Rust source code: an expression of type `&[consistory_catalog::Card]`.
 pub(crate) fn compile(file: &str) -> Result<String> {
     let mut code = String::from("&[\n");
     for Card { id, address, source, en, zh, keywords } in folders::read_yaml::<Vec<Card>>(Path::new(file))? {

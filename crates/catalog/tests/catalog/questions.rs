@@ -8,7 +8,10 @@ use consistory_session::{Overrides, Source, open_run};
 use std::collections::BTreeSet;
 
 /// Each claim has the id of a question, a query to append to the address of its run, and the expectations that must
-/// hold. In Kafka's expectations, `leo` is a node's log end offset, and `hw` is its high watermark.
+/// hold. In the query, `t` is the time at which the run is examined, and the other names are settings.
+///
+/// A range such as `40..` matches any number in that range. In Kafka's expectations, `leo` is a node's log end offset,
+/// and `hw` is its high watermark.
 const CLAIMS: &[(&str, &str, &[&str])] = &[
     ("cache-order", "t=1s", &["stores db x 2", "stores cache x 1"]),
     ("cache-order", "strategy=update-delete&t=1s", &["returned c2 2", "no-stale-entry holds"]),
@@ -62,7 +65,7 @@ const CLAIMS: &[(&str, &str, &[&str])] = &[
 
 const NO_ERRORS: [&str; 0] = [];
 
-/// Describes the expectations that the run at an address does not meet, or that are invalid.
+/// Opens the run at `address`. Returns an error message for each expectation that is unmet or invalid.
 fn unmet(address: &str, expectations: &[&str]) -> Vec<String> {
     let run = open_run(Source::Address(address), &Overrides::default()).expect(address).session;
     let errors = expectations.iter().filter_map(|text| match expect(run.timeline(), text) {

@@ -2,7 +2,7 @@
 //!
 //! A transaction that reads one write of a transaction W must also see W's other writes, or later versions. Suppose
 //! that W wrote x and y, and that a reader gets x from W but y from a rival writer. The rival's y is then *forced* to
-//! come after W's y.
+//! come after W's y. Otherwise the read would be *fractured*: it would see only a part of W's writes.
 //!
 //! The history has atomic visibility exactly if the forced orders and the reads form no cycle. See Biswas and Enea, "On
 //! the Complexity of Checking Transactional Consistency" (OOPSLA 2019).
@@ -17,12 +17,14 @@ use std::collections::BTreeMap;
 
 /// A forced order of two versions of a key.
 ///
-/// A reader got some value from a writer W, and got this key's value from a rival writer. W also wrote this key, so W's
-/// version must precede the rival's. Both reads are write–read edges, in which `first` is the value that was read.
+/// A reader got x from the writer W, and y from a rival writer. W also wrote y, so W's version of y must precede the
+/// rival's version. Each read is a write–read edge, whose field `first` is the value that was read.
 struct Forced<'a, 'h> {
+    /// The read of x.
     read_from_writer: &'a Edge<'h>,
+    /// The read of y.
     read_from_rival: &'a Edge<'h>,
-    /// What W wrote to the key.
+    /// The value that W wrote to y.
     written: &'h Value,
 }
 
@@ -31,23 +33,26 @@ impl<'h> Dependencies<'h> {
     /// these fractured reads, and all transactions that the proof needs.
     pub(super) fn fractured_in_every_order(&self, level: Level) -> Option<(Anomaly, Vec<TransactionId>)> {
         let forced = self.forced_orders(level);
-        // Start from the same transactions and auxiliary nodes as the known graph, but without its edges.
-        let mut edges = Edges::new(self.found.edges.txns);
+        // Build a second graph with the same numbers of transactions and nodes as the dependency graph.
+        let transaction_count = self.found.edges.txns;
+        let mut edges = Edges::new(transaction_count);
         edges.nodes = self.found.edges.nodes;
         // The forced edges come first, so their indices in `edges.all` are also their indices in `forced`.
         edges.all.extend(forced.iter().map(Forced::edge));
         let is_information_flow = |edge: &&Edge<'h>| matches!(edge.kind, Kind::WriteRead | Kind::WriteWrite);
         edges.all.extend(self.found.edges.all.iter().filter(is_information_flow));
         let every_edge = |_: &Edge<'h>| true;
+        // With `Shape::Instants`, each transaction is a single node.
         let graph = Graph::new(&edges, Shape::Instants, every_edge);
         // Find a cycle through a forced edge, which has `is_assumed` set. The result lists indices into `edges.all`.
         let cycle = graph.cycle(&graph.components(), |edge| edge.is_assumed, CYCLE_SEARCH_EDGES)?;
 
+        // An index beyond the end of `forced` belongs to an ordinary edge, and is skipped.
         let forced_in_cycle = || cycle.iter().filter_map(|index| forced.get(*index as usize));
-        let is_transaction = |node: &u32| *node < edges.txns;
-        let members = cycle.iter().map(|index| edges.all[*index as usize].from).filter(is_transaction);
+        let is_transaction = |node: &u32| *node < transaction_count;
+        let in_cycle = cycle.iter().map(|index| edges.all[*index as usize].from).filter(is_transaction);
         let readers = forced_in_cycle().map(|order| order.read_from_writer.to);
-        let mut transactions: Vec<_> = members.chain(readers).map(|txn| self.found.txn_id(txn)).collect();
+        let mut transactions: Vec<_> = in_cycle.chain(readers).map(|txn| self.found.txn_id(txn)).collect();
         transactions.sort_unstable();
         transactions.dedup();
         let anomaly = self.fractured(forced_in_cycle().next()?)?;
@@ -99,7 +104,8 @@ impl<'h> Dependencies<'h> {
         let writer = self.found.txn_id(read_from_writer.from);
         let reader = self.found.txn_id(read_from_writer.to);
         let read = Evidence::Read { key: read_from_writer.key?.clone(), value: read_from_writer.first?.clone() };
-        // Suppose that the reader read the rival's version (`first`) before W replaced it with `second`.
+        // Assume the opposite of the forced order: the rival's version is `first`, and W's version is `second`. The
+        // reader has then missed W's write.
         let missed = Evidence::Supposed {
             key: read_from_rival.key?.clone(),
             is_read: true,

@@ -36,16 +36,16 @@ pub enum Kind {
     },
     /// A consumer has received the record after a later record.
     NonmonotonicPoll {
-        /// The offset up to which the consumer had read.
+        /// The offset that the consumer had already reached.
         previous: i64,
         /// Whether that happened within one poll.
         is_internal: bool,
     },
     /// The record's offset is not above the offset of the producer's previous message. Holds that previous offset.
     NonmonotonicSend(i64),
-    /// The record is in the log, although its send has failed.
+    /// The record is in the log, although the producer was told that the send had failed.
     AbortedRead,
-    /// The record's message had not been sent.
+    /// A poll has returned the record, but no producer had sent its message.
     GarbageRead,
     /// The record was acknowledged, but no poll has returned it, although a poll has returned a later record of its
     /// log.

@@ -3,6 +3,9 @@
 //!
 //! # Example
 //!
+//! Producers 0 and 1 send the messages 10 and 11 to the log with the key 7. The first send lasts from time 0 to 1, and
+//! the second send from time 2 to 3.
+//!
 //! ```
 //! use consistory_checks::Value;
 //! use consistory_checks::logs::{Access, Logs, Operation};

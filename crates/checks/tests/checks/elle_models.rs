@@ -12,7 +12,7 @@ use proptest::test_runner::RngSeed;
 const ONE_OF_EACH: &str = "c1 0..1 txn w:x:1 w:y:1\nc2 0..1 txn w:x:2 w:y:2\nc3 2..3 txn r:x r:y -> [1,2]";
 
 #[test]
-fn every_isolation_is_a_consistency_model_and_aliases_resolve() {
+fn every_isolation_model_is_a_consistency_model_and_aliases_resolve() {
     let mut listed: Vec<&str> = ConsistencyModel::for_object(Object::Transactions).map(ConsistencyModel::id).collect();
     let mut known: Vec<&str> = Isolation::ALL.iter().map(|model| model.id()).collect();
     listed.sort_unstable();
@@ -58,17 +58,20 @@ fn ambiguous_histories_are_decided_by_search_or_left_undecided() {
 #[test]
 fn consistency_model_and_isolation_agree_on_the_names_of_session_cycles() {
     for (text, expected) in [
+        // c1 does not see its own earlier append.
         ("c1 0..1 txn append:x:1\nc1 2..3 txn r:x -> [[]]", "G-single-process"),
+        // The two appends of c1 take effect in reverse order.
         ("c1 0..1 txn append:x:1\nc1 2..3 txn append:x:2\nc2 4..5 txn r:x -> [[2,1]]", "G0-process"),
+        // c1 sees the append of c2, and c2 sees a later append of c1.
         ("c1 0..1 txn r:y -> [[1]]\nc1 2..3 txn append:x:1\nc2 0..9 txn r:x append:y:1 -> [[1]]", "G1c-process"),
     ] {
         for id in ["strong-session-serializable", "strong-session-snapshot-isolation"] {
             let model = ConsistencyModel::from_id(id).unwrap();
             let names = with_case(text, |case| {
                 let verdict = model.check(case, &mut Budget::default());
-                let first = model.isolation().unwrap().check(case, &Budget::default()).unwrap().unwrap();
+                let isolation_anomaly = model.isolation().unwrap().check(case, &Budget::default()).unwrap().unwrap();
                 let anomalies = model.anomalies(case, &verdict, &Budget::default());
-                [model.name_of(&anomalies[0]), first.name]
+                [model.name_of(&anomalies[0]), isolation_anomaly.name]
             });
             assert_eq!(names, [expected; 2], "{id}: {text}");
         }
@@ -85,10 +88,11 @@ struct Txn {
     writes: [bool; 3],
 }
 
-/// Tries every commit order that begins with `order`, and returns whether any of them has atomic visibility. That
-/// means: if a reader has seen a writer, none of its reads is older than that writer's writes.
+/// Tries every commit order that begins with `order`, and returns whether any of them has atomic visibility.
 ///
-/// If `is_monotonic` is set, a writer counts as seen only from the read that saw the writer onwards.
+/// Suppose that a transaction reads x from the writer W, and that W also wrote y. Atomic visibility then forbids the
+/// transaction to read a version of y that is older than W's. If `is_monotonic` is set, this rule applies only if the
+/// read of y comes after the read of x.
 fn has_atomic_order(txns: &[Txn], order: &mut Vec<usize>, is_monotonic: bool) -> bool {
     if order.len() < txns.len() {
         return (0..txns.len()).any(|next| {
@@ -140,10 +144,11 @@ proptest! {
     #[test]
     fn atomic_visibility_agrees_with_its_definition(
         writers in prop::collection::vec(any::<[bool; 3]>(), 2..4),
+        // Each reader has the index of its first key, and three random numbers that select the writers it reads from.
         readers in prop::collection::vec((0..3_usize, any::<[usize; 3]>()), 1..3),
     ) {
-        // Each writer has a flag for each of the keys x, y and z. Make it write x unless it writes y, so that every
-        // writer writes something.
+        // Each writer has a flag for each of the keys x, y and z. Every writer must write something, so a writer that
+        // does not write y always writes x.
         let writers: Vec<[bool; 3]> = writers.into_iter().map(|[x, y, z]| [x || !y, y, z]).collect();
         // Builds a read of `key` from one of its writers, selected by the random number `choice`.
         let read = |key: usize, choice: usize| {

@@ -20,15 +20,15 @@ pub(crate) fn execute(arguments: &Explain) -> Result<Status, CliError> {
     let names = run.names();
     let translate = |text: &Text| sentence(arguments.language.into(), text, &|id| names.name(id));
     let steps = steps_until(&run, run.now());
-    let state = translate(&present_state(&run));
+    let final_state = translate(&present_state(&run));
     if arguments.json {
         let steps: Vec<_> =
             steps.iter().map(|step| json!({ "time_us": step.time, "text": translate(&step.text()) })).collect();
-        print_json(&json!({ "protocol": run.protocol(), "steps": steps, "end_us": run.now(), "state": state }))?;
+        print_json(&json!({ "protocol": run.protocol(), "steps": steps, "end_us": run.now(), "state": final_state }))?;
     } else {
         let line = |label: &str, text: &str| format!("{label:>12}  {}\n", escape_line(text));
         let lines = steps.iter().map(|step| line(&duration_text(step.time), &translate(&step.text())));
-        print(&lines.chain([line("end", &state)]).collect::<String>())?;
+        print(&lines.chain([line("end", &final_state)]).collect::<String>())?;
     }
     if let Some(notice) = notice {
         note(&describe_problem(&notice));

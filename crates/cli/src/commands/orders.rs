@@ -37,20 +37,23 @@ pub(super) fn execute(arguments: &Run) -> Result<Status, CliError> {
 fn search(sql: &str, overrides: &Overrides) -> Result<(Value, String), SessionError> {
     let (script, overrides) = script::read(sql, overrides)?;
     let mut orders = Orders::new(&script, &overrides).map_err(script::in_english)?;
-    // `advance` executes a limited number of statements per call. This command needs no limit.
+    // `advance` executes a batch of statements, and returns whether all orders have been tried. This command never
+    // pauses the search, so it asks for the largest possible batch.
     let mut is_done = false;
     while !is_done {
         is_done = orders.advance(usize::MAX)?;
     }
+
+    // For each isolation level, collect a row of the table, a JSON object, and the shortest examples as text.
     let titles = Trouble::ALL.map(|trouble| english(&trouble_name(trouble)).to_lowercase());
     let mut rows = vec![("level".to_owned(), titles.into())];
-    let mut levels = Vec::new();
+    let mut all_levels_json = Vec::new();
     let mut examples = Vec::new();
     for (level_index, result) in orders.results().iter().enumerate() {
         rows.push((result.level.to_owned(), result.findings.iter().map(|finding| finding.count.to_string()).collect()));
-        let mut level = json!({"level": result.level});
+        let mut level_json = json!({"level": result.level});
         for (trouble, id) in Trouble::ALL.into_iter().zip(TROUBLE_IDS) {
-            level[id] = json!({"count": result.findings[trouble as usize].count, "shortest": null});
+            level_json[id] = json!({"count": result.findings[trouble as usize].count, "shortest": null});
             let Some((shortest, settings)) = orders.shortest(level_index, trouble) else { continue };
             let statements: Vec<String> = shortest
                 .statements()
@@ -66,10 +69,11 @@ fn search(sql: &str, overrides: &Overrides) -> Result<(Value, String), SessionEr
                 statements.join("\n  "),
                 link.as_deref().unwrap_or_default()
             ));
-            level[id]["shortest"] = json!({"statements": statements, "link": link});
+            level_json[id]["shortest"] = json!({"statements": statements, "link": link});
         }
-        levels.push(level);
+        all_levels_json.push(level_json);
     }
+
     let notes: Vec<String> = orders.notes().iter().map(english).collect();
     let engine = consistory_sql::Engine::of(&overrides.settings).id();
     let heading = format!("{} orders at each level, in {engine}\n", orders.total());
@@ -77,5 +81,5 @@ fn search(sql: &str, overrides: &Overrides) -> Result<(Value, String), SessionEr
     sections.extend(examples);
     sections.push(notes.join("\n") + "\n");
     let text = sections.join("\n");
-    Ok((json!({"engine": engine, "orders": orders.total(), "levels": levels, "notes": notes}), text))
+    Ok((json!({"engine": engine, "orders": orders.total(), "levels": all_levels_json, "notes": notes}), text))
 }

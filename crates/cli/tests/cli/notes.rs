@@ -1,4 +1,4 @@
-//! `consistory lesson check` on the `consistory` blocks of any Markdown.
+//! Tests `consistory lesson check` on course notes, which are Markdown files with `consistory` blocks.
 //!
 //! Each such block is a figure. An expected line such as `7:1:` is the line and column of a reported problem.
 
@@ -104,7 +104,8 @@ fn problems_in_nested_blocks_are_reported_at_their_positions_in_the_file() {
 #[test]
 fn examples_and_comments_are_not_run() {
     let unmet = block(UNMET);
-    // The block is inside a Markdown example, an HTML comment and a code directive. The last line is inline code.
+    // The failing block appears three times: in a Markdown example, in an HTML comment and in a code directive. The
+    // last line looks like a fence, but is inline code.
     let skipped =
         format!("````markdown\n{unmet}````\n<!--\n{unmet}-->\n~~~{{code}} md\n{unmet}~~~\n```consistory``` is it.\n");
     check(&(skipped + &block("protocol paxos")), &["ok (figures: 1)"]);
@@ -153,7 +154,10 @@ fn notes_may_be_longer_than_a_lesson_and_in_utf16() {
     let text = format!("\u{FEFF}{}{}", "领导者选举\n".repeat(30_000), block(UNMET)).replace('\n', "\r\n");
     let file = temp_file("notes.md", "");
     std::fs::write(&file, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>()).unwrap();
+    // The unmet expectation comes after the 30,000 lines of text, on the fourth line of the block.
     assert!(consistory(["lesson", "check", &file]).out.contains("notes.md:30004:1:"));
+
+    // Notes have a size limit too.
     let output = run_cli_with_input("lesson check --notes -", &"x".repeat(4 * 1024 * 1024 + 1));
     assert_eq!((output.status, output.err.contains("larger than 4 MiB")), (2, true), "{}", output.err);
 }

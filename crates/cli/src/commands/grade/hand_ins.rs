@@ -22,11 +22,12 @@ pub(super) fn grade(
     programs::reject_run_only_options(arguments, "each item of an assignment has its own goals")?;
     // `--item` counts from 1.
     let only_item = arguments.grading.item.map(|number| number.get() - 1);
-    let option_at_fault = if only_item.is_some() { "--item" } else { "--from" };
+    // If the grader cannot be created, the error message names this option.
+    let option_in_error = if only_item.is_some() { "--item" } else { "--from" };
     // This command does not download documents from other sites.
     let no_download = |_url: &str| None;
     let grader = HandInGrader::new(assignment, only_item, Language::English, &no_download)
-        .map_err(|problem| CliError::new(format!("{option_at_fault}: {}", message(&problem))))?;
+        .map_err(|problem| CliError::new(format!("{option_in_error}: {}", message(&problem))))?;
     let results = grade_in_parallel(submissions, |submission: &Submission| {
         let programs_by_challenge = grader.programs(submission).into_iter();
         let program_rows =

@@ -38,7 +38,8 @@ pub(super) fn row(challenges: &[&'static Challenge], submission: &Submission) ->
         let start = Instant::now();
         let allowed = grading.time_allowed();
         let is_time_up = || start.elapsed() > allowed;
-        grading.advance(&is_time_up).unwrap_or_else(|| grading.out_of_time())
+        let finished_row = grading.advance(&is_time_up);
+        finished_row.unwrap_or_else(|| grading.out_of_time())
     })
 }
 

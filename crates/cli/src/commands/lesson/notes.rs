@@ -17,8 +17,9 @@ const LABEL: &str = "consistory";
 const OPTIONS: [&str; 12] =
     ["title", "height", "lang", "theme", "autoplay", "story", "code", "goal", "stops", "loop", "settings", "as"];
 
-/// Returns whether a text has a `consistory` block and is neither a lesson nor a challenge. A text with a `scenario`
-/// or `challenge` block counts as a lesson or a challenge, even if the text does not parse.
+/// Returns whether a text is course notes: it has a `consistory` block, and is neither a lesson nor a challenge.
+///
+/// A lesson or challenge with errors does not parse, but its `scenario` or `challenge` blocks still identify it.
 pub(super) fn is_notes(text: &str) -> bool {
     let blocks = blocks(text);
     let has = |label: &str| blocks.iter().any(|block| block.label.eq_ignore_ascii_case(label));
@@ -36,7 +37,8 @@ pub(super) fn check(name: &str, text: &str) -> Report {
         let mut block_problems = check_block(block);
         block_problems.sort_by_key(|problem| problem.line);
         for Problem { line, column, message } in block_problems {
-            problems.push(format!("{name}:{}:{column}: {message}", block.line + line));
+            let line_in_file = block.line + line;
+            problems.push(format!("{name}:{line_in_file}:{column}: {message}"));
         }
         let Some(address) = link_of(block).and_then(|(fragment, _)| Address::parse(&fragment)) else { continue };
         if has_remote_document(&address) {
@@ -48,6 +50,7 @@ pub(super) fn check(name: &str, text: &str) -> Report {
             }
         }
     }
+    // The result is undecided if there are figures, but none of them could be checked.
     let is_undecided = unchecked_figures > 0 && unchecked_figures == figures.len();
     Report { problems, unchecked, is_undecided, summary: format!("figures: {}", figures.len()) }
 }
@@ -71,16 +74,16 @@ fn check_block(block: &Block<'_>) -> Vec<Problem> {
     if block.label != LABEL {
         problems.push(Problem::new(0, format!("Write the label in lower case: {LABEL}.")));
     }
-    for (line, number) in block.code.lines().map(str::trim).zip(1..) {
+    for (line, line_number) in block.code.lines().map(str::trim).zip(1..) {
         if let Some(option) = line.strip_prefix("#|")
             && !option.split_once(':').is_some_and(|(name, _)| OPTIONS.contains(&name.trim()))
         {
             let names = OPTIONS.join(", ");
-            problems.push(Problem::new(number, format!("Write an option as “#| NAME: VALUE”. Names: {names}.")));
+            problems.push(Problem::new(line_number, format!("Write an option as “#| NAME: VALUE”. Names: {names}.")));
         }
     }
-    if let Some((fragment, number)) = link_of(block) {
-        problems.extend(check_link(&fragment).into_iter().map(|message| Problem::new(number, message)));
+    if let Some((fragment, line_number)) = link_of(block) {
+        problems.extend(check_link(&fragment).into_iter().map(|message| Problem::new(line_number, message)));
     } else {
         problems.extend(check_run(open_text(&block.code)).iter().map(|error| Problem {
             line: error.line.unwrap_or(0),
@@ -98,8 +101,8 @@ fn link_of(block: &Block<'_>) -> Option<(String, u32)> {
     let is_statement = |line: &str| !line.is_empty() && !is_comment(line);
     let statements: Vec<_> =
         block.code.lines().map(str::trim).zip(1..).filter(|(line, _)| is_statement(line)).collect();
-    let [(link, number)] = statements[..] else { return None };
-    Some((fragment_of(link)?, number))
+    let [(link, line_number)] = statements[..] else { return None };
+    Some((fragment_of(link)?, line_number))
 }
 
 /// If the whole line is a link, returns the link's fragment. As in `fences.js`, a link inside other text or inside a
@@ -132,7 +135,8 @@ fn check_run(opened: Result<Opened, SessionError>) -> Vec<SessionError> {
 }
 
 fn check_link(fragment: &str) -> Vec<String> {
-    if ["#/lab", "#/code", "#/catalog", "#/check"].iter().any(|tool| fragment.starts_with(tool)) {
+    let opens_tool = ["#/lab", "#/code", "#/catalog", "#/check"].iter().any(|tool| fragment.starts_with(tool));
+    if opens_tool {
         return vec![
             "A figure shows a run, a comparison or a page of the course; write this as an ordinary link.".to_owned(),
         ];

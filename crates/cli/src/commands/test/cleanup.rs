@@ -1,12 +1,12 @@
-//! Kills the nodes' processes and removes their files on Unix, no matter how this command ends.
+//! Kills the nodes' processes and removes their files on Unix, no matter how `consistory test` ends.
 
 use std::io;
 use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
-/// A shell that cleans up once its standard input closes. That happens when this value is dropped or the command ends,
-/// even by SIGKILL, which no signal handler would see.
+/// A shell that cleans up once its standard input closes. That happens when this value is dropped, or when
+/// `consistory` ends. It works even after a SIGKILL, which no signal handler would see.
 pub(super) struct Cleanup(Child);
 
 impl Cleanup {
@@ -37,7 +37,7 @@ impl Drop for Cleanup {
 fn shell(action: &str) -> Command {
     let mut shell = Command::new("/bin/sh");
     // The argument `sh` becomes `$0`, so that an argument added by the caller is `$1`. The shell gets a process group
-    // of its own, so that signals sent to this command's group do not reach it.
+    // of its own, so that signals sent to the group of `consistory` do not reach it.
     shell.args(["-c", &format!("trap '' HUP INT TERM; read -r line; {action}"), "sh"]).process_group(0);
     shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
     shell

@@ -54,7 +54,7 @@ struct Timed<R> {
     pipe: R,
     /// The estimated arrival time of the data of the last read.
     arrived_at: Instant,
-    /// Whether the last read has filled its buffer, and so has probably left data behind.
+    /// Whether the last read filled its buffer. If so, more data is probably waiting in the pipe.
     has_backlog: bool,
 }
 
@@ -63,8 +63,8 @@ impl<R: Read> Read for Timed<R> {
         let start = Instant::now();
         let length = self.pipe.read(buffer)?;
         self.arrived_at = if self.has_backlog {
-            // The data was probably left over from the previous read, so keep the previous arrival time. But the pipe
-            // may have been empty after all, so add the time for which this read has blocked.
+            // This data was probably already in the pipe during the previous read. In that case this read took almost
+            // no time, and the estimate stays the same. If the read had to wait, the estimate moves by the time waited.
             self.arrived_at + start.elapsed()
         } else {
             Instant::now()

@@ -8,28 +8,32 @@
 //! `UPDATE_EXPECT=1 cargo test transcripts` writes each scenario's transcript into its file. After that, `cargo test`
 //! checks the requirements in the table below, as it does for the built-in protocols.
 //!
-//! The table uses three terms. A mutant disables one rule of the protocol. The oracle judges a run by its results
-//! alone. A tape is the record of a run's random draws.
+//! The table uses these terms:
+//!
+//! - An `Always` property must never be violated. A `Sometimes` property describes a state that some run must reach.
+//! - A mutant disables one rule of the protocol.
+//! - The oracle judges a run by its results alone.
+//! - A tape is the record of a run's random draws.
 //!
 //! | subject | requirement |
 //! |---|---|
-//! | random faults | In 300 runs within the failure model, the properties and the oracle hold, and are evaluated often. Each `Sometimes` property is reached in one of these runs or in a scenario. |
+//! | random faults | In 300 runs within the failure model, no property is violated and the oracle finds no error. The runs must evaluate the properties and the oracle often. Each `Sometimes` property is reached in one of these runs or in a scenario. |
 //! | mutants | Each `Always` property has a mutant that breaks it. A search finds that violation, and the diagram explains it. The oracle rejects some mutant without the help of the properties. |
 //! | settings | Each parameter, and each fault of a clock or disk, changes some run, unless `Spec::setting_notes` says otherwise. |
 //! | extremes | Nothing panics outside the failure model, or at the limits of the parameters. |
 //! | replays | A run's seed, tape, scenario text and link each reproduce it. |
-//! | scenarios | Each meets its expectations and matches its transcript. Each statement marked `# repair` is needed: removing it makes an expectation fail. |
+//! | scenarios | Each scenario meets its expectations and matches its transcript. If a caption says that a repair causes an outcome, the repairing statement ends with the comment `# repair`. Removing that statement must make an expectation fail. |
 //! | diagrams | Nothing overlaps or is cut off, from a phone to a desktop, in both languages. Each message has an arrow and a short label. |
 //! | texts | The translations are complete, and the legend is unambiguous. |
 //!
-//! With `strict`, it also checks these:
+//! The argument `strict` adds these requirements:
 //!
 //! | subject | requirement |
 //! |---|---|
 //! | steps | Each step of a walkthrough declares its focus. Neither its wording nor its language changes what is drawn. |
 //! | random play | After random requests, faults and settings, and in each counterexample, the diagram agrees with the run. `CONSISTORY_PLAY_SEEDS` sets the number of runs. |
-//! | generated steps | The generated narration of a random run is true. If a step blames faults for an unreachable node, repairing them makes the node reachable. The narration of a counterexample says where the disabled rule would have acted. |
-//! | violations | Each shows two facts that conflict: as marked elements of the diagram, or as a `Conflict`. |
+//! | generated steps | The generated narration of a random run is true. For example, a step may say that certain faults make a node unreachable. Repairing those faults must then make the node reachable. The narration of a counterexample says where the disabled rule would have acted. |
+//! | violations | The diagram of a violation shows the two facts that contradict each other. It either marks their elements, or presents them as a `Conflict`. |
 //!
 //! The tests simulate thousands of runs, so set `opt-level = 1` under `[profile.test]` in `Cargo.toml`. For a quick
 //! check, `CONSISTORY_TEST_PERCENT=5` samples their seeds, scenarios, sizes and languages. The transcripts are never

@@ -15,8 +15,8 @@ pub struct RandomRun<'a> {
     world: AnyWorld,
     rng: Chooser,
     /// A statement that is executed before each action.
-    extra: Option<&'a str>,
-    /// The number of actions so far, which is also the value that the latest operation writes.
+    extra_statement: Option<&'a str>,
+    /// The number of actions so far. A client's write uses this number as its value.
     actions: i64,
     /// The observation after each action so far. They are kept so that a run is simulated only once, however many
     /// other runs it is compared with.
@@ -25,10 +25,18 @@ pub struct RandomRun<'a> {
 }
 
 impl<'a> RandomRun<'a> {
-    /// Starts a run, which executes the statement `extra` before each action.
-    pub fn new(setup: &'a AnySetup, seed: u64, extra: Option<&'a str>) -> Self {
+    /// Starts a run, which executes `extra_statement` before each action.
+    pub fn new(setup: &'a AnySetup, seed: u64, extra_statement: Option<&'a str>) -> Self {
         let world = AnySetup { seed, ..setup.clone() }.world(&mut Journal::disabled()).expect("the setup is valid");
-        Self { setup, world, rng: Chooser::seeded(seed), extra, actions: 0, observations: Vec::new(), is_over: false }
+        Self {
+            setup,
+            world,
+            rng: Chooser::seeded(seed),
+            extra_statement,
+            actions: 0,
+            observations: Vec::new(),
+            is_over: false,
+        }
     }
 
     /// Returns whether the counts of messages and operations ever differ from those of another run.
@@ -67,11 +75,11 @@ impl<'a> RandomRun<'a> {
     }
 
     fn observe(&self) -> Observation {
-        let Self { setup, world, extra, .. } = self;
+        let Self { setup, world, extra_statement, .. } = self;
         Observation {
             // The digest covers the executed statements themselves, so runs with different extra statements always have
             // different digests. The fingerprint covers only the resulting state.
-            state: if extra.is_some() { setup.spec.instruments().fingerprint(world) } else { world.digest() },
+            state: if extra_statement.is_some() { setup.spec.instruments().fingerprint(world) } else { world.digest() },
             counters: world.counters(),
             next_time: world.next_time(),
             reached: world.reached(),
@@ -79,14 +87,15 @@ impl<'a> RandomRun<'a> {
         }
     }
 
-    /// Draws an index below `count`.
+    /// Draws a random index in `0..count`.
     fn draw(&mut self, count: usize) -> usize {
-        usize::try_from(self.rng.range(Purpose::Faults, 1, count as u64)).expect("it is small") - 1
+        let from_one = self.rng.range(Purpose::Faults, 1, count as u64);
+        usize::try_from(from_one).expect("the number is at most `count`") - 1
     }
 
     /// Draws one of `count` processes whose ids start at `first`. The nodes come first, and then the clients.
     fn draw_process(&mut self, first: u16, count: u16) -> ProcessId {
-        ProcessId(first + u16::try_from(self.draw(count.into())).expect("it is small"))
+        ProcessId(first + u16::try_from(self.draw(count.into())).expect("the index is below `count`"))
     }
 
     fn execute(&mut self, statement: &str) {
@@ -94,11 +103,10 @@ impl<'a> RandomRun<'a> {
         execute(self.setup, &mut self.world, statement, node);
     }
 
-    /// Makes every client send one of the protocol's random scripts. If it has none, one client sends a random
-    /// operation.
+    /// Makes every client send one of the protocol's random scripts. If the protocol has no scripts, one random
+    /// client sends a random operation.
     fn invoke(&mut self) {
-        // This client is used only if the protocol has no scripts.
-        let client = self.draw_process(self.setup.nodes, self.setup.clients);
+        let random_client = self.draw_process(self.setup.nodes, self.setup.clients);
         let scripts = self.setup.spec.random_scripts();
         if !scripts.is_empty() {
             for client in 1..=self.setup.clients {
@@ -121,23 +129,27 @@ impl<'a> RandomRun<'a> {
         let kind = kinds[self.draw(kinds.len())];
         let key = [0, 1][self.draw(2)];
         if let Some(op) = self.world.operation(kind, key, self.actions) {
-            let _ = self.world.apply(&Edit::Invoke { client, op, target }, &mut Journal::disabled());
+            let _ = self.world.apply(&Edit::Invoke { client: random_client, op, target }, &mut Journal::disabled());
         }
+    }
+
+    fn event_count(&self) -> u32 {
+        self.world.steps().0
     }
 
     /// Performs an action and lets time pass. Returns `false` once the run is over.
     fn advance(&mut self) -> bool {
         self.actions += 1;
-        if let Some(extra) = self.extra {
-            self.execute(extra);
+        if let Some(statement) = self.extra_statement {
+            self.execute(statement);
         }
         let spec = self.setup.spec;
-        // `orders` has an example of each scenario statement that the protocol defines. The `set` statements are left
-        // out, because they would change the configuration under test.
+        // A protocol can define scenario statements of its own, and `spec.orders` lists an example of each. The `set`
+        // statements are left out, because they would change the configuration under test.
         let protocol_statements: Vec<&str> = spec
             .orders
             .iter()
-            .map(|(form, _)| *form)
+            .map(|(example, _)| *example)
             .chain(spec.random_commands().iter().copied())
             .filter(|statement| !statement.starts_with("set "))
             .collect();
@@ -155,12 +167,12 @@ impl<'a> RandomRun<'a> {
         }
         let wait = [0, 10, 25, 60, 200, 1_000][self.draw(6)] * MS;
         let end = Moment::after(self.world.time() + wait);
-        while self.world.steps().0 < EVENTS_MAX && self.world.is_due(end) {
+        while self.event_count() < EVENTS_MAX && self.world.is_due(end) {
             if !self.world.step(&mut Journal::disabled()) {
                 break;
             }
         }
-        let goes_on = self.world.steps().0 < EVENTS_MAX && self.world.halted().is_none() && self.actions < ACTIONS_MAX;
+        let goes_on = self.event_count() < EVENTS_MAX && self.world.halted().is_none() && self.actions < ACTIONS_MAX;
         if goes_on {
             // No event is due before `end`, so this only advances the clock.
             self.world.run_to(end, &mut Journal::disabled());

@@ -3,7 +3,7 @@
 
 use crate::statements::{FAULTS, execute};
 use crate::suite::Suite;
-use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Purpose, Setting};
+use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Purpose, Setting, StepId};
 use consistory_protocol_api::{AnySpec, scene_builder};
 use consistory_sampling as sampling;
 use consistory_scene::Subject;
@@ -16,7 +16,8 @@ const STATEMENTS_PER_RUN: usize = 40;
 /// A run halts after this many events.
 const EVENTS_MAX: u32 = 5_000;
 
-/// The statements that are drawn besides the ordinary faults and the protocol's own. `?` stands for a node.
+/// A run picks its statements from this list, from [`FAULTS`] and from the protocol's `RANDOM_COMMANDS`. `?` stands for
+/// a random node.
 const MORE_STATEMENTS: &[&str] = &[
     "crash ? tear-disk 2",
     "crash ? lose-disk",
@@ -51,27 +52,30 @@ pub fn extremes_cause_no_panic(suite: &Suite) -> Vec<String> {
 /// the number of events in the run.
 fn run(spec: &'static AnySpec, seed: u64) -> u32 {
     let mut rng = Chooser::seeded(seed);
-    // Draws an index below `count`.
-    let mut draw =
-        |count: usize| usize::try_from(rng.range(Purpose::Faults, 1, count as u64)).expect("it is small") - 1;
+    // Draws a random index in `0..count`.
+    let mut draw = |count: usize| {
+        let from_one = rng.range(Purpose::Faults, 1, count as u64);
+        usize::try_from(from_one).expect("the number is at most `count`") - 1
+    };
     let mut setup = spec.defaults();
     setup.seed = seed;
     let ordinary_nodes = [1, 2, 3, 6][draw(4)];
     setup.nodes = (spec.control_nodes() + ordinary_nodes).min(spec.nodes_max);
     setup.limits.steps = EVENTS_MAX;
     if !spec.mutants.is_empty() {
-        // A mutant disables one rule of the protocol, and `setup.mutants` has one bit per mutant. The number is drawn
-        // from twice the range, so that half of the runs have no mutant.
-        let number = draw(2 * spec.mutants.len());
-        setup.mutants = if number < spec.mutants.len() { 1 << number } else { 0 };
+        // A mutant disables one rule of the protocol, and `setup.mutants` has one bit per mutant. In half of the runs,
+        // the index is beyond the last mutant. Those runs use the correct protocol.
+        let index = draw(2 * spec.mutants.len());
+        setup.mutants = if index < spec.mutants.len() { 1 << index } else { 0 };
     }
     for parameter in spec.parameters() {
         let extreme = match parameter.kind {
             // Numbers are capped at 1,000, even if their range goes higher.
             ParameterKind::Number(min, max) => Setting::Number([min, max.min(1_000)][draw(2)]),
             ParameterKind::Duration(min, max) => Setting::Duration([min, max][draw(2)]),
+            // A ratio is in parts per million, so 1 is the smallest ratio above zero.
             ParameterKind::Ratio(max) => Setting::Ratio([0, 1, max][draw(3)]),
-            ParameterKind::Choice(choices) => Setting::Number(draw(choices.len()).try_into().expect("they are few")),
+            ParameterKind::Choice(choices) => Setting::Number(draw(choices.len()).try_into().expect("the index fits")),
             ParameterKind::Latency => Setting::Latency(consistory_protocol_api::notation::parse_latency(
                 ["const:0ms", "pareto:1ms,0.5", "const:3600s", "network"][draw(4)],
             )),
@@ -84,9 +88,9 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
     }
     let statements = [FAULTS, MORE_STATEMENTS, spec.random_commands()].concat();
     let mut journal = Journal::disabled();
-    let mut world = setup.world(&mut journal).expect("it can run");
+    let mut world = setup.world(&mut journal).expect("the setup is valid");
     for _ in 0..STATEMENTS_PER_RUN {
-        let node = ProcessId(draw(setup.nodes.into()).try_into().expect("they are few"));
+        let node = ProcessId(draw(setup.nodes.into()).try_into().expect("a node's index fits"));
         execute(&setup, &mut world, statements[draw(statements.len())], node);
         let inspector = spec.inspector();
         let first_property = 0;
@@ -102,5 +106,6 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
         let wait = [0, 10, 200][draw(3)] * MS;
         world.run_to(Moment::after(world.time() + wait), &mut journal);
     }
-    world.steps().0
+    let StepId(event_count) = world.steps();
+    event_count
 }

@@ -1,7 +1,8 @@
 //! Checks that a protocol's monitor and oracle detect bugs.
 //!
-//! A mutant is a deliberate bug: it disables one rule of the protocol, and names the property that this breaks. A set
-//! of mutants is a bit mask. The monitor checks the properties during a run, and the oracle judges the run's results.
+//! A mutant is a deliberate bug that disables one rule of the protocol. Each mutant declares which property it breaks.
+//! A set of mutants is a bit mask. The monitor checks the properties during a run, and the oracle judges the run's
+//! results.
 
 use super::violations::counterexample_defects;
 use crate::scenarios::open_printed;
@@ -16,7 +17,7 @@ use consistory_session::Session;
 /// The number of seeds to try with each mutant. The oracle must reject at least one of these runs.
 const ORACLE_SEEDS: u64 = 1_000;
 
-/// Requires a mutant for each safety property, because the property's check is untested without one.
+/// Requires a mutant for each safety (`Always`) property. Without a mutant, nothing tests the property's check.
 pub fn every_always_property_is_broken_by_some_mutant(suite: &Suite) -> Vec<String> {
     let safety_properties = suite.spec.properties.iter().filter(|property| property.expectation == Expectation::Always);
     let has_mutant = |id| suite.spec.mutants.iter().any(|mutant| mutant.breaks == id);
@@ -32,9 +33,9 @@ pub fn every_mutant_breaks_the_property_that_it_names(suite: &Suite) -> Vec<Stri
     let mut defects = Vec::new();
     for (number, mutant) in sampling::of(suite.spec.mutants.iter().enumerate()) {
         match search(suite.spec, number).and_then(|counterexample| reproduce(&counterexample, mutant)) {
-            Ok(text) => {
-                defects.extend(counterexample_defects(suite, mutant, &text));
-                defects.extend(super::narration::counterexample_defects(suite, mutant, &text));
+            Ok(scenario) => {
+                defects.extend(counterexample_defects(suite, mutant, &scenario));
+                defects.extend(super::narration::counterexample_defects(suite, mutant, &scenario));
             }
             Err(defect) => defects.push(format!("the mutant `{}` {defect}", mutant.id)),
         }
@@ -51,7 +52,7 @@ pub fn the_oracle_rejects_a_mutant_without_the_monitor(suite: &Suite) -> Vec<Str
             }
         }
     }
-    // No mutant changes a result that the oracle checks, so the oracle is too weak.
+    // The oracle is too weak. It must check at least one result that some mutant changes.
     vec![format!(
         "the oracle rejects no mutant in {ORACLE_SEEDS} runs; make `Spec::oracle` check a result that one changes"
     )]
@@ -64,8 +65,8 @@ fn search(spec: &'static AnySpec, number: usize) -> Result<Counterexample, Strin
         return Err(format!("is said to break `{id}`; name one of `Spec::PROPERTIES` instead"));
     };
     let target = SearchTarget { mutants: 1 << number, property: Some(property_index), disks: DiskFaults::Kept };
-    let result = find_counterexample(spec, target, |runs| runs < IncrementalSearch::RUNS_MAX);
-    let Some(counterexample) = result.catch else {
+    let search_outcome = find_counterexample(spec, target, |runs| runs < IncrementalSearch::RUNS_MAX);
+    let Some(counterexample) = search_outcome.catch else {
         return Err(format!(
             "does not break `{id}` in {} runs; check that it changes what a node does, and list the statements that \
              expose it in `Spec::RANDOM_COMMANDS`",

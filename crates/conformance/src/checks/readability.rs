@@ -1,7 +1,7 @@
 //! Checks that every step of every walkthrough shows who sends what to whom, on five screens and in both languages.
 //!
-//! A card is the box that represents a process. A track is the drawing of one message: its route from sender to
-//! receiver, with an arrow on it, a dot, or a token (a small picture of the message's content).
+//! A card is the box that represents a process. A track is the drawing of one message on its route from sender to
+//! receiver. The message appears as an arrow, as a dot, or as a token (a small picture of the message's content).
 
 use super::diagrams::ROOM_ADVICE;
 use crate::figures::{LANGUAGES, SCREENS, VIEWS, sampled_views, with_wording};
@@ -50,14 +50,21 @@ pub fn diagrams_are_readable_at_every_step(suite: &Suite) -> Vec<String> {
 
 /// Checks the step at the cursor on every screen.
 ///
-/// A quick test run checks only a sample of the screens and languages. `turn` is a counter that varies this sample.
-fn step_defects(suite: &Suite, step_name: &str, session: &dyn Session, caption: &Text, turn: usize) -> Vec<String> {
+/// A quick test run checks only a sample of the screens and languages. The sample depends on `step_number`, so
+/// successive steps cover different combinations.
+fn step_defects(
+    suite: &Suite,
+    step_name: &str,
+    session: &dyn Session,
+    caption: &Text,
+    step_number: usize,
+) -> Vec<String> {
     let snapshot = Snapshot::of(session, None);
     let mut defects = Vec::new();
     // The last screen is the largest.
     let [.., (largest_screen, largest_viewport)] = SCREENS;
     for language in LANGUAGES {
-        let screens = sampled_views(turn, language, &SCREENS);
+        let screens = sampled_views(step_number, language, &SCREENS);
         if screens.is_empty() {
             continue;
         }
@@ -83,14 +90,14 @@ fn step_defects(suite: &Suite, step_name: &str, session: &dyn Session, caption: 
     defects
 }
 
-/// Exports the view at the cursor as SVG, in every size.
-fn export_defects(suite: &Suite, step_name: &str, session: &dyn Session, turn: usize) -> Vec<String> {
+/// Exports the step at the cursor as SVG for each of the [`VIEWS`], and checks that each file has a valid diagram.
+fn export_defects(suite: &Suite, step_name: &str, session: &dyn Session, step_number: usize) -> Vec<String> {
     let black = Colours::read(&|_| Some("#000".to_owned())).expect("every colour has a value");
     let colours = suite.pictures.as_ref().map_or(&black, |pictures| &pictures.colours);
     let snapshot = Snapshot::of(session, None);
     let mut defects = Vec::new();
     for language in LANGUAGES {
-        for (view, viewport) in sampled_views(turn, language, &VIEWS) {
+        for (view, viewport) in sampled_views(step_number, language, &VIEWS) {
             let name = format!("{step_name}.{view}.{}.svg", language.tag());
             let picture = with_wording(session, language, |wording| snapshot.svg(viewport, wording, colours));
             if picture.contains("NaN") || !picture.contains("class=\"diagram\"") {
@@ -172,7 +179,8 @@ pub(super) fn collisions(
             problems.insert(problem, example);
         }
     };
-    // The boxes of the cards, of the texts, and of the labels so far.
+    // The areas that a label or a dot must not cover. These are the cards and the texts, plus each label once it has
+    // been checked.
     let mut occupied: Vec<Rect> =
         layout.boxes().map(|(_, card)| *card).chain(drawing.covered.iter().copied()).collect();
     // The gap between two boxes is negative if they overlap.
@@ -181,15 +189,15 @@ pub(super) fn collisions(
         report("a label covers a text or a card", covers(&occupied, label.rect).then(|| label.text.clone()));
         occupied.push(label.rect);
     }
-    let is_on_text =
+    let is_covering_dot =
         |track: &&Track| track.is_dot && track.glyph(session.now()).is_some_and(|dot| covers(&occupied, dot));
-    report("a dot covers a text or a card", layer.tracks.iter().find(is_on_text).map(describe_track));
+    report("a dot covers a text or a card", layer.tracks.iter().find(is_covering_dot).map(describe_track));
 
     let tokens = layer.tracks.iter().filter_map(Track::token);
     for drawing in figure.drawings().chain([&layer.drawing]).chain(tokens) {
-        let small =
+        let small_text =
             drawing.items.iter().flat_map(|item| &item.texts).find(|line| line.font.size * drawing.scale < 12.0);
-        report("a text is smaller than 12 px", small.map(|line| line.text.clone()));
+        report("a text is smaller than 12 px", small_text.map(|line| line.text.clone()));
     }
     report("the layout has a defect", figure.defects().pop());
     problems
@@ -202,5 +210,6 @@ fn describe_track(track: &Track) -> String {
 
 /// Returns the words of a caption that name something in a figure.
 fn subjects(figure: &Figure, caption: &str) -> BTreeSet<String> {
+    // A link connects a range of the caption to a part of the figure.
     figure.vocabulary.links(caption).into_iter().map(|link| caption[link.range].to_owned()).collect()
 }

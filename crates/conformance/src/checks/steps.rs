@@ -20,8 +20,8 @@ use std::collections::BTreeMap;
 /// A replacement caption. It mentions many processes and protocol terms, none of which may affect the diagram.
 const REWORDED: &str = "n1, n2 and c1 have learned of all conflicting timers, heartbeats, ballots and match indices.";
 
-/// Draws each step in both languages and with another caption. A subject of `focus` that names nothing is reported too,
-/// since it is probably misspelt.
+/// Draws each step in both languages and with another caption, and compares the diagrams. Also reports each unknown
+/// name after `focus`, since that name is probably misspelt.
 pub fn the_wording_of_a_step_does_not_change_its_diagram(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
     for item in sampling::of(scenarios_of(suite.spec.id)) {
@@ -44,11 +44,11 @@ fn defect(session: &LiveRun, caption: &Text) -> Option<String> {
     // Only the step's `focus` is needed here, so nothing has to be translated.
     let step = Step::of(caption, &|_| String::new());
     let Some(subjects) = step.focus() else {
+        // Every `say` statement must end with a `focus` clause.
         return Some("end its `say` with `focus` and what it is about, or with `focus all`".to_owned());
     };
     let snapshot = Snapshot::of(session, None);
-    // Draw the step in each language. `english` and `chinese` are what the two figures show apart from their texts.
-    let [(english_figure, english), (_, chinese)] = LANGUAGES.map(|language| {
+    let [(english_figure, english_state), (_, chinese_state)] = LANGUAGES.map(|language| {
         with_wording(session, language, |wording| {
             let figure = snapshot.figure(DESKTOP_VIEWPORT, wording);
             let state = State::of(&snapshot, &figure, wording);
@@ -58,8 +58,8 @@ fn defect(session: &LiveRun, caption: &Text) -> Option<String> {
     if let Some(unknown) = subjects.iter().find(|subject| !is_known(session, &english_figure, subject)) {
         return Some(format!("`focus {unknown}` names no process, message or named element of the diagram"));
     }
-    if english != chinese {
-        return Some(format!("the languages differ: {english:?} and {chinese:?}"));
+    if english_state != chinese_state {
+        return Some(format!("the languages differ: {english_state:?} and {chinese_state:?}"));
     }
     // Draw the step again with `REWORDED` as its caption. The drawing must stay the same.
     with_wording(session, Language::English, |wording| {
@@ -78,11 +78,11 @@ fn defect(session: &LiveRun, caption: &Text) -> Option<String> {
 /// Returns whether a subject of `focus` names a process, a kind of message or an element of the figure.
 fn is_known(session: &LiveRun, figure: &Figure, subject: &str) -> bool {
     let scene = session.scene();
-    let with_ended = true;
+    let include_ended_messages = true;
     ["all", "nodes"].contains(&subject)
         || scene.cards.iter().any(|card| card.name == subject)
         || scene.clients.iter().any(|client| client.name == subject)
-        || session.messages(with_ended).iter().any(|message| message.flight.kind() == subject)
+        || session.messages(include_ended_messages).iter().any(|message| message.flight.kind() == subject)
         || figure.items().any(|item| item.key == subject)
 }
 
@@ -92,7 +92,7 @@ struct State {
     dimmed: Vec<ProcessId>,
     /// The processes whose cards show a timer.
     timers: Vec<ProcessId>,
-    /// For each element that can be selected, by its key, how it is drawn.
+    /// Maps the key of each selectable element to its style.
     elements: BTreeMap<String, ElementStyle>,
     background_messages: usize,
 }
@@ -112,6 +112,7 @@ impl State {
             (item.key.clone(), ElementStyle { is_dashed, is_dimmed: focus.dims_item(item) })
         });
         let tracks = snapshot.messages(figure, wording).tracks;
+        // A face is the drawing of a node's card or of a client.
         Self {
             dimmed: figure.faces.iter().map(|face| face.id).filter(|id| focus.dims(*id)).collect(),
             timers: figure.faces.iter().filter(|face| face.timer.is_some()).map(|face| face.id).collect(),

@@ -22,7 +22,8 @@ pub fn translations_are_complete(suite: &Suite) -> Vec<String> {
             if placeholders(english) != placeholders(chinese) {
                 defects.push(format!("give both texts of `{key}` in words.yml the same placeholders"));
             }
-            if template(Language::English, key) != Some(english) {
+            let is_hidden_by_simulator = template(Language::English, key) != Some(english);
+            if is_hidden_by_simulator {
                 defects.push(format!("the simulator has another text for `{key}`; choose another key or protocol id"));
             }
         }

@@ -1,5 +1,7 @@
 //! The two details that the view of a large cluster shows: the path of one lookup (the "featured path"), and a bar
 //! chart.
+//!
+//! The statement `lookup n2 54` makes the node n2 look up the key 54.
 
 use consistory_kernel::{MS, ProcessId};
 use consistory_scene::Arg;
@@ -28,7 +30,7 @@ fn the_path_grows_with_a_lookup_and_stays_when_it_ends() {
         // There is only one lookup, so the mean is its number of hops, in thousandths.
         let mean = session.figures().into_iter().find(|metric| metric.id() == "mean_hops_milli");
         let thousandths = mean.and_then(|metric| metric.value).expect("a hop count");
-        let hops = i64::try_from(thousandths / 1_000).expect("a few");
+        let hops = i64::try_from(thousandths / 1_000).expect("the hop count fits");
         assert!(last.note.args.contains(&("hops", Arg::Number(hops))), "{last:?} has {hops} hops");
     }
 }
@@ -47,6 +49,7 @@ fn each_hop_of_a_lookup_leaves_fewer_closer_nodes() {
         let values: Vec<u32> = chart.bars.iter().map(|bar| bar.value).collect();
         assert!(values.len() > 2 && values.is_sorted_by(|one, next| one > next), "{protocol}: {values:?}");
         assert_eq!(values.last(), Some(&0), "{protocol}");
+        // The first bar has the chart's full height.
         assert_eq!(chart.scale, values[0], "{protocol}");
     }
 }

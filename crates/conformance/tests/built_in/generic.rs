@@ -1,6 +1,7 @@
 //! The generic tests of the built-in protocols.
 //!
-//! `PICTURES=folder` also writes each step of their walkthroughs and each counterexample there, as SVG.
+//! If the environment variable `PICTURES` names a folder, the tests write SVG files into that folder: the steps of the
+//! walkthroughs, and the counterexamples.
 
 use crate::diagrams::colours;
 use consistory_conformance::suite::{Pictures, Suite};

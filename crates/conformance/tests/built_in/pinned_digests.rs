@@ -39,8 +39,8 @@ fn no_pinned_address_has_left_the_gallery() {
     // Each scenario has an address. So does each protocol: `#/p/raft` opens Raft's default scenario.
     let scenarios = gallery().iter().flat_map(|item| [item.protocol, item.id]).map(|id| format!("#/p/{id}"));
     let addresses: Vec<String> = scenarios.chain(comparisons().map(|item| format!("#/vs/{}", item.id))).collect();
-    let mut gone = pins();
-    assert!(!gone.is_empty());
-    gone.retain(|(address, _)| !addresses.contains(address));
+    let pinned = pins();
+    assert!(!pinned.is_empty());
+    let gone: Vec<_> = pinned.into_iter().filter(|(address, _)| !addresses.contains(address)).collect();
     assert_eq!(gone, []);
 }

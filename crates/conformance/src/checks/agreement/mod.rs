@@ -27,7 +27,7 @@ const SEEDS: u64 = 20;
 /// The number of the user's actions in each run.
 const ACTIONS: usize = 8;
 /// The screens on which each frame is checked, with their names.
-const SIZES: [(&str, Viewport); 2] = [PHONE_SCREEN, DESKTOP_SCREEN];
+const CHECKED_SCREENS: [(&str, Viewport); 2] = [PHONE_SCREEN, DESKTOP_SCREEN];
 
 /// The defects of a frame. Maps the description of each kind of defect to an example of it.
 type Defects = BTreeMap<&'static str, String>;
@@ -45,15 +45,15 @@ pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
         let language = if seed % 2 == 0 { Language::Chinese } else { Language::English };
         let mut viewer = Viewer::new(suite, language);
         // There is one frame at the start, and two for each action: one after the action, and one after a wait.
-        for frame in 0..=2 * ACTIONS {
-            let name = format!("{}.play-{seed}.{frame}", suite.spec.id);
+        for frame_number in 0..=2 * ACTIONS {
+            let name = format!("{}.play-{seed}.{frame_number}", suite.spec.id);
             for (defect, example) in viewer.check_frame(&name, &play.session) {
                 let first_example = format!("{name}, {example}");
                 let occurrences = by_defect.entry(defect).or_insert(Occurrences { frames: 0, first_example });
                 occurrences.frames += 1;
             }
             // Actions and waits alternate.
-            if frame % 2 == 0 {
+            if frame_number % 2 == 0 {
                 play.act();
             } else {
                 play.wait();
@@ -70,8 +70,8 @@ pub fn diagrams_agree_with_random_play(suite: &Suite) -> Vec<String> {
 pub(super) struct Viewer<'a> {
     suite: &'a Suite,
     language: Language,
-    /// The last frame at each of [`SIZES`].
-    previous: [Option<Frame>; SIZES.len()],
+    /// The last frame at each of [`CHECKED_SCREENS`].
+    previous: [Option<Frame>; CHECKED_SCREENS.len()],
 }
 
 impl<'a> Viewer<'a> {
@@ -84,7 +84,7 @@ impl<'a> Viewer<'a> {
     pub(super) fn check_frame(&mut self, name: &str, run: &LiveRun) -> Defects {
         let snapshot = Snapshot::of(run, None);
         let mut all_defects = Defects::new();
-        for ((size, viewport), previous) in SIZES.into_iter().zip(&mut self.previous) {
+        for ((screen, viewport), previous) in CHECKED_SCREENS.into_iter().zip(&mut self.previous) {
             with_wording(run, self.language, |wording| {
                 let frame = Frame::new(run, &snapshot, viewport, wording);
                 let mut defects = readability::collisions(run, &frame.figure, &frame.layer);
@@ -94,10 +94,12 @@ impl<'a> Viewer<'a> {
                 if !defects.is_empty()
                     && let Some(pictures) = &self.suite.pictures
                 {
-                    pictures.write(&format!("{name}.{size}.svg"), &snapshot.svg(viewport, wording, &pictures.colours));
+                    pictures
+                        .write(&format!("{name}.{screen}.svg"), &snapshot.svg(viewport, wording, &pictures.colours));
                     pictures.write(&format!("{name}.scn"), &run.scenario_text());
                 }
-                all_defects.extend(defects.into_iter().map(|(defect, example)| (defect, format!("{size}: {example}"))));
+                all_defects
+                    .extend(defects.into_iter().map(|(defect, example)| (defect, format!("{screen}: {example}"))));
                 *previous = Some(frame);
             });
         }
@@ -111,7 +113,7 @@ struct Frame {
     scene: Rc<Scene>,
     figure: Figure,
     layer: MessageLayer,
-    /// Every text that was translated while the figure was laid out, with its key and arguments.
+    /// The texts that the figure's layout has asked for, in untranslated form.
     texts: Vec<Text>,
     /// What a screen reader gets.
     description: String,

@@ -1,7 +1,8 @@
 //! What the figures of atomic commit and sagas show.
 //!
 //! Each process has a lane on a time axis. The key `state/2/Prepared` names the interval in which process 2 is
-//! prepared. `tm` is the transaction manager, and `rm1`, `rm2` are the participants.
+//! prepared. Process 0 is the transaction manager `tm`. Processes 1 and 2 are the participants `rm1` and `rm2`.
+//! In Paxos Commit, the acceptors `a1`, `a2` and `a3` follow as processes 3 to 5.
 
 use super::{bounds, page, step, texts};
 use consistory_conformance::figures::figure;
@@ -33,11 +34,13 @@ fn a_participant_is_blocked_from_the_crash_until_it_learns_the_decision() {
     assert_eq!(texts(&figure, "state/2/Prepared"), ["prepared", "blocked"]);
     // The interval has two parts, of which the second is "blocked".
     let blocked = bounds(&figure, "state/2/Prepared")[1];
-    assert!((blocked.left() - bounds(&figure, "state/0/Crashed")[0].left()).abs() < 1.0);
+    let manager_outage = bounds(&figure, "state/0/Crashed")[0];
+    assert!((blocked.left() - manager_outage.left()).abs() < 1.0);
 }
 
 #[test]
 fn the_labels_of_earlier_message_rounds_stay_in_view_after_a_long_wait() {
+    // The keys `commit/trail/…` belong to the labels of past messages.
     let mut rounds = texts(&desktop("two-phase-commit/crash-after-votes", 4), "commit/trail/");
     // The figure lists the latest round first.
     rounds.reverse();
@@ -47,9 +50,10 @@ fn the_labels_of_earlier_message_rounds_stay_in_view_after_a_long_wait() {
 #[test]
 fn a_commit_shows_the_messages_and_forced_writes_that_its_caption_counts() {
     let figure = desktop("paxos-commit/commit", 6);
-    // The client's request and its response are not among the counted messages.
-    // A message's key has the form `commit/message/(SENDER, …)/RECEIVER`, where both processes are given by their lane
-    // numbers. The client has lane 0.
+    // The caption counts 14 messages and 5 forced writes. It does not count the client's request and its response.
+    //
+    // A message's key has the form `commit/message/(SENDER, …)/RECEIVER`. Unlike the other keys, it contains lane
+    // numbers instead of process numbers. Lane 0 belongs to the client.
     let is_from_client = |key: &str| key.contains("(0, ");
     let is_to_client = |key: &str| key.ends_with("/0");
     let messages = figure.items().filter(|item| item.key.starts_with("commit/message/"));
@@ -75,7 +79,8 @@ fn an_outage_has_the_same_width_in_every_pane_of_a_comparison() {
         let text =
             format!("protocol {protocol}\nset latency=const:10ms\nclient c1 txn write x 1\nat 45ms crash tm\nrun 1s");
         let mut session = consistory_session::open_scenario(&text).expect(&text).session;
-        super::seek(&mut *session, 1_000_000);
+        let one_second = 1_000_000;
+        super::seek(&mut *session, one_second);
         // A shared viewport is one of several panes side by side.
         let figure = figure(&*session, None, page(320.0, 340.0).shared(), Language::English);
         bounds(&figure, "state/0/Crashed")[0].width
@@ -86,7 +91,7 @@ fn an_outage_has_the_same_width_in_every_pane_of_a_comparison() {
 #[test]
 fn the_acceptors_hold_the_votes() {
     let figure = desktop("paxos-commit/votes-survive", 4);
-    // `data/N` is the data on the card of process N. The acceptor 3 has both votes, and the acceptor 5 has none.
+    // `data/N` is the data on the card of process N. a1 (process 3) has both votes, and a3 (process 5) has none.
     assert_eq!(texts(&figure, "data/3/"), ["rm1 ✓", "rm2 ✓"]);
     assert_eq!(texts(&figure, "data/5/"), ["acceptor"]);
     assert!(figure.drawing.description.iter().any(|line| line == "majority: a1, a2"));

@@ -12,20 +12,20 @@ fn a_response_shows_its_result_in_flight_and_on_arrival() {
         let id = consistory_session::scenarios_of(protocol).next().expect(protocol).id;
         let mut session = super::paused_at(id, 0);
         let until = session.timeline().until;
-        let mut stages_with_label = BTreeSet::new();
+        let mut deliveries_with_label = BTreeSet::new();
         while let Some(next) = session.next_event().filter(|next| *next <= until) {
             super::seek(&mut *session, next);
             with_wording(&*session, Language::English, |wording| {
-                let with_ended = true;
-                for message in session.messages(with_ended) {
+                let include_ended_messages = true;
+                for message in session.messages(include_ended_messages) {
                     let is_response = message.flight.name == Text::key("message.response");
                     if is_response && (wording.sentence)(&message.label) == label {
-                        stages_with_label.insert(message.delivery);
+                        deliveries_with_label.insert(message.delivery);
                     }
                 }
             });
         }
-        assert_eq!(Vec::from_iter(stages_with_label), [Delivery::Pending, Delivery::Arrived], "{id}: {label}");
+        assert_eq!(Vec::from_iter(deliveries_with_label), [Delivery::Pending, Delivery::Arrived], "{id}: {label}");
     }
 }
 
@@ -36,6 +36,6 @@ fn a_list_has_as_many_items_as_fit() {
     assert_eq!(named_list("Delete", 1..4), Text::plain("Delete 1, 2, 3"));
     assert_eq!(named_list("Delete", 1..), Text::plain("Delete 1, 2, 3, 4, 5, …"));
     assert_eq!(plain_list(1..1), Text::plain("∅"));
-    // A single item that is too long is cut by characters, not by bytes.
+    // A single item that is too long is cut off after 25 characters, not after 25 bytes.
     assert_eq!(plain_list(["键".repeat(40)]), Text::plain("键".repeat(25) + "…"));
 }

@@ -26,7 +26,7 @@ use consistory_session::export::svg::{Colours, Snapshot, Theme};
 use consistory_session::words::Language;
 use consistory_session::{Command, Session, gallery, open};
 
-/// The main view of the page on a desktop, with the diagram's note.
+/// The main view of the page on a desktop. It includes the explanatory sentence that accompanies a diagram.
 const PAGE: Viewport = {
     let (_name, viewport) = VIEWS[0];
     viewport
@@ -136,20 +136,23 @@ fn a_large_cluster_agrees_with_its_curve_and_its_scenario() {
     let mut session = paused_at("epidemics/crowd", 0);
     for time in [1_500_000, 1_910_760, 2_010_000] {
         seek(&mut *session, time);
-        // The first count is that of the nodes which have not heard of the update.
+        // `counts` has the number of nodes of each colour. The first colour marks nodes without the update.
         let susceptible = session.scene().crowd.as_ref().expect("a large cluster").counts()[0];
         let measured = session.curve().expect("a curve").measured;
-        let (_, informed) = measured.iter().rfind(|(at, _)| *at <= time).expect("the update is written");
+        let (_, informed) = measured.iter().rfind(|(at, _)| *at <= time).expect("the curve has a point by this time");
         assert_eq!(susceptible + informed, 10_000, "at {time}");
-        // A large cluster can be coloured by other aspects of its nodes. Aspect 1 must give the same counts.
-        assert_eq!(session.large_cluster_by(1).expect("an aspect").counts()[..2], [susceptible, *informed]);
+        // The view has a second colour scheme, which shows only whether each node has heard of the update.
+        let second_scheme = session.large_cluster_by(1).expect("a second colour scheme");
+        assert_eq!(second_scheme.counts()[..2], [susceptible, *informed]);
     }
 
+    // This scenario crashes n50. The view must draw that node as a cross.
     let session = paused_at("chunk-store/hundred-helpers", 40_060);
     let scene = session.scene();
     let cluster = scene.crowd.as_ref().expect("a large cluster");
     // `looks` lists the different ways to draw a node. For each node, `nodes` has an index into that list.
-    let is_down = |look: &u8| cluster.looks[usize::from(*look)].sign == consistory_scene::NodeGlyph::Cross;
-    let (crashed_id, _) = (0..).zip(&cluster.nodes).find(|(_, look)| is_down(look)).expect("a crashed server");
+    let is_down = |look_index: &u8| cluster.looks[usize::from(*look_index)].sign == consistory_scene::NodeGlyph::Cross;
+    let (crashed_id, _) =
+        (0..).zip(&cluster.nodes).find(|(_, look_index)| is_down(look_index)).expect("a crashed server");
     assert_eq!(session.names().name(ProcessId(crashed_id)), "n50");
 }

@@ -27,7 +27,7 @@ impl Picture {
         Self::of(&*session, viewport)
     }
 
-    /// Returns the picture at the time at which a scenario opens, which may be before its end.
+    /// Opens a scenario and returns its picture without seeking. The cursor may be before the scenario's end.
     pub(super) fn at_cursor(text: &str, viewport: Viewport) -> Self {
         Self::of(&*consistory_session::open_scenario(text).expect(text).session, viewport)
     }
@@ -44,7 +44,8 @@ impl Picture {
 
     /// Returns whether any text of the figure contains these words.
     pub(super) fn says(&self, words: &str) -> bool {
-        texts(&self.figure, "").iter().any(|text| text.contains(words))
+        let any_key_prefix = "";
+        texts(&self.figure, any_key_prefix).iter().any(|text| text.contains(words))
     }
 
     /// Returns the box of the process with this index.

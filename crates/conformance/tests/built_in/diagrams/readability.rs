@@ -28,7 +28,7 @@ fn accept_messages_are_labelled_on_their_routes_and_start_at_the_proposer() {
         assert!(points.any(|point| label.rect.contains(point)), "{label:?}");
     }
 
-    let proposer = figure.drawing.items.iter().find(|item| item.key == "coordinator/0").expect("the ballot");
+    let proposer = figure.drawing.items.iter().find(|item| item.key == "coordinator/0").expect("the proposer");
     let proposer = proposer.bounds.scaled(figure.drawing.scale);
     let leaving =
         layer.tracks.iter().filter(|track| !track.is_background && proposer.distance(track.route.at(0.0)) < 10.0);
@@ -49,12 +49,13 @@ fn a_message_travels_along_an_arrow_that_the_diagram_already_has() {
 #[test]
 fn heartbeats_are_routine_and_an_election_is_not() {
     let mut session = super::paused_at("raft/start", 0);
-    // The letter of each kind of request, and whether it was routine. Requests are drawn filled.
+    // A message is routine if it is periodic and has changed nothing. Collect the letter of each request, and whether
+    // the request was routine. Requests are recognised by their filled symbol.
     let mut seen = BTreeSet::new();
     for time in (0..1_000_000).step_by(5_000) {
         session.apply(consistory_session::Command::Advance { to: time }).expect("time passes");
-        let with_ended = false;
-        let requests = session.messages(with_ended).into_iter().filter(|message| message.flight.filled);
+        let include_ended_messages = false;
+        let requests = session.messages(include_ended_messages).into_iter().filter(|message| message.flight.filled);
         seen.extend(requests.map(|message| (message.flight.letter, message.is_routine)));
     }
     // H is a heartbeat, and V a request for a vote.
@@ -65,6 +66,7 @@ fn heartbeats_are_routine_and_an_election_is_not() {
 fn a_quorum_in_two_rows_is_one_shape_with_one_label() {
     let scene = super::paused_at("paxos/one-round", 0).scene();
     let ids: Vec<_> = scene.cards.iter().map(|card| card.id).collect();
+    // Arrange the five nodes in two rows. A band below each row joins all of them into one region.
     let rows = Block::column(ids.chunks(3).map(|row| Block::processes(row.to_vec()).padded()));
     let region = Region::new(ids, Text::plain("quorum"), Tone::Good).banded_below();
     let diagram = Diagram::new(rows).cards(CardDetail::Name).region(region);
@@ -95,12 +97,14 @@ fn no_arrow_passes_a_partition() {
     for id in ["paxos/next-adopts", "crdt-counter/ten-and-one"] {
         let (_, layer) = step(id, 1, DESKTOP);
         for Track { message, .. } in layer.tracks {
+            // A client's request has the letter C. Every other message must be `Doomed`, which means it will be lost.
             let is_from_client = message.flight.letter == 'C';
             assert!(is_from_client || matches!(message.flight.fate, Fate::Doomed { .. }), "{id}: {message:?}");
         }
     }
 }
 
+/// An introduction is a scenario that the menus list first, because it shows best what the diagram is for.
 #[test]
 fn an_introduction_has_its_own_address_and_is_not_the_default_scenario() {
     for id in consistory_protocols::api::scenarios::INTRODUCTIONS {
@@ -115,8 +119,9 @@ fn an_introduction_has_its_own_address_and_is_not_the_default_scenario() {
 fn the_diagram_words_an_operation_differently_from_the_feed() {
     let session = super::paused_at("abd/write-and-read", 170_000);
     assert_eq!(session.scene().clients[1].operations[0].label.key, "diagram.operation.read");
+    let lines_max = 50;
     let with_details = false;
-    assert!(format!("{:?}", session.feed(50, with_details)).contains("\"kv.read\""));
+    assert!(format!("{:?}", session.feed(lines_max, with_details)).contains("\"kv.read\""));
 }
 
 #[test]

@@ -1,6 +1,9 @@
 //! Tests the rules that protect PBFT, Zab, Kafka and the cache against old state and repeated messages. Also confirms
 //! some known limitations of these protocols, which the catalog's articles describe.
 //!
+//! In the PBFT scripts, `prepared 1 n4` means that n4 has prepared the request with sequence number 1. `executed` and
+//! `stable` take the same arguments.
+//!
 //! In the Kafka scripts, `leo` is the log end offset, `hw` the high watermark, `isr` the in-sync replicas, and `ctl`
 //! the controller.
 
@@ -16,8 +19,8 @@ fn check_rule(mutant: &str, scenario: &str, with_rule: &str, without_rule: &str)
 }
 
 /// Only n4 has prepared the request, and n2 starts view 1 without n4's `ViewChange`. Then n2 crashes, and
-/// restarts in view 2. Now it receives n4's old `ViewChange`, and duplicates of those from n1 and n3. It must not start
-/// view 1 a second time.
+/// restarts in view 2. Now n2 receives three delayed `ViewChange` messages for view 1, from n1, n3 and n4. n2 must not
+/// start view 1 a second time.
 #[test]
 fn a_restarted_pbft_primary_does_not_return_to_its_view() {
     check_rule(
@@ -64,6 +67,8 @@ fn a_restarted_pbft_primary_does_not_return_to_its_view() {
 }
 
 /// The Byzantine replica n4 sends n2 a forged checkpoint. Too few replicas have signed it, so n2 must not adopt it.
+///
+/// A `dormant` Byzantine replica follows the protocol, so the only forgery is the one that `alter` makes.
 #[test]
 fn a_pbft_checkpoint_needs_more_than_its_senders_signature() {
     check_rule(
@@ -98,6 +103,9 @@ fn a_pbft_prepare_counts_once() {
     );
 }
 
+/// The client retries its write of 1, and then writes 2. When the first copy of the write of 1 finally arrives, it must
+/// not overwrite the 2.
+///
 /// `1.3` is a Zab transaction id: the third transaction of epoch 1.
 #[test]
 fn zab_skips_a_late_copy_of_a_write() {
@@ -181,7 +189,7 @@ fn a_kafka_leader_forgets_what_followers_had_in_its_earlier_epoch() {
 }
 
 #[test]
-fn kafkas_last_replica_loses_a_record_that_had_three_copies() {
+fn kafka_loses_a_record_with_three_copies_if_the_last_in_sync_replica_loses_its_disk() {
     run("protocol kafka
          set latency=const:10ms min_insync_replicas=2
          client c1 write x 1

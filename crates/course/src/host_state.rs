@@ -1,8 +1,14 @@
 //! Encodes a learner's progress as a "state". The course can be embedded in a host page, such as a learning platform.
 //! The course then uses no browser storage. Instead, the host page keeps the state between visits.
 //!
-//! A state is a string without spaces. For a single page it is `.ANSWERS`, where `ANSWERS` is compressed JSON. For an
-//! assignment it is `GRADES-.ANSWERS`, or only the [`GRADES`](AssignmentRecord::state) if there are no answers.
+//! A state is a string without spaces. It has up to two parts:
+//!
+//! - The [grades](AssignmentRecord::state), such as `ID-75c-50`, where `ID` is the assignment's id. Only the state of
+//!   an assignment has grades.
+//! - The answers: a dot followed by compressed JSON. They include the learner's programs, which are the source code
+//!   written for programming challenges.
+//!
+//! If both parts are present, a hyphen joins them: `ID-75c-50-.ANSWERS`.
 
 use crate::address::{Address, PREFIX};
 use crate::assignment::{Assignment, AssignmentRecord};
@@ -17,16 +23,16 @@ use consistory_session::{pack_text, unpack_text};
 /// needs a few.
 pub const LENGTH_MAX: usize = 4_000;
 /// The maximum length of one grade in a state. A grade is `-`, the percentage, and `c` if the item is complete.
-const GRADE_MAX: usize = "-100c".len();
+const GRADE_LENGTH_MAX: usize = "-100c".len();
 /// The maximum length of the suffix of a grade whose item was retaken. The suffix is `r` and the number of retakes.
-const RETAKES_MAX: usize = "r65535".len();
+const RETAKES_LENGTH_MAX: usize = "r65535".len();
 /// The maximum size of the unpacked answers, in bytes.
 const UNPACKED_MAX: usize = 256 * 1024;
 
 /// Returns the state of a lesson, challenge or quiz. It is empty until the learner has done something.
 pub fn of_page(progress: &Progress, page: &Address) -> String {
     let retakes = 0;
-    pack(&answers_to(progress, page, retakes), LENGTH_MAX).unwrap_or_default()
+    pack(&records_of_page(progress, page, retakes), LENGTH_MAX).unwrap_or_default()
 }
 
 /// Returns the state of an assignment. It has the grades of all items, and the answers to as many items as fit.
@@ -47,33 +53,38 @@ pub fn of_assignment(
         // `false` sorts first.
         (!is_program, index != current, record.grade(index).is_complete, index.abs_diff(current))
     });
-    let items = order.into_iter().map(|index| answers_to(progress, &assignment.items[index], record.retakes(index)));
+    let items =
+        order.into_iter().map(|index| records_of_page(progress, &assignment.items[index], record.retakes(index)));
     let answers = pack_most(&items.collect::<Vec<_>>(), room);
     if answers.is_empty() { grades } else { format!("{grades}-{answers}") }
 }
 
-/// Returns a copy of `progress` whose programs fit into an assignment's state. Call this before making a new state.
+/// Returns a copy of `progress` in which the learner's programs are small enough for an assignment's state. Call this
+/// before making a new state.
 ///
-/// A program may have grown too large since the `earlier` state was saved. The copy then has the program's version from
-/// that earlier state. So the host page keeps the old code instead of losing the program.
+/// `earlier` is the state that was saved last. If a program has since grown too large, the copy has the older version
+/// from `earlier`. The host page thus keeps the old code instead of losing the program.
 pub fn with_fitting_programs(progress: &Progress, assignment: &Assignment, earlier: &str) -> Progress {
     // Room is reserved for the longest possible grades, so that a better grade cannot displace a program later.
-    let grade_max = GRADE_MAX + if assignment.rules.contains(&Rule::NewExercises) { RETAKES_MAX } else { 0 };
-    let room = LENGTH_MAX.saturating_sub(assignment.id().len() + grade_max * assignment.items.len() + "-".len());
+    let grade_max =
+        GRADE_LENGTH_MAX + if assignment.rules.contains(&Rule::NewExercises) { RETAKES_LENGTH_MAX } else { 0 };
+    // The grades start with the assignment's id.
+    let grades_length_max = assignment.id().len() + grade_max * assignment.items.len();
+    let room = LENGTH_MAX.saturating_sub(grades_length_max + "-".len());
     let keys: Vec<String> = assignment.programs().map(program_key).collect();
     // Start with the earlier programs, which did fit. Then update them one at a time, as long as they still fit.
     let mut fitting = Progress { challenges: answers(earlier).challenges, ..Progress::default() };
     fitting.challenges.retain(|key, _| keys.contains(key));
-    let mut without_programs = progress.clone();
+    let mut result = progress.clone();
     for key in keys {
         let mut candidate = fitting.clone();
-        let current_program = without_programs.challenges.remove_entry(&key);
+        // Take the program out of `result`. The version that fits is put back after the loop.
+        let current_program = result.challenges.remove_entry(&key);
         candidate.challenges.extend(current_program);
         if pack(&candidate, room).is_some() {
             fitting = candidate;
         }
     }
-    let mut result = without_programs;
     result.merge(fitting);
     result
 }
@@ -125,7 +136,7 @@ pub fn answers(state: &str) -> Progress {
 
 /// Returns the learner's records of one page. They are empty if the learner has only opened the page. For a quiz, only
 /// the current attempt is included. `retakes` is the number of retakes so far, which identifies that attempt.
-fn answers_to(progress: &Progress, page: &Address, retakes: u16) -> Progress {
+fn records_of_page(progress: &Progress, page: &Address, retakes: u16) -> Progress {
     let mut answers = Progress::default();
     if let Address::Quiz(quiz) = page {
         let begun = progress

@@ -12,7 +12,7 @@ const QUOTED_NAME_MAX: usize = 40;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OwnGame {
-    /// The game of the run's protocol.
+    /// The exercise topic that selects the game for the run's protocol.
     pub topic: Topic,
     /// The name of the node.
     pub node: String,
@@ -43,6 +43,7 @@ impl OwnGame {
     /// If the run does not open or lacks the node, or the node makes too few decisions for a game.
     pub fn exercise(&self) -> Result<Exercise, SessionError> {
         let run = open_run(Source::Address(&format!("#/{}", self.run)), &Overrides::default())?.session;
+        // This is `None` if no node has this name, or if the run cannot be shown from one node's point of view.
         let node = run.scene().viewer_named(&self.node);
         let unknown = || {
             SessionError::new(Text::key("game.no-node").with("node", plain(format!("{:.QUOTED_NAME_MAX$}", self.node))))

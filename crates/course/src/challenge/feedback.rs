@@ -42,16 +42,17 @@ pub(super) struct Condition {
 
 impl Condition {
     fn parse(text: &str, line: u32) -> Option<Self> {
-        let standard = standard_statement(without_comment(text));
-        let (at, statement) = match timed(standard.trim()) {
+        let normalised = standard_statement(without_comment(text));
+        let (at, statement) = match timed(normalised.trim()) {
             Some((moment, statement)) => (Some(moment), statement),
-            None => (None, &*standard),
+            None => (None, &*normalised),
         };
         let expectation = statement.trim().strip_prefix("expect ")?;
         Some(Self { line, at, expectation: expectation.to_owned() })
     }
 
-    /// Returns the moment at which the condition is evaluated in a run that ends at `until`.
+    /// Returns the moment at which the condition is evaluated in a run that ends at `until`. A condition whose time is
+    /// missing or too late is evaluated at the end of the run.
     fn moment(&self, until: Time) -> Moment {
         self.at.filter(|at| at.time <= until).unwrap_or(Moment::after(until))
     }
@@ -76,8 +77,8 @@ impl Mistake {
 
     /// Returns the event that made the first condition true, or `None` if no event is to blame.
     fn event(&self, run: &mut LiveRun, until: Time) -> Option<FeedLine> {
-        // `history satisfies` is false while the history is empty, so the first operation would wrongly seem to be the
-        // cause.
+        // No event is blamed for a `history satisfies` condition. That condition is false while the history is empty,
+        // so the search would wrongly blame the first operation.
         let first = self.conditions.first().filter(|first| !first.expectation.starts_with("history satisfies"))?;
         let is_true = |run: &LiveRun| holds(run, &first.expectation);
         event_that_made_true(run, first.moment(until), &is_true)
@@ -102,10 +103,11 @@ pub(super) fn split(code: &str, fence_line: u32) -> (Vec<Condition>, String) {
 /// Removes the `#` comment from a line of a `feedback` block. Only conditions and comment lines have comments. A line
 /// of prose is returned unchanged, because `#` is ordinary text there.
 pub(crate) fn without_feedback_comment(line: &str) -> &str {
-    let unquoted = crate::markdown::unquoted(line);
-    let is_comment = without_comment(unquoted).trim().is_empty();
+    // The block may be inside a block quote, so skip any leading `>` markers.
+    let content = crate::markdown::unquoted(line);
+    let is_comment = without_comment(content).trim().is_empty();
     // The line number does not matter here.
-    let is_condition = || Condition::parse(unquoted, 0).is_some();
+    let is_condition = || Condition::parse(content, 0).is_some();
     if is_comment || is_condition() { without_comment(line) } else { line }
 }
 

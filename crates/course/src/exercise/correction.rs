@@ -16,24 +16,25 @@ impl Part {
     /// Explains what is wrong with a response. Each wrong option that the learner has chosen gets a paragraph. In a
     /// multiple-selection question, each right option that the learner has missed gets a paragraph too.
     ///
-    /// The page also shows the part's general [explanation](Self::explanation). The paragraphs do not repeat any of its
-    /// sentences.
+    /// The page also shows the part's general [explanation](Self::explanation). The paragraphs therefore leave out
+    /// any sentence of that general explanation.
     pub fn mistakes(&self, response: &Response) -> Vec<Text> {
         let Response::Chosen(chosen) = response else { return Vec::new() };
         let is_multiple_selection = matches!(self.input, Input::Several(_));
         let mut mistakes = Vec::new();
         for (index, choice) in self.input.choices().into_iter().enumerate() {
-            let lead_key = match (chosen.contains(&index), choice.is_correct) {
+            let introduction_key = match (chosen.contains(&index), choice.is_correct) {
                 (true, false) => "exercise.mistake.chosen",
                 (false, true) if is_multiple_selection => "exercise.mistake.missed",
                 _ => continue,
             };
-            // The lead sentence names the option. A single-choice question needs no lead, because the page already
-            // shows which option was chosen.
-            let lead = is_multiple_selection.then(|| Text::key(lead_key).with("option", nested(choice.label.clone())));
+            // An introductory sentence names the option. A single-choice question needs no introduction, because the
+            // page already shows which option was chosen.
+            let introduction =
+                is_multiple_selection.then(|| Text::key(introduction_key).with("option", nested(choice.label.clone())));
             let reasons =
                 sentences(&choice.explanation).into_iter().filter(|sentence| !contains(&self.explanation, sentence));
-            let explanation: Vec<Text> = lead.into_iter().chain(reasons.cloned()).collect();
+            let explanation: Vec<Text> = introduction.into_iter().chain(reasons.cloned()).collect();
             if !explanation.is_empty() {
                 mistakes.push(paragraph(explanation));
             }

@@ -48,11 +48,12 @@ struct Work {
     /// The index of the current answer to each question of a lesson, by the id of its step.
     #[serde(skip_serializing_if = "is_default")]
     answers: BTreeMap<String, usize>,
-    /// The first answers, where they have been cleared or replaced.
+    /// The student's first answer to a question, by the id of its step. It is stored here only if the student has
+    /// since cleared or replaced that answer.
     #[serde(skip_serializing_if = "is_default")]
     first_answers: BTreeMap<String, usize>,
-    /// The seed of the current attempt at a quiz, or `None` if that is the assignment's seed. The seeds differ if the
-    /// student has entered a seed, or has retaken the quiz with new exercises.
+    /// The seed of the current attempt at a quiz. `None` means the seed that the assignment specifies. The student gets
+    /// a different seed by entering one, or by retaking the quiz with new exercises.
     #[serde(skip_serializing_if = "is_default")]
     seed: Option<String>,
     #[serde(skip_serializing_if = "is_default")]
@@ -75,7 +76,8 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 impl HandIn {
     /// Collects the work on an assignment from a learner's records.
     pub fn new(assignment: &Assignment, record: &AssignmentRecord, progress: &Progress) -> Self {
-        // An unopened lesson that is part of a combined lesson inherits the combined lesson's record.
+        // Some lessons are also parts of one combined lesson. If the student has opened only the combined lesson, its
+        // record counts for those parts too.
         let progress = progress.clone().with_inherited();
         let work = |(index, item): (usize, &Address)| {
             let mut work = Work { percent: record.grade(index).percent, ..Work::default() };
@@ -149,8 +151,9 @@ impl Work {
     /// Adds the learner's current attempt at a quiz. `retakes` is the number of times that the learner has retaken the
     /// quiz.
     ///
-    /// The learner may have tried several seeds. The seed in the assignment's address (`address_seed`) is then
-    /// preferred. Otherwise the seed with the most answers is chosen.
+    /// The learner may have tried the quiz with several seeds, but only one attempt is handed in. The first choice is
+    /// the attempt with `address_seed`, the seed in the assignment's address. The second choice is the attempt with the
+    /// most answers.
     fn add_quiz(&mut self, quiz: &Quiz, address_seed: Option<&str>, retakes: u16, progress: &Progress) {
         let begun = progress.quizzes.iter().filter(|(_, record)| record.has_answers());
         let attempts = begun.filter_map(|(key, record)| Some((seed_in(key, quiz, retakes)?, record)));
@@ -160,6 +163,7 @@ impl Work {
             (is_in_address, answered)
         };
         if let Some((seed, record)) = attempts.max_by_key(rank) {
+            // A retake adds a suffix to the seed, so `ann` becomes `ann/2`.
             let effective_seed = quiz.with_seed(&seed).retaken(retakes).seed;
             self.seed = if effective_seed == quiz.seed { None } else { effective_seed };
             self.quiz = record.clone();

@@ -1,4 +1,6 @@
 //! A slider in a step of a lesson. It lets the reader replace one value in the script of the step's run.
+//!
+//! A [`Clip`] is the part of a scenario that a step plays.
 
 use crate::clip::Clip;
 use crate::markdown::{Block, problem};
@@ -27,7 +29,8 @@ pub struct Slider {
 }
 
 impl Slider {
-    /// Reads a block, and finds the value that it varies in `script`, the statements up to the end of the step.
+    /// Reads a `slider` block, and finds the place in `script` that the slider changes. `script` has the scenario's
+    /// statements up to the end of the step.
     ///
     /// The block has two lines: a label, and a piece of a statement with the values in brackets, as in
     /// `run [10ms 20ms]`. The script is searched for that piece with each value, here `run 10ms` and `run 20ms`. The

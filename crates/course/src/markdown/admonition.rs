@@ -36,11 +36,16 @@ pub(super) enum Options {
     Ended,
 }
 
+/// A line that belongs to a directive's options.
+pub(super) struct OptionLine {
+    /// Whether the line gives the admonition the class `solution`.
+    pub(super) marks_solution: bool,
+}
+
 impl Options {
-    /// Reads the next line. Returns `Some(true)` if the line gives the admonition the class `solution`, and
-    /// `Some(false)` for any other line of the options. Returns `None` if the line is not part of the options, which
-    /// have then ended.
-    pub(super) fn read(&mut self, line: &str) -> Option<bool> {
+    /// Reads the next line. Returns `None` if the options have ended before this line.
+    pub(super) fn read(&mut self, line: &str) -> Option<OptionLine> {
+        // Every early return below leaves the state at `Ended`.
         let state = std::mem::replace(self, Self::Ended);
         let (next, option) = match (state, line.trim()) {
             (Self::Expected, "---") => (Self::Yaml, None),
@@ -55,8 +60,11 @@ impl Options {
             (Self::Ended, _) => return None,
         };
         *self = next;
-        let Some(("class", classes)) = option else { return Some(false) };
-        Some(classes.split(|character| !is_in_name(character)).any(is_solution))
+        let marks_solution = match option {
+            Some(("class", classes)) => classes.split(|character| !is_in_name(character)).any(is_solution),
+            _ => false,
+        };
+        Some(OptionLine { marks_solution })
     }
 }
 
@@ -71,7 +79,8 @@ impl<'a> Opening<'a> {
         // Skip the punctuation that may precede the kind, as in `::::note`, `???+ note` or `::: .note`.
         let rest = rest.trim_start_matches([' ', ':', '+', '.']).trim_end();
         let (kind, rest) = rest.split_at(rest.find(|character| !is_in_name(character)).unwrap_or(rest.len()));
-        let mut opening = Self { body, classes: kind.split_whitespace().collect(), title: None, is_directive: false };
+        let classes = if kind.is_empty() { Vec::new() } else { vec![kind] };
+        let mut opening = Self { body, classes, title: None, is_directive: false };
         let title = match body {
             Body::Indented => opening.read_classes(rest.trim_start_matches(':').trim()),
             // Pandoc allows colons at the end too.
@@ -102,14 +111,15 @@ impl<'a> Opening<'a> {
 
     /// Reads `[Label]{attributes} Title`, of which each part is optional, and returns the title.
     fn read_label_and_attributes(&mut self, text: &'a str) -> &'a str {
-        let labelled = text.strip_prefix('[').and_then(|rest| rest.rsplit_once(']'));
-        let labelled = labelled.filter(|(_, rest)| rest.is_empty() || rest.starts_with('{'));
-        let (label, rest) = labelled.unwrap_or(("", text));
+        let label_and_rest = text.strip_prefix('[').and_then(|rest| rest.rsplit_once(']'));
+        // Brackets enclose a label only if the line ends after them, or continues with attributes.
+        let label_and_rest = label_and_rest.filter(|(_, rest)| rest.is_empty() || rest.starts_with('{'));
+        let (label, rest) = label_and_rest.unwrap_or(("", text));
         let Some(mut rest) = rest.strip_prefix('{') else {
             // There are no attributes.
-            return if labelled.is_some() { label } else { rest };
+            return if label_and_rest.is_some() { label } else { rest };
         };
-        // A directive has no kind before its braces, and a single name inside them.
+        // In a directive such as `:::{note}`, the braces come first and contain a single name.
         self.is_directive =
             self.classes.is_empty() && rest.split_once('}').is_some_and(|(name, _)| name.chars().all(is_in_name));
         loop {
@@ -156,6 +166,7 @@ impl<'a> Opening<'a> {
             return title.clone();
         }
         let callout = self.classes.iter().find_map(|class| class.strip_prefix("callout-"));
+        // The kind `seealso` is two words in a title.
         let kind =
             callout.or(self.kinds().next()).unwrap_or_default().replace(['-', '_'], " ").replace("seealso", "see also");
         let mut letters = kind.chars();

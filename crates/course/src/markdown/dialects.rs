@@ -92,7 +92,7 @@ fn admonitions(text: &str) -> Common {
         }
         previous = line;
         if let Some(last) = open.last_mut()
-            && let Some(is_secret) = last.options.read(rest)
+            && let Some(is_secret) = last.options.read(rest).map(|line| line.marks_solution)
         {
             last.is_secret |= is_secret;
             let start = last.start;

@@ -35,8 +35,8 @@ pub(super) struct Branch {
     pub(super) trigger: Trigger,
 }
 
-/// The kind of event that a step must handle for the game to ask about a branch. When the step handles another kind of
-/// event, the branch may depend on values that the learner cannot see.
+/// Limits the questions about a branch to the steps that handle a certain kind of event. In other steps, the branch may
+/// depend on values that the learner cannot see.
 #[derive(Clone, Copy)]
 pub(super) enum Trigger {
     Any,
@@ -67,8 +67,8 @@ impl Game {
     }
 }
 
-/// Returns a game's pseudocode in English and Chinese. It is extracted from the catalog's articles at compile time, so
-/// that the rest of those articles does not end up in the binary.
+/// Returns the source text of a game's pseudocode listing, in English and Chinese. The text is extracted from the
+/// catalog's articles at compile time, so that the rest of those articles does not end up in the binary.
 pub(super) fn listing_sources(topic: Topic) -> Option<[&'static str; 2]> {
     const SOURCES: [[&str; 2]; GAMES.len()] = {
         let mut sources = [[""; 2]; GAMES.len()];

@@ -14,7 +14,7 @@ use consistory_session::message_label;
 /// The effects of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Outcome {
-    sent: Vec<Sent>,
+    sent: Vec<Message>,
     /// The node's state afterwards, without its log.
     state: Vec<Field>,
     /// The log entries that the step has removed or overwritten.
@@ -24,9 +24,9 @@ pub(super) struct Outcome {
     has_forced_write: bool,
 }
 
-/// One message, with all its receivers.
+/// The description of one message, with all its receivers.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Sent {
+struct Message {
     /// The name of the message's type. It is set only if the game calls messages by their types.
     kind: Option<String>,
     /// The short text that the page shows on the message.
@@ -42,11 +42,11 @@ pub(super) struct Executed {
     pub(super) traces: Vec<Trace>,
 }
 
-/// What a step handles.
+/// The description of the event that starts a step: a message's arrival or a timeout.
 pub(super) struct Input {
-    /// The clause that names the message or the timer.
+    /// Names the message or the timer, as in "your timer “election” expires".
     pub(super) clause: Text,
-    /// The sentence with the message's fields, if it has any.
+    /// A sentence that lists the message's fields. `None` for a timer, or for a message without fields.
     pub(super) contents: Option<Text>,
 }
 
@@ -68,6 +68,7 @@ impl Step<'_> {
         if self.record.kind != StepKind::Deliver {
             return None;
         }
+        // For a delivery, the record's `item` is the id of the message.
         let id = MessageId(self.record.item);
         self.world.flights().find(|flight| flight.id == id)
     }
@@ -80,7 +81,8 @@ impl Step<'_> {
         }
         let flight = self.arriving()?;
         let described = self.describe(flight);
-        let key = if flight.from == flight.to {
+        let is_from_itself = flight.from == flight.to;
+        let key = if is_from_itself {
             "game.handles"
         } else if self.is_repeated {
             "game.receives-again"
@@ -99,6 +101,7 @@ impl Step<'_> {
         if let Some(edit) = edit {
             world.apply(&edit, &mut Journal::disabled()).ok()?;
         }
+        // The number of steps so far is also the id of the next step.
         let step = world.steps();
         let mut journal = Journal::from_step(step).with_tracing();
         world.step(&mut journal);
@@ -111,10 +114,10 @@ impl Step<'_> {
 
     pub(super) fn outcome(&self, executed: &Executed) -> Outcome {
         let world = &executed.world;
-        let mut sent: Vec<Sent> = Vec::new();
+        let mut sent: Vec<Message> = Vec::new();
         for flight in sent_by(world, self.record.actor, executed.step) {
             let message = self.describe(&flight);
-            let is_same_message = |other: &&mut Sent| {
+            let is_same_message = |other: &&mut Message| {
                 other.kind == message.kind && other.label == message.label && other.fields == message.fields
             };
             let Some(same_message) = sent.iter_mut().find(is_same_message) else {
@@ -138,13 +141,13 @@ impl Step<'_> {
         Outcome { sent, state: new_state.facts(), removed, added, has_forced_write }
     }
 
-    fn describe(&self, flight: &Flight) -> Sent {
+    fn describe(&self, flight: &Flight) -> Message {
         // The label must not reveal the state of other nodes.
         let own_world = self.world.with_only_node(self.record.actor, self.initial);
         let label = message_label(self.timeline, &own_world, flight);
         let is_named_by_type = self.game.calls_messages_by_type && flight.body.message().is_some();
         let kind = if is_named_by_type { self.timeline.spec.body_name(&flight.body) } else { None };
-        Sent { kind, label, fields: message_fields(self.timeline.spec, flight), receivers: vec![flight.to] }
+        Message { kind, label, fields: message_fields(self.timeline.spec, flight), receivers: vec![flight.to] }
     }
 }
 
@@ -156,8 +159,10 @@ const ENTRIES_LISTED_MAX: usize = 2;
 struct Mentioned<'a> {
     /// The names of fields of the node's state.
     fields: Vec<&'a Text>,
-    has_log: bool,
-    has_writes: bool,
+    /// Whether the options mention changes to the log.
+    log: bool,
+    /// Whether the options say if the node writes to disk.
+    disk_writes: bool,
 }
 
 /// Returns a label for each outcome. `before` has the fields of the node's state before the step.
@@ -172,7 +177,7 @@ pub(super) fn labels(before: &[Field], outcomes: &[&Outcome]) -> Option<Labels> 
     let writes_differ = differ_in(outcomes, |outcome| outcome.has_forced_write);
     // Start with one difference: the log if it differs, and otherwise the first state field that differs. A differing
     // role is important, so it is mentioned even in addition to the log.
-    let mut mentioned = Mentioned { has_log: logs_differ, ..Mentioned::default() };
+    let mut mentioned = Mentioned { log: logs_differ, ..Mentioned::default() };
     if !logs_differ || roles_differ() {
         mentioned.fields.extend(unmentioned_fields.next());
     }
@@ -184,10 +189,10 @@ pub(super) fn labels(before: &[Field], outcomes: &[&Outcome]) -> Option<Labels> 
         if !(0..clauses.len()).any(repeats_earlier_label) {
             return Some(Labels::of(&clauses));
         }
-        if writes_differ && !mentioned.has_writes {
+        if writes_differ && !mentioned.disk_writes {
             // The log is mentioned along with the disk write, to show which entries the step writes.
-            mentioned.has_writes = true;
-            mentioned.has_log = true;
+            mentioned.disk_writes = true;
+            mentioned.log = true;
         } else {
             mentioned.fields.push(unmentioned_fields.next()?);
         }
@@ -199,15 +204,16 @@ fn differ_in<'a, T: PartialEq>(outcomes: &[&'a Outcome], aspect: impl Fn(&'a Out
     outcomes.windows(2).any(|pair| aspect(pair[0]) != aspect(pair[1]))
 }
 
-/// Returns the names of the state fields that an outcome changes and that differ between outcomes, in the order
-/// in which they are displayed.
+/// Returns the names of the state fields that can tell the outcomes apart. A field qualifies if some outcome gives it a
+/// new value, and not all outcomes agree on that value. The names are in display order.
 fn differing_fields<'a>(before: &[Field], outcomes: &[&'a Outcome]) -> Vec<&'a Text> {
     let mut names: Vec<&Text> = Vec::new();
-    let rows = outcomes.iter().map(|outcome| outcome.state.len()).max().unwrap_or(0);
-    for row in 0..rows {
-        for field in outcomes.iter().filter_map(|outcome| outcome.state.get(row)) {
+    let field_count = outcomes.iter().map(|outcome| outcome.state.len()).max().unwrap_or(0);
+    for position in 0..field_count {
+        for field in outcomes.iter().filter_map(|outcome| outcome.state.get(position)) {
             let is_shared = outcomes.iter().all(|outcome| outcome.state.contains(field));
-            if !is_shared && !before.contains(field) && !names.contains(&&field.name) {
+            let is_changed = !before.contains(field);
+            if !is_shared && is_changed && !names.contains(&&field.name) {
                 names.push(&field.name);
             }
         }
@@ -237,11 +243,11 @@ impl Outcome {
             let key = if before.contains(field) { "game.unchanged" } else { "game.change" };
             clauses.push(text!(key, name = &field.name, value = &field.value));
         }
-        if mentioned.has_log {
+        if mentioned.log {
             clauses.extend(self.removed.first().map(|entry| text!("game.remove", index = u64::from(entry.index))));
             clauses.extend(self.append_clause());
         }
-        if mentioned.has_writes {
+        if mentioned.disk_writes {
             clauses.push(text!(if self.has_forced_write { "game.write" } else { "game.no-write" }));
         }
         let mut sends: Vec<Text> = Vec::new();
@@ -272,7 +278,7 @@ impl Outcome {
     }
 }
 
-impl Sent {
+impl Message {
     /// Returns the message's name, followed by the fields that distinguish it from its counterparts. A counterpart is a
     /// message that another outcome sends with the same name and to the same receiver.
     fn text(&self, outcomes: &[&Outcome]) -> Text {

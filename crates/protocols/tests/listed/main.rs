@@ -1,6 +1,7 @@
 //! Tests that need the list of all protocols.
 //!
-//! The module `newcomer` is the template that `cargo xtask new-protocol` copies. It is included so that it is compiled.
+//! The module `newcomer` is the template that `cargo xtask new-protocol` copies. Including it here checks that
+//! the template compiles.
 
 mod consensus;
 mod folders;

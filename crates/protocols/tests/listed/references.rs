@@ -14,12 +14,13 @@ const CITATION_LENGTH_LIMIT: usize = 80;
 fn has_year(text: &str) -> bool {
     // Skip the first word, which is an author.
     text.split(' ').skip(1).any(|word| {
-        // A year may be followed by punctuation.
+        // Parse only the word's leading digits, because punctuation may follow a year, as in `2001,`.
         let leading_digits = word.split(|ch: char| !ch.is_ascii_digit()).next().unwrap_or_default();
         matches!(leading_digits.parse::<u32>(), Ok(1900..2100))
     })
 }
 
+/// If `UPDATE_EXPECT` is set, this test rewrites the bibliography instead of checking it.
 #[test]
 fn the_bibliography_matches_the_documentation() {
     let mut ids = IDS.to_vec();
@@ -28,6 +29,7 @@ fn the_bibliography_matches_the_documentation() {
     for id in ids {
         let text = std::fs::read_to_string(folder_of(id).join("doc.en.md")).expect("the protocol is documented");
         let text = text.replace("\r\n", "\n");
+        // The list is empty if the documentation has no references.
         let (_, list) = text.split_once("## References\n").unwrap_or_default();
         // An entry continues on indented lines.
         for reference in list.replace("\n  ", " ").lines().filter_map(|line| line.strip_prefix("- ")) {
@@ -81,7 +83,8 @@ fn citations_in(folder: &Path) -> Vec<String> {
         let path = entry.expect("a readable folder").path();
         if path.extension().is_some_and(|extension| extension == "rs") {
             let text = std::fs::read_to_string(path).expect("a text file");
-            // Splitting at quotes also yields the code between literals, which the filters below reject.
+            // Splitting at quotes yields the string literals, but also the code between them. The code is filtered out,
+            // because a citation is a short single line that starts with a letter and has a year.
             let literals = text
                 .split('"')
                 .filter(|piece| piece.starts_with(char::is_alphabetic) && piece.len() < CITATION_LENGTH_LIMIT);

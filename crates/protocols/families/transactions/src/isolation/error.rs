@@ -5,7 +5,7 @@ use super::language::{ColumnType, Interruption, Kind, Misfit, Mode, Name, Statem
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
-/// Where an error has occurred: a column, and one of the statement's rows.
+/// The column and the row in which an error has occurred.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Place {
     pub(super) table: Name,
@@ -22,7 +22,7 @@ pub(crate) enum Error {
     ConcurrentUpdate,
     /// Like `ConcurrentUpdate`, but the row to be written has been deleted.
     ConcurrentDelete,
-    /// Serializable snapshot isolation has found a dangerous structure.
+    /// Serializable snapshot isolation has found read/write dependencies that could form a cycle.
     Dependencies,
     Deadlock,
     DuplicateKey {
@@ -211,10 +211,12 @@ impl Error {
     }
 }
 
-fn postgres_misfit(ColumnType(kind): ColumnType, misfit: Misfit, value: &str) -> String {
+/// Returns `PostgreSQL`'s message for a value that does not fit its column.
+fn postgres_misfit(column_type: ColumnType, misfit: Misfit, value: &str) -> String {
+    let ColumnType(kind) = column_type;
     let name = match kind {
-        Kind::Integer { bits: ..=16, .. } => "smallint",
-        Kind::Integer { bits: ..=32, .. } => "integer",
+        Kind::Integer { bits, .. } if bits <= 16 => "smallint",
+        Kind::Integer { bits, .. } if bits <= 32 => "integer",
         Kind::Integer { .. } => "bigint",
         Kind::Char(length) => return format!("value too long for type character({length})"),
         Kind::Varchar(length) => return format!("value too long for type character varying({length})"),
@@ -233,8 +235,10 @@ fn postgres_misfit(ColumnType(kind): ColumnType, misfit: Misfit, value: &str) ->
     }
 }
 
+/// Returns the start of `MySQL`'s message for a value that does not fit. The caller adds the column and the row.
 fn mysql_misfit(column_type: ColumnType, misfit: Misfit, value: &str) -> String {
-    match (misfit, column_type.0) {
+    let ColumnType(kind) = column_type;
+    match (misfit, kind) {
         (Misfit::TooLarge, _) if column_type.is_text() => "1406 (22001): Data too long".to_owned(),
         (Misfit::TooLarge, _) => "1264 (22003): Out of range value".to_owned(),
         (Misfit::Invalid, Kind::Time { .. }) => format!("1292 (22007): Incorrect datetime value: '{value}'"),

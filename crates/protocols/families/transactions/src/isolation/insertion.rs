@@ -23,7 +23,8 @@ pub(super) enum Stage {
     Next,
     /// The row has been computed, and is about to be inserted.
     Proposed(Row),
-    /// The row is being written. Its versions have the numbers from `first_write` on.
+    /// The row is being written to the indexes. `first_write` is the number of the first version that is written for
+    /// it.
     Writing { key: Key, row: Row, first_write: u32 },
     /// The row has the same unique key as an existing entry.
     Conflict { row: Row, existing: Key },
@@ -37,8 +38,8 @@ impl Database {
         new_rows: &NewRows,
     ) -> Result<(), Stop> {
         loop {
-            // Finish the writes of an upsert's update or deletion. The writes of the stage `Writing` are finished
-            // below instead, because they may find a duplicate.
+            // Resolving a conflict may have queued an update or a deletion of the existing row. Finish those writes
+            // first. The new row's own writes can hit a duplicate, so the arm for `Stage::Writing` handles them.
             if !matches!(execution.stage, Stage::Writing { .. }) {
                 self.finish_writes(cx, execution)?;
             }
@@ -88,11 +89,14 @@ impl Database {
         // A real `INSERT IGNORE` would store the nearest value that fits the column, which is not simulated.
         let refuse_if_ignoring =
             |error| if is_ignoring { Error::refused("INSERT IGNORE of a value that does not fit") } else { error };
+        // Error messages say which of the statement's rows has failed.
+        let row_number = execution.inserted;
+        let convert = |column: usize, value: &Value| table.store(column, value, row_number);
         let mut values = Vec::new();
         for (column, value) in given.iter().enumerate() {
             let value = value.as_ref().map_or(Ok(Value::Null), |value| value.evaluate(&[]))?;
             // Convert the value to the column's type.
-            values.push(table.store(column, &value, execution.inserted).map_err(refuse_if_ignoring)?);
+            values.push(convert(column, &value).map_err(refuse_if_ignoring)?);
         }
         let is_mysql = cx.config().engine == Engine::MySql;
         // An id is generated if the row gives none. `MySQL` also generates an id in place of `NULL` or 0.
@@ -100,11 +104,13 @@ impl Database {
         if let Some(column) = generated_column(&table)
             && (given[column].is_none() || asks_for_id(&values[column]))
         {
-            // `MySQL` tests the constraints with 0 as the id, and takes a real id only if the constraints hold.
+            // `PostgreSQL` always uses up an id. `MySQL` first tests the constraints with 0 as the id, and uses up no
+            // id for a row that violates them.
             values[column] = Value::Integer(0);
-            if !is_mysql || table.checked_row(values.clone()).is_ok() {
+            let is_rejected_early = is_mysql && table.checked_row(values.clone()).is_err();
+            if !is_rejected_early {
                 let id = Value::Integer(self.next_id(cx, execution, new_rows.rows.len()));
-                values[column] = table.store(column, &id, execution.inserted)?;
+                values[column] = convert(column, &id)?;
             }
         }
         match table.checked_row(values) {
@@ -113,8 +119,12 @@ impl Database {
         }
     }
 
-    /// Returns the next generated id. A rollback does not free it. `MySQL` reserves ids for all the statement's
-    /// remaining rows at once. `row_count` is the total number of the statement's rows.
+    /// Returns the first unused id that the statement has reserved, after reserving ids if necessary. A rollback does
+    /// not free reserved ids.
+    ///
+    /// `PostgreSQL` reserves a new id for each row. `MySQL` reserves ids for all the statement's remaining rows at
+    /// once.
+    /// `row_count` is the total number of the statement's rows.
     fn next_id(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, row_count: usize) -> i64 {
         let table = execution.prepared.table.clone();
         if cx.config().engine == Engine::Postgres || execution.ids.is_empty() {
@@ -237,7 +247,8 @@ impl Database {
         if is_mysql && writes_existing_row {
             self.lock_duplicate_row(cx, execution.txn, &key)?;
         } else if !is_mysql {
-            // If `accept_duplicate` has to wait, `PostgreSQL` afterwards tries to insert the row again.
+            // `accept_duplicate` may have to wait for a lock. After such a wait, `PostgreSQL` tries to insert the row
+            // again, so the statement must resume at the stage `Proposed`.
             execution.stage = Stage::Proposed(row.clone());
             self.accept_duplicate(cx, execution, &key, writes_existing_row)?;
         }
@@ -270,6 +281,7 @@ impl Database {
                 Self::discard_used_ids(execution, &row);
                 row
             }
+            // The other resolutions skip the new row.
             _ => return Ok(Stage::Next),
         };
         let is_changed = self.update(cx, execution, &key, &old, updated)?;

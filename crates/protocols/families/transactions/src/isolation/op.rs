@@ -1,6 +1,8 @@
 //! A statement as a client operation, with its reply.
 //!
 //! "Short statements", such as `read x`, return keys with integer values. SQL statements return a [`QueryResult`].
+//!
+//! [`Appended`] wraps a field that was added after a release. The wrapper keeps the hashes of older runs unchanged.
 
 use super::appended::Appended;
 use super::catalog::Catalog;
@@ -24,7 +26,7 @@ use std::rc::Rc;
 pub struct Op {
     pub(super) statement: Statement,
     /// The serial number of the last reply that the client has received. The server uses this number to detect a lost
-    /// reply. A real server would notice a broken connection instead.
+    /// reply. A real server needs no such number, because a lost reply would break the connection.
     pub(super) received: u32,
 }
 
@@ -39,11 +41,11 @@ pub struct Reply {
     pub(super) is_single: bool,
     /// The keys and values of the rows that a short statement has read, written or deleted, like SQL's `RETURNING`.
     pub(super) rows: Vec<(language::Value, i64)>,
-    /// The result of an SQL statement on rows, or `None` for any other statement.
+    /// The result of an SQL `SELECT`, `INSERT`, `UPDATE` or `DELETE`. `None` for any other statement.
     pub(super) query: Appended<Option<Rc<QueryResult>>>,
 }
 
-/// The result of an SQL statement on rows.
+/// The result of an SQL `SELECT`, `INSERT`, `UPDATE` or `DELETE`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct QueryResult {
     /// The rows, or `None` if the statement neither selects nor returns any columns.
@@ -54,7 +56,8 @@ pub(super) struct QueryResult {
 }
 
 impl Reply {
-    /// Creates a reply without rows. Its result is a single nil value rather than an empty list.
+    /// Creates a reply without rows, as for `begin`. The reply sets `is_single`, so that a history records its result
+    /// as nil rather than as an empty list.
     pub(super) fn empty(txn: Option<TxnId>) -> Self {
         Self { serial: 0, txn, is_committed: false, is_single: true, rows: Vec::new(), query: Appended(None) }
     }
@@ -108,11 +111,15 @@ fn result_text(statement: &Statement, reply: &Reply) -> Option<String> {
         return query.rows.is_some().then(|| reply.text());
     }
     let action = &statement.scan()?.action;
-    match &reply.rows[..] {
-        [_] if reply.is_single && matches!(action, Action::Update(_) | Action::Delete) => None,
-        [(_, value)] if reply.is_single => Some(value.to_string()),
-        _ => Some(reply.text()),
+    if reply.is_single
+        && let [(_key, value)] = &reply.rows[..]
+    {
+        return match action {
+            Action::Update(_) | Action::Delete => None,
+            _ => Some(value.to_string()),
+        };
     }
+    Some(reply.text())
 }
 
 impl Op {
@@ -197,13 +204,13 @@ impl ClientOp for Op {
         if let Some(query) = &reply.query.0 {
             return query.rows.as_ref().map_or_else(ok, |rows| plain_list(rows.iter().map(ResultRow::text)));
         }
-        match self.statement.scan().map(|scan| &scan.action) {
-            None if self.statement == Statement::Commit && reply.is_committed => {
-                Text::key("diagram.response.committed")
-            }
-            Some(Action::Delete) if !reply.rows.is_empty() => ok(),
-            Some(_) => plain_list(reply.rows.iter().map(|(key, value)| key_value(key, Some(value)))),
-            None => ok(),
+        if self.statement == Statement::Commit && reply.is_committed {
+            return Text::key("diagram.response.committed");
+        }
+        let Some(scan) = self.statement.scan() else { return ok() };
+        match scan.action {
+            Action::Delete if !reply.rows.is_empty() => ok(),
+            _ => plain_list(reply.rows.iter().map(|(key, value)| key_value(key, Some(value)))),
         }
     }
 
@@ -216,12 +223,12 @@ impl ClientOp for Op {
     fn returned(reply: &Reply) -> Option<Value> {
         let Some(query) = &reply.query.0 else {
             let mut values = reply.rows.iter().map(|(_, value)| Value::Number(*value));
-            return Some(if reply.is_single { values.next_back().unwrap_or_default() } else { Value::list(values) });
+            return Some(if reply.is_single { values.next_back().unwrap_or(Value::Nil) } else { Value::list(values) });
         };
         let rows = query.rows.as_deref().unwrap_or_default();
         let values: Vec<Value> = rows.iter().flat_map(|row| &row.values).map(history::value).collect();
         let is_scalar = values.len() <= 1;
-        Some(if is_scalar { values.into_iter().next().unwrap_or_default() } else { Value::list(values) })
+        Some(if is_scalar { values.into_iter().next().unwrap_or(Value::Nil) } else { Value::list(values) })
     }
 
     fn reply_text(reply: &Reply) -> String {

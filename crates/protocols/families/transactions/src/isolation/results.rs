@@ -53,9 +53,9 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
         let values = outputs.iter().map(|output| evaluate(output, &[])).collect();
         return vec![ResultRow { values, writer: None, is_pair: false }];
     }
-    let key_and_value =
-        prepared.table.key_value_columns().map(|columns| columns.map(|field| Output::Value(Expression::Field(field))));
-    let is_pair = key_and_value.is_some_and(|key_and_value| outputs == key_and_value);
+    let column = |position| Output::Value(Expression::Field(position));
+    let is_pair =
+        prepared.table.key_value_columns().is_some_and(|[key, value]| outputs == [column(key), column(value)]);
     let result = |(key, row): &(_, Row)| {
         // A row that the statement has changed has the statement's own transaction as its writer.
         let version_read = if prepared.action.is_read() { execution.seen.get(key) } else { None };
@@ -69,15 +69,17 @@ pub(super) fn project(execution: &Execution, outputs: &[Output], engine: Engine)
     rows.iter().map(result).collect()
 }
 
-fn aggregate<'a>(function: Aggregate, value: &Expression, rows: impl Iterator<Item = &'a Row>) -> Value {
-    let values = rows.filter_map(|row| value.evaluate(row).ok()).filter(|value| !value.is_null());
-    // To add two values by SQL's rules, evaluate `field 0 + field 1` on a row that consists of the two values.
-    let sum = Expression::binary(Expression::Field(0), Operator::Add, Expression::Field(1));
-    // The sum of integers is a decimal number, which has room for more than 64 bits.
-    let widened = |value: Value| value.decimal().map_or(value, Value::Decimal);
+/// Computes an aggregate such as `sum(argument)`. Rows for which the argument is `NULL` or fails are ignored.
+fn aggregate<'a>(function: Aggregate, argument: &Expression, rows: impl Iterator<Item = &'a Row>) -> Value {
+    let values = rows.filter_map(|row| argument.evaluate(row).ok()).filter(|value| !value.is_null());
+    // Integers are added as decimal numbers, because their sum may need more than 64 bits.
+    let widened = |value: Value| match value.decimal() {
+        Some(number) => Value::Decimal(number),
+        None => value,
+    };
     let result = match function {
         Aggregate::Count => values.count().try_into().ok().map(Value::Integer),
-        Aggregate::Sum => values.map(widened).reduce(|one, other| sum.evaluate(&[one, other]).unwrap_or(Value::Null)),
+        Aggregate::Sum => sum(values.map(widened)),
         Aggregate::Min => values.min(),
         Aggregate::Max => values.max(),
     };
@@ -91,4 +93,11 @@ fn aggregate<'a>(function: Aggregate, value: &Expression, rows: impl Iterator<It
         return Value::Integer(integer);
     }
     result
+}
+
+/// Adds values as SQL's `+` does. Returns `None` if there are no values, and `NULL` if an addition fails.
+fn sum(values: impl Iterator<Item = Value>) -> Option<Value> {
+    // This expression adds the two columns of a row. Each step passes the total and the next value as such a row.
+    let addition = Expression::binary(Expression::Field(0), Operator::Add, Expression::Field(1));
+    values.reduce(|total, value| addition.evaluate(&[total, value]).unwrap_or(Value::Null))
 }

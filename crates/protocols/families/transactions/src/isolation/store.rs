@@ -50,8 +50,8 @@ impl PartialEq for Row {
 
 impl Eq for Row {}
 
-/// A row of the short statements is hashed as its integer value alone, so that the digests of released runs stay the
-/// same.
+/// The digest that identifies a run must stay the same between releases. For that reason, a row of the key-value table
+/// contributes only its integer value to the hash, and not its key.
 impl Hash for Row {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match &self.values[..] {
@@ -86,7 +86,13 @@ pub(super) struct Snapshot {
 
 impl Snapshot {
     pub(super) fn sees(self, version: &Version) -> bool {
-        version.writer == self.owner || version.commit.map_or(self.is_dirty, |commit| commit <= self.commits)
+        if version.writer == self.owner {
+            return true;
+        }
+        match version.commit {
+            Some(commit) => commit <= self.commits,
+            None => self.is_dirty,
+        }
     }
 }
 
@@ -96,6 +102,7 @@ pub(super) struct Store {
     pub(super) chains: Map<Key, Vec<Version>>,
     /// The number of the last version that was written.
     pub(super) writes: u32,
+    /// The number of commits so far.
     pub(super) commits: u32,
     /// How far the purge has come: the keys that were deleted by commits up to this number have left their indexes.
     /// `None` means that there is no separate purge: a key leaves its index when its deletion commits.
@@ -103,6 +110,7 @@ pub(super) struct Store {
 }
 
 impl Store {
+    /// Rebuilds the store after a restart, from one saved version of each key.
     pub(super) fn recover(rows: &Map<Key, Version>) -> Self {
         Self {
             chains: rows.iter().map(|(key, version)| (key.clone(), vec![version.clone()])).collect(),
@@ -199,6 +207,7 @@ impl Store {
     /// of commits that this snapshot sees. Each key keeps at least [`VERSIONS_KEPT`] versions.
     pub(super) fn vacuum(&mut self, oldest_snapshot: u32) {
         for chain in self.chains.values_mut() {
+            // Find the version that the oldest snapshot sees. No snapshot needs the versions before it.
             let oldest_needed =
                 chain.iter().rposition(|version| version.commit.is_some_and(|commit| commit <= oldest_snapshot));
             let unneeded_count = oldest_needed.unwrap_or(0);

@@ -34,17 +34,17 @@ impl Render for Isolation {
 
     fn card(world: &World<Self>, id: ProcessId, database: &Database) -> Card {
         let catalog = &database.catalog;
-        let committed = |(key, chain): (&Key, &Vec<Version>)| {
+        let committed_row_text = |(key, chain): (&Key, &Vec<Version>)| {
             let row = chain.iter().rfind(|version| version.commit.is_some())?.row.as_ref()?;
             Some((catalog.describe(key), row_text(catalog, key, Some(row), ALL_COLUMNS)))
         };
-        let rows = || database.store.rows().filter_map(committed).take(FIELD_ROWS_MAX);
+        let rows = || database.store.rows().filter_map(committed_row_text).take(FIELD_ROWS_MAX);
         // One extra row reveals whether there are too many for the badge.
         let values: Vec<_> = rows().take(BADGE_ROWS_MAX + 1).map(|(key, value)| format!("{key}={value}")).collect();
         let has_sql_tables = !catalog.declared().is_empty();
         let has_badge = values.len() <= BADGE_ROWS_MAX && !has_sql_tables;
         Card {
-            // The badge repeats the rows, because the small cards that compare several runs show no fields.
+            // When several runs are compared, the cards are small and show no fields. So the badge repeats the rows.
             badge: Text::plain(if has_badge { values.join(" ") } else { String::new() }),
             fields: rows().map(|(key, value)| data_field(key, value)).collect(),
             ..plain_card(world, id, world.config().engine.choice().label, Emphasis::Plain)
@@ -84,13 +84,15 @@ fn final_rows(world: &World<Isolation>) -> Option<String> {
     const LENGTH_MAX: usize = 80;
     let disk = world.disk(DATABASE)?;
     let catalog = disk.catalog(world.config());
-    let used = &world.monitor().terminals.0.used_columns;
+    // The monitor records the columns that statements have used in each table since the setup.
+    let used_columns = &world.monitor().terminals.0.used_columns;
     let rows = || disk.rows.iter().filter(|(key, _)| key.index.holds_rows());
+    // The rows count as few if they would fit into a badge. Counting can stop at the first row too many.
     let has_few_rows = rows().take(BADGE_ROWS_MAX + 1).count() <= BADGE_ROWS_MAX;
     let is_from_setup = |version: &Version| version.writer == 0;
     let lists_all = has_few_rows || rows().all(|(_, version)| is_from_setup(version));
     let texts = rows().filter(|(_, version)| lists_all || !is_from_setup(version)).map(|(key, version)| {
-        let columns = used.get(&key.index.table).copied().unwrap_or(0);
+        let columns = used_columns.get(&key.index.table).copied().unwrap_or(0);
         let values = row_text(&catalog, key, version.row.as_ref(), shown_columns(&catalog, key, columns));
         if catalog.table_of(key).is_short {
             format!("{key}={values}")
@@ -107,10 +109,9 @@ pub(super) fn shown_columns(catalog: &Catalog, key: &Key, used: u128) -> u128 {
     let table = catalog.table_of(key);
     let all_columns: Vec<usize> = (0..table.columns().len()).collect();
     let non_key = bits(&all_columns) & !bits(&table.key().columns);
-    // `n & -n` keeps only the lowest bit that is set.
-    let first_non_key = non_key & non_key.wrapping_neg();
+    let first_non_key = all_columns.into_iter().find(|column| has_bit(non_key, *column));
     let used_non_key = used & non_key;
-    if used_non_key == 0 { first_non_key } else { used_non_key }
+    if used_non_key == 0 { first_non_key.map_or(0, |column| bits(&[column])) } else { used_non_key }
 }
 
 /// Formats a row's non-key columns that are in the set `columns`: as `10` for a single column, or as `state=done, n=2`

@@ -43,6 +43,7 @@ impl Broker {
     pub(super) fn on_consumed(&mut self, cx: &mut Cx<'_>, Position { partition, offset }: Position) {
         trace!(cx, "consumed", partition, offset);
         trace!(cx, "is-awaited");
+        // Ignore the confirmation unless it is for the partition's first unconfirmed event.
         let is_awaited = |stored: &Partition| stored.offset == offset && stored.next_event().is_some();
         if self.durable.partitions.get(&partition).is_some_and(is_awaited) {
             trace!(cx, "advance");
@@ -66,8 +67,8 @@ impl Broker {
         }
     }
 
-    /// Chooses an event's partition by the hash of its key. The hash is the sum of the key's bytes, so that x, y and z
-    /// go to consecutive partitions.
+    /// Chooses an event's partition by the hash of its key. The hash is the sum of the key's bytes, so that the keys
+    /// `x`, `y` and `z` go to consecutive partitions.
     fn partition_of(&self, cx: &Cx<'_>, event: Event) -> u32 {
         let number = if cx.has_mutant(Mutant::IgnoreKey) {
             // The deliberate bug: use the partitions in turn.

@@ -1,5 +1,6 @@
-//! Draws the nodes as a pipeline from the service to the consumer. Each node's card has lines that list the events
-//! which the node holds.
+//! Draws the nodes as a pipeline from the service to the consumer.
+//!
+//! A node's card shows the node's events in one or more lines. Each event is a "chip", which is a small label.
 
 use super::event::Event;
 use super::message::Message;
@@ -16,7 +17,7 @@ use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Arrow, CardDetail, Chip, Diagram, Pipeline, PipelineLine, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 
-/// In a view that is narrower than this number of characters, the cards have the least padding.
+/// A view that is narrower than this number of characters uses the most compact layout.
 const SLIM_WIDTH: u16 = 60;
 /// The relay's name. A view can hide the relay's card by this name.
 pub(super) const RELAY_NAME: &str = "relay";
@@ -51,6 +52,7 @@ pub(super) fn diagram(world: &World<Outbox>, has_relay: bool) -> Diagram {
         )
         .stage(CONSUMER, vec![rows_line(CONSUMER_ROWS, disk(CONSUMER)), applied_line(world, disk(CONSUMER))]);
     let to_broker: &[_] = if has_outbox { &[(DATABASE, RELAY), (RELAY, BROKER)] } else { &[(SERVICE, BROKER)] };
+    // The ids of the clients follow the ids of the nodes.
     let clients = world.process_ids().skip(world.node_count().into()).take(LINKED_CLIENTS_MAX);
     let has_sent_request = |id: &ProcessId| world.client(*id).is_some_and(|client| client.serial > 0);
     let active_clients = clients.filter(has_sent_request);
@@ -59,9 +61,11 @@ pub(super) fn diagram(world: &World<Outbox>, has_relay: bool) -> Diagram {
         .chain(to_broker.iter().copied())
         .chain(active_clients.map(|client| (client, SERVICE)));
     let payloads = in_flight(world).filter_map(|(flight, message)| {
-        Some((flight.id, vec![chip(message.event()?).tag(Text::plain(message.look().name))]))
+        let event = message.event()?;
+        let message_name = Text::plain(message.look().name);
+        Some((flight.id, vec![chip(event).tag(message_name)]))
     });
-    // Responses to clients and routine confirmations are passed to `receding`, which draws them as small dots.
+    // Responses to clients and routine confirmations matter less, so they are drawn as small dots ("receding").
     let responses = world.flights().filter(|flight| matches!(flight.body, Body::Response { .. }));
     let confirmations = in_flight(world).filter_map(|(flight, message)| {
         let is_minor =
@@ -78,7 +82,10 @@ pub(super) fn diagram(world: &World<Outbox>, has_relay: bool) -> Diagram {
         .toned_note(note, note_tone)
 }
 
-/// Returns the alert for a violation. `between` and `despite` add the two facts that contradict each other.
+/// Returns the alert for a violation.
+///
+/// Each alert shows two facts that contradict each other. The method `between` joins the facts with "≠", and the method
+/// `despite` joins them with "but".
 pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<Alert> {
     const IN_DATABASE: &str = "outbox.conflict.database";
     const AT_BROKER: &str = "outbox.conflict.broker";
@@ -109,8 +116,9 @@ pub(super) fn violation(world: &World<Outbox>, violation: &Violation) -> Option<
         }
         properties::APPLIED_ONCE => {
             let event = findings.last_reapplied?;
+            let both_applications = [anchor_of_copy(APPLIED, event, 0), anchor_of_copy(APPLIED, event, 1)];
             Alert::new(event_text("outbox.violation.reapplied", event))
-                .marking([0, 1].map(|copy| anchor_of_copy(APPLIED, event, copy)))
+                .marking(both_applications)
                 .contrasting([anchor(DATABASE_ROWS, event)])
                 .between(
                     "outbox.conflict.reapplied",
@@ -134,10 +142,10 @@ fn anchor(line: &str, event: Event) -> String {
     anchor_of_copy(line, event, 0)
 }
 
-/// Returns the diagram key of a chip in a line that may have an event several times. `earlier` is the number of copies
-/// of the event that precede the chip.
-fn anchor_of_copy(line: &str, event: Event, earlier: usize) -> String {
-    format!("{line}/{}.{}/copy{earlier}", event.id.client.0, event.id.serial)
+/// Returns the diagram key of an event's chip. A line may have the same event several times, so `copy` says which
+/// occurrence is meant, counting from 0.
+fn anchor_of_copy(line: &str, event: Event, copy: usize) -> String {
+    format!("{line}/{}.{}/copy{copy}", event.id.client.0, event.id.serial)
 }
 
 fn chip(event: Event) -> Chip {
@@ -167,10 +175,10 @@ impl Tail {
 
     fn chips(&self, line: &str) -> impl Iterator<Item = Chip> {
         self.events.iter().enumerate().map(move |(index, event)| {
-            let earlier = self.events[..index].iter().filter(|other| *other == event).count();
+            let earlier_copies = self.events[..index].iter().filter(|other| *other == event).count();
             // A caption may mention the event as `x=1` or as `x = 1`. `|` separates these alternatives.
             let names = format!("{event}|{} = {}", event.key, event.value);
-            chip(*event).key(anchor_of_copy(line, *event, earlier)).title(id_text(*event)).mentioned_as(names)
+            chip(*event).key(anchor_of_copy(line, *event, earlier_copies)).title(id_text(*event)).mentioned_as(names)
         })
     }
 
@@ -222,6 +230,7 @@ fn log_line(world: &World<Outbox>, disk: &Durable, partition: u32) -> PipelineLi
     )
 }
 
+/// Returns the line with the events that the consumer has applied. A duplicate that it has just skipped is struck out.
 fn applied_line(world: &World<Outbox>, disk: &Durable) -> PipelineLine {
     let tail = Tail::of_log(&disk.history);
     let skipped = world.node(CONSUMER).and_then(Node::skipped);

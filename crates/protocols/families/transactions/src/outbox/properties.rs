@@ -1,7 +1,11 @@
 //! The properties, and the monitor that checks them by following the records that the nodes write to their disks.
 //!
-//! An event is "at risk" while only one of the database and the broker has it. `unless(..)` names the text that
-//! explains why some strategies do not guarantee a property.
+//! An event is "at risk" while only one of the database and the broker has it.
+//!
+//! Some publishing strategies do not guarantee every property. In the list of properties, `unless(..)` gives the
+//! translation key of the explanation.
+//!
+//! Fields that are wrapped in `Unhashed` do not affect a run's digest. Their value is `.0`.
 
 use super::event::{Event, IdTable};
 use super::message::{Message, Tables};
@@ -25,7 +29,7 @@ properties! { "outbox.property." {
     ORDER_PER_KEY = always "order-per-key" from SOURCE, unless(Some("outbox.beyond.order"));
     /// The broker has two copies of an event.
     PUBLISHED_TWICE = sometimes "published-twice" from SOURCE;
-    /// The consumer recognises an event by its id.
+    /// The consumer skips a duplicate of an event that it has already applied.
     DUPLICATE_SKIPPED = sometimes "duplicate-skipped" from SOURCE;
     /// The consumer has applied the event of every committed write.
     ALL_APPLIED = eventually "all-applied" from SOURCE, unless(Some("outbox.beyond.dual_write"));
@@ -41,16 +45,17 @@ struct Status {
     in_outbox: u32,
     /// The number of the event's copies at the broker.
     published: u32,
+    /// How many times the consumer has applied the event.
     applications: u32,
-    /// The index of the consumer's record that applied it last.
+    /// The index of the consumer's record that last applied the event.
     last_application: u64,
-    /// Whether the consumer has confirmed it without applying it.
+    /// Whether the consumer has confirmed the event without applying it.
     is_discarded: bool,
 }
 
 impl Status {
-    /// Returns the property that will be violated if the event stays in its current state, or `None` if that state is
-    /// safe.
+    /// Returns the id of the property that will be violated if the event stays in its current state. Returns `None` if
+    /// that state is safe.
     fn risk(self) -> Option<u8> {
         let is_published = self.published > 0 || self.applications > 0;
         match self.commit {
@@ -196,7 +201,8 @@ impl Monitor {
                     findings.last_reapplied = Some(event);
                 } else if status.commit.is_some() {
                     let delay = time - status.committed_at.0;
-                    findings.longest_delay = Some(delay.max(findings.longest_delay.unwrap_or(0)));
+                    let longest_so_far = findings.longest_delay.unwrap_or(0);
+                    findings.longest_delay = Some(longest_so_far.max(delay));
                 }
                 self.check_order(event, report);
             }
@@ -251,11 +257,14 @@ impl Monitor {
             return;
         }
         let newest = self.newest.get(&event.key).copied().filter(|newest| is_comparable(*newest));
-        // The first event of a key is paired with itself. It then becomes the newest, and the check is skipped.
-        let mut pair = [event, newest.unwrap_or(event)];
-        pair.sort_by_key(|event| status(*event).commit);
-        let [older, newer] = pair;
+        let Some(newest) = newest else {
+            self.newest.insert(event.key, event);
+            return;
+        };
+        let (older, newer) =
+            if status(event).commit <= status(newest).commit { (event, newest) } else { (newest, event) };
         self.newest.insert(event.key, newer);
+        // The two are the same event if the newest event has been applied again.
         if older != newer {
             let is_ordered = status(older).last_application < status(newer).last_application;
             report.check(ORDER_PER_KEY, is_ordered, &[CONSUMER]);
@@ -265,19 +274,23 @@ impl Monitor {
         }
     }
 
-    /// Reports an event that only the database or only the broker has, once no node, message or pending disk write can
-    /// still take it to the other.
+    /// Reports a violation if an event that is at risk can no longer become safe.
+    ///
+    /// A committed event becomes safe when it reaches the outbox or the broker. An uncommitted event becomes safe when
+    /// its row is committed. A running node, a message in flight or a pending disk write may still bring that about.
     fn check_risk(&mut self, observation: &Observation<'_, Outbox>, event: Event, report: &mut MonitorReport) {
         let is_committed = self.is_committed(event);
-        // If the event is committed, the missing write is its publication or its outbox entry. Otherwise, the missing
-        // write is its row.
         let carries_missing_write = |message: &Message| match *message {
+            // These messages take an event to the outbox or toward the broker.
             Message::Commit(carried, Tables::Outbox) | Message::Change(carried) | Message::Publish(carried) => {
                 carried == event && is_committed
             }
+            // This message commits an event's row.
             Message::Commit(carried, Tables::Row | Tables::Both) => carried == event && !is_committed,
             _ => false,
         };
+        // A record that is on a node's disk but has not been observed yet belongs to a slow write that is still
+        // pending.
         let is_being_written = |node| {
             let observed = self.records.get(&node).map_or(0, Chunks::len);
             observation.disk_of(node).records.iter_from(observed).any(|record| record.event() == Some(event))

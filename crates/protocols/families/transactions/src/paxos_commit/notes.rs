@@ -17,4 +17,5 @@ pub(super) const RELOCKS: &str = "paxos-commit.relocks";
 pub(super) const TAKES_OVER: &str = "paxos-commit.takes_over";
 pub(super) const VOTES_ABORTED: &str = "paxos-commit.votes.aborted";
 pub(super) const VOTES_PREPARED: &str = "paxos-commit.votes.prepared";
+/// A participant votes "prepared" without a durable record of the vote. Only the mutant `NoPreparedRecord` does this.
 pub(super) const VOTES_PREPARED_UNLOGGED: &str = "paxos-commit.votes.prepared.unlogged";

@@ -3,6 +3,9 @@
 //!
 //! Each process has a horizontal "lane". The "window" is the visible part of the time axis. A "trail" is the path of a
 //! past message between lanes.
+//!
+//! The monitor's `statistics.0.phases` lists, for each client, when its transactions changed from one phase to the
+//! next.
 
 use super::clock::Interval;
 use super::message::{Message, MessageKind};
@@ -20,8 +23,7 @@ use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
-/// The time that the figure shows. It does not depend on the clocks, so that the runs of a comparison have the same
-/// scale.
+/// The length of the window. It does not depend on the clocks, so that compared runs have the same scale.
 const WINDOW: Time = 200 * MS;
 /// The least part of the window that lies in the future.
 const FUTURE: Time = 50 * MS;
@@ -53,8 +55,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
 }
 
 pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option<Alert> {
-    // The two conflicting times become the arguments "first" and "second" of the alert's sentence. Below, `stated`
-    // creates a fact whose value is one of those arguments.
+    // The monitor records whom or what the violation concerns, and two times. The times' meaning depends on the
+    // property. They become the arguments "first" and "second" of the alert's sentence.
+    //
+    // Below the sentence, the alert contrasts two facts. `stated(heading, "first")` is a fact that shows the time
+    // `first` under a heading.
     let (subject, [first, second]) = *world.monitor().evidence.0.get(&violation.property)?;
     let alert = |key| {
         let sentence = Text::key(key).with("subject", subject.into());
@@ -82,6 +87,7 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
             fact("spanner.diagram.true_time", Arg::Time(violation.time)),
             missed_bound(violation.time, first..second),
         ),
+        // The remaining properties are about reads.
         _ => alert("spanner.violation.read").despite(
             "spanner.conflict.read",
             stated("spanner.conflict.version", "second"),
@@ -90,8 +96,10 @@ pub(super) fn violation(world: &World<Spanner>, violation: &Violation) -> Option
     })
 }
 
-/// The true `time` is outside a clock's interval. Returns the end of the interval that is nearer to `time`. If the
-/// difference is too small to show in a formatted time, the fact says "earlier" or "later" instead.
+/// Returns the fact that shows how a clock's `interval` has missed the true `time`: it gives the interval's nearer end.
+///
+/// That end may be so close to `time` that both would be formatted alike. The fact then says only whether the end is
+/// "earlier" or "later" than the true time.
 fn missed_bound(time: Time, interval: Range<Time>) -> Fact {
     let (heading, bound, direction_key) = if time < interval.start {
         ("spanner.conflict.earliest", interval.start, "spanner.conflict.later")
@@ -120,8 +128,8 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
     for id in above_servers.chain(servers()).chain(below_servers) {
         let lane = axis.lanes.card_lane(id);
         let is_first_client = cx.clients().next() == Some(id);
-        // A lane needs space above it for the clock of the process above, or for the messages of a small run. Otherwise
-        // `close_up` removes that space.
+        // Move the lane close to the lane above, unless the space between them is needed. The space may hold the clock
+        // of the process above, or the messages of a small run.
         let is_below_clock = process_above.is_some_and(shows_clock);
         let has_message_room = world.node_count() <= SMALL_RUN_NODES && !is_first_client;
         if !is_below_clock && !has_message_room {
@@ -139,7 +147,8 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
         if let Some(chip) = delay_chip(world, node) {
             axis.lanes.state((lane, history.now), chip);
         } else if leader(world, node.shard).is_none() && node.durable.lease_vote > node.now.earliest {
-            // The shard has no leader, and this replica is still bound by its vote for the last lease.
+            // The shard has no leader. This replica cannot vote for a new leader until its clock has certainly passed
+            // the time `lease_vote`.
             let vote = Chip::new(stamped("spanner.diagram.lease_vote", node.durable.lease_vote));
             axis.lanes.labelled_span(
                 lane,
@@ -161,6 +170,7 @@ fn lanes(cx: &DiagramContext<'_, Spanner>, history: &History<'_>) -> Lanes {
     axis.add_trails(history, &|step| trail_stroke(world, step));
     // The two messages of a read get no labels, because the labels would cover the read's timestamp.
     let is_read = |step: &PastStep<'_>| {
+        // If the step delivered or lost a message between nodes, `detail` is the index of the message's kind.
         let is_message = message_name::<Message>(step).is_some();
         let kind = MessageKind::from_index(step.record.detail);
         is_message && matches!(kind, Some(MessageKind::ReadAt | MessageKind::Snapshot))
@@ -202,9 +212,9 @@ fn trail_stroke(world: &World<Spanner>, step: &PastStep<'_>) -> Option<Stroke> {
     let ends = [step.record.peer, step.record.actor];
     let [from, to] = ends.map(|id| world.config().layout.shard_of(id));
     let is_notable = from != to || step.record.has_notes() || step.record.kind == StepKind::Lose;
-    // No transaction has begun, and any violation so far concerns only the clocks.
-    let is_only_about_clocks = world.monitor().statistics.0.phases.is_empty()
-        && world.violations().iter().all(|violation| violation.property == properties::TRUE_TIME);
+    let has_no_transactions = world.monitor().statistics.0.phases.is_empty();
+    let is_about_clock = |violation: &Violation| violation.property == properties::TRUE_TIME;
+    let is_only_about_clocks = has_no_transactions && world.violations().iter().all(is_about_clock);
     let is_shown = if ends.contains(&MASTER) {
         is_only_about_clocks && world.node_count() <= ALL_CLOCKS_NODES_MAX
     } else {
@@ -231,9 +241,11 @@ fn access(world: &World<Spanner>, operation: &PastOperation<'_, Spanner>) -> Acc
 /// Returns whether `phase` is a snapshot read at a timestamp that violates external consistency.
 fn is_misordered(world: &World<Spanner>, phase: Phase) -> bool {
     let evidence = world.monitor().evidence.0.get(&properties::EXTERNAL_CONSISTENCY);
-    matches!(phase, Phase::Snapshot(time) if evidence.is_some_and(|(_, times)| times.contains(&time)))
+    let Some((_client, conflicting_timestamps)) = evidence else { return false };
+    matches!(phase, Phase::Snapshot(timestamp) if conflicting_timestamps.contains(&timestamp))
 }
 
+/// Returns whether an operation has read a snapshot that violates external consistency.
 fn is_stale(world: &World<Spanner>, operation: &PastOperation<'_, Spanner>) -> bool {
     let during = operation.invoked_at..operation.ended_at.unwrap_or(Time::MAX);
     let mut changes = world.monitor().statistics.0.phases.get(&operation.client).into_iter().flatten();
@@ -255,6 +267,7 @@ fn is_in_commit_wait(node: &Node) -> bool {
 fn delay_chip(world: &World<Spanner>, node: &Node) -> Option<Chip> {
     if !node.reads.waiting.is_empty() {
         let time = node.store.safe_time();
+        // The long text is "read waits: safe only up to …", and the short text is "safe time …".
         return Some(
             Chip::new(stamped("spanner.diagram.unsafe", time))
                 .or_shorter(stamped("spanner.diagram.safe", time))
@@ -283,13 +296,12 @@ fn draw_overlap(axis: &mut TimeAxis, world: &World<Spanner>, lane: usize, time: 
 fn draw_versions(axis: &mut TimeAxis, lane: usize, node: &Node) {
     let versions = &node.store.versions;
     let Some(&key) = versions.0.keys().max_by_key(|key| versions.latest(**key).timestamp) else { return };
-    // The newest version is solid, and the previous version is pale. Having two fills also limits the loop to two
-    // versions.
-    let fills = [Chip::solid, Chip::pale];
-    for (version, fill) in versions.newest_first(key).zip(fills) {
+    for (index, version) in versions.newest_first(key).take(2).enumerate() {
         let arrow = if version.timestamp < axis.window.start { "← " } else { "" };
         let chip = Chip::plain(format!("{arrow}{}", version_text(key, version))).tone(Tone::Good);
-        axis.lanes.state((lane, version.timestamp), fill(chip).key(format!("version/{lane}/{}", version.timestamp)));
+        let is_newest = index == 0;
+        let chip = if is_newest { chip.solid() } else { chip.pale() };
+        axis.lanes.state((lane, version.timestamp), chip.key(format!("version/{lane}/{}", version.timestamp)));
         if version.timestamp < axis.window.start {
             break;
         }

@@ -1,7 +1,10 @@
-//! What becomes of the locks on an entry that a rollback or the purge removes from its index.
+//! Moves the locks on an index entry when the entry is removed. A rollback removes the entries that its transaction has
+//! inserted. `InnoDB`'s purge removes the entries that are marked as deleted.
 //!
-//! The purge removes entries that are marked as deleted. An "implicit lock" is the lock that a writer has
-//! merely by having written an uncommitted version. Without the setting `server_details`, a "simplified model" is used.
+//! An "implicit lock" is the lock that a writer has merely by having written an uncommitted version.
+//!
+//! The setting `server_details` makes the simulator follow `InnoDB`'s rules closely. Without that setting, the
+//! simulator uses a simplified model of the locks.
 
 use crate::isolation::database::Database;
 use crate::isolation::key::Key;
@@ -11,7 +14,10 @@ use crate::isolation::{Cx, Level, Mutant, TxnId};
 use consistory_kernel::{Set, trace};
 
 impl Database {
-    /// Undoes a transaction's versions whose numbers are `first` or greater. The transaction stays open.
+    /// Undoes a transaction's latest writes. The transaction stays open.
+    ///
+    /// Versions are numbered in the order in which they are written. `first` is the number of the first version to
+    /// undo.
     pub(in crate::isolation) fn undo_from(&mut self, cx: &mut Cx<'_>, txn: TxnId, first: u32) {
         let undone = self.store.undo(txn, first);
         if !cx.config().has_innodb_details() {
@@ -24,6 +30,7 @@ impl Database {
                 self.locks.make_explicit(key);
             }
         }
+        // Release the implicit locks of the undone versions. `held.implicit` is the number of such a lock's version.
         let is_undone = |version_number: u32| version_number >= first;
         self.locks.take_if(&|held| held.lock.owner == txn && held.implicit.is_some_and(is_undone));
         self.move_locks(cx, undone);
@@ -33,7 +40,8 @@ impl Database {
     pub(in crate::isolation) fn after_abort(&mut self, cx: &mut Cx<'_>, aborted: TxnId, undone: Vec<Key>) {
         if cx.config().server_details {
             self.locks.release_all(aborted);
-            return self.move_locks(cx, undone);
+            self.move_locks(cx, undone);
+            return;
         }
         // In the simplified model, only a transaction that waits for a removed row gets a lock on the resulting gap.
         // Below repeatable read, that transaction gets the lock only if its statement is an `INSERT`.
@@ -54,7 +62,8 @@ impl Database {
     pub(in crate::isolation) fn purge(&mut self, cx: &mut Cx<'_>) {
         // Commits are numbered in order. Every snapshot sees the commits up to number `oldest`.
         let oldest = self.oldest_snapshot();
-        // Deletions up to commit number `purged` are already purged. `None` means that the run has no separate purge.
+        // Deletions up to commit number `purged` are already purged.
+        // `None` means that the run does not simulate the purge, and removes each entry when its deletion commits.
         let Some(purged) = self.store.purged else { return };
         if purged >= oldest {
             return;
@@ -62,7 +71,9 @@ impl Database {
         self.store.purged = Some(oldest);
         let is_newly_purgeable = |commit: u32| (purged + 1..=oldest).contains(&commit);
         let deleted = self.store.chains.iter().filter(|(_, chain)| {
-            chain.last().is_some_and(|last| last.row.is_none() && last.commit.is_some_and(is_newly_purgeable))
+            let Some(latest) = chain.last() else { return false };
+            let is_deletion = latest.row.is_none();
+            is_deletion && latest.commit.is_some_and(is_newly_purgeable)
         });
         self.move_locks(cx, deleted.map(|(key, _)| key.clone()).collect());
     }
@@ -77,12 +88,13 @@ impl Database {
         };
         for mut held in self.locks.take_if(&is_affected) {
             let owner = held.lock.owner;
+            // The keys at the two ends of what is locked. For a lock on a single entry, both ends are that entry.
             let (low, high) = match &held.lock.resource {
                 Resource::Gap(low, high) => (low, high),
                 other => (other.key(), other.key()),
             };
-            // A lock belongs to the entry at its upper end. If that entry is gone, the next entry must inherit the
-            // lock, or else the lock is dropped.
+            // `InnoDB` attaches a gap lock to the entry after the gap, so every lock is attached to `high`. If `high`
+            // has been removed, the lock survives only if the next entry inherits it.
             if removed.contains(high) && !self.try_inherit(cx, &held.lock) {
                 continue;
             }
@@ -101,10 +113,11 @@ impl Database {
         }
     }
 
-    /// Decides whether the next entry inherits a removed entry's lock as a gap lock. If so, records the lock group of
-    /// the inherited lock and returns `true`.
+    /// Returns whether the next entry inherits a removed entry's lock as a gap lock. An inherited row lock is also
+    /// recorded in a [`Group`], because `InnoDB` counts these groups to choose the victim of a deadlock.
     ///
-    /// Below repeatable read, a lock is inherited only if its owner's current statement has looked for a duplicate.
+    /// Below repeatable read, a lock is inherited only while its owner runs a statement that has checked for a
+    /// duplicate key.
     fn try_inherit(&mut self, cx: &mut Cx<'_>, Lock { owner, resource }: &Lock) -> bool {
         let transaction = &self.open[owner];
         let locks_gaps = transaction.level >= Level::RepeatableRead || transaction.checks_duplicates;

@@ -8,8 +8,8 @@ use rust_decimal::Decimal;
 
 /// The number of decimal digits that `MySQL` adds in a division: its `div_precision_increment`.
 const MYSQL_EXTRA_SCALE: u32 = 4;
-/// A division of decimal numbers gives at least this many digits after the point. A real `PostgreSQL` server varies
-/// the number of digits, and uses 16 for results between 1 and 9,999.
+/// The least number of digits after the point in a quotient of decimal numbers. A real `PostgreSQL` server has no fixed
+/// number, but uses 16 for quotients between 1 and 9,999.
 const POSTGRES_DIVISION_SCALE: u32 = 16;
 
 impl Expression {
@@ -44,7 +44,8 @@ impl Expression {
 
     /// Returns the expression's value if it uses no column and does not fail.
     pub(crate) fn constant(&self) -> Option<Value> {
-        if self.column_mask() == 0 { self.evaluate(&[]).ok() } else { None }
+        let uses_columns = self.column_mask() != 0;
+        if uses_columns { None } else { self.evaluate(&[]).ok() }
     }
 }
 
@@ -56,12 +57,12 @@ fn truth_value(holds: Option<bool>) -> Value {
 /// Applies `AND` or `OR`. A division by zero on the right is ignored if the left operand already decides the result, as
 /// in `n <> 0 AND 1 / n > 0`.
 fn apply_logical(left: &Value, operator: Operator, right: Result<Value, Error>) -> Result<Value, Error> {
-    // The truth value that decides the result on its own: `true` for `OR`, and `false` for `AND`. A truth value of
-    // `None` means `NULL`.
-    let decisive = Some(operator == Operator::Or);
+    // One true operand decides an `OR`, and one false operand decides an `AND`.
+    let decisive = if operator == Operator::Or { Some(true) } else { Some(false) };
     if left.truth() == decisive && right == Err(Error::DivisionByZero) {
         return Ok(truth_value(decisive));
     }
+    // `truth` returns `None` for `NULL`.
     let left = left.truth();
     let right = right?.truth();
     Ok(if left == decisive || right == decisive {
@@ -116,6 +117,7 @@ fn compute(left: &Value, operator: Operator, right: &Value) -> Option<Value> {
             Operator::Subtract => left.checked_sub(right),
             Operator::Multiply => left.checked_mul(right),
             Operator::Divide => left.checked_div(right),
+            // The only other arithmetic operator is the remainder.
             _ => left.checked_rem(right),
         };
         return result.map(Value::Integer);
@@ -180,14 +182,16 @@ fn is_like(text: &Value, pattern: &Value) -> bool {
     matches[0] = true;
     while let Some(next) = pattern.next() {
         if next == '%' {
-            // `%` extends the shortest match so far to every greater length.
+            // `%` matches any number of characters. So if the pattern matched `n` characters before, it now matches
+            // `n` or more.
             let first = matches.iter().position(|is_match| *is_match).unwrap_or(matches.len());
             matches[first..].fill(true);
             continue;
         }
         let literal = if next == '\\' { pattern.next().unwrap_or(next) } else { next };
+        let is_wildcard = next == '_';
         let fits = |character: char| {
-            next == '_' || character == literal || (is_caseless && character.eq_ignore_ascii_case(&literal))
+            is_wildcard || character == literal || (is_caseless && character.eq_ignore_ascii_case(&literal))
         };
         // Each match grows by one character. Going backwards reads every entry before it is overwritten.
         for (index, character) in text.iter().enumerate().rev() {

@@ -8,7 +8,7 @@ use super::{
     Name, OnConflict, Operator, Output, Query, Selection, TableDefinition, Value, Verb,
 };
 
-/// The names that must be quoted in a scenario, because `parse` would take them for keywords.
+/// The names that must be quoted in a scenario, because they would otherwise be parsed as keywords.
 const KEYWORDS: [&str; 16] = [
     "null",
     "true",
@@ -33,7 +33,7 @@ const PLAIN_IN_SCENARIO: &str = "-_.:@/+*=%!?()$&";
 /// How a statement is written.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Spelling {
-    /// As a short statement, on `key` and `value`.
+    /// As a short statement. The table's two columns are then called `key` and `value`.
     Short,
     /// As SQL for people to read.
     Sql,
@@ -53,6 +53,11 @@ fn is_respelled(letter: char) -> bool {
     matches!(letter, '！'..='～' | 'µ' | 'μ')
 }
 
+/// Looks up the SQL name of a function in a list of names and functions.
+fn name_in<T: PartialEq>(names: &[(&'static str, T)], function: &T) -> &'static str {
+    names.iter().find(|(_, candidate)| candidate == function).map_or("", |(name, _)| name)
+}
+
 /// Returns ` KEYWORD content`, or an empty string if the content is missing or empty.
 fn clause(keyword: &str, content: Option<String>) -> String {
     match content {
@@ -67,10 +72,13 @@ impl Spelling {
     fn quoted(self, text: &str, quote: char) -> String {
         let mut quoted = String::from(quote);
         for (offset, character) in text.char_indices() {
-            // The scenario parser keeps a comma only if a space follows, and collapses consecutive spaces.
-            let is_kept_separator = text[offset..].starts_with(", ") || (character == ' ' && !quoted.ends_with(' '));
+            // The scenario parser keeps a comma only if a space follows.
+            let is_kept_comma = text[offset..].starts_with(", ");
+            // The scenario parser collapses consecutive spaces into one.
+            let is_kept_space = character == ' ' && !quoted.ends_with(' ');
             let is_kept_letter = character.is_alphanumeric() && !is_respelled(character);
-            let is_safe_in_scenario = is_kept_letter || is_kept_separator || PLAIN_IN_SCENARIO.contains(character);
+            let is_safe_in_scenario =
+                is_kept_letter || is_kept_comma || is_kept_space || PLAIN_IN_SCENARIO.contains(character);
             let needs_no_escape = is_safe_in_scenario || (self != Self::Scenario && !character.is_control());
             if character == quote {
                 quoted.extend([quote, quote]);
@@ -129,20 +137,20 @@ impl Expression {
         let operand_text = |operand: &Self, needs_parentheses: bool| {
             if needs_parentheses { format!("({})", operand.text(spelling)) } else { operand.text(spelling) }
         };
-        let left_operand = |operand: &Self| operand_text(operand, operand.precedence() < self.precedence());
+        let first_operand = |operand: &Self| operand_text(operand, operand.precedence() < self.precedence());
         let list = |items: &[Self]| listed(items, ", ", |item| item.text(spelling));
         match self {
             Self::Column(name) => spelling.name(name),
             Self::Proposed(name) => format!("excluded.{}", spelling.name(name)),
-            // The two columns of a short statement.
+            // A field is a column that is identified by its position. A short statement's table has only two columns.
             Self::Field(0) => "key".to_owned(),
             Self::Field(1) => "value".to_owned(),
             Self::Field(field) => format!("${field}"),
             Self::Literal(literal) => spelling.literal(literal),
             Self::Interval(seconds) => format!("INTERVAL '{seconds}' SECOND"),
             Self::Default => "DEFAULT".to_owned(),
-            Self::Not(operand) => format!("{} {}", keyword("not"), left_operand(operand)),
-            Self::IsNull(operand) => format!("{} IS NULL", left_operand(operand)),
+            Self::Not(operand) => format!("{} {}", keyword("not"), first_operand(operand)),
+            Self::IsNull(operand) => format!("{} IS NULL", first_operand(operand)),
             Self::Binary(left, operator, right) => {
                 // Operators associate to the left, so a right operand of the same precedence needs parentheses.
                 let right = operand_text(right, right.precedence() <= self.precedence());
@@ -150,11 +158,11 @@ impl Expression {
                 // SQL is printed without spaces around a symbol, as in `a+1`. But `a - -1` keeps its spaces, since `--`
                 // would start a comment.
                 let is_compact = !is_short && is_symbol && !right.starts_with('-');
-                [left_operand(left), keyword(operator.symbol()), right].join(if is_compact { "" } else { " " })
+                [first_operand(left), keyword(operator.symbol()), right].join(if is_compact { "" } else { " " })
             }
-            Self::In(operand, items) => format!("{} {} ({})", left_operand(operand), keyword("in"), list(items)),
+            Self::In(operand, items) => format!("{} {} ({})", first_operand(operand), keyword("in"), list(items)),
             Self::Call(function, arguments) => {
-                let name = Function::NAMES.iter().find(|(_, named)| named == function).map_or("", |(name, _)| name);
+                let name = name_in(&Function::NAMES, function);
                 format!("{name}({})", list(arguments))
             }
         }
@@ -168,7 +176,7 @@ impl Output {
             Self::Value(value) => value.text(spelling),
             Self::Aggregate(Aggregate::Count, Expression::Literal(Value::Integer(1))) => "count(*)".to_owned(),
             Self::Aggregate(aggregate, value) => {
-                let name = Aggregate::NAMES.iter().find(|(_, named)| named == aggregate).map_or("", |(name, _)| name);
+                let name = name_in(&Aggregate::NAMES, aggregate);
                 format!("{name}({})", value.text(spelling))
             }
         }
@@ -210,7 +218,10 @@ impl Insertion {
 }
 
 impl Query {
-    /// Writes the query. The `UNTIL` clause of an interruption appears only in a scenario, since it is not real SQL.
+    /// Writes the query.
+    ///
+    /// A query may have an `UNTIL` clause, which says that its wait for a lock times out or is cancelled. That clause
+    /// is not real SQL, so it is written only in a scenario.
     pub(crate) fn text(&self, spelling: Spelling) -> String {
         match self.until {
             Some(until) if spelling == Spelling::Scenario => self.clauses(spelling) + &until.clause(),
@@ -262,22 +273,22 @@ impl ColumnDefinition {
 
 impl TableDefinition {
     pub(crate) fn text(&self, spelling: Spelling) -> String {
-        let named = |name: Option<&Name>, keyword: &str| match name {
+        let constraint = |name: Option<&Name>, keyword: &str| match name {
             Some(name) => format!("CONSTRAINT {} {keyword}", spelling.name(name)),
             None => keyword.to_owned(),
         };
         let mut parts: Vec<String> = self.columns.iter().map(|column| column.text(spelling)).collect();
         for index in &self.indexes {
             let start = match (index.kind, &index.name) {
-                (IndexKind::Primary, name) => named(name.as_ref(), "PRIMARY KEY"),
-                (IndexKind::Unique, name) => named(name.as_ref(), "UNIQUE"),
+                (IndexKind::Primary, name) => constraint(name.as_ref(), "PRIMARY KEY"),
+                (IndexKind::Unique, name) => constraint(name.as_ref(), "UNIQUE"),
                 (IndexKind::Plain, Some(name)) => format!("KEY {}", spelling.name(name)),
                 (IndexKind::Plain, None) => "KEY".to_owned(),
             };
             parts.push(start + &spelling.names(&index.columns));
         }
         for check in &self.checks {
-            parts.push(format!("{} ({})", named(check.name.as_ref(), "CHECK"), check.condition.text(spelling)));
+            parts.push(format!("{} ({})", constraint(check.name.as_ref(), "CHECK"), check.condition.text(spelling)));
         }
         let has_custom_first_id = self.first_id != 1;
         let first_id = clause("AUTO_INCREMENT", has_custom_first_id.then(|| self.first_id.to_string()));

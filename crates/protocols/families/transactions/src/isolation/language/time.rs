@@ -9,7 +9,7 @@ const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2030, 1, 1).expect("it is a
 /// The greatest number of digits in the fraction of a second.
 const DIGITS_MAX: u8 = 6;
 
-/// Which parts of an instant a value has.
+/// Whether a value is a date, a time of day, or both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum TimeForm {
     Date,
@@ -40,7 +40,8 @@ impl Time {
         let Some((date, rest)) = text.split_once([' ', 'T']) else {
             return Some(Self { instant: FIRST_DAY.and_time(text.parse().ok()?), form: TimeForm::TimeOfDay });
         };
-        let (time, zone) = rest.split_at(rest.find(['+', '-', 'Z']).unwrap_or(rest.len()));
+        let zone_start = rest.find(['+', '-', 'Z']).unwrap_or(rest.len());
+        let (time, zone) = rest.split_at(zone_start);
         let local = NaiveDateTime::new(date.parse().ok()?, time.trim().parse().ok()?);
         // Convert the local time to UTC.
         let offset = offset_seconds(zone)?;

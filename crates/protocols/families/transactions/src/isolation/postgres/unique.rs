@@ -9,7 +9,8 @@ use crate::isolation::language::{Mode, Statement};
 use consistory_kernel::trace;
 
 impl Database {
-    /// Checks that a key can be inserted into its index, and locks it if that index holds the rows.
+    /// Checks that a key can be inserted into its index. A key of the index that stores the table's rows is also
+    /// locked.
     pub(in crate::isolation) fn admit_postgres(
         &mut self,
         cx: &mut Cx<'_>,
@@ -62,13 +63,14 @@ impl Database {
         }
         trace!(cx, "pg-upsert");
         let Some(existing) = self.store.latest(key) else { return Ok(()) };
-        // An SQL upsert must not change a row twice. This rule does not apply to the simulator's own `write`.
+        // An SQL upsert must not change a row twice. The simulator's own upsert, written `write x 1`, may do so.
         let is_sql = matches!(execution.statement, Statement::Query(_));
         let is_from_this_statement = existing.writer == execution.txn && existing.number >= execution.first_write;
         if is_write && is_sql && is_from_this_statement {
             return Err(Error::AffectedTwice.into());
         }
         if !self.current_snapshot(execution.txn).sees(existing) {
+            // This fails with a serialization error at repeatable read and above.
             Self::allow_newer(cx, execution)?;
         }
         Ok(())

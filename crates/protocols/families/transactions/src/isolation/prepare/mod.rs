@@ -1,7 +1,8 @@
-//! Turns a statement on rows into what the engines execute: its table, its resolved expressions and its plan.
+//! Prepares a statement that reads or writes rows: finds its table, resolves the names in its expressions, and chooses
+//! its plan.
 //!
-//! A "field" is a column that is identified by its position. An "extreme" is a `min` or `max` that reads only one entry
-//! of an index.
+//! A "field" is a column that is identified by its position. An "extreme" is a query for `min` or `max` that is
+//! answered by reading a single index entry. A set of columns is a bit mask, in which bit `n` stands for column `n`.
 
 mod filter;
 mod plan;
@@ -43,6 +44,7 @@ pub(super) enum Resolution {
     },
 }
 
+/// The rows of an `INSERT`, and how it handles duplicate keys.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct NewRows {
     /// For each row, the value of each column. `None` stands for a generated id.
@@ -105,10 +107,11 @@ pub(super) struct Prepared {
 }
 
 impl Prepared {
-    /// Prepares a statement on rows. `clock` is the time of the database's clock, in seconds.
+    /// Prepares a statement. `clock` is the time of the database's clock, in seconds.
     pub(super) fn new(statement: &Statement, catalog: &Catalog, config: &Config, clock: u32) -> Result<Self, Error> {
         let mut prepared = match statement {
             Statement::Query(query) => query::prepare(query, catalog.named(&query.table)?, config.engine, clock)?,
+            // A short statement, such as `read x`, names no table and always uses the first one.
             _ => short::prepare(statement, &catalog.tables[0], config.engine)?,
         };
         if let Action::Lock(locking) = prepared.action
@@ -133,13 +136,20 @@ impl Prepared {
         else {
             return None;
         };
-        let is_descending = function == Aggregate::Max;
-        let is_in_condition = has_bit(self.condition_column_mask(), column);
-        // An ascending scan without a bound would meet the `NULL`s first, which `min` ignores.
-        let starts_with_null = !is_descending && !is_in_condition && !self.table.columns()[column].is_required;
         let is_locking = matches!(self.action, Action::Lock(_));
-        if !config.has_innodb_details() || !is_locking || starts_with_null || self.filter.is_fixed(&self.table, column)
-        {
+        if !config.has_innodb_details() || !is_locking {
+            return None;
+        }
+        let is_descending = function == Aggregate::Max;
+        let is_nullable = !self.table.columns()[column].is_required;
+        let is_in_condition = has_bit(self.condition_column_mask(), column);
+        // An index starts with its `NULL`s, which `min` ignores. So the first entry may not be the result, unless a
+        // condition on the column skips the `NULL`s.
+        if function == Aggregate::Min && is_nullable && !is_in_condition {
+            return None;
+        }
+        // The optimisation does not apply if the condition allows only one value of the column, as in `n = 5`.
+        if self.filter.is_fixed(&self.table, column) {
             return None;
         }
         let order = vec![Order { value: Expression::Field(column), is_descending }];
@@ -149,12 +159,14 @@ impl Prepared {
         let position = columns.iter().position(|indexed| *indexed == column)?;
         // The first scanned entry is the result only if the condition cannot reject that entry. So the condition may
         // contain only bounds, on the aggregated column or on the columns before it in the index.
-        let has_only_bounds = || self.filter.only_bounds(bits(&columns[..=position]));
-        (extreme.plan.is_ordered && has_only_bounds()).then_some(extreme)
+        let leading_columns = bits(&columns[..=position]);
+        let is_first_entry_the_result = extreme.plan.is_ordered && self.filter.only_bounds(leading_columns);
+        is_first_entry_the_result.then_some(extreme)
     }
 
     /// Returns whether the statement reads only one index entry, for `min` or `max`.
     pub(super) fn is_extreme(&self) -> bool {
+        // An aggregate has a limit only if `as_extreme` has set it.
         self.limit.is_some() && matches!(self.outputs[..], [Output::Aggregate(..)])
     }
 
@@ -187,7 +199,7 @@ impl Prepared {
         let assignments = self.action.assignments().iter().map(|assignment| &assignment.value);
         let order = self.order.iter().map(|term| &term.value);
         let all = outputs.chain(assignments).chain(order).chain(&self.filter.condition);
-        all.fold(0, |fields, expression| fields | expression.column_mask())
+        all.fold(0, |columns, expression| columns | expression.column_mask())
     }
 
     /// Returns the columns that the statement overwrites blindly, as a set of bits. An assignment is blind if it does

@@ -69,7 +69,8 @@ fn resolve_assignments(
         let is_writable = table.columns()[column].generation != Some(Generation::Always);
         match resolver.assigned(column, value)? {
             Some(value) if is_writable => Ok(ResolvedAssignment { column, value }),
-            // The column is `GENERATED ALWAYS`, or the statement sets a generated id to `DEFAULT`.
+            // Two assignments are refused: any assignment to a `GENERATED ALWAYS` column, and `SET id = DEFAULT` for a
+            // generated id. `assigned` returns `None` in the second case.
             _ => Err(Error::refused(format!("SET {name}"))),
         }
     };
@@ -77,6 +78,7 @@ fn resolve_assignments(
 }
 
 fn new_rows(insertion: &Insertion, table: &Table, resolver: &Resolver<'_>, engine: Engine) -> Result<NewRows, Error> {
+    // `target` has the columns that are named in `ON CONFLICT (a, b)`.
     let (resolution, target): (_, &[Name]) = match &insertion.on_conflict {
         OnConflict::Fail => (Resolution::Fail, &[]),
         OnConflict::Ignore => (Resolution::Ignore, &[]),
@@ -125,6 +127,7 @@ fn new_row(
     } else if engine == Engine::Postgres {
         values.len() <= column_count
     } else {
+        // `MySQL` requires all the values, except that `VALUES ()` gives every column its default.
         values.is_empty() || values.len() == column_count
     };
     let refused = || {
@@ -136,12 +139,13 @@ fn new_row(
     }
     let mut row = Vec::new();
     for (position, column) in table.columns().iter().enumerate() {
+        // Find the value that the statement gives for this column. `DEFAULT` counts as no value.
         let value_position = if listed_columns.is_empty() {
             Some(position)
         } else {
             listed_columns.iter().position(|listed| *listed == position)
         };
-        let given = value_position.and_then(|at| values.get(at)).filter(|value| **value != Expression::Default);
+        let given = value_position.and_then(|index| values.get(index)).filter(|value| **value != Expression::Default);
         if given.is_some() && column.generation == Some(Generation::Always) {
             return Err(refused());
         }

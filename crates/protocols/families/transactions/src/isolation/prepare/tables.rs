@@ -34,17 +34,19 @@ impl Tables {
     /// Starts with the built-in table `t(k, v)`. The engine is `MySQL` if `is_mysql`, and otherwise `PostgreSQL`.
     pub fn new(is_mysql: bool) -> Self {
         let config = Config { engine: if is_mysql { Engine::MySql } else { Engine::Postgres }, ..Config::default() };
-        Self { catalog: Catalog::new(&[], None, &config), config }
+        let declared_tables = [];
+        Self { catalog: Catalog::new(&declared_tables, None, &config), config }
     }
 
     /// Checks a statement against the tables. If the statement creates a table, that table is added.
     pub fn accept(&mut self, statement: &Statement) -> Result<(), Refusal> {
         let result = match statement {
-            // `Create` replaces the built-in table of the short statements. `Define` is SQL's `CREATE TABLE`.
+            // `Create` replaces the built-in table, which short statements such as `read x` use.
             Statement::Create(schema) => {
                 self.catalog = Catalog::new(&[], Some(schema), &self.config);
                 Ok(())
             }
+            // `Define` is SQL's `CREATE TABLE`.
             Statement::Define(definition) => self.catalog.define(definition, &self.config).map(drop),
             _ if statement.uses_rows() => {
                 // The time does not affect whether a statement is valid.

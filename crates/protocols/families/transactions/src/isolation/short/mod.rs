@@ -1,7 +1,8 @@
 //! The short statements, such as `read x` and `add all 1`, on a table of keys and numbers.
 //!
-//! The database executes a short statement as the SQL that it stands for. Run digests hash these types, so their fields
-//! and variants must not change.
+//! The database executes a short statement as the SQL that it stands for.
+//!
+//! These types are hashed into the digest that identifies a run, so their fields and variants must not change.
 
 mod schema;
 mod sql;
@@ -75,11 +76,11 @@ impl fmt::Display for Keys {
         if *self == Self::ALL {
             return formatter.write_str("all");
         }
-        // A range is written as `low..high`, and a single key as just `high`.
-        if self.single().is_none() {
-            self.low.fmt(formatter)?;
-            formatter.write_str("..")?;
+        if self.single().is_some() {
+            return self.high.fmt(formatter);
         }
+        self.low.fmt(formatter)?;
+        formatter.write_str("..")?;
         self.high.fmt(formatter)
     }
 }
@@ -131,6 +132,7 @@ pub struct Scan {
     pub(super) action: Action,
     pub(super) keys: Keys,
     pub(super) condition: Option<Expression>,
+    /// The select list, if the statement has one.
     pub(super) output: Appended<Option<Output>>,
 }
 
@@ -139,8 +141,8 @@ impl Scan {
     /// a complex condition.
     pub(super) fn is_sql(&self) -> bool {
         // A simple condition compares the value with a number, as in `value > 5`.
-        let has_complex_condition =
-            self.condition.as_ref().is_some_and(|condition| condition.as_operation_on_value().is_none());
+        let is_simple = |condition: &Expression| condition.as_operation_on_value().is_some();
+        let has_complex_condition = self.condition.as_ref().is_some_and(|condition| !is_simple(condition));
         self.output.0.is_some() || matches!(self.action, Action::Compute(_)) || has_complex_condition
     }
 }

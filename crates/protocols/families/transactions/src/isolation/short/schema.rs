@@ -15,16 +15,16 @@ const NAME_MAX: usize = 64;
 pub struct Schema {
     /// The table's name.
     pub table: String,
-    /// The name of its primary key.
+    /// The name of the primary key.
     pub key: String,
-    /// The type of that key.
+    /// The type of the primary key.
     pub key_type: KeyType,
-    /// The name of its integer column.
+    /// The name of the integer column.
     pub value: String,
-    /// Whether that column comes before the key.
+    /// Whether the integer column comes before the key.
     pub is_value_first: bool,
-    /// The number of sessions in an imported script, each of which becomes a client. The first transaction of client
-    /// `n` is named T`n`, as in the script. T0 is the transaction that sets up the data.
+    /// The number of sessions in an imported SQL script. Each session becomes a client. Transactions are named as in
+    /// the script: T0 sets up the data, T1 is the first transaction of client 1, and so on.
     pub sessions: u8,
     /// The declared types of the key and of the value. Without them, the key is any text or 64-bit integer, and the
     /// value any 64-bit integer.
@@ -53,6 +53,7 @@ impl Schema {
     }
 
     /// Parses the words after `create`: `TABLE KEY int|text VALUE [first] [sessions N] [types KEY_TYPE VALUE_TYPE]`.
+    /// The word `first` puts the value column before the key.
     pub(super) fn parse(words: &[&str]) -> Option<Self> {
         let [table, key, key_type, value, ref options @ ..] = *words else { return None };
         let key_type = match key_type {
@@ -79,12 +80,14 @@ impl Schema {
             ["sessions", count] => count.parse().ok()?,
             _ => return None,
         };
-        let [table, key, value] = [table, key, value].map(|name| Self::is_name(name).then(|| name.to_owned()));
+        if ![table, key, value].into_iter().all(Self::is_name) {
+            return None;
+        }
         Some(Self {
-            table: table?,
-            key: key?,
+            table: table.to_owned(),
+            key: key.to_owned(),
             key_type,
-            value: value?,
+            value: value.to_owned(),
             is_value_first,
             sessions,
             types: Appended(types),

@@ -63,17 +63,19 @@ pub(crate) fn parse(text: &str, default_type: KeyType) -> Option<Statement> {
     }
 }
 
-/// Converts the words that name an isolation level to the level's id. Both `TRANSACTION ISOLATION LEVEL REPEATABLE
+/// Converts the words that name an isolation level to one hyphenated name. Both `TRANSACTION ISOLATION LEVEL REPEATABLE
 /// READ` and `REPEATABLE READ` give `repeatable-read`.
 fn level_name(words: &[&str]) -> String {
     let name = words.join("-").to_ascii_lowercase();
-    name.trim_start_matches("transaction").trim_start_matches('-').trim_start_matches("isolation-level-").to_owned()
+    let without_transaction = name.trim_start_matches("transaction").trim_start_matches('-');
+    without_transaction.trim_start_matches("isolation-level-").to_owned()
 }
 
 fn level(name: &str) -> Option<Level> {
     Level::VALUES.iter().copied().find(|level| level.choice().name == name)
 }
 
+/// Parses the pairs of a key and a value in `insert x 1 y 2` or `write x 1 y 2`.
 fn parse_insert(verb: &str, words: &[&str], default_type: KeyType) -> Option<Statement> {
     let row = |pair: &[&str]| {
         let [key, value] = pair else { return None };
@@ -108,7 +110,7 @@ fn parse_scan(verb: &str, words: &[&str], default_type: KeyType) -> Option<State
     let (keys, arguments) = match words.split_first() {
         Some((keys, arguments)) => (Keys::parse(keys, default_type)?, arguments),
         // A statement with a condition may omit its keys.
-        None if condition.is_some() => (Keys::ALL, words),
+        None if condition.is_some() => (Keys::ALL, &[][..]),
         None => return None,
     };
     let action = match (verb, arguments, lock) {

@@ -14,6 +14,7 @@ use crate::atomic_commit::op::{actions_label, values_text};
 use column::{Account, Size, bystander_line, participant};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::ClientOp;
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, worded};
 use consistory_protocol_api::blocks::labels::{named, named_list, named_text};
 use consistory_protocol_api::blocks::why::{names, number};
@@ -41,7 +42,7 @@ pub(super) const UNDO_TONE: Tone = Tone::Warning;
 /// The tone of values and of the steps that change them.
 pub(super) const STEP_TONE: Tone = Tone::Epoch(1);
 
-/// The sizes of a column. The diagram uses the widest that fits.
+/// The three sizes of a participant's column, in multiples of a digit's width. The diagram uses the widest that fits.
 const WIDE: Size = Size { width: 22, gap: 7, is_large: true };
 const MEDIUM: Size = Size { width: 17, gap: 2, is_large: true };
 const NARROW: Size = Size { width: 13, gap: 0, is_large: false };
@@ -51,7 +52,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let trace = Trace::new(cx);
     let trace = trace.as_ref();
     // Order the columns like the steps of the run's longest transaction, so that the columns never move.
-    let order = &cx.end().monitor().longest_chain.0;
+    let Unhashed(order) = &cx.end().monitor().longest_chain;
     let mut participants: Vec<ProcessId> = placement(world.node_count()).holders().collect();
     participants.sort_by_key(|id| order.iter().position(|other| other == id).unwrap_or(usize::MAX));
     // Every bar gets room for as many units as the longest bar has, so that all units are equally large.
@@ -60,7 +61,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
     let row = |size: Size| {
         let columns =
             participants.iter().flat_map(|id| [Block::space(size.gap, 0), participant(world, trace, *id, size, scale)]);
-        // Leave out the gap before the first column.
+        // Each column is preceded by a gap. Leave out the first of these gaps.
         Block::row(columns.skip(1))
     };
     let summary = Block::of(summary(trace)).width(MEDIUM.width);
@@ -94,6 +95,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Saga>) -> Diagram {
         | Message::Settled(id, _)) = message;
         (*id != trace.id).then_some(flight.id)
     });
+    // If another operation is pending, `following` adds a caption that says which operation the diagram shows.
     cx.following(diagram.unrelated(unrelated), client_operation, &[])
         .arrows(arrows)
         .arrows(line_to_bystander)
@@ -132,10 +134,13 @@ fn among_clients(coordinator: Block, clients: &[ProcessId]) -> Block {
     Block::either(Block::row([side(left), coordinator, side(right)]), stacked)
 }
 
+/// Returns the diagram key of a participant's step.
 fn step_key(id: ProcessId) -> String {
     format!("step/{}", id.0)
 }
 
+/// Returns the diagram key of the chip below a step. That chip is the step's compensation, cancellation or
+/// confirmation.
 fn undo_key(id: ProcessId) -> String {
     format!("undo/{}", id.0)
 }
@@ -152,6 +157,7 @@ fn summary(trace: Option<&Trace<'_>>) -> Chip {
     };
     let text = match trace.client() {
         Some(client) => {
+            // The text is "for %{client}: %{actions}". Here, the status fills the placeholder `actions`.
             Text::key("saga.diagram.txn").with("client", Arg::Process(client)).with("actions", Arg::Word(status_key))
         }
         None => Text::key(status_key),
@@ -171,8 +177,8 @@ fn stroke(progress: Progress, tone: Tone) -> Stroke {
 /// diagram, and the compensations form a second row below them.
 fn chain(trace: &Trace<'_>, columns: &[ProcessId], style: Style) -> Vec<Arrow> {
     let column = |step: &Step| columns.iter().position(|id| *id == step.node).unwrap_or(0);
-    // An arrow that skips a column curves downward, around that column's chip. A positive bend curves to the left
-    // of the arrow's direction, so the sign depends on the direction.
+    // An arrow that skips a column must curve around that column's chip. `Arrow::bent` curves to the left of the
+    // arrow's direction. So a downward curve is negative for an arrow that points right, and positive otherwise.
     let downward_bend = |from: &Step, to: &Step| {
         if column(from).abs_diff(column(to)) <= 1 {
             0
@@ -194,7 +200,8 @@ fn chain(trace: &Trace<'_>, columns: &[ProcessId], style: Style) -> Vec<Arrow> {
             let progress = if is_undo_reached { earlier.undo } else { Progress::Unreached };
             let backward = Arrow::new(from, undo_key(earlier.node), stroke(progress, UNDO_TONE));
             // The compensations are the lower row, so their arrows curve upward, into the space between the rows.
-            arrows.push(if is_rejected { backward } else { backward.bent(-downward_bend(later, earlier)) });
+            let upward_bend = -downward_bend(later, earlier);
+            arrows.push(if is_rejected { backward } else { backward.bent(upward_bend) });
         }
     }
     if style == Style::Tcc {
@@ -265,7 +272,11 @@ pub(super) fn message_label(world: &World<Saga>, message: &Message) -> Text {
 
 pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Alert> {
     let id = *violation.nodes.first()?;
-    let (txn, event) = world.node(id)?.event.0.as_ref()?;
+    // What the node has just done, and for which transaction.
+    let Unhashed(last_event) = &world.node(id)?.event;
+    let (txn, event) = last_event.as_ref()?;
+    // The first participant whose step was in the wrong state when its transaction ended.
+    let Unhashed(mismatched_participant) = world.monitor().mismatched;
     let alert = |key, node| {
         let sentence = Text::key(key).with("node", Arg::Process(node));
         Alert::new(sentence).marking([step_key(node)])
@@ -282,6 +293,7 @@ pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Al
     Some(match (violation.property, event) {
         (properties::COVERED, _) => {
             let lowest = world.disk(id)?.participant.values.iter().min_by_key(|(_, value)| **value);
+            // Show a typographic minus sign instead of a hyphen.
             let balance = lowest.map_or(String::new(), |(key, value)| format!("{key} = {value}").replace('-', "−"));
             alert("saga.diagram.overdrawn", id).despite(
                 "saga.conflict.overdrawn",
@@ -291,14 +303,12 @@ pub(super) fn violation(world: &World<Saga>, violation: &Violation) -> Option<Al
         }
         (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: true }) => mismatch(
             "saga.diagram.not_once",
-            world.monitor().mismatched.0?,
+            mismatched_participant?,
             ["saga.diagram.complete", "saga.conflict.not_once"],
         ),
-        (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: false }) => mismatch(
-            "saga.diagram.not_undone",
-            world.monitor().mismatched.0?,
-            ["saga.void", "saga.conflict.not_undone"],
-        ),
+        (properties::ALL_OR_NOTHING, StepEvent::Ended { commits: false }) => {
+            mismatch("saga.diagram.not_undone", mismatched_participant?, ["saga.void", "saga.conflict.not_undone"])
+        }
         (properties::ALL_OR_NOTHING, _) if world.monitor().is_open(*txn) => {
             mismatch("saga.diagram.wrong_values", id, ["saga.diagram.running", "saga.conflict.wrong_values"])
         }

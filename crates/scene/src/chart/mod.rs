@@ -3,13 +3,14 @@
 //! A chart has one of three forms, which differ in what surrounds the data:
 //!
 //! - A [`Rendering`] stands alone. It has titles and a legend, and is as tall as they require.
-//! - A [`diagram::Chart`](crate::diagram::Chart) fills the space that a larger figure gives it. It has no legend, and
-//!   labels its lines directly.
+//! - A [`diagram::Chart`](crate::diagram::Chart) fills the space that a larger figure gives it. It has no legend.
+//!   Instead, each line has its own label.
 //! - A [`Sparkline`] has only lines, which a page stretches and styles.
 //!
 //! # Example
 //!
-//! Draw two bars. A click on a bar opens the run with a certain random seed, here 7 or 9.
+//! Draw two bars. A click on a bar opens the run with a certain random seed, here 7 or 9. The series has the first
+//! colour, whose index is 0.
 //!
 //! ```
 //! use consistory_scene::chart::{Axis, Mark, Rendering, Series, Style};

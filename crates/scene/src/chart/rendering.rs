@@ -1,6 +1,7 @@
 //! [`Rendering`]: the shapes and texts of a chart with its own titles and legend.
 //!
-//! A series' `look` is its index in [`TONES`] and [`MARKERS`].
+//! A "mark" is one data item of a series, such as a point or a bar. A "marker" is the small shape that is drawn at a
+//! point. A series' `look` is an index into [`TONES`] and [`MARKERS`], and so selects the series' colour and marker.
 
 use super::layout::{GAP, Layout, SYMBOL};
 use super::plane::{FONT, Plane};
@@ -14,7 +15,7 @@ use crate::{Rect, Tone};
 const WIDTH_MIN: f64 = 200.0;
 /// The radius of the dot at each corner of a band.
 const BAND_DOT_RADIUS: f64 = 2.0;
-/// The greatest number of markers on a line of steps, which may have many points.
+/// The greatest number of markers on a stepped line, which may have many points.
 const STEP_MARKERS_MAX: usize = 5;
 /// The least height of a bar, in pixels.
 const BAR_HEIGHT_MIN: f64 = 2.0;
@@ -36,8 +37,8 @@ const MARKERS: [&[(i8, i8)]; SERIES_MAX] = [
     &[(-5, -5), (5, -5), (-5, 5), (5, 5)],
 ];
 
-/// A chart with its titles and its legend, in pixels. It has three layers. The two lower ones have only horizontal and
-/// vertical edges, so a page can align them to the screen's pixels.
+/// A chart with its titles and its legend, in pixels. It has three layers. The bottom and middle layers have only
+/// horizontal and vertical edges, so a page can align them to the screen's pixels.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rendering {
     /// The whole picture, whose top left corner is the origin.
@@ -51,7 +52,7 @@ pub struct Rendering {
     plane: Plane,
 }
 
-/// A filled rectangle: a bar, a cell or a symbol in the legend.
+/// A filled rectangle: a bar, a cell of a grid, or a symbol in the legend.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Bar {
@@ -86,7 +87,8 @@ impl Rendering {
         rendering
     }
 
-    /// Returns the bounds, the target and the text of each mark that opens something.
+    /// Returns the marks that can be clicked. Each item has the mark's bounds, the target that a click opens, and the
+    /// mark's text.
     pub fn targets<'a, T>(&self, series: &'a [Series<T>]) -> impl Iterator<Item = (Rect, &'a T, &'a str)> {
         series.iter().flat_map(|series| &series.marks).filter_map(|mark| {
             let (target, text) = mark.target.as_ref()?;
@@ -134,6 +136,7 @@ impl Rendering {
         }
     }
 
+    /// Draws the symbol that stands for a series in the legend.
     fn draw_symbol(&mut self, style: Style, look: usize, centre: Point) {
         let area = Rect { centre, width: SYMBOL, height: font_size::SMALL };
         match style {

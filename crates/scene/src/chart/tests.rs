@@ -48,9 +48,9 @@ fn long_tick_labels_do_not_overlap_or_leave_the_chart() {
 #[test]
 fn a_bar_of_any_value_is_visible() {
     for value in [0.0, 1e-9, -5.0, f64::MAX, f64::INFINITY, f64::NAN] {
-        // The first bar is an ordinary one, and the second is tested.
-        let marks = [1.0, value].map(|value| Mark::area([0.0, value], [0.0, value]));
-        let chart = render(Style::Bars, marks.into(), 400.0);
+        let ordinary_bar = Mark::area([0.0, 1.0], [0.0, 1.0]);
+        let tested_bar = Mark::area([0.0, value], [0.0, value]);
+        let chart = render(Style::Bars, vec![ordinary_bar, tested_bar], 400.0);
         let bar = chart.bars[1].rect;
         // The least size of a bar is 1 by 2 pixels.
         assert!(bar.width >= 1.0 && bar.height >= 2.0, "{value}");
@@ -71,5 +71,6 @@ fn a_sparkline_fills_its_view_box_and_stays_inside() {
     let chart = Sparkline::new(100, 4.0);
     assert_eq!(chart.steps(samples), "M 0 100H 5000V 75H 10000V 0");
     assert_eq!(chart.line(samples), "M 0 100L 5000 75L 10000 0");
+    // A chart whose ranges are both empty puts its sample in the bottom left corner.
     assert_eq!(Sparkline::new(0, 0.0).steps([(0, 0)]), "M 0 100");
 }

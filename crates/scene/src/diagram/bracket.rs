@@ -32,6 +32,7 @@ pub struct Bracket {
 /// How a bracket is drawn.
 #[derive(Clone, Copy)]
 struct Look {
+    /// Whether the bracket is vertical, beside a column of cards.
     is_upright: bool,
     depth: f64,
     font: Font,
@@ -53,14 +54,15 @@ impl Bracket {
         Self { mention: Some(words), ..self }
     }
 
-    /// Draws the bracket at `level`. `depth` is the depth of every level. `neighbours` are all nodes in the row or
-    /// column of cards, including the members.
+    /// Draws the bracket at `level`. All the stacked brackets have the same `depth`. `neighbours` are all nodes in the
+    /// row or column of cards, including the members.
     pub(crate) fn paint(&self, canvas: &mut Canvas<'_>, neighbours: &[ProcessId], level: usize, depth: f64) {
-        let cards: Vec<(ProcessId, Rect)> =
-            neighbours.iter().filter_map(|id| Some((*id, canvas.find(&(*id).into())?))).collect();
+        let card_of = |&id: &ProcessId| canvas.find(&id.into()).map(|rect| (id, rect));
+        let cards: Vec<(ProcessId, Rect)> = neighbours.iter().filter_map(card_of).collect();
         // The cards form a column if their centres are at the same x, to within a pixel.
         let is_aligned = |one: Rect, other: Rect| (one.centre.x - other.centre.x).abs() < 1.0;
-        let is_upright = cards.iter().zip(cards.iter().skip(1)).all(|((_, card), (_, next))| is_aligned(*card, *next));
+        let mut adjacent_cards = cards.iter().zip(cards.iter().skip(1));
+        let is_upright = adjacent_cards.all(|((_, card), (_, next))| is_aligned(*card, *next));
         let font = Font::sized(if depth < DEPTH { font_size::SMALL } else { font_size::BODY });
         self.draw(canvas, cards, level, Look { is_upright, depth, font, is_outward: false });
     }
@@ -107,7 +109,8 @@ impl Bracket {
             let shift = ((end - start) / 2.0 - half_width).max(0.0);
             let room_before = start - cards_start;
             let room_after = cards_end - end;
-            // The extra pixel resolves a tie in favour of the start, despite rounding errors.
+            // A bracket in the exact middle of the row has its label at the start. The margin of one pixel keeps
+            // rounding errors from changing that.
             let is_nearer_to_end = room_before > room_after + 1.0;
             start.midpoint(*end) + if is_nearer_to_end { shift } else { -shift }
         } else {
@@ -145,6 +148,7 @@ impl Bracket {
         let ink = Ink::Tone(self.tone);
         let mut shapes = Vec::new();
         for [start, end] in runs {
+            // At both ends of a run, the line turns and goes halfway toward the cards.
             let corners =
                 [point(*start, spine / 2.0), point(*start, spine), point(*end, spine), point(*end, spine / 2.0)];
             shapes.push(Shape::line(&corners, ink, line::REGULAR));
@@ -161,8 +165,10 @@ impl Bracket {
         let label = canvas.translate(&self.label);
         let names: Vec<String> = self.members.iter().map(|id| canvas.name_of(&(*id).into())).collect();
         canvas.describe(format!("{label}: {}", names.join(", ")));
-        let mention = self.mention.iter().map(|words| canvas.translate(words));
-        let words = mention.chain([label]).collect::<Vec<_>>().join("|");
+        let words = match &self.mention {
+            Some(other_names) => format!("{}|{label}", canvas.translate(other_names)),
+            None => label,
+        };
         for id in &self.members {
             canvas.vocabulary.add_all(&words, self.tone, &Target::Process(*id));
         }

@@ -52,7 +52,8 @@ impl Chips {
         Self { when_empty: Some(text), ..self }
     }
 
-    /// Sets the number of chips that the caller has already left out. They are included in the `+3` of hidden chips.
+    /// Sets the number of chips that the caller has already left out. The list adds this number to the count of hidden
+    /// chips that it displays.
     #[must_use]
     pub fn omitted(self, omitted: usize) -> Self {
         Self { omitted, ..self }
@@ -64,7 +65,7 @@ impl Chips {
         Self { keeps_last: true, ..self }
     }
 
-    /// Breaks the list into lines that fit into `width`. Only `shown` chips are included, and the others are hidden.
+    /// Breaks the list into lines that fit into `width`. `shown` is the number of chips to include.
     fn wrapped(&self, canvas: &Canvas<'_>, shown: usize, width: f64) -> Wrapped {
         let entries = self.entries(shown);
         let widths: Vec<f64> = entries.iter().map(|(_, chip)| chip.natural_width(canvas).min(width)).collect();
@@ -103,16 +104,17 @@ struct Wrapped {
     /// Each chip with its key.
     entries: Vec<(String, Chip)>,
     widths: Vec<f64>,
-    /// The index of the entry after the end of each line.
+    /// Where each line ends in `entries`. For example, `[3, 5]` means that the lines are `0..3` and `3..5`.
     ends: Vec<usize>,
 }
 
-/// Returns the index at which each line of boxes with these widths ends.
+/// Breaks a sequence of boxes into lines that are at most `width` wide. Returns the exclusive end index of each line.
 fn line_ends(widths: &[f64], width: f64) -> Vec<usize> {
     let mut ends = Vec::new();
     let mut used = 0.0;
     for (index, box_width) in widths.iter().enumerate() {
-        if used > 0.0 && used + box_width > width {
+        let is_line_started = used > 0.0;
+        if is_line_started && used + box_width > width {
             ends.push(index);
             used = 0.0;
         }
@@ -140,6 +142,7 @@ impl Element for Chips {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
+        // `ROW` includes the gap below a line, but the last line needs no gap.
         let line_count_max = floor_count((rect.height + GAP + HEIGHT_TOLERANCE) / ROW).max(1);
         // An upper bound on the number of chips that fit, since no chip is narrower than a digit.
         let count_max = self.items.len().min(line_count_max * floor_count(rect.width / CHARACTER));
@@ -148,16 +151,16 @@ impl Element for Chips {
             // Find the greatest count that fits, by binary search. If none does, show no chip.
             let counts: Vec<usize> = (1..=count_max).collect();
             let fits = |count: &usize| self.wrapped(canvas, *count, rect.width).ends.len() <= line_count_max;
-            let fitting_counts = &counts[..counts.partition_point(fits)];
-            let shown = fitting_counts.last().copied().unwrap_or(0);
+            // `partition_point` returns how many counts fit. They start at 1, so that is also the greatest of them.
+            let shown = counts.partition_point(fits);
             wrapped = self.wrapped(canvas, shown, rect.width);
         }
         let Wrapped { entries, widths, mut ends } = wrapped;
         // The index of the next entry to draw.
         let mut start = 0;
         if ends.len() > line_count_max && self.heading.is_some() {
-            // The heading leaves no room for anything else. Skip the heading, which is entry 0, and wrap the rest
-            // again.
+            // Even with every chip hidden, the heading and the count of hidden chips need too many lines. Leave out the
+            // heading, which is entry 0, and wrap the remaining entries again.
             start = 1;
             ends = line_ends(&widths[start..], rect.width).into_iter().map(|end| start + end).collect();
         }

@@ -13,10 +13,10 @@ use crate::graphics::{Ink, Item, Length, Shape, Stack, as_length};
 use crate::{Rect, Tone};
 use consistory_kernel::ProcessId;
 
-/// The least horizontal gap between blocks: in a regular layout, and in a tight one.
+/// The least horizontal gap between blocks. The first value is for a regular layout, and the second for a tight layout.
+/// `Sizing::spacing` chooses between them.
 const GAP_ACROSS: (f64, f64) = (space::XL, space::M);
-/// The least vertical gap between blocks, or between the lines of a wrapped row: in a regular layout, and in a tight
-/// one.
+/// The least vertical gap between blocks or between the lines of a wrapped row, also for a regular and a tight layout.
 const GAP_DOWN: (f64, f64) = (space::L, space::S);
 /// How horizontal gaps grow.
 const GROWTH_ACROSS: GapGrowth = GapGrowth { relative_weight: 0.5, max: 2.0 * space::XL };
@@ -56,7 +56,8 @@ impl Block {
         Self::new(Abridgeable { full: self, short: slim.into(), is_slim: true })
     }
 
-    /// Reserves `lines` lines, or `least` in the [shorter form](Self::or_abridged).
+    /// Gives the block two heights, in lines of text. `lines` is the normal height, and `least` is the height of the
+    /// block's [shorter form](Self::or_abridged).
     #[must_use]
     pub fn heights(self, lines: u16, least: u16) -> Self {
         self.clone().height(lines).or_abridged(self.height(least.min(lines)))
@@ -87,12 +88,16 @@ impl Row {
         };
         let count = self.0.len();
         // Try one line, then two lines and so on, with the blocks divided evenly among the lines.
-        let blocks_per_line = (1..=count).map(|line_count| count.div_ceil(line_count)).find(fits).unwrap_or(1);
+        let mut blocks_per_line_to_try = (1..=count).map(|line_count| count.div_ceil(line_count));
+        let blocks_per_line = blocks_per_line_to_try.find(fits).unwrap_or(1);
         let gap = sizing.spacing(GAP_ACROSS);
         let mut lines = Vec::new();
         for blocks in self.0.chunks(blocks_per_line) {
             // A last line with fewer blocks is narrower and centred, so that its blocks are no wider than those above.
-            let line_width = (width + gap) * as_length(blocks.len()) / as_length(blocks_per_line) - gap;
+            // To divide the width evenly, count a gap after every block, and remove the final gap afterwards.
+            let full_line_with_gap = width + gap;
+            let line_with_gap = full_line_with_gap * as_length(blocks.len()) / as_length(blocks_per_line);
+            let line_width = line_with_gap - gap;
             let area = Rect::from_top_left((width - line_width) / 2.0, 0.0, line_width, 0.0);
             let line =
                 if let [block] = blocks { vec![(block, area)] } else { horizontal_stack(blocks, sizing).across(area) };
@@ -182,6 +187,7 @@ impl Column {
             let gap = Length::growing(space::XXS, 1.0).by_at_most(space::XXL - space::XXS);
             return Stack::with_gaps(heights.map(|(block, height)| (block, height.into())), gap);
         }
+        // A block without height is left out, so that it adds no gap.
         let visible = heights.filter(|(_, height)| *height > 0.0);
         let parts = visible.map(|(block, least)| Part { content: block, least, weight: flexibility(block, sizing) });
         vertical_stack(parts.collect(), sizing)
@@ -223,8 +229,8 @@ impl Element for MessageRoom {
     }
 
     fn height(&self, sizing: &Sizing<'_>, _: f64) -> f64 {
-        // The height is never 0. A column would then leave out this block and the gap after it, and the layout would
-        // jump when the room starts to grow.
+        // Keep the height above 0, because a column leaves out a block of height 0 together with its gap. The layout
+        // would jump by that gap as soon as the room started to grow.
         (f64::from(self.0) * ROW).max(TOLERANCE) + sizing.message_room
     }
 
@@ -233,7 +239,7 @@ impl Element for MessageRoom {
     }
 }
 
-/// A block with a line around it.
+/// A block with a line around it. The padding is `XS` at the left and right, and half of `XS` at the top and bottom.
 #[derive(Debug, PartialEq)]
 struct Outline {
     key: String,
@@ -313,7 +319,7 @@ impl Element for Either {
 struct Abridgeable {
     full: Block,
     short: Block,
-    /// Whether the shorter form is the slim one.
+    /// Whether `short` is used when the diagram is slim, rather than when the diagram is abridged.
     is_slim: bool,
 }
 

@@ -1,7 +1,9 @@
 //! The diagram: Raft's aligned logs, with a bracket around the voters of each configuration that needs a majority.
 //!
-//! [`Seats`] draw a quorum as a row of places that fill as nodes respond. A server's `facts` are the short remarks on
-//! its card. An alert describes a violation as a sentence and two statements that contradict each other.
+//! Each server has a card. The card shows short remarks about the server, which the shared log diagram calls `facts`.
+//! A candidate's or leader's card also shows its quorum as [`Seats`]: a row of places that fill as servers respond.
+//!
+//! This module also labels messages, and builds the alerts that explain violations.
 
 use super::members::{Members, format_nodes};
 use super::message::{Message, Order};
@@ -23,13 +25,14 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Alert, Bracket, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// The remark that says whether Pre-Vote is on is an optional detail of the diagram. This is its id.
+/// The id of an optional detail of the diagram: the remark that says whether Pre-Vote is on.
 pub(super) const PRE_VOTE: &str = "pre-vote";
 
 /// Tells the shared log diagram how to read the servers' logs.
 const SOURCE: LogSource<RaftProduction> = LogSource {
     index_word: "diagram.log.index",
     epoch_word: "diagram.log.term",
+    // Log indices start at 1.
     indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
     entry: |world, id, index| {
         let stored = world.disk(id)?.log.entry(index)?;
@@ -47,6 +50,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
     let mut logs = SOURCE.logs(cx, nodes(world));
     log_diagram::annotate(&mut logs, |logs, log| seats(world, logs, log), |id| facts(world, id, shown));
     logs.brackets = brackets(cx, shown);
+    // The diagram says which side of a partition has a majority of `logs.voters`. That needs a single set of voters.
     let have_same_voters = || nodes(world).all(|id| members(world, id).voting() == shown.voting());
     if !shown.is_joint() && have_same_voters() {
         logs.voters = shown.voters.to_vec();
@@ -69,7 +73,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, RaftProduction>) -> Diagram {
         status.push(Remark::new(Text::key("raft-production.diagram.leaderless"), Tone::Bad).strong());
     }
     logs.status = Some(status);
-    // `elected` arranges the logs of a protocol that has an elected leader.
+    // `log_diagram::elected` arranges the servers in rows, or in a ring if the run is mostly about the election.
     log_diagram::elected(cx, logs).note(note(world))
 }
 
@@ -78,6 +82,7 @@ fn entry(index: u32, log::Entry { term, command }: log::Entry<Content>) -> Entry
         Content::Command(command) => return raft::entry(index, term, command),
         Content::Members(members) => members,
     };
+    // A narrow entry has room for only one letter: J for a joint configuration, and C for any other configuration.
     let (name, symbol) = if members.is_joint() {
         ("raft-production.diagram.joint_entry", "J")
     } else {
@@ -155,6 +160,7 @@ fn seats(world: &World<RaftProduction>, logs: &Logs, log: &Log) -> Vec<Seats> {
         }
         Role::Leader(state) => {
             let is_of_current_term = |index| node.durable.log.term(index) == Some(node.term());
+            // Find the entry for which the leader is collecting confirmations.
             let Some(entry) = log_diagram::awaited(logs, log, is_of_current_term) else { return Vec::new() };
             let confirmed: NodeSet = nodes(world)
                 .zip(&state.progress)
@@ -214,8 +220,9 @@ fn facts(world: &World<RaftProduction>, id: ProcessId, shown: Members) -> Vec<Re
 
 /// Returns the time at which a leader's lease ends, by the leader's clock. Returns `None` if it has no valid lease.
 fn lease_end(world: &World<RaftProduction>, id: ProcessId, node: &Node) -> Option<Time> {
-    // The leader holds the lease while a quorum's grants are valid, so the lease ends when one of the grants ends. For
-    // each grant, check whether the leader still holds the lease one microsecond before the grant ends.
+    // Each follower grants the lease up to the time `context.until`. The leader holds the lease while a quorum's grants
+    // are valid, so the lease ends when one of the grants ends. For each grant, check whether the leader still holds
+    // the lease one microsecond before the grant ends.
     let grant_ends = node.leader_state()?.progress.iter().map(|replica| replica.context.until);
     let is_lease_held_until = |end: &Time| *end > local_time(world, id) && node.holds_lease(world.config(), end - 1);
     grant_ends.filter(is_lease_held_until).max()
@@ -284,11 +291,15 @@ pub(super) fn message_label(world: &World<RaftProduction>, message: &Message) ->
     }
 }
 
+/// Returns the alert for a violation: a sentence, and two facts that contradict each other.
+///
+/// A fact has a heading and a value. `stated` takes the value from the named argument of the sentence, and `worded`
+/// takes the value from a translation key.
 pub(super) fn violation(world: &World<RaftProduction>, violation: &Violation) -> Option<Alert> {
     let log = |id: ProcessId| world.disk(id).map(|disk| &disk.log);
     // A chain is a hash of the log up to an index, so equal chains mean equal prefixes.
     let holders = |index, chain| nodes(world).filter(move |id| log(*id).is_some_and(|log| log.chain(index) == chain));
-    // Returns a fact that lists the servers that the violating server has mistaken for a quorum.
+    // The violating server has mistaken a minority for a quorum. This returns a fact that lists the minority.
     let minority = |heading| {
         let supporters = world.monitor().minorities.0.get(&violation.property)?.to_vec();
         Some(worded(heading, "raft-production.conflict.only").with("nodes", names(world, &supporters)))

@@ -29,8 +29,9 @@ impl Focus<'_> {
             events.extend(self.checkpoint(id, log));
             events.extend(self.execution_progress(id, log));
         }
-        let voters = self.view_changes().map(|(id, _)| *id).collect();
-        events.extend(self.seats(self.primary(), Column::ViewChange, voters, Tone::Neutral));
+        // The loop draws view-change certificates only for backups. This is the new primary's certificate.
+        let senders = self.view_changes().map(|(id, _)| *id).collect();
+        events.extend(self.seats(self.primary(), Column::ViewChange, senders, Tone::Neutral));
         events.extend(self.faulty_primary());
         events
     }
@@ -69,10 +70,11 @@ impl Focus<'_> {
             // The only other phase with a certificate is the view change.
             _ => (quorum, "pbft.diagram.count"),
         };
-        // A replica that has not prepared a request does not commit it, however many commits it has.
-        let is_blocked = column == Column::Commit && self.committed(self.world.disk(id)?).is_none();
+        // A replica can have enough commit messages without committing, because it must first prepare the request. So
+        // the commit certificate is complete only once the replica has actually committed.
+        let has_yet_to_commit = column == Column::Commit && self.committed(self.world.disk(id)?).is_none();
         let count = signers.count().min(needed);
-        let is_complete = count == needed && !is_blocked;
+        let is_complete = count == needed && !has_yet_to_commit;
         let state = Text::key(if is_complete { complete_key } else { "pbft.diagram.count" });
         // A certificate turns green when it is complete, unless it is red because its value is wrong.
         let complete_tone = if tone == Tone::Bad { Tone::Bad } else { Tone::Good };
@@ -97,7 +99,8 @@ impl Focus<'_> {
     fn request(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
         let at = self.end_of(id, Column::PrePrepare)?;
         let Some(proposal) = self.accepted(log) else {
-            // The replica may have discarded the request because a stable checkpoint covers it.
+            // The replica may have discarded the request because a stable checkpoint covers it. The checkpoint is then
+            // shown in place of the request.
             let sequence = self.sequence().filter(|sequence| *sequence <= log.low_water_mark())?;
             let chip =
                 Chip::new(sequence_text(log.low_water_mark())).tone(Tone::Muted).tag(self.heading(Column::Checkpoint));
@@ -124,7 +127,8 @@ impl Focus<'_> {
     /// Shows the request that a replica had prepared before the view change.
     fn prepared_in_earlier_view(&self, id: ProcessId, log: &Log) -> Option<LaneEvent> {
         let at = (self.lane(id)?, self.position(Column::ViewChange)?);
-        // Prepared certificates are in the replica's view-change message and in its log.
+        // Prepared certificates are in the replica's view-change message and in its log. If the diagram shows no
+        // particular sequence number, the certificate with the highest sequence number is chosen.
         let own_view_changes = self.view_changes().filter(|(from, _)| **from == id);
         let in_view_change = own_view_changes.flat_map(|(_, change)| &change.prepared);
         let in_log = log.slots.values().filter_map(|slot| slot.prepared.as_ref());
@@ -145,8 +149,10 @@ impl Focus<'_> {
             return None;
         }
         let is_commit_phase = column == Column::Commit;
-        // A Byzantine replica commits while the other replicas still prepare. Its commit seats stay empty meanwhile.
-        let accepted = if is_commit_phase && self.commits_early(id) { None } else { self.accepted(log) };
+        // A Byzantine replica sends its commit messages early, during the prepare phase. The diagram does not count
+        // commit messages for that replica's accepted proposal until the prepare phase is over.
+        let is_too_early = is_commit_phase && self.commits_early(id);
+        let accepted = if is_too_early { None } else { self.accepted(log) };
         let committed = if is_commit_phase { self.committed(log) } else { None };
         // Prefer a proposal of the shown view. A proposal that was committed in another view is the last resort.
         let committed_in_view = committed.filter(|proposal| proposal.view == self.view);
@@ -155,8 +161,9 @@ impl Focus<'_> {
         };
         let [prepares, commits] = tallies(self.world, replica, proposal).map(|tally| tally.signers);
         let tone = request_tone(proposal.request);
-        let is_only_learned = accepted != Some(proposal);
-        let learned_request = is_only_learned.then(|| Chip::new(request_text(proposal.request)).tone(tone).solid());
+        let is_committed_without_accepting = accepted != Some(proposal);
+        let learned_request =
+            is_committed_without_accepting.then(|| Chip::new(request_text(proposal.request)).tone(tone).solid());
         if is_commit_phase {
             return Some(self.seats(id, column, commits, tone)?.remark(learned_request));
         }

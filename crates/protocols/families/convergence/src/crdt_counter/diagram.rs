@@ -16,12 +16,15 @@ const STACK_WIDTH: u16 = 3;
 /// Identifies a share: its owner, and whether it counts decrements.
 type Share = (ProcessId, bool);
 
-/// Returns the shares that occur in `counters`. The increment shares of the first `nodes` nodes are included even if
-/// they do not occur.
+/// Returns the shares that occur in `counters`. A share may be returned several times.
+fn used_shares<'a>(counters: impl IntoIterator<Item = &'a Counter>) -> impl Iterator<Item = Share> {
+    counters.into_iter().flat_map(|counter| counter.0.keys().copied())
+}
+
+/// Returns every node's increment share, and all other shares that occur in `counters`.
 fn shares<'a>(counters: impl IntoIterator<Item = &'a Counter>, nodes: u16) -> Set<Share> {
-    let used = counters.into_iter().flat_map(|counter| counter.0.keys().copied());
     let increment_shares = (0..nodes).map(|node| (ProcessId(node), false));
-    increment_shares.chain(used).collect()
+    increment_shares.chain(used_shares(counters)).collect()
 }
 
 fn count(counter: &Counter, share: Share) -> i64 {
@@ -43,14 +46,15 @@ fn units(count: i64) -> u32 {
 
 /// Draws a replica's shares as stacks or, if there is no room for those, as tiles.
 pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
-    let ReplicaView { now, next, whole, scale, .. } = replica;
+    // `now` is the replica's current counter, and `next` is its counter after the messages in flight have arrived.
+    // `complete` also has the updates that the replica has lost or that a partition keeps from it.
+    // `all_counters` has the counters of all replicas, both now and at the end of the run.
+    let ReplicaView { now, next, whole: complete, scale: all_counters, .. } = replica;
     let key = |(actor, subtracts): Share| format!("{}/{}/{subtracts}", replica.key, actor.0);
-    let mut shown = shares([*now, *next, *whole], nodes);
+    let mut shown = shares([*now, *next, *complete], nodes);
     if shown.len() > STACKS_MAX {
-        // Leave out the shares that stay 0 throughout the run, to make room. With 0 nodes, `shares` adds no
-        // unused shares.
-        let states_of_run = scale.iter().copied().chain([*next, *whole]);
-        shown = shares(states_of_run, 0);
+        // Leave out the shares that stay 0 throughout the run, to make room.
+        shown = used_shares(all_counters.iter().copied().chain([*next, *complete])).collect();
     }
     if shown.is_empty() || shown.len() > STACKS_MAX {
         let tagged_tile = |share: Share| {
@@ -60,14 +64,14 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
         };
         return tile_list(shown.into_iter().map(tagged_tile), "crdt.diagram.empty");
     }
-    let capacity = scale.iter().flat_map(|counter| counter.0.values()).max().map_or(0, |most| units(*most));
+    let capacity = all_counters.iter().flat_map(|counter| counter.0.values()).max().map_or(0, |most| units(*most));
     Block::row(shown.into_iter().map(|share| {
         let (actor, _) = share;
         let tone = author_tone(actor);
         let held = units(count(now, share));
         let after_messages = units(count(next, share));
         let pending = after_messages.saturating_sub(held);
-        let missing = units(count(whole, share)).saturating_sub(after_messages.max(held));
+        let missing = units(count(complete, share)).saturating_sub(after_messages.max(held));
         let text = Text::plain(format!("{}: {}", actors::name(actor), signed(now, share)));
         let stack = Amount::new(key(share), text.clone(), capacity).upright().solid(held, tone).pending(pending, tone);
         let stack = stack.missing(missing, Text::key("conflict.log.missing"));
@@ -84,9 +88,10 @@ pub(super) fn draw_total(replica: &ReplicaView<'_, Counter>) -> Block {
         signed.fold(0, i64::saturating_add)
     };
     let height = |counter: &Counter| units(total(counter).saturating_abs());
+    // `scale` has the counters of all replicas, both now and at the end of the run. Each total must fit the stack.
     let capacity = replica.scale.iter().map(|counter| height(counter)).max().unwrap_or(0);
     let text = Text::key("crdt-counter.diagram.total").with("count", Arg::Number(total(replica.now)));
-    // The stack takes the colour of the last share's owner.
+    // The stack has a single colour. If several replicas have shares, the replica with the highest id gives the colour.
     let tone = replica.now.0.keys().next_back().map_or(Tone::Neutral, |(actor, _)| author_tone(*actor));
     let stack = Amount::new(format!("{}/total", replica.key), text.clone(), capacity).upright();
     Block::column([Block::of(stack.solid(height(replica.now), tone)), Label::heading(text).into()])
@@ -101,6 +106,7 @@ pub(super) fn tiles(counter: &Counter, nodes: u16) -> Vec<Chip> {
     shares([counter], nodes).into_iter().map(|share| tile(counter, share)).collect()
 }
 
+/// Draws an update as a change, such as "+2". Naive replication sends the new total instead, which is drawn as "= 5".
 pub(super) fn effect_tile(Effect { source, amount, is_total }: Effect) -> Chip {
     Chip::plain(if is_total { format!("= {amount}") } else { format!("{amount:+}") }).tone(author_tone(source)).solid()
 }

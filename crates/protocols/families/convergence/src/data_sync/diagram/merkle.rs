@@ -39,13 +39,13 @@ const CROWDED_LEAF_WIDTH: u16 = 4;
 /// What the comparison has found out about a branch.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Verdict {
-    /// Its hashes have not been compared, or have changed since they were found equal.
+    /// The two replicas' hashes are equal, but the replicas have not compared them.
     Unknown,
-    /// Its hashes differ, which the replicas have yet to find out.
+    /// The hashes differ, but the replicas have not found that out yet.
     Undetected,
     Equal,
     Differs,
-    /// Its hashes differed, and are now equal.
+    /// The hashes differed, and are now equal.
     Reconciled,
 }
 
@@ -77,9 +77,9 @@ impl<'a> Comparison<'a> {
         let is_outdated =
             !is_descending && since_comparison.any(|note| matches!(note.key, notes::WRITES | notes::ROTS));
         let record = if is_outdated { None } else { world.monitor().comparison.0.as_ref() };
-        // In a cluster of one node, the `%` pairs the node with itself.
-        let first_two_nodes = [ProcessId(0), ProcessId(1 % world.node_count())];
-        let pair = record.map_or(first_two_nodes, |record| record.pair);
+        // Without a record, the first two nodes are shown. The only node of a cluster is paired with itself.
+        let default_partner = if world.node_count() == 1 { ProcessId(0) } else { ProcessId(1) };
+        let pair = record.map_or([ProcessId(0), default_partner], |record| record.pair);
         let leaves = world.config().entries.next_power_of_two();
         let mut comparison = Self { world, record, pair, leaves, focus: ROOT, hashes: RefCell::default() };
         let deepest = comparison.differing_branches().max_by_key(|branch| (branch.ilog2(), Reverse(*branch)));
@@ -87,7 +87,7 @@ impl<'a> Comparison<'a> {
         comparison
     }
 
-    /// Returns the index of the first entry that differs, or, if all are equal, of the first written entry.
+    /// Returns the index of the first entry that differs. If no entry differs, returns the first written entry's index.
     fn first_difference(&self) -> u32 {
         let [Some(one), Some(other)] = self.pair.map(|id| self.world.disk(id)) else { return 0 };
         let written = one.entries.keys().chain(other.entries.keys()).copied();
@@ -249,6 +249,7 @@ impl Drawing<'_> {
         };
         let entry = entry_tile(self.id, self.table, index, highlight);
         tree.caption(match highlight {
+            // A stale entry is dashed. If the entry lacks a whole key, a placeholder for that key is shown instead.
             Some(_) if self.is_stale(index) => self.missing_key(index).unwrap_or(entry.dashed()),
             Some(_) => entry,
             None => entry.bare(),
@@ -269,11 +270,11 @@ impl Drawing<'_> {
         Some(Chip::new(text).or_shorter(Text::plain("∅")).missing().key(super::entry_key(self.id, index)))
     }
 
-    /// Returns whether the other replica has a version of an entry that this one has not seen.
+    /// Returns whether the other replica has a version of an entry that this replica has not seen.
     fn is_stale(&self, index: u32) -> bool {
         let versions = self.table.entry(index).versions;
         let entries = self.comparison.pair.iter().filter_map(|id| stored(self.comparison.world.disk(*id)?, index));
-        // A corrupt copy has another value, but is the same version.
+        // A corrupt copy has a wrong value, but still counts as a copy of the version.
         let has_copy = |version: &Version| {
             versions.0.iter().any(|copy| copy.writer == version.writer && copy.number == version.number)
         };
@@ -284,28 +285,30 @@ impl Drawing<'_> {
     fn children(&self, branch: u32) -> Vec<Tree> {
         let Comparison { focus, leaves, .. } = *self.comparison;
         let both = [2 * branch, 2 * branch + 1];
-        // The deepest branch whose children are drawn.
-        let last = if focus >= leaves { focus / 2 } else { focus };
-        if self.is_whole || branch == last {
+        // The path ends at the deepest branch whose children are drawn: the focus, or its parent if the focus is a
+        // leaf.
+        let path_end = if focus >= leaves { focus / 2 } else { focus };
+        if self.is_whole || branch == path_end {
             return both.map(|child| self.subtree(child)).into();
         }
         // Shifting a branch to the right by one bit gives its parent.
-        let ancestor_on_level = |level: u32| last >> (last.ilog2() - level);
-        // The path leads from a child of `branch` down to `last`.
-        let path: Vec<u32> = (branch.ilog2() + 1..=last.ilog2()).map(ancestor_on_level).collect();
-        let Some(&next) = path.first() else { return Vec::new() };
-        // The bottom level is reserved for the children of `last`. If no other level is left below `next`, a single
-        // node such as "3 levels" stands for the rest of the path.
-        let is_just_above_bottom = next.ilog2() + 1 == self.levels;
+        let ancestor_on_level = |level: u32| path_end >> (path_end.ilog2() - level);
+        // The rest of the path leads from a child of `branch` down to `path_end`.
+        let path: Vec<u32> = (branch.ilog2() + 1..=path_end.ilog2()).map(ancestor_on_level).collect();
+        let Some(&child) = path.first() else { return Vec::new() };
+        // The card's bottom level is reserved for the children of `path_end`, so the path must end on the level above.
+        // If the path is too long for that, a single node with a label such as "3 levels" replaces the rest of the
+        // path.
+        let is_just_above_bottom = child.ilog2() + 1 == self.levels;
         let must_elide = path.len() > 1 && is_just_above_bottom;
         let mut children = if must_elide {
             let levels = Text::key("data-sync.diagram.levels").with("levels", number(path.len()));
             let siblings: Vec<u32> = path.iter().map(|branch| branch ^ 1).collect();
-            vec![self.node(next, levels.into()).children(self.children(last)), self.collapsed(&siblings)]
+            vec![self.node(child, levels.into()).children(self.children(path_end)), self.collapsed(&siblings)]
         } else {
-            vec![self.subtree(next), self.collapsed(&[next ^ 1])]
+            vec![self.subtree(child), self.collapsed(&[child ^ 1])]
         };
-        let is_right_child = next % 2 == 1;
+        let is_right_child = child % 2 == 1;
         if is_right_child {
             children.reverse();
         }
@@ -357,7 +360,7 @@ impl Drawing<'_> {
     }
 }
 
-/// Returns the first four hexadecimal digits of a hash. The hash of an empty subtree is 0.
+/// Formats the top 16 bits of a hash as four hexadecimal digits. The hash of an empty subtree is 0.
 fn digits(hash: u64) -> String {
     format!("{:04x}", hash >> 48)
 }

@@ -1,5 +1,7 @@
 //! Draws the failure detector of one node, the observer: the heartbeats that reach it and their timeouts, whether its
 //! verdicts are right, and the φ curve. A verdict is the observer's declaration that a peer is dead.
+//!
+//! A trail is the arrow that a delivered or lost heartbeat leaves between two lanes.
 
 use super::node::{Node, PeerState, Timer};
 use super::notes;
@@ -14,6 +16,7 @@ use consistory_protocol_api::internal::timeline_diagram::{
 };
 use consistory_scene::diagram::{Alert, Block, Chart, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
+use core::cmp::Reverse;
 use core::ops::Range;
 
 /// In a cluster of at most this many nodes, every node gets a lane.
@@ -71,12 +74,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Heartbeats>) -> Diagram {
         let lanes = Block::of(observer.lanes(history.window(visible_time, visible_future)));
         match config.detector {
             Method::Timeout => lanes,
+            // The lanes get three times as much spare width as the chart.
             Method::Phi => Block::row([lanes.weight(3), Block::of(observer.phi_chart())]),
         }
     };
     let next = observer.next_heartbeat();
-    // All messages except the next heartbeat recede, which means that they are drawn as small dots.
-    let others = minor_messages(cx, &|_message| true).into_iter().filter(|other| Some(*other) != next);
+    // Only the next heartbeat is drawn in full. `receding` draws the other messages as small dots.
+    let all_messages = minor_messages(cx, &|_message| true);
+    let others = all_messages.into_iter().filter(|other| Some(*other) != next);
     let (note, tone) = observer.note();
     timeline_diagram(VISIBLE_TIMEOUTS * timeout, &draw_detector).receding(others).toned_note(note, tone)
 }
@@ -97,8 +102,9 @@ fn default_observer(world: &World<Heartbeats>, history: &History<'_>) -> Process
     let rank = |(id, node): &(ProcessId, &Node)| {
         let has_false_positive = declared_dead(node).any(|peer| world.node(peer).is_some());
         let has_verdict = declared_dead(node).next().is_some();
-        // The lowest rank wins, and `false` sorts first.
-        (is_paused(world, *id), !has_false_positive, !has_verdict, Some(*id) != last_to_forgive)
+        let preferences = (!is_paused(world, *id), has_false_positive, has_verdict, Some(*id) == last_to_forgive);
+        // `Reverse` gives the preferred node the lowest rank. In a tie, `min_by_key` takes the first node.
+        Reverse(preferences)
     };
     alive(world).min_by_key(rank).map_or(ProcessId(0), |(id, _)| id)
 }
@@ -178,8 +184,8 @@ impl Observer<'_> {
     /// Draws arrows for the next heartbeat, for the last delivered heartbeat, and for all lost heartbeats. With only
     /// one peer, every heartbeat gets an arrow.
     fn draw_heartbeats(&self, axis: &mut TimeAxis) {
-        // A paused observer gets no arrow for the next heartbeat. The heartbeat may have arrived already and still be
-        // waiting, so the arrow would wrongly suggest that it has been processed.
+        // A paused observer gets no arrow for the next heartbeat. That heartbeat may have arrived already, and an arrow
+        // would wrongly suggest that the observer has processed it.
         if let Some(next) = self.next_heartbeat().and_then(|id| self.world.flights().find(|flight| flight.id == id))
             && !is_paused(self.world, self.id)
             && let Some((from, to)) = axis.lanes.lane_of(next.from).zip(axis.lanes.lane_of(self.id))
@@ -187,17 +193,19 @@ impl Observer<'_> {
             let end = next.arrives_at.min(axis.window.end);
             let label = None;
             axis.lanes.message((from, next.sent_at), (to, end), Stroke::thin(HEARTBEAT), label);
+            // The message in flight travels along this arrow.
             axis.lanes.carry(next.id);
         }
         let last = self.history.steps.iter().rfind(|step| step.record.actor == self.id && step.delivered().is_some());
         if let Some(step) = last {
             axis.label_trail(self.history, step, Chip::new(Text::key("heartbeats.diagram.heartbeat")).tone(HEARTBEAT));
         }
+        // The closure is called for each step that delivered or lost a heartbeat.
         axis.add_trails(self.history, &|step| {
             let is_pair = self.world.node_count() == 2;
-            let is_delivery = step.delivered().is_some();
-            let is_last = last.is_some_and(|last| last.id == step.id);
-            let is_shown = is_pair || !is_delivery || is_last;
+            let is_lost = step.delivered().is_none();
+            let is_last_delivery = last.is_some_and(|last| last.id == step.id);
+            let is_shown = is_pair || is_lost || is_last_delivery;
             (step.record.actor == self.id && is_shown).then_some(Stroke::thin(HEARTBEAT))
         });
     }
@@ -210,12 +218,12 @@ impl Observer<'_> {
         // With two nodes, the nodes' lanes follow the belief lane.
         let lane = if is_pair { BELIEF_LANE + 1 + self.id.index() } else { lane };
         let draw = if is_pair { Lanes::labelled_span } else { Lanes::bar };
-        let timeout = |tone| Chip::from(Text::key("heartbeats.diagram.timeout")).tone(tone).strong();
+        let timeout_label = |tone| Chip::from(Text::key("heartbeats.diagram.timeout")).tone(tone).strong();
         for Silence { during, declared_at } in self.silences(peer).into_iter().rev().take(SILENCES_MAX) {
+            // The silence's interval stops at the verdict. The time after the verdict is drawn separately.
             let end = declared_at.unwrap_or(during.end);
             let whole_milliseconds = (end - during.start) / MS;
             let length = duration(whole_milliseconds * MS);
-            let text = node_text("heartbeats.diagram.silent", peer).with("time", Arg::Text(Box::new(length.clone())));
             let was_ended_by_heartbeat = declared_at.is_none() && end < now;
             if was_ended_by_heartbeat {
                 let is_wholly_visible = during.start >= axis.window.start;
@@ -224,14 +232,15 @@ impl Observer<'_> {
                 draw(&mut axis.lanes, lane, during, chip.tone(HEARTBEAT).tinted());
                 continue;
             }
-            if let Some(time) = declared_at {
-                for (period, is_right) in self.verdicts(peer, time..during.end) {
+            if let Some(declared_at) = declared_at {
+                for (period, is_right) in self.verdicts(peer, declared_at..during.end) {
+                    // `aged` makes a chip solid while its period lasts, and pale afterwards.
                     let chip = aged(verdict(is_right), period.end, now);
                     let chip = if period.end < now { chip } else { chip.key(verdict_key(peer)) };
                     draw(&mut axis.lanes, lane, period, chip);
                 }
                 if is_pair {
-                    axis.lanes.deadline(BELIEF_LANE..=lane, time, timeout(Tone::Neutral));
+                    axis.lanes.deadline(BELIEF_LANE..=lane, declared_at, timeout_label(Tone::Neutral));
                 }
             }
             // A verdict can come before the timeout, because a user can fire a timer, and a clock can run fast.
@@ -240,21 +249,23 @@ impl Observer<'_> {
             let is_early = config.detector == Method::Timeout && end - during.start + MS < config.timeout;
             // A silence may have begun before the part of the run that the history covers.
             let is_start_known = during.start > self.history.since || self.history.since == 0;
-            let text = if declared_at.is_some() && is_early && is_start_known {
-                Text { key: "heartbeats.diagram.early", ..text }
+            let key = if declared_at.is_some() && is_early && is_start_known {
+                "heartbeats.diagram.early"
             } else {
-                text
+                "heartbeats.diagram.silent"
             };
+            let text = node_text(key, peer).with("time", Arg::Text(Box::new(length.clone())));
             let chip = Chip::new(text).or_shorter(length);
             draw(&mut axis.lanes, lane, during.start..end, aged(chip.tone(HEARTBEAT), during.end, now));
         }
+        // Draw the time that remains until the timeout, unless the peer has already been declared dead.
         if let Some(armed) = armed_timer(self.world, self.id, Timer::Timeout(peer)).filter(|armed| armed.fires_at > now)
             && declared_dead(self.node).all(|dead| dead != peer)
         {
-            let left = Chip::new(Text::key("heartbeats.diagram.remaining")).or_shorter(Text::plain(""));
-            draw(&mut axis.lanes, lane, now..armed.fires_at, left.tone(HEARTBEAT).dashed());
+            let remaining = Chip::new(Text::key("heartbeats.diagram.remaining")).or_shorter(Text::plain(""));
+            draw(&mut axis.lanes, lane, now..armed.fires_at, remaining.tone(HEARTBEAT).dashed());
             let top_lane = if is_pair { BELIEF_LANE } else { lane };
-            axis.lanes.deadline(top_lane..=lane, armed.fires_at, timeout(Tone::Muted));
+            axis.lanes.deadline(top_lane..=lane, armed.fires_at, timeout_label(Tone::Muted));
         }
     }
 
@@ -314,13 +325,14 @@ impl Observer<'_> {
         let time_max = unrounded_end.next_multiple_of(step).max(2 * MS);
         let phi_max = 2 * threshold;
         let title = node_text("heartbeats.diagram.phi", peer);
-        let mut chart =
-            Chart::new("phi", title, (time_max, phi_max), [duration, |phi| Text::plain((phi / PHI_UNIT).to_string())]);
+        let format_phi = |phi: u64| Text::plain((phi / PHI_UNIT).to_string());
+        let mut chart = Chart::new("phi", title, (time_max, phi_max), [duration, format_phi]);
         chart.line(Stroke::thin(Tone::Warning).dashed(), [(0, threshold), (time_max, threshold)]);
         chart.label((0, threshold), Chip::from(Text::key("heartbeats.diagram.threshold")).tone(Tone::Warning));
         chart.line(Stroke::thin(HEARTBEAT).dashed(), phi_curve(state, config, time_max, phi_max));
         if peer != self.id {
-            // The diagram's present can lag behind the world's time.
+            // The diagram is not updated continuously, so it may show a time slightly before the world's time.
+            // Subtract this lag to get the length of the silence at the time that the diagram shows.
             let lag = self.world.time() - self.history.now;
             let silence = local_time(self.world, self.id).saturating_sub(state.last_heartbeat_at + lag);
             let curve = phi_curve(state, config, silence.min(time_max), phi_max);

@@ -5,7 +5,7 @@
 //! always after the rows of its causes. Concurrent events may share a row, but a new event never goes back to an
 //! earlier row. A pause therefore takes no room, and a burst of events stays legible.
 
-use consistory_kernel::{Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, Time, World};
+use consistory_kernel::{Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, StepId, Time, World};
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::{DiagramContext, PastPartition, sides};
 use consistory_scene::diagram::{Chip, LaneEvent, LaneMessage, LanePartition, LanePoint, SpaceTime, Stroke};
@@ -87,7 +87,7 @@ struct StatusChange {
 pub(super) struct Trace<E, M> {
     events: VecDeque<Rc<TraceEvent<E>>>,
     messages: VecDeque<TraceMessage<M>>,
-    outages: VecDeque<StatusChange>,
+    status_changes: VecDeque<StatusChange>,
     /// Each node's latest event, however old.
     latest: Map<ProcessId, Rc<TraceEvent<E>>>,
     /// Each node's first unused row.
@@ -103,7 +103,7 @@ impl<E, M> Default for Trace<E, M> {
         Self {
             events: VecDeque::new(),
             messages: VecDeque::new(),
-            outages: VecDeque::new(),
+            status_changes: VecDeque::new(),
             latest: Map::new(),
             next_rows: Map::new(),
             down: NodeSet::EMPTY,
@@ -124,14 +124,16 @@ fn push_bounded<T>(recent: &mut VecDeque<T>, item: T) {
 impl<E, M: Copy + PartialEq> Trace<E, M> {
     /// Starts a step, and records it if it is a crash or a restart.
     pub(super) fn begin_step<P: Protocol>(&mut self, observation: &Observation<'_, P>) {
+        // `changed` is the node at which the step ran.
         let node = observation.changed;
         let is_up = observation.node().is_some();
         let was_up = !self.down.contains(node);
         self.now = observation.made_at;
         if is_up != was_up {
             self.down = if is_up { self.down.without(node) } else { self.down.with(node) };
-            let row = self.take_row(node, 0);
-            push_bounded(&mut self.outages, StatusChange { point: (node.index(), row), is_up, time: self.now });
+            let row_min = 0;
+            let row = self.take_row(node, row_min);
+            push_bounded(&mut self.status_changes, StatusChange { point: (node.index(), row), is_up, time: self.now });
         }
     }
 
@@ -281,15 +283,16 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             let Trail { stroke, label, is_reliable } = style(message);
             let arrow =
                 |row, stroke| LaneMessage::new((message.from.index(), message.sent), (message.to.index(), row), stroke);
-            let is_its_flight = |flight: &&Flight| message.matches_flight(flight) && traced.contains(&flight.id);
-            // A reliable channel sends a lost message again, unless a partition still stops it.
+            let is_this_message = |flight: &&Flight| message.matches_flight(flight) && traced.contains(&flight.id);
+            // A reliable channel resends a lost message. Such a message is drawn as lost only while a partition
+            // separates its sender from its receiver.
             let is_loss_final = || !is_reliable || separates(&sides(world), message.from, message.to);
-            let failure = losses.get(&(message.from, message.to, message.sent_at));
-            lanes.message(if let Some(row) = message.received {
+            let recorded_loss = losses.get(&(message.from, message.to, message.sent_at));
+            let drawn_message = if let Some(row) = message.received {
                 arrow(row, stroke).label(label)
-            } else if let Some(index) = flights.iter().position(is_its_flight) {
+            } else if let Some(index) = flights.iter().position(is_this_message) {
                 arrow(self.arrival(final_trace, message), stroke).in_flight(flights.remove(index).id)
-            } else if let Some((id, loss)) = failure
+            } else if let Some((id, loss)) = recorded_loss
                 && is_loss_final()
             {
                 arrow(message.sent + 1, stroke).lost_by(*loss, *id).label(label)
@@ -298,16 +301,17 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
             } else {
                 // The message was lost so long ago that the step which lost it is no longer available.
                 continue;
-            });
+            };
+            lanes.message(drawn_message);
         }
-        // The other messages, such as acknowledgements, leave no trail.
+        // The remaining flights, such as acknowledgements, are not in the trace. They are drawn only while in flight.
         for flight in flights {
             let sent = self.events().rfind(|event| event.time <= flight.sent_at).map_or(0, |event| event.row);
             let to = (flight.to.index(), self.present().min(last));
             lanes.message(LaneMessage::new((flight.from.index(), sent), to, Stroke::FAINT).in_flight(flight.id));
         }
         let [crash_key, restart_key] = outage_keys;
-        for StatusChange { point, is_up, .. } in &self.outages {
+        for StatusChange { point, is_up, .. } in &self.status_changes {
             let (key, tone) = if *is_up { (restart_key, Tone::Muted) } else { (crash_key, Tone::Bad) };
             let chip = Chip::new(Text::key(key)).tone(tone);
             lanes.event(LaneEvent::new(event_key(*point), *point, chip));
@@ -318,7 +322,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
     /// Returns the first row after all events, crashes and restarts up to and including `time`.
     fn row_after(&self, time: Time) -> u64 {
         let after_event = self.events().rfind(|event| event.time <= time).map_or(0, |event| event.row + 1);
-        let last_change = self.outages.iter().rfind(|change| change.time <= time);
+        let last_change = self.status_changes.iter().rfind(|change| change.time <= time);
         let after_change = last_change.map_or(0, |&StatusChange { point: (_, row), .. }| row + 1);
         after_event.max(after_change)
     }
@@ -328,10 +332,13 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         let (start_step, start_time) = partition.start;
         // An event at the very time when the partition starts is drawn before the partition.
         let start_row = self.row_after(start_time);
-        // The closure is called for the partition's start and, if the partition has healed, for its end.
-        partition.on_axis(&|step, time| {
-            if step == start_step { start_row } else { self.partition_end_row(start_time, time).max(start_row) }
-        })
+        // `on_axis` calls `row_of` with the step in which the partition started. If the partition has healed, it also
+        // calls `row_of` with the step in which the partition ended.
+        let row_of = |step: StepId, time: Time| {
+            let is_start = step == start_step;
+            if is_start { start_row } else { self.partition_end_row(start_time, time).max(start_row) }
+        };
+        partition.on_axis(&row_of)
     }
 
     /// Returns the row at which a partition ends, given the times of its start and its end.

@@ -69,19 +69,21 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Broadcast>) -> Diagram {
         add_waits(world, id, &mut lanes);
     }
     if world.config().scripted {
+        // The user can make a node broadcast by dragging from its lane. `{from}` stands for that node.
         lanes.accept(Gestures::new("broadcast {from}", Text::key("broadcast.diagram.gestures")));
     }
     let note = cx.selected.into_iter().chain(nodes(world)).find_map(|id| waiting_note(world, id));
     // Acknowledgements are usually drawn as small dots. With total order, however, a held-back post waits for
     // acknowledgements, so they are then drawn in full.
     let needs_acks = world.config().order == Order::Total && note.is_some();
-    let minor_acks = flights_where(world, |message| matches!(message, Message::Ack(..)) && !needs_acks);
+    let minor_acks =
+        if needs_acks { Vec::new() } else { flights_where(world, |message| matches!(message, Message::Ack(..))) };
     let note = note.or_else(|| order_note(world)).unwrap_or_else(|| progress_note(world));
     Diagram::new(lanes).cards(CardDetail::Name).receding(minor_acks).note(note)
 }
 
 /// Formats a post's name and the timestamp by which it is ordered.
-fn stamped(world: &World<Broadcast>, post: &Post) -> String {
+fn name_and_timestamp(world: &World<Broadcast>, post: &Post) -> String {
     let name = history(world).name(post.id());
     timestamp(world, post).map_or(name.clone(), |timestamp| format!("{name} {timestamp}"))
 }
@@ -109,6 +111,7 @@ fn lane_event(world: &World<Broadcast>, event: &Event) -> LaneEvent {
         .tone(tone_of(post.sender))
         .named(name)
         .tag(Text::plain(timestamp(world, post).unwrap_or_default()));
+    // Outside scripted runs, the label shows the client's operation that the post carries.
     let operation = (!world.config().scripted).then(|| Chip::from(post.op.caption()).tone(Tone::Client));
     match action {
         Action::Posted { is_held: false } => event.drawn(chip.solid()).remark(operation),
@@ -136,46 +139,50 @@ fn own_vector(world: &World<Broadcast>, id: ProcessId, post: &Post) -> Option<Ch
 /// Draws the intervals in which a node holds back a post. Each interval is labelled with what the post waits for.
 fn add_waits(world: &World<Broadcast>, id: ProcessId, lanes: &mut SpaceTime) {
     let trace = &history(world).trace;
-    let order = world.config().order;
-    let mut first_free_row = 0;
+    // Intervals must not overlap on the lane, so each interval starts no earlier than the previous interval's end.
+    let mut previous_end = 0;
     for event in trace.events().filter(|event| event.node == id) {
         let (post, Action::Held | Action::Posted { is_held: true }) = &event.data else { continue };
-        let delivered = delivery(world, id, post.id()).map(|delivery| delivery.row);
-        let end = delivered.unwrap_or(trace.present()) + 1;
-        let overlaps_previous = event.row < first_free_row;
-        // Intervals must not overlap on the lane. An overlapping interval is left out if its post has been delivered.
-        // If the post is still held back, the interval is shortened to start where the previous interval ends.
-        let has_remainder = delivered.is_none() && end > first_free_row;
-        if overlaps_previous && !has_remainder {
+        let delivery_row = delivery(world, id, post.id()).map(|delivery| delivery.row);
+        let is_delivered = delivery_row.is_some();
+        let end = delivery_row.unwrap_or(trace.present()) + 1;
+        // An overlapping interval is left out if its post has been delivered, or if the previous interval covers it
+        // completely. Any other overlapping interval is shortened.
+        let overlaps_previous = event.row < previous_end;
+        if overlaps_previous && (is_delivered || end <= previous_end) {
             continue;
         }
-        let is_awaited =
-            |peer: &ProcessId| *peer != id && world.node(id).is_some_and(|node| node.waits_for(order, post, *peer));
-        let peers: Vec<ProcessId> = nodes(world).filter(is_awaited).collect();
-        // The label names what the post waits for, or what it has waited for.
-        let missing = match delivered {
-            // Under total order, the post waited for acknowledgements, which the trace does not record.
-            Some(_) if order == Order::Total => None,
-            // The post waited for its predecessors. Name the predecessor that this node handled last before it
-            // delivered the post.
-            Some(row) => trace
-                .events()
-                .rfind(|cause| cause.node == id && cause.row < row && must_precede(order, cause.post(), post))
-                .map(|cause| name(world, cause.post().id())),
-            // The post is still held back. Name the peers that have yet to acknowledge it, or else a missing post.
-            None if order == Order::Total => (!peers.is_empty()).then(|| names(world, &peers)),
-            None => peers.first().map(|peer| name(world, next_from(world, id, *peer))),
+        let key = if is_delivered { "broadcast.diagram.waited" } else { "broadcast.diagram.waiting" };
+        let text = match awaited(world, id, post, delivery_row) {
+            Some(awaited) => Text::key(key).with("missing", awaited),
+            None => Text::key("broadcast.diagram.held"),
         };
-        let key = if delivered.is_some() { "broadcast.diagram.waited" } else { "broadcast.diagram.waiting" };
-        let text =
-            missing.map_or(Text::key("broadcast.diagram.held"), |missing| Text::key(key).with("missing", missing));
         let label = Chip::from(text.with("post", name(world, post.id()))).tone(tone_of(post.sender)).strong();
-        lanes.wait(
-            id.index(),
-            event.row.max(first_free_row)..end,
-            if delivered.is_some() { label } else { label.solid() },
-        );
-        first_free_row = end;
+        lanes.wait(id.index(), event.row.max(previous_end)..end, if is_delivered { label } else { label.solid() });
+        previous_end = end;
+    }
+}
+
+/// Names what a post waits for at node `id`, or what it waited for there. `delivery_row` is the row in which the node
+/// delivered the post, or `None` while the post is still held back.
+fn awaited(world: &World<Broadcast>, id: ProcessId, post: &Post, delivery_row: Option<u64>) -> Option<Arg> {
+    let order = world.config().order;
+    let is_awaited =
+        |peer: &ProcessId| *peer != id && world.node(id).is_some_and(|node| node.waits_for(order, post, *peer));
+    let peers: Vec<ProcessId> = nodes(world).filter(is_awaited).collect();
+    match delivery_row {
+        // Under total order, the post waited for acknowledgements, which the trace does not record.
+        Some(_) if order == Order::Total => None,
+        // The post waited for its predecessors. Name the last predecessor that this node handled before the delivery.
+        Some(row) => history(world)
+            .trace
+            .events()
+            .rfind(|cause| cause.node == id && cause.row < row && must_precede(order, cause.post(), post))
+            .map(|cause| name(world, cause.post().id())),
+        // The post waits for acknowledgements. Name the peers that have yet to acknowledge it.
+        None if order == Order::Total => (!peers.is_empty()).then(|| names(world, &peers)),
+        // The post waits for its predecessors. Name a missing predecessor.
+        None => peers.first().map(|peer| name(world, next_from(world, id, *peer))),
     }
 }
 
@@ -280,7 +287,7 @@ fn progress_note(world: &World<Broadcast>) -> Text {
 
 pub(super) fn message_label(world: &World<Broadcast>, message: &Message) -> Option<Text> {
     Some(match message {
-        Message::Post(post) => plain_label(stamped(world, post)),
+        Message::Post(post) => plain_label(name_and_timestamp(world, post)),
         Message::Ack(_, time) if world.config().order == Order::Total => named("Ack", format_args!("L{time}")),
         Message::Ack(received, _) => named("Ack", received.text(world.node_count())),
         Message::Command => return None,
@@ -300,12 +307,13 @@ pub(super) fn violation(world: &World<Broadcast>, violation: &Violation) -> Opti
             worded("broadcast.conflict.delivered", "conflict.twice"),
         ),
         properties::CHOSEN_ORDER => {
+            // The node has delivered `post`, although `skipped` was due first.
             let (post, skipped, order) = monitor.premature.0?;
             let key = if order == Order::Total { "broadcast.diagram.diverges" } else { "broadcast.diagram.premature" };
-            let origin = history(world).trace.events().find(|event| event.post().id() == skipped);
+            let first_event_of_skipped = history(world).trace.events().find(|event| event.post().id() == skipped);
             let (skipped_sender, _) = skipped;
             alert(node_text(key, node).with("skipped", name(world, skipped)), post)
-                .contrasting(origin.map(Event::key))
+                .contrasting(first_event_of_skipped.map(Event::key))
                 .despite(
                     "broadcast.conflict.premature",
                     stated("broadcast.conflict.due", "skipped").tone(tone_of(skipped_sender)),

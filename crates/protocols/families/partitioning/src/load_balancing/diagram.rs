@@ -26,7 +26,7 @@ const EARLY_SCALE: u32 = 18;
 /// The number of requests that a full bar stands for later in the run.
 const SCALE: u32 = 60;
 /// The time at which the scale changes from [`EARLY_SCALE`] to [`SCALE`].
-const EARLY: Time = 1_000 * MS;
+const SCALE_CHANGES_AT: Time = 1_000 * MS;
 /// The width of the cards of the users and the balancer, in characters.
 const CARD_WIDTH: u16 = 17;
 /// The width of the narrowest view, in characters.
@@ -37,6 +37,9 @@ const TIGHT_WIDTH: u16 = 13;
 const ACCENT: Tone = Tone::Epoch(1);
 /// A server's speed, in percent, when it is neither slow nor fast.
 const NORMAL_SPEED: u32 = 100;
+const PICOSECONDS_PER_MILLISECOND: u64 = PICOSECONDS_PER_MICROSECOND * MS;
+/// The diagram key of the line that counts failures and retries.
+const RETRIES_KEY: &str = "retried";
 
 /// The world, with the balancer's last decision. `balancer` is `None` while the balancer is down.
 struct State<'a> {
@@ -59,11 +62,13 @@ pub(super) fn diagram(world: &World<LoadBalancing>) -> Diagram {
     let users_card = |width| Block::of(Frame::card(USERS, state.results(width)));
     // The cards of the users and the balancer go beside the servers' rows or, in a narrow view, above them. In the
     // narrowest view, the balancer's card has no content.
-    // `Block::space` takes a width in characters and a height in lines.
-    let cards_beside = Block::column([users_card(CARD_WIDTH), Block::space(0, 2), state.balancer_card()]);
-    let empty_balancer_card = Frame::card(BALANCER, Block::space(0, 0));
-    let tight_row = Block::row([empty_balancer_card.into(), Block::space(0, 0), users_card(TIGHT_WIDTH)]);
-    let wide_row = Block::row([state.balancer_card(), Block::space(2, 0), users_card(CARD_WIDTH)]);
+    let nothing = || Block::space(0, 0);
+    let two_blank_lines = Block::space(0, 2);
+    let two_blank_characters = Block::space(2, 0);
+    let cards_beside = Block::column([users_card(CARD_WIDTH), two_blank_lines, state.balancer_card()]);
+    let empty_balancer_card = Frame::card(BALANCER, nothing());
+    let tight_row = Block::row([empty_balancer_card.into(), nothing(), users_card(TIGHT_WIDTH)]);
+    let wide_row = Block::row([state.balancer_card(), two_blank_characters, users_card(CARD_WIDTH)]);
     let cards_above = Block::either(wide_row, tight_row);
     let quantity_name = state.quantity().map(|key| Chip::from(Text::key(key)).tone(Tone::Muted));
     // A list of chips is aligned to the left if it has a heading, even an empty one.
@@ -89,7 +94,8 @@ impl State<'_> {
 
     /// Returns whether the balancer's load data is refreshed only periodically, and so may be out of date.
     fn has_stale_loads(&self) -> bool {
-        self.world.config().stale > 0
+        let refresh_interval = self.world.config().stale;
+        refresh_interval > 0
     }
 
     /// Returns all messages in flight except the request of the last decision.
@@ -108,8 +114,9 @@ impl State<'_> {
     }
 
     fn row(&self, id: ProcessId) -> FanRow {
-        let state = self.value(id).into_iter().chain(self.remark(id)).map(Block::cell);
-        FanRow::new(id, Block::down(state).height(1))
+        let labels = self.value(id).into_iter().chain(self.remark(id)).map(Block::cell);
+        // `Block::down` stacks the labels, or puts them side by side if the row is too low.
+        FanRow::new(id, Block::down(labels).height(1))
             .bar(self.queue(id))
             .arrow(self.is_selected(id).then_some(Stroke::thick(ACCENT)))
     }
@@ -138,7 +145,7 @@ impl State<'_> {
         let chip = match self.policy {
             // `PENALTY` is the cost of a busy server whose latency is unknown. Other costs are shown in milliseconds.
             Policy::LeastLatency if value.unsigned_abs() >= PENALTY => Chip::plain("∞"),
-            Policy::LeastLatency => Chip::plain(value / i128::from(PICOSECONDS_PER_MICROSECOND * MS)),
+            Policy::LeastLatency => Chip::plain(value / i128::from(PICOSECONDS_PER_MILLISECOND)),
             _ => Chip::plain(value),
         };
         let chip = chip.title(title).key(format!("tag/{}", id.0));
@@ -158,7 +165,7 @@ impl State<'_> {
     /// Draws and counts a server's requests: in service, waiting, and in flight. A request whose user has given up is
     /// red.
     fn queue(&self, id: ProcessId) -> Amount {
-        let scale = if self.world.time() <= EARLY { EARLY_SCALE } else { SCALE };
+        let scale = if self.world.time() <= SCALE_CHANGES_AT { EARLY_SCALE } else { SCALE };
         let empty = Amount::new(queue_key(id), Text::key("load-balancing.diagram.requests"), scale);
         let server = self.world.node(id).and_then(Node::server);
         let is_serving = server.is_some_and(|server| !server.serving.is_empty());
@@ -212,7 +219,8 @@ impl State<'_> {
     /// Returns whether the user no longer waits for a job's request.
     fn is_abandoned(&self, job: &Job) -> bool {
         let (request, _) = job.attempt;
-        !self.world.monitor().open.contains(&request)
+        let pending_requests = &self.world.monitor().open;
+        !pending_requests.contains(&request)
     }
 
     /// Returns what is unusual about a running server.
@@ -234,8 +242,9 @@ impl State<'_> {
         }
     }
 
-    /// Returns two lines about the users' requests. The first is the 99th percentile of the response time or, if the
-    /// circuit breaker is not closed, its state. The second counts failures and retries.
+    /// Returns two lines about the users' requests. The first line normally shows the 99th percentile of the response
+    /// time. While the circuit breaker is open or half open, it shows the breaker's state instead. The second line
+    /// counts failures and retries.
     fn results(&self, width: u16) -> Block {
         let monitor = self.world.monitor();
         let breaker = self.world.node(USERS).and_then(Node::users).map(|users| users.breaker.state);
@@ -255,7 +264,8 @@ impl State<'_> {
         let retried_and_failed =
             count_badge("load-balancing.diagram.retried", retries).with("failed", number(monitor.failed));
         let second = Label::new(if retries > 0 { retried_and_failed } else { failed.clone() }).or_shorter(failed);
-        let second = second.key("retried").tone(if monitor.failed > 0 { Tone::Bad } else { Tone::Muted });
+        let second = second.key(RETRIES_KEY).tone(if monitor.failed > 0 { Tone::Bad } else { Tone::Muted });
+        // With weight 0, the lines take no spare space.
         Block::list([first, second]).width(width).weight(0)
     }
 
@@ -316,7 +326,7 @@ pub(super) fn violation(world: &World<LoadBalancing>, violation: &Violation) -> 
         (properties::WITHIN_BUDGET, _) => {
             let retries = world.monitor().repeated;
             // The latest retry is the first that exceeds the budget, so the budget allowed one retry fewer.
-            Alert::new(count_badge("load-balancing.diagram.over_budget", retries)).marking(["retried"]).despite(
+            Alert::new(count_badge("load-balancing.diagram.over_budget", retries)).marking([RETRIES_KEY]).despite(
                 "load-balancing.conflict.over_budget",
                 fact(ALLOWED, number(retries.saturating_sub(1))),
                 stated("load-balancing.conflict.sent", "count"),

@@ -1,5 +1,5 @@
-//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. They forward to the
-//! current names, which new code should use.
+//! Keeps the paths and methods of earlier releases working, by forwarding them to the current names. New code should
+//! use the current names. The crate `consistory-protocols` re-exports these modules.
 
 pub mod primary_backup {
     pub use crate::primary_backup::*;

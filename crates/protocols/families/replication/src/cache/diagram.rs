@@ -113,6 +113,7 @@ fn is_replica_read(world: &World<Cache>) -> bool {
 /// Returns the key to show. If a client is selected, it is the key of that client's request. Otherwise it is a key
 /// whose cached value is stale or, if there is none, the key of the newest pending request.
 fn shown_key(cx: &DiagramContext<'_, Cache>) -> Key {
+    // The operations are listed from the latest to the earliest.
     let selected = cx.selected_client().and_then(|id| cx.operations().find(|operation| operation.client == id));
     if let Some(operation) = selected {
         return operation.op.key();
@@ -153,14 +154,16 @@ impl Timeline<'_> {
             }
         }
         axis.add_operations(cx, &|operation| self.access(operation));
-        let tone = |step: &PastStep<'_>| {
+        // Returns the tone of a step's trail, or `None` if the trail is not visible. A lost message's trail never
+        // fades.
+        let visible_tone = |step: &PastStep<'_>| {
             let age = self.history.now.saturating_sub(step.record.time);
             let tone = self.trail_tone(step)?;
             let lifetime = if tone == Tone::Muted { MUTED_TRAIL_TIME } else { TRAIL_TIME };
             (age < lifetime || step.record.kind == StepKind::Lose).then_some(tone)
         };
-        axis.add_trails(&self.history, &|step| tone(step).map(Stroke::thin));
-        axis.name_trails::<Message>(&self.history, &tone);
+        axis.add_trails(&self.history, &|step| visible_tone(step).map(Stroke::thin));
+        axis.name_trails::<Message>(&self.history, &visible_tone);
         axis.finish(&self.history, self.world)
     }
 
@@ -168,6 +171,7 @@ impl Timeline<'_> {
     /// below, so that racing messages come from opposite sides.
     fn lane_order(&self, cx: &DiagramContext<'_, Cache>) -> Vec<Lane> {
         let mut clients = cx.clients().take(CLIENTS_MAX).map(Lane::close);
+        // The first client is at the top, next to the first server.
         let mut order = Vec::from_iter(clients.next());
         order.extend([
             Lane::close(FIRST_SERVER),
@@ -175,11 +179,12 @@ impl Timeline<'_> {
             Lane { id: REPLICA, is_close: !is_replica_read(self.world) },
             Lane::spaced(CACHE),
         ]);
+        // Each further server is followed by the next client.
         for (index, server) in nodes(self.world).filter(|id| *id > FIRST_SERVER).enumerate() {
             order.push(Lane { id: server, is_close: index > 0 });
             order.extend(clients.next());
         }
-        // The lane directly below the cache is never close to it.
+        // The remaining clients are at the bottom. The lane directly below the cache is never close to the cache.
         for client in clients {
             let is_close = order.last().is_some_and(|above| above.id != CACHE);
             order.push(Lane { id: client.id, is_close });
@@ -261,19 +266,19 @@ impl Timeline<'_> {
     /// effect on the cache, and the expiry of the entry.
     fn draw_leases(&self, axis: &mut TimeAxis, lane: usize) {
         // The notes are visited from the latest to the earliest, so the end of a lease is found before its grant.
-        let mut end = self.history.now;
+        let mut lease_end = self.history.now;
         for note in self.history.notes.iter().rev().filter(|note| note.actor() == CACHE) {
             let time = note.time();
             match note.key {
-                key if is_crash(key) => end = time,
+                key if is_crash(key) => lease_end = time,
                 _ if !self.is_about_key(note) => {}
                 notes::GRANTS => {
                     let chip = Chip::new(Text::key("cache.diagram.lease")).dashed();
                     let expires_at = time + self.world.config().lease;
-                    axis.span(lane, time..end.min(expires_at), chip);
-                    end = time;
+                    axis.span(lane, time..lease_end.min(expires_at), chip);
+                    lease_end = time;
                 }
-                notes::REVOKES | notes::STORES => end = time,
+                notes::REVOKES | notes::STORES => lease_end = time,
                 notes::REJECTS => {
                     let label = Chip::new(Text::key("diagram.rejection")).tone(Tone::Bad).solid();
                     axis.lanes.event((lane, time), Tone::Bad, Some(label));
@@ -300,6 +305,7 @@ impl Timeline<'_> {
         for (cause, end) in past_waits.chain(current_waits) {
             let Some(start) = self.history.step(cause) else { continue };
             let chip = match self.value_read(start) {
+                // `aged` makes the chip solid while the wait lasts, and pale afterwards.
                 Some(value) => aged(self.value_chip(value), end, now),
                 None => Chip::new(Text::key("cache.diagram.waits")).tone(Tone::Muted).pale(),
             };
@@ -307,20 +313,21 @@ impl Timeline<'_> {
         }
     }
 
-    /// Returns the value in the cache hit or the query result that a step delivered. The journal does not record a
-    /// message's key, so this returns `None` if the run has several keys.
+    /// Returns the value in the cache hit or the query result that a step delivered. A past step does not record which
+    /// key its message was about, so this returns `None` if the run has several keys.
     fn value_read(&self, step: &PastStep<'_>) -> Option<Value> {
-        let request = self.history.cause_of(step)?;
-        // The step has read a value if it delivered a cache hit, or the response to a database query. Only the kinds of
-        // the messages are compared, so their fields are placeholders.
-        let is_read = request.delivered() == Some(Message::Query(Id::default(), self.key).kind())
-            || step.delivered() == Some(Message::Hit(Id::default(), None).kind());
+        // In this earlier step, the cache or the database received the request and sent the response.
+        let request_step = self.history.cause_of(step)?;
+        // `delivered` returns only a message's kind, so the fields of these two messages are placeholders.
+        let query_kind = Message::Query(Id::default(), self.key).kind();
+        let hit_kind = Message::Hit(Id::default(), None).kind();
+        let is_read = request_step.delivered() == Some(query_kind) || step.delivered() == Some(hit_kind);
         if !is_read || statistics(self.world).keys.len() > 1 {
             return None;
         }
         // The response has the value that the responding node had when the request arrived.
-        let mut periods = self.changes.values.get(request.record.actor.index())?.periods(Time::MAX);
-        periods.find(|(during, _)| during.contains(&request.record.time)).map(|(_, value)| value)
+        let mut periods = self.changes.values.get(request_step.record.actor.index())?.periods(Time::MAX);
+        periods.find(|(during, _)| during.contains(&request_step.record.time)).map(|(_, value)| value)
     }
 
     /// Returns the tone of a past message: the tone of its value, or muted if it has changed nothing. Returns `None`
@@ -329,8 +336,9 @@ impl Timeline<'_> {
         if [step.record.actor, step.record.peer].contains(&REPLICA) && !is_replica_read(self.world) {
             return None;
         }
-        // A message without a name goes to or from a client.
-        if message_name::<Message>(step).is_none() {
+        // `message_name` knows only the messages between nodes.
+        let is_client_message = message_name::<Message>(step).is_none();
+        if is_client_message {
             return Some(Tone::Client);
         }
         if let Some(note) = step.notes().find(|note| self.is_about_key(note)) {
@@ -344,6 +352,7 @@ impl Timeline<'_> {
             return Some(view::tone(value));
         }
         // Of the remaining messages, only lookups, messages to the cache and lost messages get a trail.
+        // Only the kinds of the lookups are compared, so their fields are placeholders.
         let id = Id::default();
         let lookups = [Message::Get(id, self.key), Message::Miss(id, None), Message::Query(id, self.key)];
         let is_lookup = lookups.iter().any(|message| step.delivered() == Some(message.kind()));

@@ -39,6 +39,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
         }
     }
     let bracket = Bracket::new(isr.nodes(), Text::key("kafka.diagram.isr"), Tone::Neutral);
+    // A caption can refer to the bracket by the synonyms in `isr_words`.
     logs.brackets.push(bracket.mentioned_as(Text::key("kafka.diagram.isr_words")));
     logs.boundaries.extend(leader(world).map(|(id, broker)| {
         let boundary = Boundary::new(id, broker.replica.high_watermark, Text::key("figure.committed"));
@@ -51,6 +52,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kafka>) -> Diagram {
 /// Returns the remark for a broker outside the ISR. It says the first of these that applies: the broker may still be
 /// elected; it is the last known leader; it has caught up with the leader; it is out of sync.
 fn remark_outside_isr(world: &World<Kafka>, id: ProcessId) -> Remark {
+    // A broker has caught up if its log has the same length and the same last record as the leader's log.
     let log_tail = |id| {
         let log = &world.disk(id)?.log;
         let last_record = log.get(log.end().saturating_sub(1));
@@ -78,9 +80,9 @@ fn lag_remark(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
         let [full, shorter] = keys.map(|key| Text::key(key).with("time", milliseconds(time)));
         Remark::new(full, tone).or_shorter(shorter)
     };
-    // This is the leader's lag timer for the follower, if the follower is behind and is receiving nothing.
-    let lag_timer = view::timer(world, id);
-    if let Some(timer) = lag_timer {
+    // The leader has a lag timer for each follower that still has time to catch up. `view::timer` returns that timer
+    // only while the follower is behind and no response is on its way to the follower.
+    if let Some(timer) = view::timer(world, id) {
         return Some(remark(
             ["kafka.diagram.time_left", "kafka.diagram.time_left_briefly"],
             timer.fires_at.saturating_sub(cx.now()),
@@ -88,7 +90,8 @@ fn lag_remark(cx: &DiagramContext<'_, Kafka>, id: ProcessId) -> Option<Remark> {
         ));
     }
     let (leader, _) = leader(world).filter(|(leader, _)| *leader != id)?;
-    // The follower's time has run out only if the leader no longer has a lag timer for it.
+    // If the lag timer is still running here, the follower is up to date or is catching up, and needs no remark. If the
+    // timer is gone, the follower's time has run out.
     let has_lag_timer = world.timers(leader).iter().any(|armed| armed.timer == Timer::Lag(id));
     if has_lag_timer {
         return None;
@@ -139,15 +142,15 @@ pub(super) fn violation(world: &World<Kafka>, violation: &Violation) -> Option<A
         .with("epoch", number(record.epoch));
     let alert = SOURCE.alert(Text::key(key).with("record", Arg::Text(Box::new(text))), id, offset);
     let alert = alert.contrasting(holders.map(|holder| entry_key(holder, offset)));
-    // A duplicate equals the original record in everything but its epoch.
-    let is_copy = |earlier: &u32| {
+    // A duplicate may have another epoch than the original record, so the comparison ignores the epoch.
+    let is_same_write = |earlier: &u32| {
         let stored = world.disk(id).and_then(|disk| disk.log.get(*earlier));
         stored.is_some_and(|stored| Record { epoch: record.epoch, ..stored } == record)
     };
-    let original = (0..offset).rfind(is_copy);
+    let original_offset = (0..offset).rfind(is_same_write);
     let record_fact = |heading| log_evidence::entry_fact(heading, &entry(offset, record));
     Some(match violation.property {
-        properties::NO_DUPLICATES => alert.marking(original.map(|earlier| entry_key(id, earlier))).between(
+        properties::NO_DUPLICATES => alert.marking(original_offset.map(|earlier| entry_key(id, earlier))).between(
             "kafka.conflict.duplicate",
             worded("kafka.conflict.produced", "conflict.once"),
             worded(log_evidence::COMMITTED, "conflict.twice"),

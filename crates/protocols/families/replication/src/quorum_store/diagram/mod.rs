@@ -1,8 +1,10 @@
 //! The quorum store's diagram: one key's replicas and preference list, and the quorums of its last write and read.
 //!
 //! The diagram reconstructs reads and writes from notes, which are the entries that the nodes record in the run's
-//! journal. A [`Phase`] is one reconstructed read or write. Its `members` are the nodes that have responded. The
-//! diagram "follows" one operation, and shows that operation's key.
+//! journal. Each read or write has a single round of requests, and so is represented by one [`Phase`]. The phase's
+//! `members` are the nodes that have responded.
+//!
+//! The "followed" operation is the operation whose key the diagram shows.
 
 mod cards;
 mod evidence;
@@ -68,7 +70,8 @@ impl<'a> Shown<'a> {
             return Self { key: None, owners: Vec::new(), write: None, read: None, undeleted: Vec::new() };
         };
         // The notes are listed from the latest, so `find` returns the last operation.
-        let last_start = |notes: &[&str]| starts().find(|note| notes.contains(&note.key) && key_of(note) == Some(key));
+        let last_start =
+            |note_ids: &[&str]| starts().find(|note| note_ids.contains(&note.key) && key_of(note) == Some(key));
         let write = last_start(WRITES).map(|start| follow(cx, start, key));
         let read = last_start(&[notes::READ_BEGUN]).map(|start| follow(cx, start, key));
         let read = read.filter(|read| write.as_ref().is_none_or(|write| !read.precedes(write)));
@@ -99,9 +102,9 @@ fn is_start(note: &PastNote<'_>) -> bool {
 
 /// Returns the read or the write that a note starts.
 fn follow<'a>(cx: &DiagramContext<'a, QuorumStore>, start: PastNote<'a>, key: Key) -> Phase<'a> {
+    // Only the kind of the response matters, so its round and owner are placeholders.
     let round = Round { life: 0, number: 0 };
     let owner = start.actor();
-    // Only the kind of the response matters, so its fields are placeholders.
     let (response, ends) = if start.key == notes::READ_BEGUN {
         (Message::Response { round, key, owner, kept: Rc::default() }, READ_ENDS)
     } else {
@@ -127,11 +130,11 @@ fn undeleted(world: &World<QuorumStore>, key: Key, write: &Phase<'_>) -> Vec<Pro
     if !is_deleted || has_tombstone() {
         return Vec::new();
     }
-    let is_older = |version: &Version| version.at < write.start.time();
-    let stores = |id: &ProcessId| {
-        world.disk(*id).and_then(|disk| disk.copies.get(&key)).is_some_and(|held| held.live().any(is_older))
+    let predates_deletion = |version: &Version| version.at < write.start.time();
+    let stores_old_value = |id: &ProcessId| {
+        world.disk(*id).and_then(|disk| disk.copies.get(&key)).is_some_and(|held| held.live().any(predates_deletion))
     };
-    nodes(world).filter(stores).collect()
+    nodes(world).filter(stores_old_value).collect()
 }
 
 /// Returns N, R and W: the number of replicas, and the sizes of the read and write quorums. None exceeds the number of
@@ -167,33 +170,43 @@ fn current_starts<'a>(cx: &DiagramContext<'a, QuorumStore>) -> Vec<PastNote<'a>>
     quorum_diagram::current_of_one_key(cx, &is_start, preferred_key, busy_coordinators.map(|(id, _)| id).collect())
 }
 
+/// Draws a bracket around the nodes that have responded to an operation.
+///
+/// `name_key` is the translation key of the quorum's name. Once `needed` nodes have responded, the bracket is labelled
+/// with the text for `complete_key`.
+fn quorum_bracket(
+    world: &World<QuorumStore>,
+    phase: &Phase<'_>,
+    needed: usize,
+    name_key: &'static str,
+    complete_key: &'static str,
+    tone: Tone,
+) -> Bracket {
+    if usize::from(phase.members.count()) < needed {
+        return quorum_diagram::bracket(phase.members, needed, Text::key(name_key), tone);
+    }
+    let label = with_sizes(Text::key(complete_key), world).with("quorum", Arg::Word(name_key));
+    Bracket::new(phase.members.nodes(), label, tone).mentioned_as(Text::key(name_key))
+}
+
 pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
     let world = cx.world;
     let starts = current_starts(cx);
     let shown = Shown::new(cx, starts.first());
     let [copies, read_size, write_size] = sizes(world);
-    // Draws a bracket around the nodes that have responded. `name` is the translation key of the quorum's name. `label`
-    // is the translation key of the text that the bracket gets once `needed` nodes have responded.
-    let bracket = |phase: &Phase<'_>, needed: usize, label, name, tone| {
-        if usize::from(phase.members.count()) < needed {
-            return quorum_diagram::bracket(phase.members, needed, Text::key(name), tone);
-        }
-        let label = with_sizes(Text::key(label), world).with("quorum", Arg::Word(name));
-        Bracket::new(phase.members.nodes(), label, tone).mentioned_as(Text::key(name))
-    };
     let write = shown.write.as_ref().map(|write| {
         let name = if shown.is_sloppy(write) { "quorum-store.diagram.sloppy" } else { "diagram.quorum.write" };
-        bracket(write, write_size, "quorum-store.diagram.write", name, cards::tone_in(&write.start))
+        quorum_bracket(world, write, write_size, name, "quorum-store.diagram.write", cards::tone_in(&write.start))
     });
-    let read = shown
-        .read
-        .as_ref()
-        .map(|read| bracket(read, read_size, "quorum-store.diagram.read", "diagram.quorum.read", Tone::Client));
+    let read = shown.read.as_ref().map(|read| {
+        quorum_bracket(world, read, read_size, "diagram.quorum.read", "quorum-store.diagram.read", Tone::Client)
+    });
     let phases = shown.write.as_ref().zip(shown.read.as_ref());
     let must_intersect = phases.is_some_and(|(write, read)| write.precedes(read) && read.end.is_some());
     let entry = |id, key, column| cards::entry(world, id, key, column);
     let comparison_table = store_rows::of_keys(cx, |disk| disk.copies.keys(), entry, [write.clone(), read.clone()]);
     let preference_list = Bracket::new(shown.owners.clone(), Text::key("quorum-store.diagram.list"), Tone::Muted);
+    // The preference list gets a bracket only if some nodes are not on the list.
     let replicas = Replicas::new(nodes(world).map(|id| cards::replica(world, &shown, id)))
         .group((copies < world.node_count().into()).then_some(preference_list))
         .quorums(write, read)
@@ -202,6 +215,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, QuorumStore>) -> Diagram {
         starts.iter().filter_map(|start| operation(cx, *start)).unzip();
     let (sentence, tone) = explanation(world, &shown);
     let mut sentence = with_sizes(sentence, world);
+    // While a newer read is pending, say that the explanation is about the previous read.
     if shown.read.as_ref().is_some_and(|read| has_later_read(cx, read)) {
         sentence = Text::key("quorum-store.diagram.previous").with("text", quorum_diagram::nested(sentence));
     }
@@ -231,7 +245,7 @@ fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Optio
     let figure = Coordinator::new(node, chip, phase.waiting_client());
     let response_arrows = responses(cx.world, &phase, &figure);
     let exchange = if start.key == notes::READ_BEGUN { READING } else { WRITING };
-    // Responses after the quorum no longer change the result.
+    // Once the operation has ended, further responses no longer change the result, so they are left out.
     let exchange = if phase.end.is_some() { Exchange { responses: &[], ..exchange } } else { exchange };
     Some((Operation { node, figure, phase: exchange }, response_arrows))
 }
@@ -239,21 +253,23 @@ fn operation(cx: &DiagramContext<'_, QuorumStore>, start: PastNote<'_>) -> Optio
 /// Returns an arrow for each response in the quorum of the coordinator's latest operation. Responses to a read are
 /// labelled with their values.
 fn responses(world: &World<QuorumStore>, phase: &Phase<'_>, figure: &Coordinator) -> Vec<Arrow> {
-    // Operations are numbered consecutively, so the node's count of operations is the number of its latest one.
-    let latest = world.node(phase.start.actor()).and_then(|node| node.running.get(&node.operations));
-    let Some(operation) = latest else { return Vec::new() };
+    let Some(coordinator) = world.node(phase.start.actor()) else { return Vec::new() };
+    // Operations are numbered consecutively, so the count of operations is also the latest operation's number.
+    let latest_number = coordinator.operations;
+    let Some(operation) = coordinator.running.get(&latest_number) else { return Vec::new() };
     let arrow = |request: &ReplicaRequest| {
-        let responder = request.answer.filter(|id| phase.members.contains(*id))?;
-        // Only the response to a read reports versions. For a write, the written versions give the tone.
-        let reported = request.told.as_ref();
-        let versions = reported.unwrap_or(&operation.kept);
+        let ReplicaRequest { answer: responder, told: returned_versions, .. } = request;
+        let responder = responder.filter(|id| phase.members.contains(*id))?;
+        // A response to a read returns versions, which give the arrow its tone. A response to a write returns none, so
+        // the arrow gets the tone of the written versions.
+        let versions = returned_versions.as_ref().unwrap_or(&operation.kept);
         let tone = versions.newest().map_or(Tone::Muted, view::tone);
         let arrow = Arrow::new(responder, figure.key(), Stroke::thin(tone));
-        let Some(reported) = reported else { return Some(arrow) };
-        Some(arrow.label(Chip::plain(contents(reported)).tone(tone).solid()))
+        let Some(returned_versions) = returned_versions else { return Some(arrow) };
+        Some(arrow.label(Chip::plain(contents(returned_versions)).tone(tone).solid()))
     };
-    // `places` has one request for each replica that the coordinator contacts.
-    operation.places.iter().filter_map(arrow).collect()
+    let requests_to_replicas = &operation.places;
+    requests_to_replicas.iter().filter_map(arrow).collect()
 }
 
 /// Shows what a completed read returned. With last-writer-wins, it also shows the winning timestamp.
@@ -267,9 +283,10 @@ fn result(world: &World<QuorumStore>, read: &Phase<'_>) -> Option<Chip> {
     Some(chip.tag(Text::key("quorum-store.diagram.newest").with("time", Arg::Time(winner.at))))
 }
 
-/// Returns whether a client has invoked another read since this one ended, and that read is still pending.
+/// Returns whether a client has invoked another read since `read` ended, and the new read is still pending.
 fn has_later_read(cx: &DiagramContext<'_, QuorumStore>, read: &Phase<'_>) -> bool {
     let Some(end) = read.end else { return false };
+    // The operations are listed from the latest to the earliest.
     let mut later = cx.operations().take_while(|operation| operation.invoked_at >= end.time());
     later.any(|operation| matches!(operation.op, Op::Read(_)) && operation.ended_at.is_none())
 }
@@ -327,12 +344,14 @@ fn explanation(world: &World<QuorumStore>, shown: &Shown<'_>) -> (Text, Tone) {
     let sentence = match freshness {
         Freshness::Fresh if end.key == notes::READ_SIBLINGS => "quorum-store.diagram.read_siblings",
         Freshness::Fresh => "quorum-store.diagram.fresh",
+        // The read returned the write, although the two quorums are disjoint.
         Freshness::Lucky => "quorum-store.diagram.lucky",
         Freshness::Stale if shown.is_sloppy(write) => "quorum-store.diagram.stale_sloppy",
         Freshness::Stale => "quorum-store.diagram.stale",
         Freshness::Lost if is_overruled => "quorum-store.diagram.overruled",
         Freshness::Lost if written_value.is_none() => "quorum-store.diagram.resurrected",
         Freshness::Lost => "quorum-store.diagram.lost",
+        // The read returned a write that had no quorum yet when the read began.
         Freshness::Early if write.end.is_some() => "quorum-store.diagram.early_then_written",
         Freshness::Early => "quorum-store.diagram.early",
         Freshness::Concurrent => "quorum-store.diagram.concurrent",

@@ -69,9 +69,11 @@ fn postgres(world: &World<Isolation>, line: &Line) -> Vec<Caveat> {
     {
         caveats.push(Caveat::PageLocks);
     }
-    let has_waited = matches!(line.outcome, Outcome::Waits | Outcome::Waited | Outcome::Error(Error::Deadlock));
+    let waits_or_has_waited =
+        matches!(line.outcome, Outcome::Waits | Outcome::Waited | Outcome::Error(Error::Deadlock));
+    // `is_single` means that the statement names at most one row.
     let scans_several_rows = |prepared: &Prepared| !prepared.action.is_insert() && !prepared.is_single();
-    if has_waited && line.prepared.as_deref().is_some_and(scans_several_rows) {
+    if waits_or_has_waited && line.prepared.as_deref().is_some_and(scans_several_rows) {
         caveats.push(Caveat::ScanOrder);
     }
     caveats
@@ -80,8 +82,9 @@ fn postgres(world: &World<Isolation>, line: &Line) -> Vec<Caveat> {
 fn mysql(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> {
     let mut caveats = Vec::new();
     let statement = &line.statement;
-    let has_text_keys = world.node(DATABASE).is_some_and(|database| database.catalog.declared().is_empty())
-        && schema.key_type == KeyType::Text;
+    // A run without `CREATE TABLE` uses one built-in table, which `schema` describes.
+    let uses_built_in_table = world.node(DATABASE).is_some_and(|database| database.catalog.declared().is_empty());
+    let has_text_keys = uses_built_in_table && schema.key_type == KeyType::Text;
     if statement.uses_rows() && has_text_keys && letter_case_matters(world, statement, schema) {
         caveats.push(Caveat::Collation);
     }
@@ -93,7 +96,8 @@ fn mysql(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> 
         && prepared.plan.is_doubtful
     {
         // A real optimiser might choose another index. That matters only if the statement takes locks.
-        let takes_locks = is_serializable(world, line) || prepared.action.mode().is_some();
+        let lock_mode = prepared.action.mode();
+        let takes_locks = is_serializable(world, line) || lock_mode.is_some();
         if takes_locks {
             caveats.push(Caveat::Plan);
         }
@@ -104,6 +108,7 @@ fn mysql(world: &World<Isolation>, line: &Line, schema: &Schema) -> Vec<Caveat> 
     let condition = statement.scan().and_then(|scan| scan.condition.as_ref());
     let declared_types = schema.types.0;
     let has_unsigned_column = declared_types.is_some_and(|types| types.into_iter().any(ColumnType::is_unsigned));
+    // Any minus sign in the condition's text counts as a possible subtraction.
     let condition_has_minus = || condition.is_some_and(|condition| condition.text(Spelling::Short).contains('-'));
     if has_unsigned_column && condition_has_minus() {
         caveats.push(Caveat::UnsignedCondition);

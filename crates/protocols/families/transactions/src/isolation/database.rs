@@ -82,7 +82,7 @@ pub struct Database {
     pub(super) catalog: Catalog,
     /// Whether a statement has created a table.
     pub(super) has_table: bool,
-    /// The next generated id of each table that has used one.
+    /// The next auto-generated id, by table number. A table that has not generated an id yet has no entry.
     pub(super) ids: Map<usize, i64>,
     /// The greatest id that a row of each table has had, even if its write was undone.
     pub(super) written_ids: Map<usize, i64>,
@@ -104,6 +104,7 @@ impl Database {
     pub(super) fn begin(&mut self, cx: &mut Cx<'_>, client: ProcessId, first: &Statement) -> TxnId {
         let chosen = if let Statement::Begin(level) = *first { level } else { None };
         let settings = &mut self.session(client).settings.0;
+        // `SET autocommit = 0` sets `is_manual`.
         let has_autocommit_off = settings.is_manual.0;
         let is_autocommit = !first.is_begin() && !has_autocommit_off;
         // `SET TRANSACTION` chooses a level for the next transaction only. That choice is used up now, even if `BEGIN`
@@ -161,10 +162,12 @@ impl Database {
     pub(super) fn snapshot(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Snapshot {
         let mut snapshot = self.current_snapshot(txn);
         snapshot.is_dirty |= cx.has_mutant(Mutant::SeeUncommitted);
-        // Each `trace!` marks a line of the pseudocode as executed, including the line that tests for a snapshot.
+        // Each `trace!` marks a line of the pseudocode as executed. "has-no-snapshot" is the line with the `if`, so it
+        // is marked whether or not the transaction has a snapshot.
         trace!(cx, "snapshot");
         trace!(cx, "has-no-snapshot");
-        if self.transaction(txn).snapshot.replace(snapshot).is_none() {
+        let previous_snapshot = self.transaction(txn).snapshot.replace(snapshot);
+        if previous_snapshot.is_none() {
             trace!(cx, "take-snapshot", snapshot.commits);
         }
         trace!(cx, "visibility");
@@ -215,7 +218,7 @@ impl Database {
             Err(Stop::Wait(request)) => {
                 self.transaction(txn).execution = Some(execution);
                 self.wait(cx, request);
-                self.interrupt(cx, txn);
+                self.interrupt_if_scripted(cx, txn);
             }
             Err(Stop::Fail(error) | Stop::Duplicate { error, .. }) => self.fail(cx, txn, execution.first_write, error),
         }
@@ -223,7 +226,7 @@ impl Database {
 
     /// Fails a waiting statement at once if it ends with `UNTIL TIMEOUT` or `UNTIL CANCEL`. A script uses these clauses
     /// to say that the wait is interrupted. This function is called after any deadlock has been resolved.
-    fn interrupt(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
+    fn interrupt_if_scripted(&mut self, cx: &mut Cx<'_>, txn: TxnId) {
         let is_waiting = self.locks.awaited_by(txn).is_some_and(|request| self.locks.must_wait(request));
         if !is_waiting {
             return;
@@ -298,8 +301,8 @@ impl Database {
         }
     }
 
-    /// Counts a new statement towards the age of every open transaction, and aborts one that is too old, if there is
-    /// any.
+    /// Counts a new statement towards the age of every open transaction. Then aborts the first transaction that
+    /// is too old.
     pub(super) fn abort_old_transactions(&mut self, cx: &mut Cx<'_>) {
         for transaction in self.open.values_mut() {
             transaction.age += 1;
@@ -316,16 +319,18 @@ impl Database {
     /// the first transaction of client 1 is numbered T1, and likewise for the other sessions. The setup transaction T0
     /// comes before all of them. Other transactions get the numbers after the reserved ones.
     fn take_number(&mut self, client: ProcessId) -> TxnId {
-        let reserved = TxnId::from(self.catalog.sessions());
+        let last_reserved = TxnId::from(self.catalog.sessions());
         let client_number = TxnId::from(client.0);
         let next = self.next_txn;
         let settings = &mut self.session(client).settings.0;
-        let has_setup_begun = next > 0;
-        if has_setup_begun && client_number <= reserved && !settings.has_used_number {
+        let is_setup_transaction = next == 0;
+        let has_unused_reservation = client_number <= last_reserved && !settings.has_used_number;
+        if has_unused_reservation && !is_setup_transaction {
             settings.has_used_number = true;
             return client_number;
         }
-        self.next_txn = next.max(reserved) + 1;
+        // After T0, the counter skips the reserved numbers. With two sessions, for example, it jumps from 0 to 3.
+        self.next_txn = next.max(last_reserved) + 1;
         next
     }
 
@@ -380,8 +385,8 @@ impl Database {
             return;
         }
         while let Some(cycle) = self.locks.deadlock(txn) {
-            // `InnoDB` aborts the transaction that has done the least work, and `PostgreSQL` the one that closes the
-            // cycle.
+            // `InnoDB` aborts the transaction that has done the least work, and `PostgreSQL` aborts the transaction
+            // that closes the cycle.
             let victim = if cx.config().engine == Engine::MySql { self.lightest(&cycle) } else { txn };
             trace!(cx, "deadlock", victim);
             self.report_contention(self.locks.requests_of(&cycle));

@@ -35,7 +35,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
         running.filter(|id| self.state(*id).is_some_and(State::is_in_doubt)).collect()
     }
 
-    /// Describes a wait for a coordinator that lacks the responses of `missing`.
+    /// Describes a wait for the coordinator `node`, which still needs responses from the nodes in `missing`.
     pub(crate) fn collecting(&self, key: &'static str, node: ProcessId, missing: &[ProcessId]) -> Doubt {
         Doubt::transient(Text::key(key).with("node", Arg::Process(node)).with("missing", names(self.world, missing)))
     }
@@ -48,7 +48,8 @@ impl<P: CommitDiagram> Focus<'_, P> {
             let (key, tone) = if is_blocked {
                 ("transaction.diagram.note.blocked", Tone::Bad)
             } else if P::HAS_PRE_COMMIT {
-                // A committable participant is not in doubt.
+                // With three-phase commit, the waiting participants may include some that have pre-committed. The
+                // note therefore calls them "undecided" instead of "in doubt".
                 ("transaction.diagram.note.undecided", Tone::Neutral)
             } else {
                 ("transaction.diagram.note.in_doubt", Tone::Neutral)
@@ -56,22 +57,28 @@ impl<P: CommitDiagram> Focus<'_, P> {
             let note = txn_sentence(key).with("nodes", names(self.world, &self.in_doubt()));
             return diagram.toned_note(note.with("cause", Arg::Text(Box::new(cause))), tone);
         }
-        let first_wait = |(id, node)| {
+        // Finds a transaction that waits for a lock at a node, and the first transaction that blocks it.
+        let first_lock_wait = |(id, node)| {
             let mut waits = P::site(node).store.waits();
-            waits.find_map(|wait| wait.on.first().copied().map(|ahead| (id, wait, ahead)))
+            waits.find_map(|wait| {
+                let blocker = *wait.on.first()?;
+                Some((id, wait, blocker))
+            })
         };
-        if let Some((id, wait, ahead)) = alive(self.world).find_map(first_wait) {
-            let note =
-                Text::key("transaction.diagram.note.lock").with("txn", in_words(wait.txn)).with("on", in_words(ahead));
+        if let Some((id, wait, blocker)) = alive(self.world).find_map(first_lock_wait) {
+            let note = Text::key("transaction.diagram.note.lock")
+                .with("txn", in_words(wait.txn))
+                .with("on", in_words(blocker));
             return diagram.note(note.with("node", Arg::Process(id)).with("key", Arg::Plain(wait.key.to_string())));
         }
         let members_where = |is_wanted: fn(State) -> bool| -> Vec<ProcessId> {
             self.members.nodes().filter(|id| self.state(*id).is_some_and(is_wanted)).collect()
         };
-        // No running participant is in doubt here, so any that is must have crashed.
+        // No running participant is in doubt at this point. A participant that is in doubt must therefore have crashed.
         let crashed = members_where(State::is_in_doubt);
         let working = members_where(|state| state == State::Working);
-        diagram.note(match P::judge(self.world.monitor()).outcome(txn) {
+        let checker = P::judge(self.world.monitor());
+        diagram.note(match checker.outcome(txn) {
             _ if !crashed.is_empty() => {
                 txn_sentence("transaction.diagram.note.crashed").with("nodes", names(self.world, &crashed))
             }
@@ -83,10 +90,11 @@ impl<P: CommitDiagram> Focus<'_, P> {
     }
 }
 
-/// Finds the participants that the figure draws as blocked.
+/// Finds a transaction that has blocked participants. Returns those participants, with a sentence that says which nodes
+/// they are waiting for.
 pub(crate) fn blocked<P: CommitDiagram>(world: &World<P>) -> Option<Situation> {
-    let mut open = alive(world).flat_map(|(_, node)| P::site(node).parts.keys());
-    open.find_map(|txn| {
+    let mut undecided_txns = alive(world).flat_map(|(_, node)| P::site(node).parts.keys());
+    undecided_txns.find_map(|txn| {
         let focus = Focus::on(world, Some(*txn));
         let mut nodes = focus.in_doubt();
         nodes.retain(|id| P::blocked_on(&focus, *id).is_some());

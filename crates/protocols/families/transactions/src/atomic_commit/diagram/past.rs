@@ -69,7 +69,7 @@ pub(crate) enum Content {
     Vote,
     Decision,
     State,
-    /// Nothing that follows from the sender's state.
+    /// The message's content cannot be derived from the sender's state.
     Other,
 }
 
@@ -147,17 +147,28 @@ impl Past {
         }
         past.now.time = cx.now();
         past.remove_irrelevant_messages();
+        past.add_messages_in_flight(cx, focus, start);
+        past
+    }
+
+    /// Adds the messages in flight. If a message's sending step was not examined, the message is drawn from `start`.
+    fn add_messages_in_flight<P: CommitDiagram>(
+        &mut self,
+        cx: &DiagramContext<'_, P>,
+        focus: &Focus<'_, P>,
+        start: Moment,
+    ) {
         for flight in cx.world.flights() {
             let kind = if let Body::Peer { kind, .. } = flight.body { P::kind(kind) } else { None };
             let mut origin =
-                past.origins.get(&flight.cause).copied().unwrap_or(Origin { at: start, ..Origin::default() });
+                self.origins.get(&flight.cause).copied().unwrap_or(Origin { at: start, ..Origin::default() });
             // The sending step may have been about several transactions, so the message itself takes precedence.
             if let Some(txn) = flight.body.message().and_then(|message| P::txn_of(message.get())) {
                 origin.is_followed = Some(txn) == focus.txn;
             }
-            let end = Moment { time: flight.arrives_at.max(past.now.time), ..past.now };
+            let end = Moment { time: flight.arrives_at.max(self.now.time), ..self.now };
             let id = flight.id;
-            past.add_transfer(Transfer {
+            self.add_transfer(Transfer {
                 id,
                 kind,
                 from: flight.from,
@@ -168,7 +179,6 @@ impl Past {
                 loss: None,
             });
         }
-        past
     }
 
     /// Records a step's notes, and the message that it delivered or lost. `txn_name` is the name that notes use for the
@@ -176,6 +186,7 @@ impl Past {
     fn add_step<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, step: PastStep<'_>, txn_name: Option<Fact>) {
         let record = step.record;
         self.now.time = record.time;
+        // For a step that delivers or loses a message, the cause is the step that sent the message.
         let cause = self.origins.get(&record.cause).copied();
         let mut names_any_txn = false;
         let mut names_followed_txn = false;
@@ -194,6 +205,7 @@ impl Past {
         }
         // A step that names no transaction belongs to the same one as the step that caused it.
         let is_followed = if names_any_txn { names_followed_txn } else { cause.is_some_and(|cause| cause.is_followed) };
+        // If the step has noted a decision, the step's messages are labelled with that decision.
         let state = noted_decision.or(self.state(record.actor));
         self.origins.insert(step.id, Origin { at: self.now, is_followed, state });
         if let Some(cause) = cause
@@ -204,12 +216,13 @@ impl Past {
             // A message between nodes belongs to the followed transaction only if both the sending step and the
             // receiving step belong to it. For a client's message, only the receiving step counts.
             let is_client_message = kind.is_none();
+            let is_message_followed = if is_client_message { is_followed } else { cause.is_followed && is_followed };
             self.add_transfer(Transfer {
                 id: MessageId(record.item),
                 kind,
                 from: record.peer,
                 to: record.actor,
-                origin: Origin { is_followed: is_followed && (cause.is_followed || is_client_message), ..cause },
+                origin: Origin { is_followed: is_message_followed, ..cause },
                 end: self.now,
                 end_kind: Some(record.kind),
                 loss: step.loss(&self.partitions),
@@ -247,12 +260,12 @@ impl Past {
             self.now.faults += 1;
             self.faults.push((note.step.id, self.now));
         }
-        let mut earlier = self.changes_of(id).iter().rev().map(|change| change.state);
+        let mut states_from_latest = self.changes_of(id).iter().rev().map(|change| change.state);
         let state = match note.key {
             // A restarted node returns to the last state that it has on disk.
-            RESTARTED => earlier.flatten().find(|state| focus.record_on_disk(id, *state).is_some()),
+            RESTARTED => states_from_latest.flatten().find(|state| focus.record_on_disk(id, *state).is_some()),
             // A resumed node returns to the state before its pause. The latest state is `Paused`, so skip that one.
-            RESUMED => earlier.nth(1).flatten(),
+            RESUMED => states_from_latest.nth(1).flatten(),
             PAUSED => Some(State::Paused),
             key if is_crash(key) => Some(State::Crashed),
             _ => return,
@@ -265,8 +278,8 @@ impl Past {
         self.enter(id, self.now, state);
     }
 
-    /// Adds a message. So that retries do not push the rounds out of view, only the first and the latest of a series of
-    /// identical messages are kept. Of a series of inquiries, only the latest is kept.
+    /// Adds a message. Retries must not crowd out the protocol's other messages, so only the first and the latest copy
+    /// of a repeated message are kept. For a repeated inquiry, only the latest copy is kept.
     fn add_transfer(&mut self, new: Transfer) {
         let identity = |transfer: &Transfer| (transfer.kind, transfer.from, transfer.to, transfer.origin.is_followed);
         let has_ended_earlier = |old: &Transfer| old.end_kind.is_some() && old.end.time < self.now.time;
@@ -309,8 +322,8 @@ impl Past {
         self.transfers = self.transfers.iter().copied().filter(is_kept).collect();
     }
 
-    /// Makes a node's last recorded state agree with its actual state. They differ if no note has reported the state,
-    /// or if the state began before `start`.
+    /// Makes a node's last recorded state agree with its actual state. The two can differ if no note has reported the
+    /// actual state, or if that state began before `start`.
     fn reconcile<P: CommitDiagram>(&mut self, focus: &Focus<'_, P>, id: ProcessId, start: Moment) {
         let actual = if focus.world.node(id).is_some() { focus.state(id) } else { Some(State::Crashed) };
         if actual.is_none() || self.state(id) == Some(State::Paused) {
@@ -334,20 +347,23 @@ impl Past {
         focus: &Focus<'_, P>,
     ) -> Vec<(Moment, NodeSet)> {
         // `end` is the step of the fault that ends a period, or `None` for the current period.
-        let period = |start: Moment, end: Option<StepId>| {
+        let with_blocked = |start: Moment, end: Option<StepId>| {
             let Some(end) = end else { return (start, blocked_participants(focus)) };
             let last_step = StepId(end.0.saturating_sub(1));
             let last_moment = self.origins.get(&last_step).map_or(start, |origin| origin.at);
-            // A replay is expensive, and only a participant in doubt can be blocked.
+            // `world_before` replays the run, which is expensive. Only a participant in doubt can be blocked, so the
+            // replay is skipped if no participant was in doubt.
             let world = if self.has_doubt_at(last_moment) { cx.world_before(end) } else { None };
             let blocked =
                 world.map_or(NodeSet::EMPTY, |world| blocked_participants(&Focus::<P>::on(world.typed(), focus.txn)));
             (start, blocked)
         };
+        // Each fault ends one period and starts the next. The first period starts with the run, and the last has no
+        // end.
         let starts = [Moment::default()].into_iter().chain(self.faults.iter().map(|(_, at)| *at));
         let ends = self.faults.iter().map(|(step, _)| Some(*step)).chain([None]);
         let skipped_periods = self.faults.len().saturating_sub(FAULTS_MAX);
-        starts.zip(ends).skip(skipped_periods).map(|(start, end)| period(start, end)).collect()
+        starts.zip(ends).skip(skipped_periods).map(|(start, end)| with_blocked(start, end)).collect()
     }
 
     fn has_doubt_at(&self, at: Moment) -> bool {
@@ -365,10 +381,11 @@ impl Past {
             let is_blocked_in_period = period.is_some_and(|(_, blocked)| blocked.contains(id));
             Change { at, state, is_blocked: is_blocked_in_period && state.is_some_and(State::is_in_doubt) }
         };
+        // Leave out the moments before the node had any state for the transaction.
         let mut changes: Vec<Change> =
             moments.into_iter().map(change).skip_while(|change| change.state.is_none()).collect();
-        // Merge consecutive changes to the same state, except one by which the participant becomes blocked. Once
-        // blocked, it is shown as blocked until its state changes.
+        // Drop a change that repeats the previous state, unless the participant becomes blocked at that change. A
+        // blocked participant is thus shown as blocked until its state changes.
         changes.dedup_by(|later, earlier| {
             let becomes_blocked = later.is_blocked && !earlier.is_blocked;
             later.state == earlier.state && !becomes_blocked

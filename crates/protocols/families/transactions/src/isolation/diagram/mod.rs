@@ -88,10 +88,11 @@ pub(super) fn violation(world: &World<Isolation>, violation: &Violation) -> Opti
     };
     let Evidence { txn, key, values } = world.monitor().evidence.0.get(&violation.property)?;
     let catalog = &world.disk(DATABASE)?.catalog(world.config());
+    // `row_text` takes the columns to show as a bit mask.
     let all_columns = u128::MAX;
     let [old, new] = values.each_ref().map(|row| Arg::Plain(row_text(catalog, key, row.as_ref(), all_columns)));
     let sentence = txn_text(sentence, *txn).with("key", key_arg(catalog, key)).with("name", Arg::Plain(name(*txn)));
-    // The diagram keys of the results in the schedule that show the two values.
+    // The schedule shows each statement's result. Find the diagram keys of the results that show the two values.
     let [old_result, new_result] = values.each_ref().map(|row| schedule::result_key(world, key, row.as_ref()));
     // If no result in the schedule shows the new value, the row on the database's card is marked instead.
     let alert = Alert::new(sentence)
@@ -105,6 +106,7 @@ pub(super) fn violation(world: &World<Isolation>, violation: &Violation) -> Opti
 fn cycle_alert(world: &World<Isolation>, property: u8) -> Alert {
     let key =
         if property == properties::NO_DEADLOCK { "isolation.violation.deadlock" } else { "isolation.violation.cycle" };
+    // The monitor keeps the edges of the last cycle that it has found.
     let cycle = &world.monitor().terminals.0.edges;
     let names = || cycle.iter().map(|edge| name(edge.from));
     Alert::new(Text::key(key).with("transactions", comma_list(names()))).marking(names())

@@ -5,7 +5,7 @@ use super::run::LoggedRun;
 use super::vote_table::{self, ElectionRoles};
 use crate::contract::abridged;
 use crate::raft::figure::{self, Reporting, TERM};
-use crate::raft::{Finding, Replica, Rule, STEP_RULES};
+use crate::raft::{Finding, Monitor, Replica, Rule, STEP_RULES};
 use consistory_kernel::{
     Cx, Event, Moment, MonitorReport, Never, Observation, Observer, ProcessId, Protocol, Setup, Time, Violation, World,
 };
@@ -76,13 +76,18 @@ struct NextRecord;
 
 /// Reports the violation that was found during the import, at the moment when the offending record is played.
 #[derive(Clone, Default, Hash)]
-struct Verdict;
+struct ViolationReporter;
 
-impl Observer<Playback> for Verdict {
+/// Returns the Raft monitor that checked all records of the run during the import.
+fn import_monitor(LoggedRun(contents): &LoggedRun) -> &Monitor {
+    &contents.ordered.monitor
+}
+
+impl Observer<Playback> for ViolationReporter {
     fn observe(&mut self, observation: &Observation<'_, Playback>, report: &mut MonitorReport) {
         if let Some(run) = &observation.config.run
             && let Some(violation) = run.violation().filter(|violation| violation.time == observation.time)
-            && let Some(finding) = &run.0.ordered.monitor.finding
+            && let Some(finding) = &import_monitor(run).finding
         {
             let property_index = finding.rule() as u8;
             report.violate(property_index, &violation.nodes);
@@ -98,7 +103,7 @@ impl Protocol for Playback {
     type Timer = NextRecord;
     type Op = Never;
     type Mutant = Never;
-    type Monitor = Verdict;
+    type Monitor = ViolationReporter;
 
     fn start(cx: &mut Cx<'_, Self>, (): &()) -> Node {
         let node = Node::default();
@@ -107,8 +112,8 @@ impl Protocol for Playback {
     }
 
     fn step(cx: &mut Cx<'_, Self>, node: &mut Node, _: Event<Self>) {
-        let Some(run) = cx.config().run.clone() else { return };
-        let record = &run.0.draft.nodes[cx.me().index()].events[node.played].record;
+        let Some(LoggedRun(contents)) = cx.config().run.clone() else { return };
+        let record = &contents.draft.nodes[cx.me().index()].events[node.played].record;
         for change in node.replica.play(cx, record) {
             node.roles.observe(change);
         }
@@ -123,21 +128,23 @@ impl Reporting for Playback {
     }
 
     fn majority(world: &World<Self>) -> Option<usize> {
-        world.config().run.as_ref()?.0.ordered.monitor.majority()
+        import_monitor(world.config().run.as_ref()?).majority()
     }
 
     fn finding(world: &World<Self>) -> Option<&Finding> {
-        world.config().run.as_ref()?.0.ordered.monitor.finding.as_deref()
+        import_monitor(world.config().run.as_ref()?).finding.as_deref()
     }
 }
 
 /// Returns the remark beside a node: the name that the logs give the node, or a warning that its log is missing.
 fn remark(world: &World<Playback>, id: ProcessId) -> Option<Remark> {
-    let node = world.config().run.as_ref()?.0.draft.nodes.get(id.index())?;
+    let run = world.config().run.as_ref()?;
+    let LoggedRun(contents) = run;
+    let node = contents.draft.nodes.get(id.index())?;
     if !node.has_own_lines() {
         return Some(Remark::new(Text::key("imported.remark.no_log"), Tone::Neutral));
     }
-    let alias = node.name.clone().or(world.config().run.as_ref()?.alias(id))?;
+    let alias = node.name.clone().or(run.alias(id))?;
     Some(detail(Text::plain(abridged(&alias, ALIAS_MAX))))
 }
 
@@ -148,7 +155,8 @@ impl Render for Playback {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let card = figure::card(world, id, &node.replica);
-        // A leader that has crashed never logs that it has stopped leading.
+        // A leader that has crashed never logs that it has stopped leading. So a leader is shown as replaced as soon as
+        // a later term has a leader.
         let led_term = node.replica.state.led_term();
         let is_replaced = led_term.is_some_and(|led| figure::leaders(world).any(|(_, term)| term > led));
         if is_replaced {
@@ -164,7 +172,7 @@ impl Render for Playback {
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
         let run = cx.world.config().run.as_ref()?;
-        if !run.0.ordered.monitor.coverage.has_entries() {
+        if !import_monitor(run).coverage.has_entries() {
             let nodes: Vec<_> = alive(cx.world).map(|(id, node)| (id, &node.roles)).collect();
             return Some(vote_table::diagram(run.names(), &nodes));
         }
@@ -204,8 +212,10 @@ impl LoggedRun {
     /// Opens the run as a session, with the cursor at the violation, or else at the election of the first leader. Call
     /// [`crate::register`] first.
     pub fn open(&self) -> Result<Opened, SessionError> {
-        let slots = &self.0.ordered.slots;
-        let mut times = vec![Vec::new(); self.0.draft.nodes.len()];
+        let Self(contents) = self;
+        // Each slot stands for one record, and has the record's node and its time in the run.
+        let slots = &contents.ordered.slots;
+        let mut times = vec![Vec::new(); contents.draft.nodes.len()];
         for slot in slots {
             times[slot.node.index()].push(slot.time);
         }

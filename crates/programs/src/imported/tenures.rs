@@ -13,8 +13,8 @@ use consistory_scene::Text;
 use consistory_session::words::args::{nested, plain};
 use std::collections::BTreeSet;
 
-/// The shortest vacancy that is worth mentioning. If the logs do not show when the old leader fell silent, the measured
-/// vacancy covers only the voting, which is quicker than this.
+/// Shorter vacancies are not mentioned. Some logs do not show when the old leader fell silent. The measured vacancy is
+/// then only the time for the voting, which would be misleadingly short.
 const NOTABLE_VACANCY: Time = 100 * MS;
 
 /// The beginning of a leader's term of office.
@@ -31,8 +31,8 @@ pub struct Tenure {
     pub clock: Option<String>,
     /// The nodes that are known to have voted for the leader.
     pub voters: Vec<ProcessId>,
-    /// The vacancy before this election: the node that observed it, and its minimum length in microseconds. The
-    /// observer is the new leader itself, unless the leader's log is missing.
+    /// The vacancy before this election: the node that observed it, and a lower bound on its length in microseconds.
+    /// The observer is the new leader itself, unless the leader's log is missing.
     pub vacancy: Option<(ProcessId, Time)>,
     /// The index in the run of the record that reports the election.
     pub(super) slot: usize,
@@ -77,6 +77,8 @@ impl Tenures {
         Self { list: Vec::new(), known: BTreeSet::new(), vacancy_starts, has_clock: draft.format == Format::Etcd }
     }
 
+    /// Processes the record at the index `slot` of the run. If the record reports an election, a tenure is added.
+    /// Otherwise the record may start or end a vacancy in the log of `node`.
     pub(super) fn observe(&mut self, node: ProcessId, event: &Event, changes: &[Change], slot: usize) {
         let record = &event.record;
         let Some(term) = record.term else { return };
@@ -95,14 +97,18 @@ impl Tenures {
             last.term < term || has_stepped_down
         });
         let vacancy_start = &mut self.vacancy_starts[node.index()];
+        // Before the first election, a vacancy that has begun goes on, even if the node stops campaigning.
         let awaits_first_leader = self.list.is_empty() && vacancy_start.is_some();
         let is_leaderless = is_campaigning || is_last_leader_gone || awaits_first_leader;
+        // An indirect event is inferred from another node's log, so its time is not from this node's clock.
+        let is_from_own_log = !event.is_indirect;
         if !is_leaderless {
             *vacancy_start = None;
         } else if vacancy_start.is_none()
-            && !event.is_indirect
+            && is_from_own_log
             && let Some(time) = event.time
         {
+            // `silence` is the time for which the node had heard nothing from its leader before this event.
             let last_heard_from_leader = time.saturating_sub_unsigned(event.silence);
             *vacancy_start = Some(VacancyStart { time: last_heard_from_leader, file: event.place.file });
         }
@@ -110,18 +116,18 @@ impl Tenures {
 
     /// Returns [`Tenure::vacancy`] for the event in which `leader` is elected.
     fn vacancy(&self, leader: ProcessId, event: &Event) -> Option<(ProcessId, Time)> {
-        // The witness is the node in whose log the vacancy is measured. An indirect event is an election that another
-        // node has logged. Its timestamp is from the logging node's clock, so the logging node must be the witness.
-        let witness = if event.is_indirect {
+        // The observer is the node in whose log the vacancy is measured. An indirect event is an election that another
+        // node has logged. Its timestamp is from the logging node's clock, so the logging node must be the observer.
+        let observer = if event.is_indirect {
             let is_in_same_file = |start: VacancyStart| start.file == event.place.file;
             let index = self.vacancy_starts.iter().position(|start| start.is_some_and(is_in_same_file))?;
             ProcessId(index.try_into().ok()?)
         } else {
             leader
         };
-        let vacancy_start = self.vacancy_starts[witness.index()]?;
+        let vacancy_start = self.vacancy_starts[observer.index()]?;
         let length: Time = event.time?.checked_sub(vacancy_start.time)?.try_into().ok()?;
-        (length > 0).then_some((witness, length))
+        (length > 0).then_some((observer, length))
     }
 
     pub(super) fn finish(mut self, monitor: &Monitor) -> Vec<Tenure> {

@@ -30,8 +30,8 @@ pub(crate) const STEP_RULES: &[StepRule] = &[
 /// One thing that a node has done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
-    /// `last` is the log's last entry after the restart. It is [`Position::EMPTY_LOG`] if the log is empty, and `None`
-    /// if the log is unknown.
+    /// The node has restarted. `last` is the last entry of its log after the restart. It is [`Position::EMPTY_LOG`] if
+    /// the log is empty, and `None` if the log is unknown.
     Restarts {
         term: u32,
         last: Option<Position>,
@@ -64,7 +64,7 @@ pub(crate) enum Change {
     StepsDown {
         term: u32,
     },
-    /// The node has added the entries from the index `first` to the entry `last`.
+    /// The node has added entries to its log, at the indices `first..=last.index`.
     Stores {
         first: u32,
         last: Position,

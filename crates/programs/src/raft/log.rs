@@ -1,7 +1,9 @@
 //! [`Log`]: what is known of one node's log.
 //!
-//! Records can be missing, and a missing record may have changed any entry. An entry is certain if it has been reported
-//! since the last such gap. All entries are drawn, but only the certain ones are checked.
+//! A node reports its log in records. A record can contain a suffix: all entries from some index to the end of the log.
+//!
+//! A gap is a place where records may be missing. A missing record may have changed any entry, so an entry is certain
+//! only if it has been reported since the last gap. All entries are drawn, but only the certain ones are checked.
 
 use super::record::{Entry, Position, Suffix};
 use consistory_kernel::Chunks;
@@ -40,7 +42,7 @@ impl From<Position> for Indexed {
 /// What a record has done to a log.
 #[derive(Default)]
 pub(crate) struct LogUpdate {
-    /// The first of the entries that are gone.
+    /// The first entry that the node has deleted or overwritten.
     pub(super) removed: Option<Indexed>,
     /// The indices of the new entries.
     pub(super) added: Range<u32>,
@@ -60,6 +62,7 @@ impl Log {
         index < self.snapshot_end()
     }
 
+    /// Returns the index after the snapshot's last entry, or 0 if there is no snapshot.
     fn snapshot_end(&self) -> u32 {
         self.snapshot.map_or(0, |snapshot| snapshot.index + 1)
     }
@@ -71,7 +74,9 @@ impl Log {
 
     /// Returns the indices of the certain entries after the snapshot.
     pub(super) fn certain(&self) -> Range<u32> {
-        self.certain_from.map_or(0..0, |from| from.max(self.snapshot_end())..self.indices.end)
+        let Some(certain_from) = self.certain_from else { return 0..0 };
+        let start = certain_from.max(self.snapshot_end());
+        start..self.indices.end
     }
 
     /// Returns the entry at an index, if it is certain or is the last entry of the snapshot.
@@ -86,7 +91,7 @@ impl Log {
 
     /// Returns whether an entry is certainly neither in the log nor in its snapshot.
     pub(crate) fn lacks(&self, Position { index, term }: Position) -> bool {
-        // The end of the log is certain too, so an index beyond the end certainly has no entry.
+        // A suffix reaches to the end of the log. So an index beyond the last certain entry is known to have no entry.
         let is_index_certain = self.certain_from.is_some() && index >= self.certain().start;
         is_index_certain && self.reported(index).is_none_or(|entry| entry.term != term)
     }
@@ -131,18 +136,27 @@ impl Log {
         // Skip the part of the suffix that the snapshot replaces.
         let from = suffix.from.max(self.snapshot_end());
         let entries = suffix.entries.get((from - suffix.from) as usize..).unwrap_or_default();
-        let new_at = |index: u32| entries.get((index - from) as usize);
-        let is_changed = |index: &u32| match (self.reported(*index), new_at(*index)) {
+        // An entry changes if the suffix has a different entry at its index, or if the suffix ends before that index.
+        let is_changed = |index: &u32| match (self.reported(*index), entries.get((index - from) as usize)) {
             (Some(old), Some(new)) => old.differs_from(new),
             _ => true,
         };
-        // Only a certain entry can count as removed.
-        let mut certain_overlap = self.certain().start.max(from)..self.certain().end;
-        let removed = certain_overlap.find(is_changed).and_then(|index| self.get(index));
-        // The new entries begin at the first change. If no known entry changes, they begin after the known entries.
-        let first_unknown = self.indices.end.max(from);
-        let first_new = (from..self.indices.end).find(is_changed).unwrap_or(first_unknown);
 
+        // Find the first certain entry that changes. An uncertain entry may have been gone already.
+        let certain = self.certain();
+        let first_removed = (certain.start.max(from)..certain.end).find(is_changed);
+        let removed = first_removed.and_then(|index| self.get(index));
+
+        // The new entries begin at the first change. If no known entry changes, they begin after the known entries.
+        let first_change = (from..self.indices.end).find(is_changed);
+        let first_new = first_change.unwrap_or(self.indices.end.max(from));
+
+        self.overwrite(from, entries);
+        LogUpdate { removed, added: first_new..self.indices.end, restored: None }
+    }
+
+    /// Replaces all entries from the index `from` on by `entries`, and marks these entries as certain.
+    fn overwrite(&mut self, from: u32, entries: &[Entry]) {
         // A suffix that does not connect to the known entries replaces all of them.
         if !(self.indices.start..=self.indices.end).contains(&from) {
             self.clear(from);
@@ -154,7 +168,6 @@ impl Log {
             self.indices.end += 1;
         }
         self.certain_from = Some(self.certain_from.map_or(from, |certain| certain.min(from)));
-        LogUpdate { removed, added: first_new..self.indices.end, restored: None }
     }
 
     /// Returns the first entry of an earlier log that this log lacks.
@@ -169,7 +182,10 @@ impl Log {
     /// Such an entry directly follows the earlier log's last entry, but has a lower term. Terms never decrease within a
     /// log, so it cannot have been appended there.
     pub(super) fn first_restored(&self, earlier: &Self) -> Option<Indexed> {
-        let last = earlier.last().filter(|last| self.position(last.index) == Some(*last))?;
+        let last = earlier.last()?;
+        if self.position(last.index) != Some(last) {
+            return None;
+        }
         self.get(last.index + 1).filter(|next| next.entry.term < last.term)
     }
 }

@@ -1,8 +1,11 @@
 //! Reads, checks and draws the state that a user's implementation of Raft reports.
 //!
-//! Scripts, processes and imported logs all become [`Record`]s. A [`Replica`] follows the records of one node, and the
-//! [`Monitor`] compares the replicas of all nodes. Section and figure numbers refer to Ongaro and Ousterhout, "In
-//! Search of an Understandable Consensus Algorithm" (extended version).
+//! The state may come from a script, from the output of a process, or from imported logs. In each case it is converted
+//! to [`Record`]s. A [`Replica`] follows the records of one node, and the [`Monitor`] compares the replicas of all
+//! nodes.
+//!
+//! Section and figure numbers refer to Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm"
+//! (extended version).
 
 mod change;
 mod coverage;

@@ -47,7 +47,7 @@ impl State {
         let is_stepping_down = record.source == Source::Printed
             && record.role == Some(Role::Leader)
             && record.vote.is_some_and(|vote| vote != Vote::For(id))
-            && self.led_term().zip(term).is_some_and(|(led, term)| led < term);
+            && self.led_term().zip(term).is_some_and(|(old_term, new_term)| old_term < new_term);
         Self {
             role: if is_stepping_down { Some(Role::Follower) } else { record.role.or(previous_in_term.role) },
             term,
@@ -73,6 +73,7 @@ impl Replica {
             Continuity::Next => {}
             Continuity::Start => log_before_restart = Some(std::mem::take(&mut self.log)),
             Continuity::Gap => self.log.mark_uncertain(),
+            // The record may be older than the previous record, so nothing that is known can be relied on.
             Continuity::Unordered => *self = Self::default(),
         }
         let before = self.state;
@@ -91,10 +92,10 @@ impl Replica {
             {
                 update.changes.push(Change::Restarts { term, last: self.log.last() });
             }
-            // Compare with a state that has the same term but no role. A node that starts as a candidate or a leader
-            // then gets a change for its role, but no node gets a misleading `EntersTerm`.
+            // If the node starts as a candidate or a leader, report that role. Do not report `EntersTerm`, because the
+            // node has only restored its term. Comparing with a state that has the same term but no role achieves both.
             let without_role = State { term: self.state.term, ..State::default() };
-            update.changes.extend(self.new_role(without_role));
+            update.changes.extend(self.role_change(without_role));
         } else {
             update.changes = self.changes(id, &update);
         }
@@ -114,7 +115,7 @@ impl Replica {
     }
 
     /// Returns the change of the node's role or term since the state `before`, if any.
-    fn new_role(&self, before: State) -> Option<Change> {
+    fn role_change(&self, before: State) -> Option<Change> {
         let term = self.state.term?;
         let is_new_term = before.term.unwrap_or(0) != term;
         if self.state.role == before.role && !is_new_term {
@@ -130,20 +131,20 @@ impl Replica {
     }
 
     /// Returns the change of the node's vote since the state `before`, if any.
-    fn new_vote(&self, id: ProcessId, before: State) -> Option<Change> {
+    fn vote_change(&self, id: ProcessId, before: State) -> Option<Change> {
         let term = self.state.term?;
-        let earlier = if before.term == Some(term) { before.candidate() } else { None };
+        let earlier_vote = if before.term == Some(term) { before.candidate() } else { None };
         match self.state.vote? {
-            Vote::For(candidate) if earlier == Some(candidate) => None,
+            Vote::For(candidate) if earlier_vote == Some(candidate) => None,
             // A node's first vote for itself is part of its campaign, which is reported anyway.
-            Vote::For(candidate) if earlier.is_none() && candidate == id => None,
+            Vote::For(candidate) if earlier_vote.is_none() && candidate == id => None,
             Vote::For(candidate) => Some(Change::Votes { term, candidate }),
-            Vote::Nobody => earlier.map(|candidate| Change::ClearsVote { term, candidate }),
+            Vote::Nobody => earlier_vote.map(|candidate| Change::ClearsVote { term, candidate }),
         }
     }
 
     /// Returns the change for the entries that the node has committed since the state `before`, if any.
-    fn new_commit(&self, before: State, is_leader: bool) -> Option<Change> {
+    fn commit_change(&self, before: State, is_leader: bool) -> Option<Change> {
         // Some programs number their entries from 0, and others from 1.
         let counts_from_one = self.log.reported(0).is_none();
         let first = if counts_from_one && before.commit_end == 0 { 1 } else { before.commit_end };
@@ -157,14 +158,15 @@ impl Replica {
     /// Detects a leader that has entered a later term without an election, and still acts as leader.
     fn kept_leadership(&self, before: State) -> Option<Change> {
         let term = self.state.led_term()?;
+        // An elected leader would have voted for itself in the new term.
         let is_unelected = before.led_term()? < term && self.state.vote == Some(Vote::Nobody);
         is_unelected.then_some(Change::KeepsLeading { term })
     }
 
     fn changes(&self, id: ProcessId, update: &Update) -> Vec<Change> {
         let is_leader = self.state.role == Some(Role::Leader);
-        let vote = self.new_vote(id, update.before);
-        let mut role = self.new_role(update.before);
+        let vote = self.vote_change(id, update.before);
+        let mut role = self.role_change(update.before);
         // The sentence about a vote already names the new term.
         if vote.is_some() && matches!(role, Some(Change::EntersTerm { .. })) {
             role = None;
@@ -173,7 +175,7 @@ impl Replica {
         let deletion = update.log.removed.as_ref().map(|removed| Change::Deletes(removed.position()));
         let last_added = update.log.added.clone().next_back().and_then(|index| self.log.position(index));
         let addition = last_added.map(|last| Change::Stores { first: update.log.added.start, last, is_leader });
-        let commit = self.new_commit(update.before, is_leader);
+        let commit = self.commit_change(update.before, is_leader);
         let kept_leadership = self.kept_leadership(update.before);
         [kept_leadership, role, vote, snapshot, deletion, addition, commit].into_iter().flatten().collect()
     }

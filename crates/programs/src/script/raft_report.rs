@@ -12,8 +12,8 @@ pub(crate) struct RaftReport {
     /// The record, if the state has changed. A run keeps every report, so the record is stored as JSON text, which
     /// takes less memory than the parsed form.
     record: Option<Box<RawValue>>,
-    /// The call stack with which the script registered the event's handler, as line numbers. The innermost call is
-    /// first.
+    /// Locates the handler that has just run. This is the call stack at the time when the script registered the
+    /// handler, as line numbers. The innermost call is first.
     lines: Vec<u32>,
 }
 
@@ -25,7 +25,7 @@ pub(crate) enum Origin {
     Declared,
     /// Through `node.show`.
     Shown,
-    /// Through `node.show`, but the script has sent a message since.
+    /// Through `node.show`, but the script has sent a message after that call.
     Outdated,
     /// Through `node.show`, but with only a part of the log.
     Partial,

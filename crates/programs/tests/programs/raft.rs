@@ -10,6 +10,16 @@ use std::cell::Cell;
 /// The number of the goal that completes the skeleton.
 const LAST_GOAL: usize = 5;
 
+// The indices of the stages with scripted faults.
+const TWO_CANDIDATES: usize = 5;
+const VOTER_RESTART: usize = 6;
+const LATE_APPEND: usize = 7;
+const FIGURE_8: usize = 8;
+const SECOND_TERM: usize = 12;
+const SHORTER_LOG: usize = 13;
+const SPLIT_VOTE: usize = 14;
+const CATCH_UP: usize = 15;
+
 fn raft() -> &'static Challenge {
     Challenge::find("raft").unwrap()
 }
@@ -19,6 +29,7 @@ fn raft() -> &'static Challenge {
 /// `raft-goals.txt` lists the changes. Each begins with a line `@ GOAL TEXT`, and the following lines replace `TEXT` in
 /// the skeleton. Within them, `$0` stands for `TEXT` itself.
 fn filled_in(goal: usize) -> String {
+    // The skeleton's unfinished handlers log every message. Remove that logging.
     let mut source = raft().starter(Language::English).replace("console.log(src, body);", "");
     for change in include_str!("../solutions/raft-goals.txt").split("\n@ ").skip(1) {
         let (header, replacement) = change.split_once('\n').unwrap();
@@ -35,11 +46,11 @@ fn filled_in(goal: usize) -> String {
 fn until_failure(mut test: Test) -> Test {
     // `advance` works until its callback returns `true`. This callback returns `false` and `true` in turn, so each call
     // of `advance` makes exactly one step.
-    let is_due = Cell::new(false);
+    let should_stop = Cell::new(false);
     let alternate = || {
-        let was_due = is_due.get();
-        is_due.set(!was_due);
-        was_due
+        let stops_now = should_stop.get();
+        should_stop.set(!stops_now);
+        stops_now
     };
     while test.failed().is_none() {
         let has_ended = test.advance(&alternate);
@@ -65,8 +76,8 @@ fn first_runs() -> Vec<Options> {
 fn each_goal_is_met_once_it_is_filled_in() {
     // A quick test run checks only a sample of the goals.
     for goal in sampling::in_turn(1, 0..=raft().goals().len()) {
-        // A program that meets three goals passes many stages, which takes long. From then on, only the first run of
-        // each stage is made, which is enough to tell the goals apart.
+        // A program that meets three goals passes many stages, which takes long. For three or more goals, make only
+        // the first run of each stage. That is enough to tell the goals apart.
         let stages = if goal < 3 { raft().stages() } else { first_runs() };
         assert_eq!(goals_met(&filled_in(goal), &stages), (1..=goal).collect::<Vec<_>>());
     }
@@ -82,15 +93,17 @@ fn the_third_goal_needs_the_repair_of_logs() {
 
 /// Rewrites a program to call `node.show` instead of `node.reportRaft`, as the skeleton of an earlier release did.
 fn with_show(source: &str) -> String {
-    let (start, rest) = source.split_once("node.reportRaft(").unwrap();
+    let (before_report, from_report) = source.split_once("node.reportRaft(").unwrap();
+    let (_, after_report) = from_report.split_once("\n});").unwrap();
     // Call `show()` at the two places where the state changes: after a message and after a timer.
-    let start =
-        start.replace("applyCommitted();", "applyCommitted(); show();").replace("}, delay);", "show(); }, delay);");
+    let end_of_timer_callback = "}, delay);";
+    let before_report = before_report
+        .replace("applyCommitted();", "applyCommitted(); show();")
+        .replace(end_of_timer_callback, "show(); }, delay);");
     // The definition of `show` replaces the whole call of `node.reportRaft`.
     let show =
         "function show() { const { role, term, log, committed } = state; node.show({ role, term, log, committed }); }";
-    let (_, after_report) = rest.split_once("\n});").unwrap();
-    format!("{start}{show}{after_report} show();")
+    format!("{before_report}{show}{after_report} show();")
 }
 
 /// Disables a program's call of `node.reportRaft`. JavaScript's `void (…)` discards the call's argument.
@@ -105,16 +118,16 @@ fn scripted_faults_reveal_each_missing_rule_in_the_skeleton() {
     // - the code that implements the rule, and the faulty code that replaces it,
     // - a part of the expected verdict if the program calls `node.reportRaft`, and a part if it calls `node.show`.
     for (stage, rule, replacement, [verdict_with_report, verdict_with_show]) in [
-        (5, r#" && [src, ""].includes(state.votedFor)"#, "", ["One vote", "Election Safety"]),
-        (6, "{ term, votedFor, log });", "{ term, log });", ["Persistent state", "Election Safety"]),
+        (TWO_CANDIDATES, r#" && [src, ""].includes(state.votedFor)"#, "", ["One vote", "Election Safety"]),
+        (VOTER_RESTART, "{ term, votedFor, log });", "{ term, log });", ["Persistent state", "Election Safety"]),
         (
-            7,
+            LATE_APPEND,
             "if (conflict >= 0) state.log.length = previous + conflict;",
             "state.log.length = previous;",
             ["entries stay"; 2],
         ),
-        (8, " && termAt(index) === state.term", "", ["leader's term", "Leader Completeness"]),
-        (12, r#""leader" || body.term < state.term"#, r#""leader""#, ["Commit by a majority"; 2]),
+        (FIGURE_8, " && termAt(index) === state.term", "", ["leader's term", "Leader Completeness"]),
+        (SECOND_TERM, r#""leader" || body.term < state.term"#, r#""leader""#, ["Commit by a majority"; 2]),
     ] {
         let source = filled_in(LAST_GOAL).replace(rule, replacement);
         for (source, expected) in [
@@ -134,15 +147,15 @@ fn scripted_faults_reveal_mistakes_in_other_raft_programs() {
     // replaces it, and a part of the expected verdict.
     for (stage, name, code, replacement, expected) in [
         (
-            13,
+            SHORTER_LOG,
             "raft-pre-vote",
             r#"set("size", log.length)"#,
             r#"set("size", Math.max(log.length, node.storage.get("size") ?? 0))"#,
             "which it had deleted",
         ),
-        (14, "raft", "restartElectionTimer();\n  requestVotes();", "requestVotes();", "a final request failed"),
-        (15, "raft-snapshots", "data: { ...this.data } }", "data: this.data }", "not linearizable"),
-        (15, "raft-snapshots", "this.data = { ...snapshot.data };", "", "not linearizable"),
+        (SPLIT_VOTE, "raft", "restartElectionTimer();\n  requestVotes();", "requestVotes();", "a final request failed"),
+        (CATCH_UP, "raft-snapshots", "data: { ...this.data } }", "data: this.data }", "not linearizable"),
+        (CATCH_UP, "raft-snapshots", "this.data = { ...snapshot.data };", "", "not linearizable"),
     ] {
         let program = script(&solution(name).replace(code, replacement));
         let test = until_failure(Test::new(&program, &raft().stages()[stage..=stage]));
@@ -167,9 +180,9 @@ fn a_write_that_took_effect_after_its_refusal_is_named() {
 #[test]
 fn other_correct_programs_pass() {
     let released = solution("raft-released");
-    let impatient =
+    let with_short_timeouts =
         released.replace("HEARTBEAT_MS = 100", "HEARTBEAT_MS = 50").replace("ELECTION_MS = 300", "ELECTION_MS = 150");
-    for source in sampling::of([released, solution("raft-pre-vote"), solution("raft-snapshots"), impatient]) {
+    for source in sampling::of([released, solution("raft-pre-vote"), solution("raft-snapshots"), with_short_timeouts]) {
         assert_eq!(verdict(&complete(&source, &first_runs())), "passed", "{source}");
     }
 }
@@ -183,7 +196,8 @@ fn a_scripted_run_plays_and_is_shared_like_any_other() {
     );
     let expected = verdict(&until_failure(Test::new(&program, std::slice::from_ref(&stage))));
     let mut played = program.open(&stage).unwrap().session;
-    seek(played.as_mut(), 6_000);
+    let milliseconds = 6_000;
+    seek(played.as_mut(), milliseconds);
     let link = Address::of_run(played.as_ref()).unwrap().to_string();
     let Ok(Address::Shared { options, run: Some(run), .. }) = Address::parse(&link) else { panic!("{link}") };
     for session in [played, program.open_shared(&options, &run).unwrap().session] {

@@ -9,6 +9,7 @@ use consistory_session::Session;
 
 /// A link from the first version, to a faulty `broadcast` program.
 const BROADCAST: &str = include_str!("../data/broadcast-937eec26.link");
+/// The digest of the link's run, followed by the verdict.
 const BROADCAST_OUTCOME: &str = "53bb6898ac3c7ee0 At 18.038s, c2 got \
     [1,2,3,7,10,20,21,23,39,42,43,49,51,56,57,59,61,62,65,67,69,73,74,77,78,80] from n1 for read(). \
     This final read lacks 12, for which c1 got an acknowledgement from n0 at 971.2ms.";
@@ -17,6 +18,7 @@ const THIRD_VERSION: &str = include_str!("../data/broadcast-a06be81e.link");
 const THIRD_VERSION_OUTCOME: &str = "f00d8cae95b0331c passed";
 /// An early link to a program of the Raft challenge.
 const RAFT: &str = include_str!("../data/stale-read.link");
+const RAFT_OUTCOME: &str = "0ab82c8d7767dc14 passed";
 
 /// The parts of a link.
 struct Shared {
@@ -53,7 +55,7 @@ fn a_link_without_a_stored_run_regenerates_the_same_run() {
         let Ok(Address::Shared { options, source, run: None }) = Address::parse(&link) else { panic!("{link}") };
         outcome(script(&source).open(&options).unwrap().session.as_mut(), milliseconds)
     });
-    assert_eq!(outcomes, [BROADCAST_OUTCOME, "0ab82c8d7767dc14 passed"]);
+    assert_eq!(outcomes, [BROADCAST_OUTCOME, RAFT_OUTCOME]);
 }
 
 #[test]
@@ -65,7 +67,7 @@ fn a_link_of_the_third_version_keeps_its_stored_run() {
 }
 
 #[test]
-fn links_of_later_versions_keep_the_runs_of_their_seeds() {
+fn links_of_later_versions_regenerate_the_same_run_from_the_seed() {
     let outcomes = ["version=2", "version=3"].map(|version| {
         let Shared { options, source, .. } = parse(&THIRD_VERSION.replace("version=3", version));
         outcome(script(&source).open(&options).unwrap().session.as_mut(), 20_000)
@@ -86,8 +88,8 @@ fn a_link_keeps_its_rules_when_it_is_changed_and_shared_again() {
 fn a_link_belongs_to_its_challenge_and_is_tested_by_the_latest_rules() {
     let stage_index = Challenge::find("raft").unwrap().stage_of(&parse(RAFT).options);
     assert_eq!(stage_index, Some(3));
-    // This program drops the message 0. The link's own version never sends that message, but the latest version does.
-    // So the program fails only if the test uses the latest version.
+    // This program drops the message 0, because 0 is falsy in JavaScript. The link's own version never sends that
+    // message, but the latest version does. So the program fails only if the test uses the latest version.
     let source = solution("broadcast").replace("[...seen]", "[...seen].filter(Boolean)");
     let verdict = verdict(&complete(&source, &[parse(BROADCAST).options]));
     assert!(verdict.contains("lacks 0"), "{verdict}");
@@ -117,14 +119,16 @@ fn a_link_keeps_its_errors() {
 #[test]
 fn a_recording_keeps_its_run() {
     let trial = replay(include_bytes!("../data/recording-937eec26.jsonl")).unwrap();
-    assert_eq!((trial.figures.ok, &trial.failure), (12, &None));
+    assert_eq!(trial.figures.ok, 12, "the number of successful operations");
+    assert_eq!(trial.failure, None);
     assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "343f8e4c04c3801f passed");
 }
 
 #[test]
 fn a_recording_of_the_second_version_keeps_its_run() {
     let trial = replay(include_bytes!("../data/recording-a06be81e.jsonl")).unwrap();
-    assert_eq!((trial.figures.ok, &trial.failure), (22, &None));
+    assert_eq!(trial.figures.ok, 22, "the number of successful operations");
+    assert_eq!(trial.failure, None);
     assert_eq!(outcome(trial.open().unwrap().session.as_mut(), 2_000), "3d928c7547683c44 passed");
 }
 

@@ -23,7 +23,9 @@ fn assert_report(source: &str, settings: &str, parts: &[&str]) {
     let failure = trial.failure.as_ref().unwrap();
     let report = [&failure.text].into_iter().chain(&failure.details).map(english).collect::<Vec<_>>().join("\n");
     assert!(parts.iter().all(|part| report.contains(part)), "{report}");
-    assert_eq!(report.contains("Maelstrom"), parts.concat().contains("Maelstrom"), "{report}");
+    // A report mentions Maelstrom if Maelstrom lacks the failed check. That must happen only where a test expects it.
+    let should_mention_maelstrom = parts.concat().contains("Maelstrom");
+    assert_eq!(report.contains("Maelstrom"), should_mention_maelstrom, "{report}");
     assert!((1..8).contains(&trial.story().len()), "{report}");
     let session = trial.open().unwrap().session;
     assert_eq!(english(&Inspection::of(session.as_ref()).unwrap().failure().unwrap().text), verdict(&test));
@@ -46,13 +48,14 @@ fn a_single_node_is_strictly_serializable() {
 
 #[test]
 fn a_cycle_is_listed_edge_by_edge() {
-    let edges = ["T1 must precede T2: T1 had ended before T2 began.", "T2 must precede T1: T2 did not see", "to key"];
-    let parts = [&["G-single-realtime, stale read"], edges.as_slice()].concat();
+    let first_edge = "T1 must precede T2: T1 had ended before T2 began.";
+    let start_of_second_edge = "T2 must precede T1: T2 did not see";
+    let parts = ["G-single-realtime, stale read", first_edge, start_of_second_edge, "to key"];
     assert_report(&unreplicated(Workload::TxnRwRegister), REGISTERS, &parts);
     // One client alternates between the nodes.
     let settings = format!("{REGISTERS} concurrency=1 roaming=on consistency-models=strong-session-serializable");
-    assert_report(&unreplicated(Workload::TxnRwRegister), &settings, &["G-single-process", edges[0]]);
-    // The report says that a transaction read one appended element "without the" other.
+    assert_report(&unreplicated(Workload::TxnRwRegister), &settings, &["G-single-process", first_edge]);
+    // The report has a sentence such as "T3 read the 1 that T1 appended to key 0, without the 2 that T2 appended".
     let settings = format!("{LISTS} consistency-models=strong-read-uncommitted");
     assert_report(&unreplicated(Workload::TxnListAppend), &settings, &["G0", "without the"]);
 }
@@ -86,8 +89,10 @@ fn only_final_reads_require_replication() {
     let settings = format!("{settings} final-reads=on");
     assert_report(&unreplicated(Workload::TxnRwRegister), &settings, &["final read"]);
     // This program stops responding after five seconds, which is before the final reads.
-    let late = solution("transactions").replace("const time", "if (performance.now() > 5000) return; const time");
-    assert_verdict(&late, &settings, "had time to recover");
+    let falls_silent =
+        solution("transactions").replace("const time", "if (performance.now() > 5000) return; const time");
+    assert_verdict(&falls_silent, &settings, "had time to recover");
+    // This program loses all its data after five seconds. In the settings, `LISTS` overrides the earlier workload.
     let forgetful = unreplicated(Workload::TxnListAppend) + "setTimeout(() => lists.clear(), 5000);";
     assert_report(&forgetful, &format!("{settings} {LISTS} node-count=1"), &["lost-write"]);
 }

@@ -32,14 +32,15 @@ fn a_set_must_converge() {
 }
 
 #[test]
-fn a_counter_that_only_grows_is_no_pn_counter() {
+fn a_grow_only_counter_fails_the_workload_with_subtractions() {
     // The program merges the nodes' totals by taking the maximum, which loses subtractions. A single node never merges.
     assert_verdict(&solution("counter"), "workload=pn-counter node-count=1", "passed");
     assert_verdict(&solution("counter"), "workload=pn-counter", "additions sum to");
 }
 
 #[test]
-fn envelopes_have_distinct_ids() {
+fn messages_have_distinct_ids() {
+    // Maelstrom gives every message an `id` beside its `body`. This program returns that `id` as its unique id.
     let source = "node.on('generate', (request) => node.reply(request, { type: 'generate_ok', id: request.id }))";
     assert_verdict(source, "workload=unique-ids node-count=3", "passed");
 }
@@ -56,16 +57,18 @@ fn services_behave_as_they_did_in_the_version_of_a_link() {
         }
         console.log(performance.now() < 10 ? 'fast' : 'slow');
     });";
-    let session = run(source, "node-count=1 rate=0", 100);
+    let milliseconds = 100;
+    let session = run(source, "node-count=1 rate=0", milliseconds);
     assert_eq!(logs(session.as_ref()), ["write_ok", "cas_ok", "write_ok", r#"current value "b" is not 1"#, "fast"]);
-    let logs_with_latency = logs(run(source, "node-count=1 rate=0 latency=10", 100).as_ref());
+    let logs_with_latency = logs(run(source, "node-count=1 rate=0 latency=10", milliseconds).as_ref());
     let line_after_responses = &logs_with_latency[4];
     assert_eq!(line_after_responses, "slow");
 
+    // In a link of version 2, the service rejects incomplete requests, has other error texts, and responds more slowly.
     let link = Address::of_run(session.as_ref()).unwrap().to_string().replace("version=4", "version=2");
     let Ok(Address::Shared { options, .. }) = Address::parse(&link) else { panic!("{link}") };
     let mut earlier = script(source).open(&options).unwrap().session;
-    seek(earlier.as_mut(), 100);
+    seek(earlier.as_mut(), milliseconds);
     assert_eq!(
         logs(earlier.as_ref()),
         ["a field is missing", "a field is missing", "write_ok", "the value differs", "slow"]
@@ -84,20 +87,21 @@ fn operations_overlap_without_latency() {
 }
 
 #[test]
-fn faults_excuse_only_a_few_requests_of_a_type() {
+fn faults_excuse_a_request_type_that_always_fails_only_if_it_is_rare() {
+    // This program responds to every `cas` with an error.
     let refuses_cas = "for (const type of ['read', 'write', 'cas']) node.on(type, async (request) =>
         node.reply(request, type === 'cas' ? { type: 'error', code: 11 } : await node.rpc('lin-kv', request.body)));";
     // `concurrency=2n` means two clients per node.
-    let check = |more, verdict| {
+    let check = |extra_settings, verdict| {
         assert_verdict(
             refuses_cas,
-            &format!("workload=lin-kv node-count=3 concurrency=2n rate=1 time-limit=30 {more}"),
+            &format!("workload=lin-kv node-count=3 concurrency=2n rate=1 time-limit=30 {extra_settings}"),
             verdict,
         );
     };
     // The few failed `cas` requests may all be due to the faults.
     check("nemesis=partition", "passed");
-    // Too many of them fail.
+    // In this longer run, too many `cas` requests fail for the faults to explain.
     check("nemesis=partition nemesis-interval=0.1 time-limit=100", "No request of this type");
     // There is no fault to blame.
     check("", "No request of this type");

@@ -1,4 +1,4 @@
-//! The rules of logs and commits.
+//! Checks Raft's rules for logs and commits, such as Log Matching and Leader Completeness.
 
 use super::open_checks::OpenCheck;
 use super::{Check, Monitor, NodeKnowledge, Report, blame};
@@ -26,8 +26,11 @@ impl Monitor {
         let mut range = 0..self.commits.len();
         while !range.is_empty() {
             let middle = range.start.midpoint(range.end);
-            range =
-                if self.commits.get(middle).is_some_and(&holds) { middle + 1..range.end } else { range.start..middle };
+            if self.commits.get(middle).is_some_and(&holds) {
+                range.start = middle + 1;
+            } else {
+                range.end = middle;
+            }
         }
         range.start
     }
@@ -52,8 +55,8 @@ impl Monitor {
         }
     }
 
-    /// Checks Log Matching. If another log has a new entry's index and term, both logs must agree on that entry and on
-    /// the entry before it. Earlier entries were compared in the same way when they were new.
+    /// Checks Log Matching for each new entry. Another log may have an entry with the same index and term. The two logs
+    /// must then agree on that entry and on the entry before it. Earlier entries were compared when they were new.
     pub(super) fn check_matching(&self, report: &Report<'_>) -> Check {
         let log = self.log(report.node);
         for shared in report.update.log.added.clone().filter_map(|index| log.position(index)) {
@@ -77,10 +80,11 @@ impl Monitor {
         let earlier_count = self.count_commits_while(|commit| commit.term < term);
         let latest_first = (0..earlier_count).rev().filter_map(|index| self.commits.get(index));
         // Walk back through the commits for as long as the leader lacks them, and report the oldest missing entry. The
-        // terms of the commits need not be sorted, so each term is checked again.
+        // binary search assumes that the commits are sorted by term. That is not guaranteed, so check each term again.
         let is_missing = |commit: &&Commit| commit.term < term && self.log(leader).lacks(commit.entry.position());
         let oldest_missing = latest_first.take_while(is_missing).last();
         let Some(commit) = oldest_missing.cloned() else { return Ok(()) };
+        // For the explanation, find a node that has the entry but voted for this leader anyway.
         let has_entry = |id: &ProcessId| self.log(*id).position(commit.entry.index) == Some(commit.entry.position());
         let voter = self.voters(term, leader).into_iter().find(has_entry);
         blame(leader, term, Defect::LeaderLacks { commit, voter })
@@ -106,6 +110,7 @@ impl Monitor {
             return Ok(());
         }
         let Some(commit) = self.commits.last().cloned() else { return Ok(()) };
+        // Run `check_holders`. The check may be repeated later, when more lines of other nodes have been read.
         self.evaluate_and_keep_open(report, OpenCheck::Commit(commit.clone()))?;
         self.check_own_term(report, &commit)?;
         for (id, node) in self.nodes_with_ids() {
@@ -122,7 +127,8 @@ impl Monitor {
     fn newly_committed(&mut self, report: &Report<'_>) -> Vec<Indexed> {
         let node = &mut self.nodes[report.node.index()];
         let log = &node.replica.log;
-        // Earlier comparisons remain valid only if no record is missing, and only up to the first entry that is new.
+        // The entries below `compared_end` have been compared before. If records are missing, all entries must be
+        // compared again. If this record adds entries, the comparison resumes no later than at the first added entry.
         let mut compared_end = if report.record.continuity == Continuity::Next { node.compared_end } else { 0 };
         let added = &report.update.log.added;
         if !added.is_empty() {
@@ -136,15 +142,21 @@ impl Monitor {
         snapshot.into_iter().chain((start..end).filter_map(|index| log.get(index))).collect()
     }
 
-    /// Returns the nodes that may have stored an entry when it was committed. A correct node never deletes a committed
-    /// entry. So a node is ruled out if it has reported everything about the commit's term and still lacks the entry.
+    /// Returns the nodes that may have stored an entry when it was committed.
+    ///
+    /// A correct node never deletes a committed entry. So a node is ruled out if it still lacks the entry after the
+    /// term of the commit. Every node that is not ruled out is returned.
     fn holders(&self, commit: &Commit) -> Vec<ProcessId> {
         let position = commit.entry.position();
-        let is_ruled_out = |node: &NodeKnowledge| commit.term < node.settled_below && node.replica.log.lacks(position);
+        let is_ruled_out = |node: &NodeKnowledge| {
+            // The node has reported everything that it did in the terms below `settled_below`.
+            let has_reported_whole_term = commit.term < node.settled_below;
+            has_reported_whole_term && node.replica.log.lacks(position)
+        };
         self.nodes_with_ids().filter(|(_, node)| !is_ruled_out(node)).map(|(id, _)| id).collect()
     }
 
-    /// Checks that a majority may have stored a committed entry.
+    /// Fails if a committed entry was certainly stored by less than a majority.
     pub(super) fn check_holders(&self, commit: &Commit) -> Check {
         let holders = self.holders(commit);
         let Some(needed) = self.majority().filter(|needed| holders.len() < *needed) else { return Ok(()) };
@@ -155,6 +167,8 @@ impl Monitor {
     fn check_own_term(&self, report: &Report<'_>, commit: &Commit) -> Check {
         let entry_term = commit.entry.position().term;
         let is_of_earlier_term = report.state.led_term().is_some_and(|leader_term| entry_term < leader_term);
+        // The check looks at the other nodes' logs at the moment of the commit. Only `Source::Script` reports the state
+        // of every node after every event, in the true order.
         if report.record.source != Source::Script || !is_of_earlier_term {
             return Ok(());
         }

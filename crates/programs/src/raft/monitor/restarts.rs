@@ -13,12 +13,16 @@ impl Monitor {
         let last = report.update.before;
         // The latest state that has certainly been persisted.
         let durable = match report.record.source {
+            // A script reports its state only after persisting it.
             Source::Script => last,
+            // A process may have printed its last line before persisting that state.
             Source::Printed => self.nodes[report.node.index()].state_before_last_record,
+            // `node.show` does not say whether a state has been persisted, so nothing can be checked.
             Source::Shown => return Ok(()),
         };
         let (Some(last_term), Some(term)) = (last.term, report.state.term) else { return Ok(()) };
-        // The disk has either the durable state or the last state, so the term must not be lower than both.
+        // The disk has either the durable state or the last state. So the node must restart with at least the lower of
+        // their two terms.
         if durable.term.is_some_and(|durable_term| term < durable_term.min(last_term)) {
             return report.blame(Defect::LosesTerm { before: last_term });
         }
@@ -29,9 +33,11 @@ impl Monitor {
             // A vote that appeared only in the last line may never have been persisted and sent.
             let is_only_in_last_line = durable.term != last.term || durable.vote != last.vote;
             if is_only_in_last_line {
+                // Remember that this vote may never have been cast.
                 self.doubt_vote(last_term, report.node);
             } else if report.state.vote == Some(Vote::Nobody) {
-                // A vote for another candidate is left to `check_vote`, which treats it as a second vote.
+                // The node has forgotten its vote. If it had restarted with a vote for another candidate instead,
+                // `check_vote` would report that as a second vote.
                 return report.blame(Defect::LosesVote { candidate });
             }
         }
@@ -61,7 +67,7 @@ impl Monitor {
         // before it printed that change.
         let may_have_been_replaced = !is_committed && report.state.term != Some(lost.entry.term);
         // The node may have crashed before it persisted the entries that its last line added.
-        let may_be_unwritten = node.last_addition_start.is_some_and(|start| lost.index >= start);
+        let may_be_unwritten = node.last_addition_start.is_some_and(|first_added| lost.index >= first_added);
         !may_have_been_replaced && !may_be_unwritten
     }
 }

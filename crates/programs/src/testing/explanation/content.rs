@@ -26,7 +26,7 @@ struct Place(u64);
 #[derive(Hash)]
 enum Part<'a> {
     Name(&'a str),
-    /// The keys of a JSON object that is used as a map, for example from elements, ids or nodes to values.
+    /// The keys of a JSON object that is used as a map, such as `{ "17": true }`.
     Keys,
     /// The values of such a map, or the items of an array.
     Items,
@@ -67,12 +67,17 @@ pub(super) fn carriers(traffic: &Traffic, traced: i64, origin: Point) -> Vec<&Ho
     for hop in &traffic.hops {
         let mut candidate = Candidate { hop, traced_places: BTreeSet::new(), other_places: BTreeSet::new() };
         visit_message(&hop.message, &mut |place, number| {
-            if number == traced && may_know_element(hop.from) {
-                candidate.traced_places.insert(place);
-            } else if number != traced && added_at.get(&number).is_some_and(|time| *time <= hop.from.time) {
-                candidate.other_places.insert(place);
+            let is_plausible = if number == traced {
+                may_know_element(hop.from)
             } else {
+                added_at.get(&number).is_some_and(|time| *time <= hop.from.time)
+            };
+            if !is_plausible {
                 refuted.insert(place);
+            } else if number == traced {
+                candidate.traced_places.insert(place);
+            } else {
+                candidate.other_places.insert(place);
             }
         });
         places_of_other_elements.extend(&candidate.other_places);
@@ -84,8 +89,8 @@ pub(super) fn carriers(traffic: &Traffic, traced: i64, origin: Point) -> Vec<&Ho
         let has_other_elements = other_places.iter().any(|place| !refuted.contains(place));
         let mut unrefuted_places = traced_places.difference(&refuted);
         if has_other_elements {
-            // The message shows that this program sends elements as plain numbers, so all elements should appear in the
-            // same places. A place that only ever holds the traced number is then a constant, such as `"hops": 0`.
+            // Suppose that the traced element is 0, and the message is `{ "values": [4, 7], "hops": 0 }`. The 0 is only
+            // a constant here. To exclude such constants, accept a place only if some message has other elements there.
             unrefuted_places.any(|place| places_of_other_elements.contains(place))
         } else {
             unrefuted_places.next().is_some()
@@ -102,7 +107,7 @@ fn visit_message(message: &Message, on_number: &mut dyn FnMut(Place, i64)) {
     }
     let root = Place::default().join(&Part::Name(&message.name));
     for (name, json) in message.fields() {
-        // The parser limits the depth of nesting, so the recursion below cannot overflow the stack.
+        // The parser limits the depth of nesting, so the recursion in `visit` cannot overflow the stack.
         if let Ok(json) = serde_json::from_str(json.get()) {
             visit_field(root, &name, &json, on_number);
         }
@@ -110,10 +115,11 @@ fn visit_message(message: &Message, on_number: &mut dyn FnMut(Place, i64)) {
 }
 
 fn visit_field(parent: Place, name: &str, json: &Json, on_number: &mut dyn FnMut(Place, i64)) {
+    // The field's name may itself be an element, as in `{ "17": true }`.
     if let Ok(number) = name.parse() {
         on_number(parent.join(&Part::Keys), number);
     }
-    // A name with a digit, such as `17` or `n2`, is taken for a key of a map rather than the name of a field.
+    // A name with a digit, such as `17` or `n2`, is treated as a key of a map rather than the name of a field.
     if name.contains(|character: char| character.is_ascii_digit()) {
         visit(parent.join(&Part::Items), json, on_number);
     } else if !HEADER.contains(&name) {

@@ -51,14 +51,14 @@ pub(super) struct Traffic {
 impl Traffic {
     /// Executes a failed run again, if that is possible.
     pub(super) fn replay(trial: &Trial) -> Option<Self> {
-        let (_, until) = trial.failure.as_ref()?.at?;
+        let (_step, failure_time) = trial.failure.as_ref()?.at?;
         if !trial.config.is_replayable() {
             return None;
         }
         let run = Execution::new(trial.config.clone(), trial.executed.clone());
         let mut traffic = Self { run, calls: Vec::new(), hops: Vec::new() };
         let mut in_flight = BTreeMap::new();
-        while traffic.run.next_time().is_some_and(|time| time <= until) {
+        while traffic.run.next_time().is_some_and(|time| time <= failure_time) {
             traffic.step(&mut in_flight);
         }
         traffic.hops.extend(traffic.hops_in_flight());
@@ -80,15 +80,19 @@ impl Traffic {
         let node = self.run.world.typed::<Host>().node(record.actor);
         let server = node.and_then(Node::server);
         if let (StepKind::Deliver | StepKind::Timer, Some(server)) = (record.kind, server) {
-            in_flight.extend((first_id..).zip(server.last_step.sent.iter().cloned()));
+            let sent_messages = server.last_step.sent.iter().cloned();
+            let ids = first_id..;
+            in_flight.extend(ids.zip(sent_messages));
         }
+        // If a step delivers or loses a message, `detail` is the message's kind, and `item` is the message's id.
         let is_client_message = record.detail == Body::CLIENT_KIND;
         if is_client_message {
             return;
         }
+        let is_receiver_down = node.is_none();
         let fate = match record.kind {
             StepKind::Deliver => Fate::Delivered,
-            StepKind::Lose if node.is_none() => Fate::ReceiverDown,
+            StepKind::Lose if is_receiver_down => Fate::ReceiverDown,
             StepKind::Lose => Fate::Partitioned,
             StepKind::Boot | StepKind::Timer | StepKind::Client | StepKind::Edit | StepKind::Fault | StepKind::Disk => {
                 return;

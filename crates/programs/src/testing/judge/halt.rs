@@ -13,7 +13,7 @@ use consistory_session::words::args::{nested, plain};
 /// step.
 pub(in crate::testing) fn failure_from_halt(world: &World<Host>, journal: &Journal) -> Option<Failure> {
     let halt = Halt::recorded(world, journal)?;
-    // Without an error in a node's program, the run has reached one of the simulator's limits.
+    // A fault is an error in a node's program. If there is no fault, the run has reached one of the simulator's limits.
     let Some((node, fault)) = fault(world) else {
         let key = if world.halted() == Some(Limit::Steps) { "program.too-long" } else { "program.limit" };
         let text = Text::key(key).with("time", rounded(halt.time)).with("reason", nested(halt.reason()));
@@ -36,12 +36,14 @@ pub(in crate::testing) fn failure_from_halt(world: &World<Host>, journal: &Journ
     Some(match fault.kind {
         FaultKind::Error => Failure { cause_id, ..failure },
         FaultKind::MalformedResponse => {
+            // `strictness_key` adds a sentence which says that Maelstrom tolerates a malformed response.
             Failure { cause_id, strictness_key: Some("program.stricter.malformed"), ..failure }
         }
         FaultKind::Deadline(time) => Failure { cause_id, time_allowed: Some(time), ..failure },
-        // The failure gets no `cause_id`, so that the run is not repeated to find a smaller one. Each repetition could
-        // block the page for seconds.
+        // One event has used up its work, output or memory, as an endless loop does. Without a `cause_id`, the run is
+        // not repeated to find a smaller one. Each repetition could block the page for seconds.
         FaultKind::Exhaustion => failure,
+        // One event has taken too much real time. That depends on the machine, so the program may be correct.
         FaultKind::RealTime => Failure { is_undecided: true, at: None, ..failure },
         FaultKind::RunSize => Failure { is_undecided: true, ..failure },
     })

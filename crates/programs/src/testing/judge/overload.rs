@@ -2,7 +2,7 @@
 //! too busy to keep up. Lag only delays, so it never explains a wrong response or a malformed message.
 
 use super::Failure;
-use super::goals::goals;
+use super::goals::first_missed_goal;
 use crate::host::{Config, Lags};
 use crate::options::SECOND;
 use crate::testing::Execution;
@@ -16,25 +16,28 @@ use std::ops::Range;
 /// The length of a typical timeout inside a node. A node may respond with an error because such a timeout has expired.
 const NODE_TIMEOUT: Time = SECOND;
 
-/// Some failures occur because the nodes did not act within an allowed time. Makes such a failure undecided if lags
-/// took up most of that time.
+/// Makes a failure undecided if the nodes have missed a deadline, and lags took up most of the time that they had.
 pub(super) fn allow_for_lag(config: &Config, failure: Failure) -> Failure {
     let (Some(lags), Some((_, time)), Some(allowed)) = (config.lags(), failure.at, failure.time_allowed) else {
         return failure;
     };
     let period = time.saturating_sub(allowed)..time;
-    if lags.dominate(&period) { undecided(failure, &lags) } else { failure }
+    let is_mostly_lag = lags.dominate(&period);
+    if is_mostly_lag { undecided(failure, &lags) } else { failure }
 }
 
-/// Returns the failure for the first goal that the run has missed. The goals are then checked again, without the
-/// requests and delays that lag has affected. If the run meets all goals this time, the failure is undecided.
+/// Returns the failure for the first goal that the run has missed, allowing for lag.
+///
+/// If a goal is missed, all goals are checked a second time, without the requests and delays that lag has affected. If
+/// the second check passes, the failure is undecided.
 pub(super) fn goals_despite_lag(run: &Execution, calls: &[Call], figures: &Figures) -> Option<Failure> {
-    let failure = goals(run, calls, figures)?;
+    let failure = first_missed_goal(run, calls, figures)?;
     let Some(lags) = run.config.lags().filter(|lags| lags.longest() > 0) else { return Some(failure) };
     let is_affected =
         |call: &Call| call.result().is_none() && vulnerable_period(call).is_some_and(|period| lags.dominate(&period));
     let unaffected: Vec<Call> = calls.iter().filter(|call| !is_affected(call)).cloned().collect();
-    Some(match goals(run, &unaffected, &figures.without_lag(&unaffected, &lags)) {
+    let failure_without_lag = first_missed_goal(run, &unaffected, &figures.without_lag(&unaffected, &lags));
+    Some(match failure_without_lag {
         None => undecided(failure, &lags),
         // A failure without `at` concerns a figure of the whole run, such as a latency. Report the original failure,
         // because it quotes the figure that was really measured.

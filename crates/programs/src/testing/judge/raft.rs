@@ -20,8 +20,8 @@ const MESSAGE_MAX: usize = 300;
 /// The number of characters of each field that a report quotes, so that a long list of entries does not hide the other
 /// fields.
 const FIELD_MAX: usize = 60;
-/// If a failure breaks no rule of Raft, its report lists this many of the latest state changes. The report also lists
-/// at most this many earlier changes of leader and restarts.
+/// The number of latest state changes in a report, if the failure breaks no rule of Raft. The same limit applies to the
+/// older changes of leader and restarts, which the report lists before the latest changes.
 const RECENT_MAX: usize = 6;
 
 /// Chooses between the Raft monitor's violation and `other`, a failure that the other checks have found. Returns the
@@ -30,22 +30,28 @@ pub(in crate::testing) fn with_raft(world: &World<Host>, other: Option<Failure>)
     // A protocol other than Raft may also show a role and a term. So a violation counts in only three cases: the
     // program has declared that it implements Raft, the run fails anyway, or the run is a stage of the Raft challenge.
     let violation_counts = || {
-        world.monitor().raft.monitor.coverage.is_raft_check_requested()
+        let coverage = &world.monitor().raft.monitor.coverage;
+        coverage.is_raft_check_requested()
             || other.as_ref().is_some_and(|other| !other.is_undecided)
             || Challenge::has_stage(&world.config().options)
     };
-    // A failure without a `cause_id` is a missed goal. Goals are checked at the end of the run, so a missed goal counts
-    // as later than any violation, whatever its `at` says.
-    let other_at =
-        other.as_ref().filter(|other| other.cause_id.is_some() && !other.is_undecided).and_then(|other| other.at);
-    let comes_first = |violation: &Failure| other_at.is_none() || violation.at <= other_at;
     if let Some(violation) = violation(world)
         && violation_counts()
-        && comes_first(&violation)
+        && other.as_ref().is_none_or(|other| takes_precedence(&violation, other))
     {
         return Some(violation);
     }
     Some(with_state(world, other?))
+}
+
+/// Returns whether the Raft monitor's violation should be reported instead of another failure.
+fn takes_precedence(violation: &Failure, other: &Failure) -> bool {
+    // A missed goal has no `cause_id`. Goals are checked at the end of the run, so any violation is earlier.
+    let is_missed_goal = other.cause_id.is_none();
+    if is_missed_goal || other.is_undecided || other.at.is_none() {
+        return true;
+    }
+    violation.at <= other.at
 }
 
 fn violation(world: &World<Host>) -> Option<Failure> {
@@ -76,7 +82,7 @@ fn violation(world: &World<Host>) -> Option<Failure> {
     let rule_description = Text::key(rule.says);
     Some(Failure {
         anomaly: Some(rule.id),
-        details: std::iter::once(rule_description).chain(last_message(&last.trigger)).collect(),
+        details: std::iter::once(rule_description).chain(quote_message(&last.trigger)).collect(),
         at: Some((violation.step, violation.time)),
         line,
         logs: last_logs(world, Some(last.node), violation.time, LOGS_MAX),
@@ -88,7 +94,7 @@ fn violation(world: &World<Host>) -> Option<Failure> {
 }
 
 /// Quotes the message that has triggered a step. Returns `None` if the trigger was not a message.
-fn last_message(trigger: &Trigger) -> Option<Text> {
+fn quote_message(trigger: &Trigger) -> Option<Text> {
     let Trigger::Message(_, message) = trigger else { return None };
     let fields =
         message.fields().into_iter().map(|(name, json)| format!("{name}: {}", abridged(json.get(), FIELD_MAX)));
@@ -105,13 +111,15 @@ fn with_state(world: &World<Host>, failure: Failure) -> Failure {
     let (earlier, latest) = changes.split_at(changes.len().saturating_sub(RECENT_MAX));
     let is_major =
         |change: Change| matches!(change, Change::Leads { .. } | Change::StepsDown { .. } | Change::Restarts { .. });
-    let major: Vec<_> = earlier.iter().rev().filter(|(_, change)| is_major(*change)).take(RECENT_MAX).collect();
-    let clues = major.into_iter().rev().chain(latest).map(|(step, change)| clue(config, step, *change));
+    let mut major: Vec<_> = earlier.iter().rev().filter(|(_, change)| is_major(*change)).take(RECENT_MAX).collect();
+    // Restore the chronological order.
+    major.reverse();
+    let clues = major.into_iter().chain(latest).map(|(step, change)| clue(config, step, *change));
     // If the program reports Raft state and an error has stopped a node, quote the message that the node was handling.
     let fatal_message = match fault(world) {
         Some((id, _)) if world.monitor().raft.is_active() => {
             let server = world.node(id).and_then(Node::server);
-            server.and_then(|server| last_message(server.trigger()))
+            server.and_then(|server| quote_message(server.trigger()))
         }
         _ => None,
     };
@@ -133,10 +141,12 @@ fn state_text(world: &World<Host>, id: ProcessId) -> Option<Text> {
     };
     // `commit_end` is the index after the last committed entry.
     let commit_index = state.commit_end.checked_sub(1);
+    // The list of candidates is empty if the node is known not to have voted.
+    let vote = if state.vote.is_none() { plain("?") } else { node_list(state.candidate().as_slice()) };
     let text = node_text("reported.state", id)
         .with("role", Arg::Word(role))
         .with("term", plain(or_dash(state.term)))
-        .with("vote", if state.vote.is_none() { plain("?") } else { node_list(state.candidate().as_slice()) })
+        .with("vote", vote)
         .with("index", plain(or_dash(replica.log.last().map(|last| last.index))))
         .with("last_term", plain(or_dash(replica.log.last().map(|last| last.term))))
         .with("commit", plain(or_dash(commit_index)));

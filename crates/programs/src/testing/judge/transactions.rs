@@ -5,7 +5,7 @@ use crate::contract::{Access, Op};
 use crate::host::Config;
 use crate::testing::history::{Call, Sessions};
 use consistory_checks::{
-    Anomaly, Budget, Case, Evidence, ExtraCheck, Isolation, Object, Phenomenon, Reason, Value, Violation,
+    Anomaly, Budget, Case, Evidence, ExtraCheck, Isolation, Object, Phenomenon, Reason, TransactionId, Value, Violation,
 };
 use consistory_scene::{Arg, Text};
 use consistory_session::analysis::anomalies::{self, describe_step};
@@ -25,11 +25,12 @@ pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
         config.options.models.iter().filter_map(|model| match model.check(case, &Budget::new(SEARCH_STEPS)) {
             Ok(Some(violation)) => Some(explain(config, &sessions, *model, &violation)),
             Ok(None) | Err(Reason::Empty) => None,
-            // The reads do not reveal the order of the writes.
+            // The model cannot be checked, because the reads do not reveal the order of the writes.
             Err(Reason::Ambiguous) => {
                 let text = Text::key("program.txn.open").with("model", plain(model.id()));
                 Some(Failure::unchecked(text))
             }
+            // The checker has given up, for example because the budget is spent.
             Err(_) => Some(Failure::undecided()),
         });
     // Report the earliest definite failure, or else the earliest undecided one.
@@ -70,24 +71,20 @@ fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation
 
     let reason = Text::key("program.txn.violated").with("model", plain(model.id()));
     let failure = Failure::of_anomaly(config, violation.name, reason, &calls, sessions.call(violation.last));
-    // So far, `failure.details` has one line for each listed transaction. Put the label before each line.
+    // `failure.details` has one line for each listed transaction. Start each line with the transaction's label.
     let labelled = |(id, call)| Text::key("program.txn.call").with("label", label(id)).with("call", nested(call));
     let mut details: Vec<Text> = listed.iter().copied().zip(failure.details).map(labelled).collect();
 
     let is_cycle = anomaly.steps.len() > 1;
     details.extend(anomaly.steps.iter().map(|step| {
         let mut evidence = describe_step(anomaly, step, &label);
-        // The order of two appends is known from a list that `reader` has read. The default sentence says that this
-        // list had both elements. If the list had only the first element, a different sentence is needed.
-        let dependency = &step.tie;
-        if let Evidence::Overwrote { key, second: later_element, told_by: Some(reader), .. } = dependency
-            && !has_read_element(sessions.call(*reader), key, later_element)
-        {
-            evidence = Text { key: "program.txn.unseen", ..evidence }.with("reader", label(*reader));
+        if let Some(reader) = reader_of_first_element_only(sessions, &step.tie) {
+            // The default sentence would wrongly say that the reader saw both elements.
+            evidence = Text { key: "program.txn.unseen", ..evidence }.with("reader", label(reader));
         }
         // Keys and values are both small numbers, so write "key 3" instead of "3".
-        let with_word_key = |key| nested(Text::key("program.txn.key").with("key", key));
-        let evidence = nested(map_argument(evidence, "key", with_word_key));
+        let with_prefix = |key| nested(Text::key("program.txn.key").with("key", key));
+        let evidence = nested(map_argument(evidence, "key", with_prefix));
         let text = if is_cycle {
             Text::key("program.txn.edge").with("from", label(step.from)).with("to", label(step.to))
         } else {
@@ -100,7 +97,7 @@ fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation
     }
     details.extend(violation.extra_check.map(difference_from_maelstrom));
 
-    // So far, the sentence calls the anomaly only by its formal name.
+    // The sentence has only the formal name of the anomaly. Add the common name.
     let text = map_argument(failure.text, "name", |formal_name| nested(full_name(anomaly, formal_name)));
     Failure { text, details, ..failure }
 }
@@ -108,17 +105,28 @@ fn explain(config: &Config, sessions: &Sessions<'_>, model: Isolation, violation
 /// Returns both names of an anomaly, as in "G-single-realtime, stale read". `formal_name` is the name that Jepsen's
 /// checker Elle uses.
 fn full_name(anomaly: &Anomaly, formal_name: Arg) -> Text {
-    // This text has the formal name in its argument "id", and the common name in its argument "name".
+    // `default_text` has two arguments: "id" for the formal name, and "name" for the common name.
     let default_text = anomalies::name(anomaly);
     let text = map_argument(default_text, "id", |_| formal_name);
     let is_stale_read = anomaly.phenomenon == Phenomenon::ReadSkew && anomaly.in_real_time;
     if is_stale_read { map_argument(text, "name", |_| Arg::Word("program.txn.stale")) } else { text }
 }
 
+/// Returns the transaction that reveals the order of two appends, if it has read only the first of the two elements.
+///
+/// For example, T1 appends 1 and T2 appends 2 to the same list. If T3 reads `[1]`, then T1 must have appended first.
+fn reader_of_first_element_only(sessions: &Sessions<'_>, dependency: &Evidence) -> Option<TransactionId> {
+    let Evidence::Overwrote { key, second: second_element, told_by: Some(reader), .. } = dependency else {
+        return None;
+    };
+    if has_read_element(sessions.call(*reader), key, second_element) { None } else { Some(*reader) }
+}
+
 /// Returns whether a transaction has read a list at `key` that contains `element`.
 fn has_read_element(call: &Call, key: &Value, element: &Value) -> bool {
     let (Op::Txn(transaction), Some((_, results))) = (&call.op, call.result()) else { return false };
     let reads = transaction.accesses().iter().filter(|access| matches!(access, Access::Read { .. }));
+    // The transaction's result has one list for each read, in the order of the reads.
     let lists = reads.zip(results.members()).filter(|(read, _)| Value::Number(read.key().into()) == *key);
     lists.flat_map(|(_, list)| list.members()).any(|other| other == element)
 }

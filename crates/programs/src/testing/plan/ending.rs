@@ -8,7 +8,8 @@ use crate::testing::final_polls;
 use consistory_kernel::{DiskOutcome, Edit, MS, ProcessId, Time};
 use std::collections::BTreeSet;
 
-/// The time from the last request or fault until the recovery.
+/// The time from the last request or fault until the recovery. The same pause precedes the write that ends a
+/// failover test.
 pub(super) const PAUSE: Time = 100 * MS;
 /// The time between the rounds of final reads.
 const ROUND_INTERVAL: Time = SECOND;
@@ -24,13 +25,15 @@ impl Plan {
         }
         let start = self.edits.last().map_or(0, |(moment, _)| moment.time) + PAUSE;
         self.ending = Some(start);
-        // Since version 4 of the test rules, the final polls are repeated if they lack acknowledged messages.
+        // The final reads of `kafka` are polls. Since version 4 of the test rules, these polls are repeated if their
+        // results lack acknowledged messages.
         if options.workload == Workload::Kafka && options.version >= Version::Fourth {
             self.final_poll_rounds_left = final_polls::ROUNDS_MAX;
         }
         // Every edit of a plan is either an operation or a fault.
         let has_faults = self.edits.iter().any(|(_, edit)| operation(edit).is_none());
         if has_faults {
+            // `Calm` ends all faults.
             self.push(start, Edit::Calm);
         }
         let down = self.failing_node(config);
@@ -45,8 +48,8 @@ impl Plan {
                 self.push(start + options.recovery + round * ROUND_INTERVAL, request(node, read.clone()));
             }
         }
-        // In the failover test, the surviving nodes must also accept a write. That test is recognised by its final
-        // read, because no other test ends by reading a single key.
+        // In a failover test, one node stays down, and the surviving nodes must also accept a write. Only a failover
+        // test ends with a read of a single key.
         if let [Op::Read { key: Some(key), .. }] = rounds[..]
             && let Some(node) = survivors().next()
         {
@@ -77,7 +80,7 @@ impl Plan {
         }
     }
 
-    /// Returns the node that stays down during the final reads, or `None` if the faults include no failover.
+    /// Returns the node that stays down during the final reads, or `None` if this is not a failover test.
     fn failing_node(&self, config: &Config) -> Option<ProcessId> {
         let options = &config.options;
         if !options.nemeses.contains(&Nemesis::Failover) {
@@ -102,5 +105,7 @@ fn scans(keys: BTreeSet<u32>) -> Vec<Op> {
     }
     let keys = Vec::from_iter(keys);
     let scan = |is_last| Op::Log(LogOp::Scan(Scan::new(&keys, is_last)));
-    vec![scan(false), scan(true)]
+    let warm_up = scan(false);
+    let last = scan(true);
+    vec![warm_up, last]
 }

@@ -3,8 +3,8 @@
 use crate::host::Config;
 use consistory_kernel::{Chooser, ProcessId, Purpose, Time};
 
-/// Draws from the seed's random stream for faults. The simulation never uses that stream, so the plan's choices are
-/// independent of the simulation's.
+/// A seed gives a separate stream of random numbers for each [`Purpose`]. A plan draws from the stream for faults. The
+/// simulation never uses that stream, so the plan's choices are independent of the simulation's choices.
 pub(super) struct Random(Chooser);
 
 impl Random {
@@ -38,8 +38,8 @@ impl Random {
         nodes
     }
 
-    /// Returns `count` distinct values in random order, such as `[3, 0, 6, 1]`. If sorted, they start at 0 and rise in
-    /// steps of 1 to 3.
+    /// Returns `count` distinct values in random order, such as `[3, 0, 6, 1]`. The smallest value is 0. Each
+    /// further value exceeds the next smaller value by 1, 2 or 3.
     pub(super) fn values(&mut self, count: usize) -> Vec<u32> {
         let mut values = Vec::with_capacity(count);
         let mut value = 0;

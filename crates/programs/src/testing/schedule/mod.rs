@@ -65,7 +65,7 @@ impl Schedule {
 pub(super) struct Driver {
     cluster: Cluster,
     task: Pin<Box<dyn Future<Output = ()>>>,
-    /// When the schedule is given up, in case the program never does what the schedule waits for.
+    /// The time at which the schedule is given up. The program may never do what the schedule is waiting for.
     deadline: Time,
 }
 
@@ -75,8 +75,8 @@ impl Driver {
         Self { task: Box::pin(schedule.run(cluster.clone())), cluster, deadline: now + config.options.time_limit }
     }
 
-    /// Lets the schedule react to the latest step. The schedule's new edits are added to the plan, and the plan is
-    /// extended for as long as the schedule waits. Returns whether the schedule is over.
+    /// Lets the schedule react to the latest step, and adds the schedule's new edits to the plan. If the schedule is
+    /// waiting, the end of the plan moves to the end of that wait. Returns whether the schedule is over.
     pub(super) fn react(&mut self, world: &AnyWorld, journal: &Journal, plan: &mut Plan) -> bool {
         let now = world.time();
         self.cluster.observe(world, journal);

@@ -1,5 +1,7 @@
 //! Scripts of requests and faults, each of which makes a missing rule of Raft visible to a client. Sections and figures
 //! are those of Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (extended version).
+//!
+//! The network has one partition at a time. So each call of `isolate` or `separate` also heals the previous partition.
 
 use super::cluster::{Cluster, Link};
 use crate::contract::Op;
@@ -13,14 +15,16 @@ const FIRST_KEY: u32 = 0;
 const LOST_KEY: u32 = 1;
 /// The key for writes that only serve to add entries to a log.
 const OTHER_KEY: u32 = 2;
-/// The number of entries that the old leader appends in Figure 8. Many programs limit the number of entries per
-/// message. If these entries fill a whole message, the re-elected leader replicates them without the no-op of its new
-/// term, which is the situation that the figure needs.
+/// The number of entries that the old leader appends in Figure 8.
+///
+/// The figure needs these entries to be replicated without any entry of a later term. But a re-elected leader may
+/// append a no-op at once. Many programs limit the entries per message, so enough old entries push the no-op into a
+/// later message.
 const OLD_ENTRIES: u32 = 4;
 /// The number of entries that a leader appends while it has no majority. Its log then stays the longest for the rest of
 /// the schedule.
 const LOST_ENTRIES: u32 = 8;
-/// The number of increments that a follower misses. Each takes two entries.
+/// The number of increments that a follower misses. Each increment consists of two `cas` requests.
 const MISSED_INCREMENTS: u32 = 12;
 /// If only one node can win an election, it usually does so within this many election timeouts.
 const ELECTION_ROUNDS: Time = 5;
@@ -48,8 +52,8 @@ pub(super) async fn two_candidates(cluster: &Cluster, voter_fate: Voter) {
     cluster.apply(Edit::Mend(voter, first));
     cluster.await_delivery(|link| link == Link { from: first, to: voter }).await;
     cluster.apply(Edit::Mend(voter, second));
-    // Keep the first candidate's entries from the voter. With them, the voter's log would be ahead of the second
-    // candidate's, and the voter would refuse for that reason.
+    // Prevent the first candidate from sending entries to the voter. Otherwise the voter's log would be ahead of the
+    // second candidate's log, and the voter would refuse the second vote for that reason.
     cluster.apply(Edit::Cut(first, voter));
     // Wait until the first candidate has its vote.
     cluster.await_delivery(|link| link.to == first).await;
@@ -80,7 +84,7 @@ pub(super) async fn late_append(cluster: &Cluster) {
     cluster.attempt(leader, write(OTHER_KEY)).await;
     cluster.retry(&[leader, follower], write(LOST_KEY)).await;
 
-    // Deliver the held message now, after the later messages.
+    // Release the held message, and deliver it at once. It thus arrives after messages that were sent later.
     cluster.intercept(appends, MessageAction::Release);
     cluster.intercept(appends, MessageAction::Deliver);
     cluster.await_delivery(|link| link == appends).await;
@@ -94,7 +98,7 @@ pub(super) async fn figure_8(cluster: &Cluster) {
     let old = find_leader(cluster).await;
     let isolated_at = cluster.now();
     cluster.isolate(old);
-    let writer = cluster.request(old, write(LOST_KEY)).await;
+    let writing_client = cluster.request(old, write(LOST_KEY)).await;
     // Reads go through the log too, so each of them adds an entry.
     for _ in 1..OLD_ENTRIES {
         cluster.request(old, read(FIRST_KEY)).await;
@@ -110,16 +114,18 @@ pub(super) async fn figure_8(cluster: &Cluster) {
     cluster.settle().await;
     cluster.request(rival, write(OTHER_KEY)).await;
 
-    // (c) The old leader has a longer log than the voter, is elected again, and replicates its entries.
-    cluster.await_success(writer, ELECTION_ROUNDS * election_timeout).await;
+    // (c) Now that the rival is isolated, the old leader can reach the voter. The old leader has the longer log, so it
+    // is elected again, and replicates its entries.
+    cluster.await_success(writing_client, ELECTION_ROUNDS * election_timeout).await;
 
     // (d) The rival's last entry has a later term than the old entries, so it is elected again and replaces them.
     cluster.isolate(old);
     cluster.sleep(election_timeout).await;
     cluster.retry(&[rival, voter], read(LOST_KEY)).await;
 
-    // A faulty node that has already applied the old entries does not apply the rival's entries at the same indices.
-    // That is a bug even if no client has seen the old entries, so also read the rival's write from the other nodes.
+    // Now look for a second symptom. A faulty node may have applied the old entries already. It then skips the
+    // rival's entries at the same indices, and so misses the rival's write. Read that write from the rival first, and
+    // later from the other nodes.
     cluster.retry(&[rival, voter], read(OTHER_KEY)).await;
     // Make the rival's log extend beyond the old entries.
     for _ in 0..OLD_ENTRIES {
@@ -149,11 +155,12 @@ pub(super) async fn second_term(cluster: &Cluster) {
     cluster.retry(&others, read(FIRST_KEY)).await;
     let successor = await_broadcaster(cluster, &others).await;
 
-    // The successor replaces the old leader's entries.
+    // The old leader rejoins the majority, and the successor replaces the old leader's entries.
     cluster.isolate(follower);
     cluster.sleep(2 * SECOND).await;
 
-    // Cut links so that only the old leader can reach a majority. It is therefore elected again.
+    // The old leader can reach the helper and the bystander, but these two cannot reach each other. So only the old
+    // leader can reach a majority, and it is elected again.
     others.retain(|id| *id != successor);
     let [helper, bystander] = others[..] else { return };
     cluster.separate(&[follower, successor]);
@@ -161,7 +168,8 @@ pub(super) async fn second_term(cluster: &Cluster) {
     cluster.apply(Edit::Cut(bystander, helper));
     cluster.retry(&[leader], read(FIRST_KEY)).await;
 
-    // Deliver the delayed acknowledgement, and then let the leader write with only the helper.
+    // Reconnect the follower to the leader, and deliver the delayed acknowledgement. Then let the leader write while it
+    // can reach only the helper.
     cluster.separate(&[successor, bystander]);
     cluster.intercept(acknowledgements, MessageAction::Release);
     cluster.intercept(acknowledgements, MessageAction::Deliver);
@@ -193,8 +201,8 @@ pub(super) async fn shorter_log(cluster: &Cluster) {
     cluster.settle().await;
 }
 
-/// The leader fails, and both survivors become candidates before they can reach each other (§5.2). They serve the final read
-/// only if a candidate times out again.
+/// The leader fails, and both survivors become candidates before they can reach each other (§5.2). They serve the final
+/// read only if a candidate times out again.
 pub(super) async fn split_vote(cluster: &Cluster) {
     let leader = find_leader(cluster).await;
     let [one, other] = peers(leader);
@@ -213,8 +221,8 @@ pub(super) async fn split_vote(cluster: &Cluster) {
 /// A follower misses many entries, catches up, perhaps from a snapshot (§7), and becomes the leader. The last read is
 /// wrong if the follower has skipped the missed entries, or has applied entries that its snapshot already includes.
 pub(super) async fn catch_up(cluster: &Cluster) {
-    // The bug stays hidden if the snapshot ends exactly at the last entry. The two rounds differ in length, so that
-    // this is unlikely to happen in both.
+    // No entry can be applied twice if the snapshot happens to end at the last entry. That would hide the bug. So run
+    // two rounds of different lengths, which makes it unlikely that this happens both times.
     for increments in [MISSED_INCREMENTS, MISSED_INCREMENTS + 1] {
         let leader = find_leader(cluster).await;
         let [lagging, helper] = peers(leader);
@@ -240,8 +248,7 @@ pub(super) async fn catch_up(cluster: &Cluster) {
 async fn find_leader(cluster: &Cluster) -> ProcessId {
     let nodes = cluster.nodes();
     cluster.retry(&nodes, write(FIRST_KEY)).await;
-    // A test requires a success for each type of request. Get a successful read now, because the time limit may end the
-    // run during the faults.
+    // A run fails if none of its reads succeeds. So read now, because the time limit may end the run during the faults.
     cluster.retry(&nodes, read(FIRST_KEY)).await;
     await_broadcaster(cluster, &nodes).await
 }

@@ -11,7 +11,10 @@ pub struct ScenarioFile {
 }
 
 /// Defines the constants of [`Spec`](crate::Spec) that follow from the protocol's id: its title, summary, scenarios and
-/// translations. `folder!("id" and module)` also adds `module::WORDS`, for translations that several protocols share.
+/// translations.
+///
+/// The usual form is `folder!("id")`. If several protocols share translations, write `folder!("id" and module)`. This
+/// also adds the translations in `module::WORDS`.
 #[macro_export]
 macro_rules! folder {
     ($id:literal $(and $shared:ident)?) => {
@@ -28,6 +31,7 @@ macro_rules! folder {
 #[macro_export]
 macro_rules! words {
     ($id:literal) => {{
+        // The generated code refers to `consistory_words`.
         use $crate::macro_support::consistory_words;
         $crate::bundled!($id, "words")
     }};

@@ -5,7 +5,7 @@
 //! Each protocol has its own table, which is downloaded with it. Three more tables span all families: `first-load` has
 //! what the page needs at once, `gallery` has the titles and summaries, and `rules` has the texts of the Rules panel.
 //!
-//! Only the files that are read are watched, so editing documentation recompiles nothing.
+//! Cargo is told to watch only the files that this code reads, so editing documentation recompiles nothing.
 
 use crate::{Result, bundle_words, entries, report, scenarios};
 use std::env;
@@ -17,17 +17,18 @@ const STARTUP_PROTOCOL: &str = "raft";
 
 /// Bundles every folder of a family's crate.
 pub fn bundle_family() {
-    report(family());
+    report(try_bundle_family());
 }
 
 /// Compiles the tables that span all families, for `consistory-protocols`.
 pub fn bundle_shared_tables() {
-    report(shared_tables());
+    report(try_bundle_shared_tables());
 }
 
-fn family() -> Result<()> {
+fn try_bundle_family() -> Result<()> {
     // A new protocol is declared in `lib.rs`, so a change to that file may mean a new folder.
     println!("cargo::rerun-if-changed=src/lib.rs");
+    // Announce this family's source folder. `family_sources` reads the announcement in another build script.
     println!("cargo::metadata=family={}", env::current_dir()?.join("src").display());
     for folder in translated_folders(Path::new("src"))? {
         let id = id_of(&folder);
@@ -44,7 +45,7 @@ fn family() -> Result<()> {
     Ok(())
 }
 
-fn shared_tables() -> Result<()> {
+fn try_bundle_shared_tables() -> Result<()> {
     // Cargo passes the `cargo::metadata` of a dependency's build script in variables named `DEP_…`.
     let api = PathBuf::from(env::var("DEP_CONSISTORY_PROTOCOL_API_SOURCES")?);
     let families = family_sources();
@@ -59,10 +60,6 @@ fn shared_tables() -> Result<()> {
     }
     bundle_words("rules", &folders, &is_rule_key)?;
     folders.retain(|folder| is_protocol(folder));
-    // `gallery` has the titles and summaries. The startup protocol is an exception, because its titles and summaries
-    // are in `first-load`. It uses `gallery` for the explanations that are not needed at startup.
-    let is_in_gallery =
-        |key: &str| if is_startup_protocol_key(key) { is_deferred_key(key) } else { is_gallery_key(key) };
     bundle_words("gallery", &folders, &is_in_gallery)?;
     let startup_folder =
         folders.iter().find(|folder| id_of(folder) == STARTUP_PROTOCOL).ok_or("the first protocol has no folder")?;
@@ -97,12 +94,25 @@ fn is_startup_protocol_key(key: &str) -> bool {
     key.split('.').next() == Some(STARTUP_PROTOCOL)
 }
 
-/// Whether a key is the title or summary of a protocol or scenario. The gallery shows those before the protocol is loaded.
-fn is_gallery_key(key: &str) -> bool {
+/// Whether a key goes into the table `gallery`.
+fn is_in_gallery(key: &str) -> bool {
+    if is_startup_protocol_key(key) {
+        // The startup protocol has no table of its own. Most of its texts, including its titles, are in `first-load`.
+        // The explanations that are not needed at startup go into `gallery`.
+        is_deferred_key(key)
+    } else {
+        is_title_or_summary_key(key)
+    }
+}
+
+/// Whether a key is the title or summary of a protocol or scenario. The gallery shows these texts before the
+/// protocol is loaded.
+fn is_title_or_summary_key(key: &str) -> bool {
     matches!(key.split('.').collect::<Vec<_>>()[..], [_, "title" | "summary"] | [_, _, "title" | "summary"])
 }
 
-/// Whether a key belongs to the startup protocol, but is an explanation that only lazily loaded panels show.
+/// Whether a key belongs to the startup protocol, but is an explanation that only lazily loaded panels show. These are
+/// the keys `raft.why.…`, and the descriptions of properties, `raft.property.NAME.says`.
 fn is_deferred_key(key: &str) -> bool {
     is_startup_protocol_key(key)
         && matches!(key.split('.').collect::<Vec<_>>()[..], [_, "why", ..] | [_, "property", _, "says"])

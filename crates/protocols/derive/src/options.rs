@@ -33,7 +33,7 @@ impl Syntax {
         Ok(options)
     }
 
-    /// Returns whether `attribute` has this name.
+    /// Returns whether `attribute` is the attribute that this syntax describes.
     pub(crate) fn matches(&self, attribute: &Attribute) -> bool {
         attribute.path().is_ident(self.attribute)
     }
@@ -149,6 +149,7 @@ impl Entry {
     }
 }
 
+/// Returns the option's name at the start of an example, such as `default` for `default = 3`.
 fn name_of(example: &str) -> &str {
     example.split_once([' ', '(']).map_or(example, |(name, _)| name)
 }

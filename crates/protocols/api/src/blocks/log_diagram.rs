@@ -16,7 +16,7 @@ use consistory_scene::diagram::{Arrangement, Boundary, Diagram, Entry, EntryLabe
 use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Text, Tone};
 use core::ops::Range;
 
-/// A read counts as recent if it is among this many latest operations.
+/// The number of latest operations that [`has_recent_read`] looks at.
 const RECENT_OPERATIONS: usize = 16;
 /// The number of entries that fit on a node's card if the cards are arranged in a ring.
 const RING_ENTRIES_MAX: u32 = 4;
@@ -49,40 +49,31 @@ impl<P: Spec> LogSource<P> {
     /// run, so that they do not change while the run plays.
     pub fn logs(&self, cx: &DiagramContext<'_, P>, ids: impl Iterator<Item = ProcessId>) -> Logs {
         let final_world = cx.end();
-        let logs = ids.map(|id| Log::new(id, self.last_entries(cx.world, id))).collect();
-        let mut logs = Logs::new(logs, self.index_word, self.epoch_word);
+        let rows = ids.map(|id| Log::new(id, self.last_entries(cx.world, id))).collect();
+        let mut figure = Logs::new(rows, self.index_word, self.epoch_word);
+
         // Make room for the log that is longest at the end of the run.
-        let longest = logs.logs.iter().map(|log| log.id).max_by_key(|id| (self.indices)(final_world, *id).end);
+        let longest = figure.logs.iter().map(|log| log.id).max_by_key(|id| (self.indices)(final_world, *id).end);
         let indices = longest.map_or(EMPTY_LOG, |id| (self.indices)(final_world, id));
-        logs.first_index = indices.start;
-        logs.last_index = indices.end.saturating_sub(1).max(indices.start);
+        figure.first_index = indices.start;
+        figure.last_index = indices.end.saturating_sub(1).max(indices.start);
         let final_entries = longest.map(|id| self.last_entries(final_world, id)).unwrap_or_default();
-        logs.last_request = final_entries.iter().rfind(|entry| entry.is_requested).map(|entry| entry.index);
-        let all_entries = || logs.logs.iter().flat_map(|log| &log.entries).chain(&final_entries);
-        // An entry's tone stands for its epoch. Compacted entries are muted, so they reveal no epoch.
-        let mut tones = all_entries().map(|entry| entry.tone).filter(|tone| *tone != Tone::Muted);
-        let first_tone = tones.next();
-        let has_several_epochs = tones.any(|tone| Some(tone) != first_tone);
-        let has_only_no_ops = indices.len() > 1 && all_entries().all(|entry| !entry.is_requested);
-        logs.label = if has_only_no_ops {
-            EntryLabel::Epoch
-        } else if has_several_epochs {
-            EntryLabel::CommandAndEpoch
-        } else {
-            EntryLabel::Command
-        };
+        figure.last_request = final_entries.iter().rfind(|entry| entry.is_requested).map(|entry| entry.index);
+        figure.label = choose_label(&figure.logs, &final_entries, indices.len());
+
         // A client is idle if it sends no request in the whole run. Its `serial`, which counts its requests, stays 0.
         let is_idle = |id: &ProcessId| {
             [cx.world, final_world].iter().all(|world| world.client(*id).is_some_and(|client| client.serial == 0))
         };
-        logs.idle = cx.clients().filter(is_idle).collect();
-        // An entry stays committed even if every node that knew of the commit has crashed, so also look at the logs
-        // from before the crashes.
+        figure.idle = cx.clients().filter(is_idle).collect();
+
+        // An entry stays committed even if every node that knew of the commit has crashed. `forgotten` tells the figure
+        // about these commits, which are taken from the logs just before each crash.
         for before in cx.before_crashes() {
-            let entries = logs.logs.iter().flat_map(|log| self.last_entries(before.typed(), log.id));
-            logs.forgotten.extend(entries.filter(|entry| entry.is_committed));
+            let entries = figure.logs.iter().flat_map(|log| self.last_entries(before.typed(), log.id));
+            figure.forgotten.extend(entries.filter(|entry| entry.is_committed));
         }
-        logs
+        figure
     }
 
     /// Returns the end of a node's log: the [`Logs::WINDOW`] entries that the figure can show, and the entry before
@@ -91,6 +82,25 @@ impl<P: Spec> LogSource<P> {
         let Range { start, end } = (self.indices)(world, id);
         let first_shown = start.max(end.saturating_sub(Logs::WINDOW + 1));
         (first_shown..end).filter_map(|index| (self.entry)(world, id, index)).collect()
+    }
+}
+
+/// Decides whether entries show their command, their epoch or both. `final_entries` and `final_length` describe the
+/// longest log at the end of the run.
+fn choose_label(logs: &[Log], final_entries: &[Entry], final_length: usize) -> EntryLabel {
+    let all_entries = || logs.iter().flat_map(|log| &log.entries).chain(final_entries);
+    // An entry's tone stands for its epoch. Compacted entries are muted, so they reveal no epoch.
+    let mut tones = all_entries().map(|entry| entry.tone).filter(|tone| *tone != Tone::Muted);
+    let first_tone = tones.next();
+    let has_several_epochs = tones.any(|tone| Some(tone) != first_tone);
+    // If there are several entries and all are no-ops, only their epochs tell them apart.
+    let has_only_no_ops = all_entries().all(|entry| !entry.is_requested);
+    if final_length > 1 && has_only_no_ops {
+        EntryLabel::Epoch
+    } else if has_several_epochs {
+        EntryLabel::CommandAndEpoch
+    } else {
+        EntryLabel::Command
     }
 }
 
@@ -111,8 +121,8 @@ pub fn annotate<S: IntoIterator<Item = Seats>>(
 /// Decides where the clients are drawn. They stay above the rows if the run's last leader has the top row. Otherwise
 /// they move to the right, because their messages to the leader would have to cross other rows.
 pub fn place_clients(logs: &mut Logs, last_leader: Option<ProcessId>) {
-    let is_first = last_leader.is_none_or(|id| logs.logs.first().is_some_and(|log| log.id == id));
-    if !is_first {
+    let has_top_row = last_leader.is_none_or(|id| logs.logs.first().is_some_and(|log| log.id == id));
+    if !has_top_row {
         // The clients are drawn above the column `last_request`, or at the right if it is `None`.
         logs.last_request = None;
     }
@@ -126,7 +136,8 @@ pub fn elected<P: Spec>(cx: &DiagramContext<'_, P>, logs: Logs) -> Diagram {
     let has_clients = cx.clients().next().is_some();
     let entries_max = if has_clients { 1 } else { RING_ENTRIES_MAX };
     let stays_almost_empty = logs.last_index < logs.first_index + entries_max;
-    let is_election = stays_almost_empty && logs.logs.len() > 2;
+    let can_form_ring = logs.logs.len() > 2;
+    let is_election = stays_almost_empty && can_form_ring;
     Diagram::new(logs).arranged(if is_election { Arrangement::Ring } else { Arrangement::Rows })
 }
 
@@ -137,7 +148,7 @@ pub fn entry(index: u32, operation: Option<Text>, epoch: u32, name: EpochName) -
         Some(operation) => requested(index, operation, tone),
         None => unrequested(index, Text::key("diagram.log.no_op"), "nop", tone),
     };
-    // The figure uses the short name of the epoch if the full name does not fit.
+    // Each call of `epoch` adds one wording. The figure uses the short name if the full name does not fit.
     let full_name = name.of(epoch.into());
     let short_name = Text::plain(epoch.to_string());
     entry.epoch(full_name).epoch(short_name)
@@ -167,6 +178,7 @@ pub fn compacted(index: u32) -> Entry {
 /// Returns the line that is drawn across the logs just after a leader's commit index.
 pub fn commit_boundary(leader: ProcessId, commit: u32) -> Boundary {
     let boundary = Boundary::new(leader, commit + 1, Text::key("diagram.log.commit").with("index", number(commit)));
+    // A caption that contains one of these words is linked to the line.
     boundary.mentioned_as(Text::key("diagram.log.commit_words"))
 }
 
@@ -181,17 +193,20 @@ pub fn seats(
     Seats::new(format!("seats/{}/{}", owner.0, label.key), owner_first(owner, members), needed, tone).label(label)
 }
 
-/// Returns the entry whose confirmations are shown on a leader's card. That is the first uncommitted entry whose index
-/// satisfies `counts`. If there is no such entry, it is the leader's last entry.
+/// Returns the entry whose confirmations are shown on a leader's card.
+///
+/// This is the first uncommitted entry for which the leader counts confirmations. `is_counted` selects the indices of
+/// those entries. For example, a Raft leader counts confirmations only for entries of its own term. If there is no such
+/// entry, the leader's last entry is returned.
 ///
 /// Returns `None` once another node knows that the entry is committed, because nothing is awaited any more.
-pub fn awaited<'a>(logs: &Logs, leader: &'a Log, counts: impl Fn(u32) -> bool) -> Option<&'a Entry> {
-    let uncommitted = leader.entries.iter().find(|entry| !entry.is_committed && counts(entry.index));
+pub fn awaited<'a>(logs: &Logs, leader: &'a Log, is_counted: impl Fn(u32) -> bool) -> Option<&'a Entry> {
+    let uncommitted = leader.entries.iter().find(|entry| !entry.is_committed && is_counted(entry.index));
     let entry = uncommitted.or(leader.entries.last())?;
-    let mut others = logs.logs.iter().filter(|log| log.id != leader.id).flat_map(|log| &log.entries);
-    let is_known_to_others =
-        logs.logs.len() == 1 || others.any(|other| other.index == entry.index && other.is_committed);
-    if entry.is_committed && is_known_to_others { None } else { Some(entry) }
+    let mut other_entries = logs.logs.iter().filter(|log| log.id != leader.id).flat_map(|log| &log.entries);
+    let is_known_to_others = other_entries.any(|other| other.index == entry.index && other.is_committed);
+    let is_only_node = logs.logs.len() == 1;
+    if entry.is_committed && (is_known_to_others || is_only_node) { None } else { Some(entry) }
 }
 
 /// Returns the seats of the nodes that have confirmed an entry to its leader. They turn green once the entry is
@@ -210,6 +225,7 @@ pub fn confirmations(
     };
     let brief = if entry.is_committed { "figure.committed" } else { "diagram.log.needs_briefly" };
     let seats = entry_seats(owner, members, needed, entry, Text::key(key).with("entry", Arg::Text(Box::new(name))));
+    // If there are several seats, add a brief label. It is used if the full label does not fit.
     if needed > 1 { seats.label(Text::key(brief)) } else { seats }
 }
 
@@ -282,7 +298,9 @@ pub fn store_summary(store: &Store) -> Option<Text> {
             Value::Number(value) => format!("{key} = {value}"),
             Value::List(_) => format!("{key} = […]"),
         };
-        if !pairs.is_empty() && pairs.concat().len() + pair.len() > SUMMARY_MAX {
+        let length_so_far: usize = pairs.iter().map(String::len).sum();
+        // The first pair is always listed, however long it is.
+        if !pairs.is_empty() && length_so_far + pair.len() > SUMMARY_MAX {
             pairs.push("…".to_owned());
             break;
         }

@@ -7,15 +7,17 @@ use consistory_scene::diagram::Tie;
 /// The messages in flight between nodes.
 #[derive(Default)]
 pub struct Traffic {
-    /// The sender and receiver of each message that the diagram is about.
+    /// The featured messages, each as a line from its sender to its receiver.
     pub live: Vec<Tie>,
-    /// The messages that are drawn only as small dots. These are all other messages in flight. Messages that have just
-    /// arrived are included too, because the diagram draws its own arrows for them.
+    /// The messages that are drawn as small dots without arrows. There are two kinds:
+    ///
+    /// - messages in flight that are not featured;
+    /// - messages that have just arrived. The protocol's diagram draws its own arrows for these.
     pub receding: Vec<MessageId>,
 }
 
 impl Traffic {
-    /// Divides the messages. `is_featured` says whether the diagram is about a message.
+    /// Divides the messages. `is_featured` says whether the diagram highlights a message.
     pub fn new<P: Protocol>(cx: &DiagramContext<'_, P>, is_featured: impl Fn(&Flight, &P::Message) -> bool) -> Self {
         let mut traffic = Self::default();
         for (flight, message) in in_flight(cx.world) {
@@ -25,6 +27,7 @@ impl Traffic {
                 traffic.receding.push(flight.id);
             }
         }
+        // `steps` starts with the latest step. If a step delivers a message, its `item` is the message's id.
         let last_step_time = cx.steps().next().map(|step| step.record.time);
         let arrivals = cx
             .steps()
@@ -35,8 +38,8 @@ impl Traffic {
     }
 }
 
-/// Returns the flight that carries this message, for labels that depend on the sender. The message is identified by its
-/// address in memory, so it must be borrowed from `world`.
+/// Returns the flight that carries this message. A caller can use it to find the message's sender. The message is
+/// identified by its address in memory, so it must be borrowed from `world`.
 pub fn flight_of<'a, P: Protocol>(world: &'a World<P>, message: &P::Message) -> Option<&'a Flight> {
     in_flight(world).find(|(_, other)| core::ptr::eq(*other, message)).map(|(flight, _)| flight)
 }

@@ -15,6 +15,7 @@ const KEYS_MAX: usize = 4;
 /// Returns a row for each node. The indices of the entries run from 1 to `slots`.
 pub fn rows<P: Protocol>(cx: &DiagramContext<'_, P>, slots: usize, entries: impl Fn(ProcessId) -> Vec<Entry>) -> Logs {
     let logs = nodes(cx.world).map(|id| Log::new(id, entries(id))).collect();
+    // A store has keys where a log has indices, and versions where a log has epochs.
     let mut rows = Logs::new(logs, "diagram.store.key", "diagram.store.version");
     rows.is_store = true;
     // Even an empty store is drawn with one slot.
@@ -34,6 +35,7 @@ pub fn of_keys<'a, P: Protocol, K: Iterator<Item = &'a Key>>(
 ) -> Logs {
     // Include the keys from the end of the run, so that each key keeps its slot.
     let disks = nodes(cx.world).flat_map(|id| [cx.world.disk(id), cx.end().disk(id)]).flatten();
+    // No more than `KEYS_MAX` keys are shown, so no more are read from any disk.
     let stored_keys: BTreeSet<&Key> = disks.flat_map(|disk| keys(disk).take(KEYS_MAX)).collect();
     let entries = |id| {
         let keys_with_slots = stored_keys.iter().take(KEYS_MAX).zip(1..);
@@ -46,7 +48,8 @@ pub fn of_keys<'a, P: Protocol, K: Iterator<Item = &'a Key>>(
     rows
 }
 
-/// Returns the entry of a stored value: "x=1", or only "1" if there is little room.
+/// Returns the entry of a stored value: "x=1", or only "1" if there is little room. It is drawn like a committed
+/// entry of a log.
 pub fn entry(slot: u32, key: Key, value: String, tone: Tone) -> Entry {
     Entry::new(slot, Text::plain(format!("{key}={value}")), tone).or_shorter(Text::plain(value)).committed(true)
 }

@@ -15,12 +15,12 @@ use std::collections::BTreeSet;
 
 /// The greatest number of intervals between the labels of a time axis.
 const TICKS_MAX: u64 = 8;
-/// A span is too short to draw if it would fit into the visible period more often than this.
-const SPANS_MAX: u64 = 80;
+/// A span is drawn only if it covers at least 1/80 of the visible period.
+const SHORTEST_SPAN_DIVISOR: u64 = 80;
 /// The greatest number of trails that are drawn. The same limit applies to client operations.
 const TRAILS_MAX: usize = 120;
 /// The width below which a timeline shows less time. The unit is the width of one digit.
-const WIDE: u16 = 68;
+const FULL_WIDTH_MIN: u16 = 68;
 /// The least width, in digits, at which a timeline is legible.
 const NARROWEST: u16 = 28;
 /// How often a timeline is redrawn between steps, so that the line that marks the present keeps moving.
@@ -35,7 +35,7 @@ pub fn timeline_diagram(length: Time, draw: &dyn Fn(Time) -> Block) -> Diagram {
 
 /// Creates a diagram in which the lanes show all state, and the cards only the names.
 pub fn lanes_diagram(lanes: Block) -> Diagram {
-    Diagram::new(lanes).cards(CardDetail::Name).without_badges().slim_below(WIDE).narrowest(NARROWEST)
+    Diagram::new(lanes).cards(CardDetail::Name).without_badges().slim_below(FULL_WIDTH_MIN).narrowest(NARROWEST)
 }
 
 /// The steps that a diagram can look back on.
@@ -110,31 +110,32 @@ impl<'a> History<'a> {
 
     /// Returns the outages of a node, the oldest first. An ongoing outage is cut off at the present.
     pub fn outages(&self, world: &AnyWorld, id: ProcessId) -> Vec<Outage> {
-        let mut outages = Vec::new();
-        // The notes are read backwards, so an outage's end is seen before its start.
+        let mut outages: Vec<Outage> = Vec::new();
+        // The notes are read backwards, so an outage's end is seen before its start. `unmatched_end` holds that end
+        // until the start is found. If the node is down or paused now, its latest outage ends at the present.
         let mut unmatched_end = match world.process(id).map(|process| process.status) {
             Some(ProcessStatus::Up) | None => None,
             Some(status) => Some(OutageEnd { time: self.now, is_pause: status == ProcessStatus::Paused }),
         };
         for note in self.notes.iter().rev().filter(|note| note.actor() == id) {
-            // Only notes that change the node's status matter. A restart or a resumption is the end of an outage, and
-            // a pause or a crash is not.
-            let ended_here = match note.key {
-                notes::RESTARTED => Some(OutageEnd { time: note.time(), is_pause: false }),
-                notes::RESUMED => Some(OutageEnd { time: note.time(), is_pause: true }),
-                key if key == notes::PAUSED || notes::is_crash(key) => None,
-                _ => continue,
-            };
-            if unmatched_end.is_none() && note.key == notes::PAUSED {
+            let is_outage_start = note.key == notes::PAUSED || notes::is_crash(note.key);
+            let is_outage_end = matches!(note.key, notes::RESTARTED | notes::RESUMED);
+            if !is_outage_start && !is_outage_end {
+                continue;
+            }
+            if unmatched_end.is_none()
+                && note.key == notes::PAUSED
+                && let Some(next_outage) = outages.last()
+            {
                 // This pause was never resumed, so it lasted until the crash that starts the next outage.
-                unmatched_end =
-                    outages.last().map(|next: &Outage| OutageEnd { time: next.during.start, is_pause: true });
+                unmatched_end = Some(OutageEnd { time: next_outage.during.start, is_pause: true });
             }
             // The outage began with the last change of status before its end, which is this note.
             if let Some(end) = unmatched_end {
                 outages.push(Outage { during: note.time()..end.time, is_pause: end.is_pause });
             }
-            unmatched_end = ended_here;
+            unmatched_end =
+                is_outage_end.then(|| OutageEnd { time: note.time(), is_pause: note.key == notes::RESUMED });
         }
         // The oldest outage may have begun before the oldest known step.
         if let Some(end) = unmatched_end {
@@ -267,7 +268,8 @@ impl TimeAxis {
             }
         }
         for partition in &history.partitions {
-            self.lanes.partition(partition.on_axis(&|_, time| time));
+            let position_on_axis = |_step, time| time;
+            self.lanes.partition(partition.on_axis(&position_on_axis));
         }
         self.add_flights(world);
         self.lanes.follow(history.now, Text::key("diagram.now"));
@@ -305,7 +307,7 @@ impl TimeAxis {
     /// Adds an interval, unless its visible part would be only a sliver on a phone.
     pub fn span(&mut self, lane: usize, during: Range<Time>, chip: Chip) {
         let visible = during.end.min(self.window.end).saturating_sub(during.start.max(self.window.start));
-        if visible * SPANS_MAX >= self.window.end - self.window.start {
+        if visible * SHORTEST_SPAN_DIVISOR >= self.window.end - self.window.start {
             self.lanes.span(lane, during, chip);
         }
     }
@@ -317,11 +319,13 @@ pub fn minor_messages<P: Render>(cx: &DiagramContext<'_, P>, is_minor: &dyn Fn(&
     // `message()` is `None` for a client's request or reply.
     let minor = cx.world.flights().filter(|flight| flight.body.message().is_none_or(|message| is_minor(message.get())));
     let ended = cx.steps().filter(|step| matches!(step.record.kind, StepKind::Deliver | StepKind::Lose));
-    minor.map(|flight| flight.id).chain(ended.take(TRAILS_MAX).map(|step| MessageId(step.record.item))).collect()
+    let ids_with_trails = ended.take(TRAILS_MAX).map(|step| MessageId(step.record.item));
+    minor.map(|flight| flight.id).chain(ids_with_trails).collect()
 }
 
 /// Returns the name of the message between nodes that a step delivered or lost.
 pub fn message_name<M: StyledMessage>(step: &PastStep<'_>) -> Option<&'static str> {
+    // If a step delivers or loses a message, `detail` is the message's kind. `LOOKS` has a style for each kind.
     let style = M::LOOKS.get(usize::from(step.record.detail))?;
     matches!(step.record.kind, StepKind::Deliver | StepKind::Lose).then_some(style.name)
 }
@@ -340,7 +344,7 @@ pub fn round_up(value: u64) -> u64 {
 /// Returns a time in milliseconds, with one decimal unless that would be zero.
 pub fn duration(time: Time) -> Text {
     let whole = time / MS;
-    let tenths = time % MS / 100;
+    let tenths = (time % MS) / (MS / 10);
     let count = if tenths == 0 { whole.to_string() } else { format!("{whole}.{tenths}") };
     Text::key("diagram.milliseconds").with("count", Arg::Plain(count))
 }

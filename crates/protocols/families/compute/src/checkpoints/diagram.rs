@@ -4,12 +4,13 @@
 //! workers would restore after a crash. A step given as `u32` is a step of the computation, whereas a [`StepId`] or a
 //! [`PastStep`] is a step of the simulation.
 
+use super::chart::efficiency_chart;
 use super::node::{Message, Task, Timer};
 use super::notes;
 use super::phases::{Kind, Phase, phases, saved};
-use super::{Checkpoints, Mutant, properties, view};
+use super::{Checkpoints, Mutant, properties};
 use consistory_kernel::{MS, ProcessId, StepId, StepKind, Time, Violation, World};
-use consistory_protocol_api::blocks::cards::{count_badge, percent_text};
+use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::labels::named;
@@ -18,7 +19,7 @@ use consistory_protocol_api::diagram::{DiagramContext, PastNote, PastStep};
 use consistory_protocol_api::internal::timeline_diagram::{
     History, TimeAxis, duration, minor_messages, timeline_diagram,
 };
-use consistory_scene::diagram::{Alert, Block, Chart, Chip, Diagram, Lanes, Stroke};
+use consistory_scene::diagram::{Alert, Block, Chip, Diagram, Lanes, Stroke};
 use consistory_scene::{Arg, Text, Tone};
 use core::ops::Range;
 
@@ -28,10 +29,8 @@ const WORKERS_MAX: usize = 12;
 const VISIBLE_STEPS: u64 = 20;
 /// The greatest factor by which the visible time is extended to include the recovery line.
 const WIDENING_MAX: u64 = 2;
-/// The number of points on the curve of expected useful time.
-const CURVE_POINTS: u64 = 40;
 /// The colour of the tasks that compute a step.
-const COMPUTED: Tone = Tone::Epoch(1);
+pub(super) const COMPUTED: Tone = Tone::Epoch(1);
 /// The id by which the chart of useful time can be hidden.
 pub(super) const CHART: &str = "chart";
 
@@ -69,7 +68,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Checkpoints>) -> Diagram {
         }
     };
     let is_routine = |message: &Message| matches!(message, Message::Done(..) | Message::Assign(_, Task::Compute(_)));
-    // The scale follows the duration of a step. It is stretched so that a checkpoint is at most three steps wide.
+    // The timeline normally shows the time of `VISIBLE_STEPS` steps. If a checkpoint takes longer than three steps, the
+    // timeline shows more time, so that one checkpoint does not fill it.
     let checkpoint_duration = config.cost;
     let step_duration = config.work.max(checkpoint_duration / 3).max(10 * MS);
     timeline_diagram(VISIBLE_STEPS * step_duration, &draw).receding(minor_messages(cx, &is_routine)).note(job.note())
@@ -83,6 +83,22 @@ fn worker_ahead(world: &World<Checkpoints>) -> Option<(ProcessId, u32)> {
         Some((worker, step))
     };
     servers(world.node_count()).filter_map(newest).find(|(_, step)| *step > saved(world))
+}
+
+/// Adds a lane for the master and for each worker. Returns the index of the master's lane, and the indices of the
+/// workers' lanes. Lanes are numbered from the top, starting at 0.
+fn add_lanes(axis: &mut TimeAxis, workers: Vec<ProcessId>) -> (usize, Vec<usize>) {
+    // With exactly two workers, the master's lane lies between theirs, so that its messages cross no lane. Otherwise
+    // the master has the top lane.
+    let master_lane = match workers.len() {
+        2 => 1,
+        _ => 0,
+    };
+    let mut top_to_bottom = workers;
+    top_to_bottom.insert(master_lane, MASTER);
+    let all_lanes = top_to_bottom.iter().map(|id| axis.lanes.card_lane(*id));
+    let worker_lanes = all_lanes.filter(|lane| *lane != master_lane).collect();
+    (master_lane, worker_lanes)
 }
 
 impl WorkerTask<'_> {
@@ -99,13 +115,14 @@ impl WorkerTask<'_> {
             Kind::Save => numbered("checkpoints.diagram.checkpoint", step)
                 .or_shorter(Text::key("checkpoints.diagram.save"))
                 .tone(Tone::Good),
-            // `step` is the step before the task, so the task computes the next step.
+            // `step` is the last step that was completed before the task.
             Kind::Compute => numbered("checkpoints.step", step.map(|step| step + 1)).tone(COMPUTED),
         };
+        if is_lost && kind == Kind::Save {
+            return Some(chip.tone(Tone::Neutral).struck());
+        }
         let chip = if is_lost { chip.tone(Tone::Bad) } else { chip };
-        Some(if is_lost && kind == Kind::Save {
-            chip.tone(Tone::Neutral).struck()
-        } else if !self.is_finished {
+        Some(if !self.is_finished {
             chip.dashed()
         } else if is_lost || is_superseded || !is_complete {
             chip.pale()
@@ -187,30 +204,28 @@ impl<'a> Job<'a> {
         }
     }
 
+    /// Returns the visible period. It is normally `length` long, but is extended to the left, within a limit, to show
+    /// the checkpoints on the recovery line.
+    fn window(&self, length: Time, earliest_recovery: Option<Time>) -> Range<Time> {
+        let margin_after_present = length / 12;
+        let window = self.history.window(length, margin_after_present);
+        let checkpoint_duration = self.world.config().cost;
+        let checkpoint_start = earliest_recovery.map_or(window.start, |time| time.saturating_sub(checkpoint_duration));
+        let earliest_start = window.end.saturating_sub(WIDENING_MAX * length);
+        let start = window.start.min(checkpoint_start).max(earliest_start);
+        start..window.end
+    }
+
     fn lanes(&self, length: Time) -> Lanes {
         let workers = servers(self.world.node_count()).take(WORKERS_MAX);
         let workers: Vec<_> = workers.map(|worker| (worker, self.tasks(worker))).collect();
-        let margin_after_present = length / 12;
-        let mut window = self.history.window(length, margin_after_present);
         let earliest_recovery = workers.iter().filter_map(|(_, tasks)| self.recovery_time(tasks)).min();
-        // Extend the window to the left, within a limit, so that it shows the checkpoints on the recovery line.
-        let checkpoint_start =
-            earliest_recovery.map_or(window.start, |time| time.saturating_sub(self.world.config().cost));
-        let earliest_start = window.end.saturating_sub(WIDENING_MAX * length);
-        window.start = window.start.min(checkpoint_start).max(earliest_start);
+        let window = self.window(length, earliest_recovery);
         // All lanes are headed by cards, so no width is needed for labels.
         let label_width = 0;
         let mut axis = TimeAxis::new("job", window.clone(), label_width);
-        let mut order: Vec<ProcessId> = workers.iter().map(|(worker, _)| *worker).collect();
-        // With exactly two workers, the master's lane lies between theirs, so that its messages cross no lane.
-        // Otherwise it is the first lane.
-        let master_lane = match order.len() {
-            2 => 1,
-            _ => 0,
-        };
-        order.insert(master_lane, MASTER);
-        let mut worker_lanes: Vec<usize> = order.iter().map(|id| axis.lanes.card_lane(*id)).collect();
-        worker_lanes.retain(|lane| *lane != master_lane);
+        let (master_lane, worker_lanes) = add_lanes(&mut axis, workers.iter().map(|(worker, _)| *worker).collect());
+
         let master_recovery_point = (master_lane, earliest_recovery.unwrap_or(0).max(window.start));
         // The points of the recovery line, one for each lane from top to bottom.
         let mut recovery = Vec::new();
@@ -221,11 +236,13 @@ impl<'a> Job<'a> {
             recovery.push((lane, saved_at.max(window.start)));
         }
         recovery.insert(master_lane, master_recovery_point);
+
         let is_before_window = earliest_recovery.is_none_or(|time| time < window.start);
         let key =
             if is_before_window { "checkpoints.diagram.earlier_line" } else { "checkpoints.diagram.recovery_line" };
         let label = Chip::from(Text::key(key)).named(Text::key("checkpoints.diagram.recovery_line"));
         axis.lanes.cut(recovery, Stroke::thick(Tone::Good), Some(label.tone(Tone::Good).strong()));
+
         // The losses are drawn only once, below the bottom lane, from the tasks of that lane's worker.
         if let Some((_, tasks)) = workers.last() {
             // Together with the master's, there is one more lane than there are workers.
@@ -278,15 +295,16 @@ impl<'a> Job<'a> {
     /// because no checkpoint has saved them yet.
     fn draw_losses(&self, axis: &mut TimeAxis, lane: usize, tasks: &[WorkerTask<'_>]) {
         let saved_at = self.recovery_time(tasks).unwrap_or(0);
-        let is_step = |task: &WorkerTask<'_>| task.phase.kind == Kind::Compute && task.phase.is_complete;
-        let mut streak_start = 0;
-        // Each streak is either a sequence of completed steps, or a single other task.
-        for streak in tasks.chunk_by(|one, next| is_step(one) && is_step(next)) {
-            let is_lost = self.is_lost(tasks, streak_start);
-            streak_start += streak.len();
+        let is_completed_step = |task: &WorkerTask<'_>| task.phase.kind == Kind::Compute && task.phase.is_complete;
+        // Consecutive completed steps form a streak, which gets one bar. `chunk_by` also yields each of the other tasks
+        // as a streak of its own, and the loop skips those.
+        let mut first_task_index = 0;
+        for streak in tasks.chunk_by(|one, next| is_completed_step(one) && is_completed_step(next)) {
+            let is_lost = self.is_lost(tasks, first_task_index);
+            first_task_index += streak.len();
             let Some((first, last)) = streak.first().zip(streak.last()) else { continue };
             let is_saved = !is_lost && first.during.start < saved_at;
-            if !is_step(first) || is_saved {
+            if !is_completed_step(first) || is_saved {
                 continue;
             }
             if is_lost {
@@ -305,8 +323,8 @@ impl<'a> Job<'a> {
     fn draw_rollback(&self, axis: &mut TimeAxis, recovery_point: (usize, Time)) {
         let (lane, _) = recovery_point;
         let is_checkpoint_or_rollback = |note: &&PastNote<'_>| matches!(note.key, notes::COMPLETE | notes::BACK);
-        if let Some(note) =
-            self.history.notes.iter().rfind(is_checkpoint_or_rollback).filter(|note| note.key == notes::BACK)
+        if let Some(note) = self.history.notes.iter().rfind(is_checkpoint_or_rollback)
+            && note.key == notes::BACK
         {
             let label = Chip::from(count_badge("checkpoints.diagram.rollback", note.number("step").unwrap_or(0)));
             let label = label.tone(Tone::Bad).strong();
@@ -368,32 +386,6 @@ impl<'a> Job<'a> {
     }
 }
 
-/// Plots the share of useful time, in thousandths, against the checkpoint interval, and marks the optimum by Young's
-/// formula. Returns `None` unless workers fail at random.
-fn efficiency_chart(world: &World<Checkpoints>) -> Option<Chart> {
-    let optimal_interval = view::young_interval(world)?;
-    let configured_interval = u64::from(world.config().every);
-    let interval_max = (4 * optimal_interval).max(configured_interval);
-    let share_max = 1_000;
-    let axis_ends = (interval_max, share_max);
-    let formats: [fn(u64) -> Text; 2] =
-        [|steps| count_badge("checkpoints.diagram.steps", steps), consistory_protocol_api::internal::axes::share];
-    let mut chart = Chart::new("efficiency", Text::key("checkpoints.diagram.chart"), axis_ends, formats);
-    let expected = |steps| Some((steps, view::expected_useful_fraction(world, steps)?));
-    let curve = (1..=CURVE_POINTS).filter_map(|point| expected((interval_max * point).div_ceil(CURVE_POINTS)));
-    chart.line(Stroke::thin(Tone::Neutral).dashed(), curve);
-    let optimum = expected(optimal_interval)?;
-    chart.dot(Tone::Good, optimum);
-    chart.label(optimum, Chip::from(count_badge("checkpoints.diagram.young", optimal_interval)).tone(Tone::Good));
-    if let Some(useful_thousandths) = view::useful_fraction(world) {
-        chart.dot(COMPUTED, (configured_interval, useful_thousandths));
-        let rounded_percent = (useful_thousandths + 5) / 10;
-        let label = percent_text("checkpoints.diagram.this_run", rounded_percent);
-        chart.label((configured_interval, useful_thousandths), Chip::from(label).tone(COMPUTED));
-    }
-    Some(chart)
-}
-
 pub(super) fn message_label(message: &Message) -> Option<Text> {
     let Message::Assign(_, task) = message else { return None };
     Some(match *task {
@@ -404,6 +396,7 @@ pub(super) fn message_label(message: &Message) -> Option<Text> {
 }
 
 pub(super) fn violation(world: &World<Checkpoints>, violation: &Violation) -> Option<Alert> {
+    // Each alert contrasts two facts. `worded` makes a fact from the translation keys of its heading and its value.
     let complete = worded("checkpoints.conflict.complete", "checkpoints.conflict.saved");
     let worker_text = |key, worker| node_text(key, worker).with("count", number(saved(world)));
     Some(match (violation.property, &violation.nodes[..], worker_ahead(world)) {
@@ -473,13 +466,16 @@ mod tests {
         let no_mutants = 0;
         let timeline = rolled_back(no_mutants);
         let job = Job::new(&DiagramContext::new(&timeline, None));
-        assert_eq!(recovery(&job), [(Some(3), 3); 3]);
+        let checkpoint_step = Some(3);
+        let lost_steps = 3;
+        assert_eq!(recovery(&job), [(checkpoint_step, lost_steps); 3]);
         assert_eq!(job.note().key, "checkpoints.diagram.note.rolled_back");
     }
 
     #[test]
     fn workers_that_restore_their_newest_checkpoint_keep_its_steps() {
-        let timeline = rolled_back(1 << u8::from(Mutant::RestoreNewest));
+        let mutant_bit = 1 << u8::from(Mutant::RestoreNewest);
+        let timeline = rolled_back(mutant_bit);
         let job = Job::new(&DiagramContext::new(&timeline, None));
         assert_eq!(recovery(&job), [(Some(6), 0), (Some(3), 3), (Some(6), 0)]);
         assert_eq!(job.note().key, "checkpoints.diagram.note.ahead");

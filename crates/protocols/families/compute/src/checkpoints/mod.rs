@@ -2,6 +2,7 @@
 //! workers' results from the previous one. When one worker loses its state, all roll back. Young (1974) gives the
 //! optimal checkpoint interval.
 
+mod chart;
 mod diagram;
 mod node;
 mod notes;

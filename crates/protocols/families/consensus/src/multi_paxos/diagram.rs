@@ -77,9 +77,8 @@ fn status(proposer: Option<&Node>) -> Vec<Remark> {
     status
 }
 
-/// Returns the quorum on a node's card. A candidate shows its promises. A leader shows the acceptors of its first open
-/// slot. If no slot is open, the leader shows the acceptors of its last slot, but only while no other node knows that
-/// this slot is chosen.
+/// Returns the quorum on a node's card. A candidate shows its promises. A leader usually shows the acceptors of its
+/// first open slot. [`chosen_seats`] and [`new_leader_seats`] are the exceptions.
 fn seats(world: &World<MultiPaxos>, logs: &Logs, log: &Log) -> Option<Seats> {
     let node = world.node(log.id)?;
     match &node.role {
@@ -97,35 +96,44 @@ fn seats(world: &World<MultiPaxos>, logs: &Logs, log: &Log) -> Option<Seats> {
         Role::Leader(state) => {
             let open_slots = &state.flight;
             let Some((slot, accepted)) = open_slots.first_key_value() else {
-                // Without an open slot, `awaited` returns the last entry, until another node knows that it is chosen.
-                let is_open = |_slot| false;
-                let entry = log_diagram::awaited(logs, log, is_open).filter(|entry| entry.is_committed)?;
-                let ballot = |id| proposal_at(world, id, entry.index).map(|proposal| proposal.ballot);
-                let members = nodes(world).filter(|id| ballot(*id) == ballot(log.id));
-                let label = Text::key("multi-paxos.diagram.is_chosen").with("slot", number(entry.index));
-                return Some(log_diagram::seats(log.id, members, quorum(world), Tone::Good, label));
+                return chosen_seats(world, logs, log);
             };
-            let has_promised = |id: &ProcessId| world.node(*id).is_some_and(|other| other.promised == node.promised);
-            // A new leader shows its promises until another node has accepted one of its proposals.
-            let is_new = !logs.logs.iter().any(|other| other.id != log.id && has_accepted(world, other, node.promised));
-            // The leader's own promise alone is not worth showing.
-            let promises_needed = quorum(world).max(2);
-            if is_new && nodes(world).filter(has_promised).count() >= promises_needed {
-                let label = Text::key("multi-paxos.diagram.elected");
-                return Some(log_diagram::seats(
-                    log.id,
-                    nodes(world).filter(has_promised),
-                    quorum(world),
-                    Tone::Good,
-                    label,
-                ));
+            if let Some(promises) = new_leader_seats(world, logs, log.id, node.promised) {
+                return Some(promises);
             }
             let entry = log.entries.iter().find(|entry| entry.index == *slot)?;
             let label = Text::key("multi-paxos.diagram.accepted").with("slot", number(*slot));
             let seats = log_diagram::seats(log.id, accepted.nodes(), quorum(world), entry.tone, label);
+            // The brief label is used if the full label does not fit.
             Some(seats.label(Text::key("multi-paxos.diagram.accepted_briefly")))
         }
     }
+}
+
+/// Returns the acceptors of a leader's last slot, if that slot is chosen and no other node knows it yet.
+fn chosen_seats(world: &World<MultiPaxos>, logs: &Logs, leader: &Log) -> Option<Seats> {
+    // The leader counts acceptances for no slot, so `awaited` considers only the leader's last entry.
+    let is_counted = |_slot| false;
+    let entry = log_diagram::awaited(logs, leader, is_counted).filter(|entry| entry.is_committed)?;
+    let ballot = |id| proposal_at(world, id, entry.index).map(|proposal| proposal.ballot);
+    let acceptors = nodes(world).filter(|id| ballot(*id) == ballot(leader.id));
+    let label = Text::key("multi-paxos.diagram.is_chosen").with("slot", number(entry.index));
+    Some(log_diagram::seats(leader.id, acceptors, quorum(world), Tone::Good, label))
+}
+
+/// Returns the promises that have elected a leader. Returns `None` once another node has accepted one of the leader's
+/// proposals.
+fn new_leader_seats(world: &World<MultiPaxos>, logs: &Logs, leader: ProcessId, ballot: Ballot) -> Option<Seats> {
+    if logs.logs.iter().any(|other| other.id != leader && has_accepted(world, other, ballot)) {
+        return None;
+    }
+    let has_promised = |id: &ProcessId| world.node(*id).is_some_and(|node| node.promised == ballot);
+    // Even if the quorum is 1, require two promises. The leader's own promise alone is not worth showing.
+    if nodes(world).filter(has_promised).count() < quorum(world).max(2) {
+        return None;
+    }
+    let label = Text::key("multi-paxos.diagram.elected");
+    Some(log_diagram::seats(leader, nodes(world).filter(has_promised), quorum(world), Tone::Good, label))
 }
 
 /// Returns the proposal that a node has for a slot.
@@ -145,6 +153,7 @@ fn facts(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Remark> {
     let Some(node) = world.node(id) else { return Vec::new() };
     let mut facts = Vec::new();
     if node.role == Role::Follower && node.promised != Ballot::NONE {
+        // `about` names the remark, so that a step of a walkthrough can show or hide it.
         facts.push(detail(with_ballot("multi-paxos.diagram.promised", node.promised)).about("promises"));
     }
     let uses_leases = world.config().lease > 0;
@@ -192,7 +201,7 @@ pub(super) fn note(world: &World<MultiPaxos>, proposer: Option<(ProcessId, &Node
             slot_text("multi-paxos.diagram.first_pending", *slot, &accepted.to_vec())
         }
         Some((slot, accepted)) => slot_text("multi-paxos.diagram.pending", *slot, &accepted.to_vec()),
-        // This sentence mentions neither a slot nor nodes, so the last two arguments are only placeholders.
+        // Nothing has been proposed yet. The sentence for this case ignores the slot and the list of nodes.
         None if prefix == 0 => slot_text("multi-paxos.diagram.ready", 0, &[]),
         None => {
             let holders: Vec<_> = nodes(world).filter(|other| command(*other) == command(id)).collect();
@@ -208,8 +217,8 @@ pub(super) fn log_content(world: &World<MultiPaxos>, to: ProcessId, message: &Me
         Message::Prepare { from, .. } => Some(LogContent::starting_at(*from)),
         Message::Accepted { slot, .. } | Message::CatchUp { from: slot, .. } => Some(LogContent::at(*slot)),
         Message::Promise { accepted, .. } => {
-            // Show every slot that the candidate has asked about, up to the last reported one, including the empty
-            // slots.
+            // Show the slots from the first slot that the candidate asked about to the last slot in the promise. A slot
+            // for which the acceptor reports nothing is shown as a dash.
             let mut first = accepted.first()?.slot;
             if let Some(Role::Candidate { from, .. }) = world.node(to).map(|node| &node.role) {
                 first = first.min(*from);
@@ -255,6 +264,7 @@ pub(super) fn message_label(message: &Message) -> Text {
     }
 }
 
+/// If a node has applied two entries at the same slot, returns the earlier entry for the alert.
 pub(super) fn earlier_fact(cx: &DiagramContext<'_, MultiPaxos>, violation: &Violation) -> Option<ConflictFact> {
     if violation.property != properties::INTEGRITY {
         return None;
@@ -281,32 +291,40 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
     const APPLIED_TWICE: &str = "multi-paxos.diagram.applied_twice";
     let id = *violation.nodes.first()?;
     let monitor = world.monitor();
+    // The monitor records the details of each violation. They are wrapped in `Unhashed`.
     let evidence = monitor.evidence.0;
     // Returns a sentence with two ballots as its arguments `one` and `other`.
     let about_ballots = |key, one, other| {
         let argument = |ballot| Arg::Text(Box::new(brief_ballot(ballot)));
         node_text(key, id).with("one", argument(one)).with("other", argument(other))
     };
-    let conflict = |key, slot, [one, other]: [Ballot; 2], heading| {
+    // Returns an alert that contrasts the command chosen for a slot with a rival command from another ballot.
+    let slot_conflict = |key, slot, chosen_ballot, rival_ballot, rival_heading| {
         let holders = nodes(world).filter(|id| proposal_at(world, *id, slot).is_some());
-        Alert::new(about_ballots(key, one, other).with("index", number(slot)))
+        Alert::new(about_ballots(key, chosen_ballot, rival_ballot).with("index", number(slot)))
             .marking(holders.map(|id| entry_key(id, slot)))
             .between(
                 "multi-paxos.conflict.slot",
-                ballot_fact(world, CHOSEN, slot, one),
-                ballot_fact(world, heading, slot, other),
+                ballot_fact(world, CHOSEN, slot, chosen_ballot),
+                ballot_fact(world, rival_heading, slot, rival_ballot),
             )
     };
     Some(match violation.property {
         properties::AGREEMENT => {
             let Entry { slot, ballot, .. } = evidence.disagreeing?;
             let (chosen_ballot, _) = monitor.slots.conflict(slot)?;
-            conflict("multi-paxos.diagram.conflict", slot, [chosen_ballot, ballot], CHOSEN)
+            slot_conflict("multi-paxos.diagram.conflict", slot, chosen_ballot, ballot, CHOSEN)
         }
         properties::CHOSEN_IS_STABLE => {
             let slot = evidence.unstable?;
-            let ballots = monitor.slots.conflict(slot)?.into();
-            conflict("multi-paxos.diagram.unstable", slot, ballots, "multi-paxos.conflict.accepted")
+            let (chosen_ballot, rival_ballot) = monitor.slots.conflict(slot)?;
+            slot_conflict(
+                "multi-paxos.diagram.unstable",
+                slot,
+                chosen_ballot,
+                rival_ballot,
+                "multi-paxos.conflict.accepted",
+            )
         }
         properties::STATE_MACHINE_SAFETY => {
             SOURCE.applied(world, &monitor.applied, ["multi-paxos.diagram.applied_differently", APPLIED_TWICE])?
@@ -318,7 +336,8 @@ pub(super) fn violation(world: &World<MultiPaxos>, violation: &Violation) -> Opt
         properties::PROMISE_KEPT => {
             let (ballot, promised) = evidence.broken_promise?;
             let alert = Alert::new(about_ballots("multi-paxos.diagram.broken_promise", ballot, promised));
-            // The sentence calls the promised ballot "other", and the lower ballot "one".
+            // `broken_promise` takes the two ballots from the sentence's arguments. `about_ballots` has put the
+            // promised ballot into the argument "other", and the lower ballot into the argument "one".
             broken_promise(alert, "other", "one")
         }
         properties::VALIDITY => {

@@ -22,7 +22,7 @@ const INSET: f64 = space::XS;
 const GAP_MIN: f64 = space::XS;
 /// The greatest gap between two rows.
 const GAP_MAX: f64 = space::XXL;
-/// A row grows to at most this multiple of its least height.
+/// If there is spare height, a row grows to at most this multiple of its minimum height.
 const GROWTH_MAX: f64 = 3.6;
 /// Replaces [`GROWTH_MAX`] in a fan whose rows have bars.
 const BAR_GROWTH_MAX: f64 = 1.8;
@@ -124,7 +124,7 @@ impl Fan {
         Self { source, beside, above, heading: None, rows: rows.into_iter().collect() }
     }
 
-    /// Sets one line above the rows, which is aligned with their content.
+    /// Sets a one-line heading above the rows. The heading is aligned with the content of the rows.
     #[must_use]
     pub fn heading(self, heading: impl Into<Block>) -> Self {
         Self { heading: Some(heading.into()), ..self }
@@ -138,8 +138,9 @@ impl Fan {
     /// adjacent, they are moved to the bottom, so that the line of the partition need not wind between the rows.
     fn ordered_rows(&self, canvas: &Canvas<'_>) -> Vec<&FanRow> {
         let is_cut_off = |row: &FanRow| canvas.routing.separates(self.source, row.id);
-        let cut_off_group_count = self.rows.split(|row| !is_cut_off(row)).filter(|rows| !rows.is_empty()).count();
-        if cut_off_group_count <= 1 {
+        // Splitting the list at each reachable row leaves the stretches of adjacent cut-off rows.
+        let cut_off_stretches = self.rows.split(|row| !is_cut_off(row)).filter(|rows| !rows.is_empty());
+        if cut_off_stretches.count() <= 1 {
             return self.rows.iter().collect();
         }
         let (cut_off, reached): (Vec<_>, Vec<_>) = self.rows.iter().partition(|row| is_cut_off(row));
@@ -157,17 +158,17 @@ impl Fan {
     fn parts(&self, sizing: &Sizing<'_>, width: f64) -> Stack<Part> {
         let growth = if self.has_bars() { BAR_GROWTH_MAX } else { GROWTH_MAX };
         let rows_height = self.least_row_spacing(sizing) * as_length(self.rows.len());
-        let mut least = rows_height;
+        let mut height_min = rows_height;
         let mut stack = Stack::new();
         if width >= breakpoint::WIDE {
-            least = rows_height.max(self.beside.least_height(sizing, self.beside.preferred_width(sizing)));
+            height_min = rows_height.max(self.beside.least_height(sizing, self.beside.preferred_width(sizing)));
             stack.gap(WIDE.heading_height);
         } else {
             stack.add(Part::Source, self.above.least_height(sizing, width));
             stack.gap(NARROW.heading_height);
         }
-        let extra_height_max = (growth * rows_height - least).max(0.0);
-        stack.add(Part::Rows, Length::growing(least, 1.0).by_at_most(extra_height_max));
+        let extra_height_max = (growth * rows_height - height_min).max(0.0);
+        stack.add(Part::Rows, Length::growing(height_min, 1.0).by_at_most(extra_height_max));
         stack
     }
 
@@ -189,20 +190,20 @@ impl Fan {
         rows.with_left(source.right())
     }
 
-    /// Draws the line from the source to a row, through the strip `room`.
-    fn paint_line(&self, canvas: &mut Canvas<'_>, row: &FanRow, room: Rect) {
+    /// Draws the line from the source to a row, through `strip`, which is the space at the left of the row.
+    fn paint_line(&self, canvas: &mut Canvas<'_>, row: &FanRow, strip: Rect) {
         let Some(source) = canvas.find(&self.source.into()) else { return };
-        let end = Point { x: room.right() - space::XXS, ..room.centre };
+        let end = Point { x: strip.right() - space::XXS, ..strip.centre };
         // The extra pixel allows for rounding errors.
-        let is_source_beside = source.right() <= room.left() + 1.0;
+        let is_source_beside = source.right() <= strip.left() + 1.0;
         // The four points of a cubic Bézier curve: an S from the source's side, or an L from its bottom.
         let curve = if is_source_beside {
             let start = Point { x: source.right(), ..source.centre };
-            [start, Point { x: room.centre.x, ..start }, room.centre, end]
+            [start, Point { x: strip.centre.x, ..start }, strip.centre, end]
         } else {
-            // The line runs down near the left edge of the strip. A wide strip does not move the line further from
-            // the rows than `NARROW` does.
-            let left = room.left().max(room.right() - NARROW.lines_width);
+            // The line runs down near the left edge of the strip. If the strip is wider than in the `NARROW` spacing,
+            // the extra width stays empty at the left of the line.
+            let left = strip.left().max(strip.right() - NARROW.lines_width);
             let start = Point { x: left + 2.0 * INSET, y: source.bottom() };
             let corner = Point { x: start.x, ..end };
             [start, corner, corner, end]
@@ -226,8 +227,8 @@ impl Fan {
         });
         let mut back = curve;
         back.reverse();
-        // Messages back to the source also travel on the line, but each is registered on its own. Registering the whole
-        // reverse link would also highlight the paths of past heartbeats.
+        // Messages back to the source also travel on the line. Only the messages that are now in flight are registered,
+        // one by one. `Carried::Link` would also match heartbeats that have already arrived, and highlight their paths.
         let flights = canvas.sizing.scene.flights.iter();
         for flight in flights.filter(|flight| flight.from == row.id && flight.to == self.source) {
             canvas.routing.carriers.push(Carrier { carries: Carried::One(flight.id), curve: back, is_labelled: false });
@@ -286,7 +287,8 @@ impl Element for Fan {
         let row_spacing = area.height / as_length(self.rows.len().max(1));
         // Half of a row's spare height goes to the gap.
         let gap = (GAP_MIN + (row_spacing - self.least_row_spacing(&canvas.sizing)) / 2.0).min(GAP_MAX);
-        // The heading itself has the same height in every view, and is directly above the rows.
+        // The heading is directly above the rows. A narrow view leaves more space there, but the heading itself always
+        // has the height from `WIDE`.
         let heading_area =
             Rect::from_top_left(left, area.top() - WIDE.heading_height, right - left, WIDE.heading_height);
         if let Some(heading) = &self.heading {

@@ -17,8 +17,8 @@ pub(super) fn explain(canvas: &mut Canvas<'_>) {
     let has_time_axis = !canvas.routing.past.lanes.is_empty();
     let is_partitioned = !scene.groups.is_empty();
     let are_all_open = open.len() == scene.clients.len();
-    let has_caption = !canvas.step.caption().is_empty();
-    if !is_partitioned || !are_all_open || has_time_axis || has_caption {
+    let is_walkthrough_step = !canvas.step.caption().is_empty();
+    if !is_partitioned || !are_all_open || has_time_axis || is_walkthrough_step {
         return;
     }
     // In a narrow view, a client's messages need the space beside it, unless the diagram draws logs as rows.
@@ -33,7 +33,7 @@ pub(super) fn explain(canvas: &mut Canvas<'_>) {
         let is_at_same_height = |node: &Card| {
             canvas.card(node.id).is_some_and(|card| (card.centre.y - client.centre.y).abs() < client.height)
         };
-        // If a node is at the client's height, their messages need the space beside the client.
+        // If a node is level with the client, the messages between the two need the space beside the client.
         if !scene.cards.iter().any(is_at_same_height) {
             let offset = client.width / 2.0 + label_width / 2.0 + space::M;
             centres.extend([client.centre.moved(-offset, 0.0), client.centre.moved(offset, 0.0)]);

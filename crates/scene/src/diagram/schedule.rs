@@ -1,7 +1,8 @@
 //! [`Schedule`]: the statements of several clients in one order, with a column for each client.
 //!
-//! The *sheet* is the whole table. Each statement is a *line*, which is drawn in a *band*: a horizontal strip across
-//! the sheet. A *cell* is the part of a band that the statement takes. A long text may wrap into two *rows*.
+//! The table is called the *sheet*. Each statement is one *line* of the sheet, although a long text may wrap into two
+//! *rows*. A line's *band* is its horizontal strip across the whole sheet. A line's *cell* is the part of the band that
+//! holds its text and its results. A *gutter* is the gap between two columns, where the arrows run.
 
 use super::block::{Element, into_block};
 use super::canvas::{CHIP_HEIGHT, Canvas, Layer};
@@ -25,16 +26,16 @@ const NUMBER_WIDTH: f64 = 24.0;
 const PITCH_MIN: f64 = height::LINE;
 /// The greatest height of a band.
 const PITCH_MAX: f64 = height::TALL;
-/// The number of lines of an abridged schedule. The prompts, if there are any, count as one line.
+/// The number of lines that remain if the schedule is abridged to fit a low view. Input prompts replace one of them.
 const LINES_MIN: usize = 4;
-/// The part of a column's width that is left for the arrows.
+/// The width of a gutter, as a fraction of the distance from one column to the next.
 const GUTTER_SHARE: f64 = 0.1;
 /// The least width of a sheet that shows the statements' numbers.
 const NUMBERED_SHEET_WIDTH_MIN: f64 = 300.0;
 /// The least width of a column that shows the longer texts.
 const WIDE_COLUMN_WIDTH_MIN: f64 = 240.0;
-/// The fraction of the sheet's width that a long SQL statement leaves free, so that its alignment still shows which
-/// client it belongs to.
+/// A long line in the small font, such as an SQL statement, leaves this fraction of the width free. The line is then
+/// visibly aligned to the left or to the right, which shows its client.
 const INDENT_SHARE: f64 = 0.06;
 const INSET: f64 = space::S;
 const PROMPT_HEIGHT: f64 = client::HEIGHT;
@@ -116,7 +117,8 @@ impl ScheduleLine {
         Self { longer: Some(text), ..self }
     }
 
-    /// Adds a text to show instead. The first one that fits across all columns is used.
+    /// Adds a text that is preferred to the line's usual text. The line shows the first preferred text that fits across
+    /// all columns.
     #[must_use]
     pub fn preferring(mut self, text: String) -> Self {
         self.preferred.push(text);
@@ -143,15 +145,19 @@ impl ScheduleLine {
     /// Draws the line, and returns its cell. A long line extends into the other columns. It is then tinted in `tone`,
     /// the colour of its own column, to show where it belongs.
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, band: Rect, column: Rect, tone: Tone) -> Rect {
-        let columns = columns_area(band);
+        let all_columns = columns_area(band);
         let results_width: f64 = self.results.iter().map(|chip| chip.natural_width(canvas) + INSET).sum();
-        let (text, font) = self.wording(canvas, band, column, columns.width - results_width - 2.0 * INSET);
+        let (text, font) = self.wording(canvas, band, column, all_columns.width - results_width - 2.0 * INSET);
         let padding = results_width + 2.0 * INSET;
-        let rows_max = if self.is_small && columns.height >= 2.0 * height::TEXT { 2 } else { 1 };
-        let widest = if self.is_small { columns.width * (1.0 - INDENT_SHARE) } else { columns.width };
+        let rows_max = if self.is_small && all_columns.height >= 2.0 * height::TEXT { 2 } else { 1 };
+        let widest = if self.is_small { all_columns.width * (1.0 - INDENT_SHARE) } else { all_columns.width };
         let width = (least_width(&text, font, rows_max) + padding).min(widest).max(column.width);
-        let cell =
-            Rect::from_top_left(column.left().min(columns.right() - width), columns.top(), width, columns.height);
+        let cell = Rect::from_top_left(
+            column.left().min(all_columns.right() - width),
+            all_columns.top(),
+            width,
+            all_columns.height,
+        );
         // The results are aligned with the right end of the cell.
         let mut left = cell.right() - results_width;
         for (index, chip) in self.results.iter().enumerate() {
@@ -202,6 +208,7 @@ impl ScheduleLine {
 fn wrap_into_rows(canvas: &mut Canvas<'_>, text: &str, font: Font, width: f64, rows_max: usize) -> Vec<String> {
     let mut rows = font.wrap(text, width - INSET);
     let row_count = rows_max.min(rows.len());
+    // The wrapping may have made more than two rows. All rows after the first are joined again.
     let last_row = if row_count == 1 { text.to_owned() } else { rows[1..].join(" ") };
     rows.truncate(row_count - 1);
     rows.push(canvas.fitted(&last_row, font, width));
@@ -233,16 +240,17 @@ fn columns_area(band: Rect) -> Rect {
 }
 
 impl Column {
-    fn paint(&self, canvas: &mut Canvas<'_>, cell: Rect) {
-        let client = Rect { height: height::CHIP + space::XXS, ..cell.left_part(CLIENT_WIDTH) };
+    /// Draws the column's heading: the client, and the name and the status of its transaction.
+    fn paint(&self, canvas: &mut Canvas<'_>, heading: Rect) {
+        let client = Rect { height: height::CHIP + space::XXS, ..heading.left_part(CLIENT_WIDTH) };
         canvas.place(self.client, client);
-        canvas.set_outline(self.client, cell);
+        canvas.set_outline(self.client, heading);
         canvas.set_side(super::routing::UP);
         let font = Font::bold(font_size::NAME);
-        let mut item = Item::new(&format!("column/{}", self.client.0), cell);
-        let mut at = Point { x: client.right() + INSET, ..cell.centre };
+        let mut item = Item::new(&format!("column/{}", self.client.0), heading);
+        let mut at = Point { x: client.right() + INSET, ..heading.centre };
         item.write(
-            canvas.fitted(&self.name, font, cell.right() + INSET - at.x),
+            canvas.fitted(&self.name, font, heading.right() + INSET - at.x),
             at,
             font,
             Align::Start,
@@ -251,11 +259,11 @@ impl Column {
         at.x += font.width(&self.name) + INSET;
         let status = canvas.translate(&self.status);
         canvas.describe(format!("{}: {} {status}", canvas.name_of(&self.client.into()), self.name));
-        if at.x + Font::REGULAR.width(&status) <= cell.right() + INSET {
+        if at.x + Font::REGULAR.width(&status) <= heading.right() + INSET {
             item.write(status, at, Font::REGULAR, Align::Start, Ink::Soft);
         }
         canvas.vocabulary.add(&self.name, self.tone, Target::Item(item.key.clone()));
-        canvas.anchor(&self.name, cell);
+        canvas.anchor(&self.name, heading);
         canvas.add(Layer::Content, item);
     }
 }
@@ -272,6 +280,7 @@ impl Link {
         let mut end = Point { x: to.centre.x - direction * to.width / 2.0, y: to.centre.y - vertical_shift };
         if (end.x - start.x) * direction < 0.0 {
             // The cells overlap horizontally, so the arrow ends on the top or bottom edge of its target.
+            // The end is a little ahead of the start, but stays within the target's width.
             end.x = (start.x + direction * 2.0 * INSET).max(to.left() + INSET).min(to.right() - INSET);
             end.y = to.centre.y - vertical_shift.signum() * to.height / 2.0;
         }
@@ -283,8 +292,9 @@ impl Link {
         self.stroke.draw(&mut item, straight(start, end), has_head);
         canvas.add(Layer::Lines, item);
         let full_width = self.label.natural_width(canvas);
-        // The full label must fit beside the first cell and its gutter, within the width that the two cells span.
-        let has_room = full_width + from.width * (1.0 + GUTTER_SHARE) <= from.union(to).width;
+        // The label must not stick out beyond the two cells. If the full text would, the short text is used.
+        let source_with_gutter = from.width * (1.0 + GUTTER_SHARE);
+        let has_room = full_width + source_with_gutter <= from.union(to).width;
         let width = if has_room { full_width } else { self.label.short_width(canvas) };
         let rect = Rect {
             centre: Point { x: start.x + direction * (from.width * GUTTER_SHARE + INSET + width / 2.0), ..from.centre },
@@ -305,7 +315,8 @@ impl Schedule {
         Self { capacity: capacity.max(LINES_MIN), columns: Vec::new(), lines, links: Vec::new(), has_prompts: false }
     }
 
-    /// Adds the column of a client, with the name and the status of its transaction. Alerts refer to it by that name.
+    /// Adds the column of a client, with the name and the status of its transaction. An arrow or a region of the
+    /// diagram can refer to the column's heading by that name.
     pub fn column(&mut self, client: ProcessId, name: String, tone: Tone, status: Text) {
         self.columns.push(Column { client, name, tone, status });
     }
@@ -328,10 +339,11 @@ impl Schedule {
 
     /// Returns the part of a band that is in a client's column. Without a client, returns the part that all columns
     /// share.
-    fn cell(&self, band: Rect, client: Option<ProcessId>) -> Rect {
+    fn column_part(&self, band: Rect, client: Option<ProcessId>) -> Rect {
         let all = columns_area(band);
         let Some(index) = self.columns.iter().position(|column| Some(column.client) == client) else { return all };
-        // The last column has no gutter after it.
+        // Each column takes one pitch, including its gutter. The last column has no gutter, so the total width is
+        // `GUTTER_SHARE` pitches less.
         let pitch = all.width / (as_length(self.columns.len()) - GUTTER_SHARE);
         Rect::from_top_left(all.left() + as_length(index) * pitch, all.top(), pitch * (1.0 - GUTTER_SHARE), all.height)
     }
@@ -359,38 +371,46 @@ impl Element for Schedule {
         let room = rect.height - HEADER_HEIGHT - self.footer_height();
         let pitch = (room / as_length(self.capacity)).clamp(PITCH_MIN, PITCH_MAX);
         // Half a pixel of tolerance keeps rounding errors from dropping a line.
-        let shown = floor_count((room + 0.5) / pitch);
-        let first = self.lines.len().saturating_sub(shown);
+        let visible_count = floor_count((room + 0.5) / pitch);
+        let first_visible = self.lines.len().saturating_sub(visible_count);
         let header = rect.top_part(HEADER_HEIGHT);
         let mut sheet = Item::new("schedule", rect);
         sheet.shapes.push(Shape::rounded(rect, radius::CARD).filled(Ink::Card).stroked(Ink::Line, line::THIN));
         for column in &self.columns {
-            let cell = self.cell(header, Some(column.client));
-            let edge = [header.bottom(), rect.bottom()].map(|y| Point { x: cell.left() - INSET, y });
+            let heading = self.column_part(header, Some(column.client));
+            let edge = [header.bottom(), rect.bottom()].map(|y| Point { x: heading.left() - INSET, y });
             // A column at the sheet's left border needs no dividing line.
             if edge[0].x > rect.left() + 1.0 {
                 sheet.shapes.push(Shape::line(&edge, Ink::Line, line::THIN));
             }
-            column.paint(canvas, cell);
+            column.paint(canvas, heading);
             if self.has_prompts {
                 let top = rect.bottom() - PROMPT_HEIGHT - INSET;
-                canvas.reserve_input(column.client, Rect::from_top_left(cell.left(), top, cell.width, PROMPT_HEIGHT));
+                canvas.reserve_input(
+                    column.client,
+                    Rect::from_top_left(heading.left(), top, heading.width, PROMPT_HEIGHT),
+                );
             }
         }
         canvas.add(Layer::Frames, sheet);
         canvas.reserved.content.push(Rect::from_top_left(rect.left(), header.bottom(), rect.width, room));
         let mut cells = Vec::new();
-        for (index, line) in self.lines.iter().enumerate().skip(first) {
-            let band =
-                Rect::from_top_left(rect.left(), header.bottom() + as_length(index - first) * pitch, rect.width, pitch);
+        for (index, line) in self.lines.iter().enumerate().skip(first_visible) {
+            let band = Rect::from_top_left(
+                rect.left(),
+                header.bottom() + as_length(index - first_visible) * pitch,
+                rect.width,
+                pitch,
+            );
             let tone = self
                 .columns
                 .iter()
                 .find(|column| Some(column.client) == line.client)
                 .map_or(Tone::Muted, |column| column.tone);
-            cells.push(line.paint(canvas, &format!("statement/{index}"), band, self.cell(band, line.client), tone));
+            let column = self.column_part(band, line.client);
+            cells.push(line.paint(canvas, &format!("statement/{index}"), band, column, tone));
         }
-        let cell = |index: usize| cells.get(index.checked_sub(first)?).copied();
+        let cell = |index: usize| cells.get(index.checked_sub(first_visible)?).copied();
         for link in &self.links {
             if let (Some(from), Some(to)) = (cell(link.from), cell(link.to)) {
                 link.paint(canvas, from, to);

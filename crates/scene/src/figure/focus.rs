@@ -15,7 +15,8 @@ pub struct Focus {
     dimmed: Vec<ProcessId>,
     /// The keys of the items in focus. If there are any, the other items that a caption could name are dimmed.
     items: Vec<String>,
-    /// The only targets in focus, while the user points at a word of the caption or a violation is shown.
+    /// The only targets in focus. This is set while the user points at a word of the caption, and while a violation is
+    /// shown.
     pointed: Option<Vec<Target>>,
     /// Whether messages stay in full colour, even if they are not in `pointed`.
     keeps_messages: bool,
@@ -28,8 +29,10 @@ impl Focus {
     /// The opacity of a dimmed line.
     pub const DIMMED_LINE_OPACITY: f64 = DIMMED_LINE_OPACITY;
 
-    /// Returns the focus of the step that a figure was laid out for: the step's subjects, and the senders and receivers
-    /// of the prominent messages. If no process is among the subjects, no process is dimmed.
+    /// Returns the focus for the walkthrough step that the figure shows.
+    ///
+    /// The step's subjects are in focus, together with the senders and receivers of all messages that are not routine.
+    /// If no process is among the subjects, no process is dimmed.
     pub fn of_caption(
         figure: &Figure,
         scene: &Scene,
@@ -52,7 +55,7 @@ impl Focus {
         Self::on_targets(figure, messages, &targets)
     }
 
-    /// Returns the focus on what the figure's violation marks. It dims nothing if there is no violation.
+    /// Returns the focus on the targets that are involved in a violation. Without a violation, nothing is dimmed.
     pub fn of_violation(figure: &Figure) -> Self {
         if figure.violated.is_empty() {
             return Self::default();
@@ -76,7 +79,8 @@ impl Focus {
     /// Returns whether an item is dimmed, either because its process is dimmed or because other items are in focus.
     pub fn dims_item(&self, item: &Item) -> bool {
         let is_owner_dimmed = item.owner.is_some_and(|id| self.dims(id));
-        // While the user points at a word, log slots and quorum seats are dimmed like the items that captions name.
+        // Normally, only the items that a caption could name are dimmed. If `pointed` is set, the slots of logs and the
+        // seats of quorums are dimmed as well.
         let is_slot_or_seat = item.fill.is_some();
         let is_dimmable = item.is_named || (self.pointed.is_some() && is_slot_or_seat);
         let is_out_of_focus = !self.items.is_empty() && !self.items.contains(&item.key);
@@ -89,7 +93,7 @@ impl Focus {
     }
 
     /// Returns the focus on `targets`. If a target is an item, the process that owns it is in focus too. If a target is
-    /// a message, so are its sender and its receiver, unless the message will be lost before it arrives.
+    /// a message, its sender is in focus. The receiver is in focus only if the message is not going to be lost.
     fn on_targets(figure: &Figure, messages: &[Message], targets: &[Target]) -> Self {
         let key = |target: &Target| if let Target::Item(key) = target { Some(key.clone()) } else { None };
         let items: Vec<String> = targets.iter().filter_map(key).collect();
@@ -107,7 +111,7 @@ impl Focus {
     }
 }
 
-/// Returns what a subject in a step's declaration stands for.
+/// Returns the targets that have the name `subject`.
 fn targets_of_subject(subject: &str, figure: &Figure, scene: &Scene, messages: &[Message]) -> Vec<Target> {
     let nodes = scene.cards.iter().filter(|card| card.name == subject || subject == Step::NODES).map(|card| card.id);
     let clients = scene.clients.iter().filter(|client| client.name == subject).map(|client| client.id);

@@ -6,7 +6,7 @@ use crate::layout::Point;
 use crate::{Card, Emphasis, Rect, Status, Text, Tone};
 
 /// The distance between the lines that hatch a paused card.
-const HATCH: f64 = 9.0;
+const HATCH_SPACING: f64 = 9.0;
 /// The height of a tag, which is a small label on a card's edge.
 const TAG_HEIGHT: f64 = font_size::SMALL + space::S;
 /// The space between a tag's text and each of its ends.
@@ -26,12 +26,12 @@ impl Card {
         self.status == Status::Paused || (self.status == Status::Up && self.emphasis != Emphasis::Plain)
     }
 
-    /// Returns the colour of its name.
+    /// Returns the colour of the node's name.
     pub(crate) fn name_ink(&self) -> Ink {
         if self.is_down() { Ink::Faint } else { Ink::Text }
     }
 
-    /// Returns the colour of [its role or status](Self::shown_role).
+    /// Returns the colour of [the node's role or status](Self::shown_role).
     pub(crate) fn role_ink(&self) -> Ink {
         match (self.status, self.emphasis) {
             (Status::Crashed, _) => Ink::Tone(Tone::Bad),
@@ -59,9 +59,9 @@ pub(crate) fn background(card: &Card, rect: Rect, radius: f64) -> Vec<Shape> {
     if card.status == Status::Paused {
         // The inset keeps the hatching inside the rounded corners.
         let area = rect.expanded(-radius / 3.0);
-        // Each hatch line rises to the right at 45°. `start_x` is where the line meets the level of the bottom edge.
+        // Each hatch line rises to the right at 45°. It starts at `start_x`, at the height of the bottom edge.
         // The first lines start to the left of the area, so that the top left corner is hatched too.
-        let starts = (1..).map(|number| area.left() - area.height + f64::from(number) * HATCH);
+        let starts = (1..).map(|number| area.left() - area.height + f64::from(number) * HATCH_SPACING);
         let clipped_line = |start_x: f64| {
             let left = start_x.max(area.left());
             let right = (start_x + area.height).min(area.right());
@@ -73,7 +73,8 @@ pub(crate) fn background(card: &Card, rect: Rect, radius: f64) -> Vec<Shape> {
     shapes
 }
 
-/// Returns the border of a card, whose style shows the role. `mark` is the tone in which a violation marks the node.
+/// Returns the border of a card, whose style shows the role. If a violation involves the node, `mark` is the
+/// tone that replaces the border's usual colour.
 pub(crate) fn border(card: &Card, rect: Rect, radius: f64, mark: Option<Tone>) -> Shape {
     let emphasis = if card.is_down() { Emphasis::Plain } else { card.emphasis };
     let width = match emphasis {

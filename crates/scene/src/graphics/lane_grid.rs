@@ -1,4 +1,4 @@
-//! [`LaneGrid`]: the geometry of all diagrams in which each process has a line along which time runs.
+//! [`LaneGrid`]: the geometry of all diagrams with lanes. A *lane* is the time line of one process.
 
 use super::as_length;
 use super::scale::space;
@@ -50,17 +50,17 @@ impl LaneGrid {
         [self.along.start, self.along.end].map(|along| self.at(lane, along))
     }
 
-    /// Returns the end of the arrow of a message that is lost in transit from `sent` to `toward`.
-    pub fn lost_on_way(sent: Point, toward: Point) -> Point {
-        sent.toward(toward, LOST_AFTER)
+    /// Returns the end of the arrow of a message that is lost in transit from `sent` to `destination`.
+    pub fn lost_on_way(sent: Point, destination: Point) -> Point {
+        sent.toward(destination, LOST_AFTER)
     }
 
     /// Returns the end of the arrow of a message that is lost at its receiver. The arrow stops just before the
     /// receiver's lane, but is never shorter than the arrow of a message that is lost in transit.
-    pub(crate) fn lost_end(&self, sent: Point, toward: Point) -> Point {
-        let distance = (self.across_of(toward) - self.across_of(sent)).abs();
+    pub(crate) fn lost_end(&self, sent: Point, destination: Point) -> Point {
+        let distance = (self.across_of(destination) - self.across_of(sent)).abs();
         let fraction_before_lane = 1.0 - space::L / distance;
-        sent.toward(toward, LOST_AFTER.max(fraction_before_lane))
+        sent.toward(destination, LOST_AFTER.max(fraction_before_lane))
     }
 
     pub(crate) fn point(&self, along: f64, across: f64) -> Point {
@@ -91,7 +91,7 @@ impl LaneGrid {
 
     /// Returns a box that is parallel to the lanes, covers the range `along`, and is centred on `across`.
     pub(crate) fn strip(&self, across: f64, along: Range<f64>, thickness: f64) -> Rect {
-        let side = across - thickness / 2.0;
-        Rect::around_points(&[self.point(along.start, side), self.point(along.end, side + thickness)])
+        let first_edge = across - thickness / 2.0;
+        Rect::around_points(&[self.point(along.start, first_edge), self.point(along.end, first_edge + thickness)])
     }
 }

@@ -12,7 +12,7 @@ const PIECES: u32 = 8;
 pub(crate) struct Obstacles(Vec<[Point; 2]>);
 
 impl Obstacles {
-    /// Adds the line through some points.
+    /// Adds the polyline that connects the points.
     pub(crate) fn add(&mut self, points: &[Point]) {
         self.0.extend(points.windows(2).map(|pair| [pair[0], pair[1]]));
     }
@@ -32,11 +32,11 @@ impl Obstacles {
         self.0.iter().filter(|piece| rect.is_crossed_by(**piece)).count()
     }
 
-    /// Returns points on all lines, about `distance` apart.
-    pub(crate) fn points(&self, distance: f64) -> Vec<Point> {
+    /// Returns points on all lines, about `spacing` apart.
+    pub(crate) fn points(&self, spacing: f64) -> Vec<Point> {
         let mut points = Vec::new();
         for [start, end] in &self.0 {
-            let steps = super::floor_count(start.distance(*end) / distance) + 1;
+            let steps = super::floor_count(start.distance(*end) / spacing) + 1;
             points.extend((0..=steps).map(|step| start.toward(*end, super::as_length(step) / super::as_length(steps))));
         }
         points
@@ -50,18 +50,22 @@ impl Rect {
         let dy = end.y - start.y;
         let line_bounds = Self { centre: start.toward(end, 0.5), width: dx.abs(), height: dy.abs() };
         let overlaps_line_bounds = self.gap(line_bounds) < 0.0;
-        // `distance` is how far the rectangle's centre is from the line, and `reach` is how far the rectangle extends
-        // toward the line. Both are multiplied by the line's length, which saves a division.
-        let distance = dx * (self.centre.y - start.y) - dy * (self.centre.x - start.x);
-        let reach = self.height * dx.abs() / 2.0 + self.width * dy.abs() / 2.0;
-        overlaps_line_bounds && distance.abs() <= reach
+        // The line passes through the rectangle if the rectangle reaches at least from its centre to the line. Both of
+        // the following values are measured at a right angle to the line. Both are also multiplied by the line's
+        // length, which saves a division and does not affect the comparison.
+        // This cross product is the signed distance from the line to the rectangle's centre.
+        let centre_distance = dx * (self.centre.y - start.y) - dy * (self.centre.x - start.x);
+        // This is half the size of the rectangle, projected onto the line's normal.
+        let half_extent = self.height * dx.abs() / 2.0 + self.width * dy.abs() / 2.0;
+        overlaps_line_bounds && centre_distance.abs() <= half_extent
     }
 
-    /// Returns two centres that put the rectangle beside the point `at` of a line, one on each side. The line runs from
-    /// `at` toward `ahead`. Both centres leave `gap` between the rectangle and the line.
+    /// Places the rectangle beside a line that runs from `at` toward `ahead`. Returns two possible centres, one on each
+    /// side of `at`. Both centres leave `gap` between the rectangle and the line.
     pub(crate) fn beside_line(self, at: Point, ahead: Point, gap: f64) -> [Point; 2] {
         let length = at.distance(ahead).max(f64::EPSILON);
         let normal = Point { x: (ahead.y - at.y) / length, y: (at.x - ahead.x) / length };
+        // Half the size of the rectangle, measured in the direction of the normal.
         let half_extent = (normal.x * self.width).abs() / 2.0 + (normal.y * self.height).abs() / 2.0;
         let reach = half_extent + gap;
         [reach, -reach].map(|reach| at.moved(normal.x * reach, normal.y * reach))

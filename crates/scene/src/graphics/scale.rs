@@ -1,14 +1,14 @@
 //! The sizes from which all figures are built. Lengths are in unscaled CSS pixels.
 //!
-//! An element takes its fonts, gaps, lines and corners from here. It has constants of its own only for its own
-//! proportions, such as the greatest width of its cards.
+//! An element takes its fonts, gaps, lines and corners from here. Only sizes that are specific to one element,
+//! such as the greatest width of its cards, are defined in that element's module.
 
 /// The amount by which a measured text may exceed its room because of rounding.
 pub(crate) const TOLERANCE: f64 = 0.01;
 
 /// The sizes of text.
 pub(crate) mod font_size {
-    /// Details, and any text for which a larger size has no room. No text is smaller.
+    /// Details, and any text that does not fit in a larger size. This is the smallest size.
     pub(crate) const SMALL: f64 = 12.0;
     /// Labels, and names on small cards.
     pub(crate) const BODY: f64 = 14.0;
@@ -93,7 +93,7 @@ pub(crate) mod radius {
 pub(crate) mod opacity {
     /// A large area behind other content.
     pub(crate) const SHADE: f64 = 0.09;
-    /// The inside of a box whose text has the usual colour.
+    /// The fill of a box, light enough for text in the usual colour.
     pub(crate) const TINT: f64 = 0.13;
     /// An interval that has ended, or a line in the background.
     pub(crate) const PALE: f64 = 0.25;
@@ -105,7 +105,7 @@ pub(crate) mod opacity {
 
 /// The sizes of symbols.
 pub(crate) mod symbol {
-    /// The radius of an event or a routine message.
+    /// The radius of the dot that marks an event or a routine message.
     pub(crate) const DOT: f64 = 4.0;
     pub(crate) const SMALL_DOT: f64 = 3.0;
     /// Half the side of a cross, and the radius of a small timer.

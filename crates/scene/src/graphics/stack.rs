@@ -26,6 +26,7 @@ impl Length {
         Self { growth_max, ..self }
     }
 
+    /// Returns the part's length after it has grown by `per_weight` for each unit of its weight, up to its limit.
     fn grown(self, per_weight: f64) -> f64 {
         self.least + if self.weight > 0.0 { (self.weight * per_weight).min(self.growth_max) } else { 0.0 }
     }
@@ -99,13 +100,13 @@ fn least(lengths: &[Length]) -> f64 {
     lengths.iter().map(|length| length.least).sum()
 }
 
-/// Returns how much each part must grow per unit of its weight for the parts to use up `spare`, as far as their limits
-/// allow.
+/// Shares the `spare` space among the parts, and returns the growth per unit of weight. For example, two parts with the
+/// weights 1 and 3 share a space of 40 with a growth of 10. Space is left over if all parts reach their limits.
 fn growth_per_weight(lengths: &[Length], spare: f64) -> f64 {
     let mut per_weight = 0.0;
     // Each round shares the remaining space among the parts that can still grow. A further round is needed only if a
     // part has reached its limit, so one round per part is enough.
-    for _ in lengths {
+    for _round in 0..lengths.len() {
         let is_growing = |length: &&Length| length.weight * per_weight < length.growth_max;
         let weights: f64 = lengths.iter().filter(is_growing).map(|length| length.weight).sum();
         let taken: f64 = lengths.iter().map(|length| length.grown(per_weight) - length.least).sum();
@@ -138,6 +139,7 @@ fn place(lengths: &[Length], area: Rect, is_downward: bool) -> Vec<Rect> {
 impl Rect {
     /// Returns a box for each line of text, given the lines' heights. The block of lines is centred in the rectangle.
     pub(crate) fn lines<const N: usize>(self, heights: [f64; N]) -> [Self; N] {
+        // The bottom of the previous line. At first, it is the top of the block.
         let mut bottom = self.centre.y - heights.iter().sum::<f64>() / 2.0;
         heights.map(|height| {
             bottom += height;

@@ -24,10 +24,17 @@ pub(super) struct Mark {
 #[derive(Clone, Debug, PartialEq)]
 enum Kind {
     Event(Tone),
+    /// A second label of an event.
     Remark,
-    Deadline { last_lane: usize, tone: Tone },
+    Deadline {
+        last_lane: usize,
+        tone: Tone,
+    },
+    /// A label at an end of a bar.
     BarEnd,
+    /// A write to disk, with its tooltip.
     Record(Text),
+    /// A label that shows part of the present state.
     State,
 }
 
@@ -39,7 +46,8 @@ impl Lanes {
 
     /// Adds a second label to an event, opposite the first label. The second label is left out if there is no room.
     pub fn remark(&mut self, at: LanePoint, label: Chip) {
-        // Marks are painted from last to first, so a remark at the front gets only the room that other labels leave.
+        // The list is painted in reverse. The remark goes to the front of the list, so it is painted after all other
+        // labels and gets only the room that they leave.
         self.marks.insert(0, Mark { at, label: Some(label), kind: Kind::Remark });
     }
 
@@ -54,7 +62,7 @@ impl Lanes {
         self.marks.push(Mark { at, label: Some(label), kind: Kind::BarEnd });
     }
 
-    /// Marks a write with the symbol of a disk.
+    /// Marks a write to disk with the symbol of a disk. `title` is the symbol's tooltip.
     pub fn record(&mut self, at: LanePoint, title: Text) {
         self.marks.push(Mark { at, label: None, kind: Kind::Record(title) });
     }
@@ -81,13 +89,13 @@ impl Lanes {
     fn label_centres(&self, geometry: &Geometry, mark: &Mark, width: f64) -> Vec<Point> {
         let at = geometry.at(mark.at);
         // The distance from the mark to the centre of a label beside the mark.
-        let aside = width / 2.0 + GAP;
+        let x_offset = width / 2.0 + GAP;
         // The distance from the mark to the centre of a label above or below the mark.
-        let down = geometry.label_offset();
+        let y_offset = geometry.label_offset();
         let leftmost = geometry.plot.left() + width / 2.0;
         let moved = |x: f64, y: f64| Point { x: (at.x + x).max(leftmost), y: at.y + y };
         // Returns three places at one height: centred on the mark, to its left, and to its right.
-        let row_at = |y: f64| [0.0, -aside, aside].map(|x| moved(x, y));
+        let row_at = |y: f64| [0.0, -x_offset, x_offset].map(|x| moved(x, y));
         let (lane, _) = mark.at;
         match mark.kind {
             Kind::Deadline { .. } => {
@@ -102,29 +110,33 @@ impl Lanes {
                 // If another deadline follows closely, this label moves left until it ends just after its own line.
                 // Both labels then fit.
                 if self.marks.iter().any(is_just_after) {
-                    centres.push(moved(2.0 * GAP - aside, -down));
+                    // At `-x_offset`, the label would end one `GAP` before the line. Here it ends one `GAP` after it.
+                    let shift = 2.0 * GAP - x_offset;
+                    centres.push(moved(shift, -y_offset));
                 }
-                centres.extend(row_at(-down));
+                centres.extend(row_at(-y_offset));
                 centres
             }
             // A bar is one `thickness` below its lane. The label goes below the bar, or else level with it.
-            Kind::BarEnd => [row_at(geometry.thickness + down), row_at(geometry.thickness)].concat(),
+            Kind::BarEnd => [row_at(geometry.thickness + y_offset), row_at(geometry.thickness)].concat(),
             Kind::State => {
                 let to_present = self.present.map_or(0.0, |now| geometry.x(now) - at.x);
-                // On an axis of rounds, a label that would cross the line of the present goes after that line.
+                // A vertical line marks the present. If the axis counts rounds and the label would cross that line, the
+                // label moves to the right of the line.
                 let crosses_present = self.has_rounds && (0.0..width).contains(&to_present);
-                let preferred_shift = if crosses_present { aside + to_present } else { aside };
+                let preferred_shift = if crosses_present { x_offset + to_present } else { x_offset };
                 let shift_to_right_edge = geometry.plot.right() - width / 2.0 - at.x;
                 let shift = preferred_shift.min(shift_to_right_edge);
-                [0.0, -down, down].map(|y| moved(shift, y)).to_vec()
+                [0.0, -y_offset, y_offset].map(|y| moved(shift, y)).to_vec()
             }
             Kind::Event(_) | Kind::Remark | Kind::Record(_) => {
-                // The label avoids an arriving message: it prefers to be below the lane if one arrives from above.
-                // `from` and `to` are (lane, time) pairs, so `from < to` holds for an arrow that points down. It also
-                // holds for an arrow that runs forward along one lane.
+                // If a message arrives from above, the label prefers to be below the lane, out of the arrow's way.
+                // `from` and `to` are (lane, time) pairs, and lanes are numbered from the top. So `from < to` holds for
+                // an arrow that points down, and also for an arrow that runs forward along one lane.
                 let is_from_above = self.messages.iter().any(|trail| trail.to == mark.at && trail.from < trail.to);
-                let side = if is_from_above { down } else { -down };
-                let centres = [moved(-aside, 0.0)].into_iter().chain(row_at(side)).chain(row_at(-side));
+                let preferred_y = if is_from_above { y_offset } else { -y_offset };
+                let centres =
+                    [moved(-x_offset, 0.0)].into_iter().chain(row_at(preferred_y)).chain(row_at(-preferred_y));
                 centres.map(|centre| self.in_the_past(geometry, centre, width)).collect()
             }
         }
@@ -139,6 +151,7 @@ impl Lanes {
 }
 
 impl Mark {
+    /// Returns whether the mark's time is in view. The present state is always shown.
     pub(super) fn is_shown(&self, geometry: &Geometry) -> bool {
         let (_, time) = self.at;
         self.kind == Kind::State || geometry.shows(time)
@@ -191,12 +204,12 @@ impl Mark {
 
 /// Draws a cylinder.
 fn disk(centre: Point) -> [Shape; 3] {
-    let side = Rect::square(centre, symbol::CROSS);
-    let end = |y| Shape::ellipse(Rect { centre: Point { y, ..centre }, height: symbol::CROSS, ..side });
+    let body = Rect::square(centre, symbol::CROSS);
+    let cap_at = |y| Shape::ellipse(Rect { centre: Point { y, ..centre }, height: symbol::CROSS, ..body });
     [
-        end(side.bottom()).filled(Ink::Soft),
-        Shape::rounded(side, 0.0).filled(Ink::Soft),
-        end(side.top()).filled(Ink::Card),
+        cap_at(body.bottom()).filled(Ink::Soft),
+        Shape::rounded(body, 0.0).filled(Ink::Soft),
+        cap_at(body.top()).filled(Ink::Card),
     ]
     .map(|part| part.stroked(Ink::Soft, line::THIN))
 }

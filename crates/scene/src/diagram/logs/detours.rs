@@ -22,7 +22,7 @@ const LABELLED_MIN: f64 = 80.0;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Detours {
     pub(crate) first_row: Rect,
-    /// The y coordinate of the top of the highest node below the clients. That node may be a row or a pill.
+    /// The y coordinate at which the nodes begin, below the clients. The topmost node may be a row or a pill.
     pub(crate) nodes_top: f64,
     /// The x coordinate of the left edge of the brackets, which mark sets of nodes at the left of the rows.
     pub(crate) brackets_left: f64,
@@ -44,10 +44,13 @@ pub(crate) struct Detour {
 impl Detours {
     /// Returns the detour from the first row's top edge at `x` up to a pill, if there is room for it.
     pub(crate) fn above(&self, x: f64, pill: Rect) -> Option<Detour> {
-        // The route ends on the straight part of the pill's bottom edge, which extends this far from the middle.
-        let reach = (pill.width - pill.height).max(0.0) / 2.0;
+        // A pill has round ends. The route must end on the straight part of the pill's bottom edge.
+        let half_straight_width = (pill.width - pill.height).max(0.0) / 2.0;
         let start = Point { x, y: self.first_row.top() };
-        let end = Point { x: x.clamp(pill.centre.x - reach, pill.centre.x + reach), y: pill.bottom() + 1.0 };
+        let end = Point {
+            x: x.clamp(pill.centre.x - half_straight_width, pill.centre.x + half_straight_width),
+            y: pill.bottom() + 1.0,
+        };
         let y = f64::midpoint(start.y, end.y);
         let points = [start, Point { y, ..start }, Point { y, ..end }, end, end];
         (start.y - end.y >= ROUTE_LENGTH_MIN).then_some(Detour { points, slowest_at: 0.5 })
@@ -59,34 +62,40 @@ impl Detours {
         // The passage is the gap between the client and the first row.
         let passage = self.first_row.top() - pill.bottom();
         let is_rightmost = pill.right() >= self.clients_right - 1.0;
+        // The rightmost client can be entered from the side, so it needs no passage.
         let passage_min = if is_rightmost { 0.0 } else { PASSAGE_MIN };
         if room < ROOM_MIN || passage < passage_min {
             return None;
         }
         let start = Point { x: row.right() + 1.0, ..row.centre };
-        let outside = Point { x: row.right() + (room / 2.0).min(DISTANCE_MAX), ..start };
+        let first_corner = Point { x: row.right() + (room / 2.0).min(DISTANCE_MAX), ..start };
         // The detour enters the rightmost client from the side, if that leaves room for a label or there is no passage
         // below the client. Otherwise it enters from below.
-        let enters_side = is_rightmost && (outside.x - pill.right() >= LABELLED_MIN || passage < PASSAGE_MIN);
+        let enters_side = is_rightmost && (first_corner.x - pill.right() >= LABELLED_MIN || passage < PASSAGE_MIN);
         let end = if enters_side {
             Point { x: pill.right() + 1.0, ..pill.centre }
         } else {
             // The detour aims at the client's middle, but moves left if the horizontal line would be too short for a
             // label. It stays clear of the pill's round left end.
-            let x_for_label = outside.x - LABELLED_MIN;
+            let x_for_label = first_corner.x - LABELLED_MIN;
             let x_min = pill.left() + pill.height;
             Point { x: pill.centre.x.min(x_for_label).max(x_min), y: pill.bottom() + 1.0 }
         };
+        // A horizontal line leads to the client at `y`. The line is either level with the client, or halfway between
+        // the client and the nodes.
         let y = if enters_side { end.y } else { pill.bottom() + (self.nodes_top - pill.bottom()).max(0.0) / 2.0 };
-        let points = [start, outside, Point { y, ..outside }, Point { y, ..end }, end];
+        let points = [start, first_corner, Point { y, ..first_corner }, Point { y, ..end }, end];
         // The detour runs right, then up to a corner, and then left toward the client. `to_corner` and `to_label` are
         // distances along the detour from its start.
-        let rightward = outside.x - start.x;
+        let rightward = first_corner.x - start.x;
         let to_corner = rightward + start.y - y;
-        let horizontal_length = outside.x - end.x;
+        let horizontal_length = first_corner.x - end.x;
+        // The comparison allows one pixel of tolerance.
         let to_label = if horizontal_length >= LABELLED_MIN - 1.0 {
-            // The label rests in the middle of the horizontal line, but at most `LABELLED_MIN` from the client.
-            to_corner + (horizontal_length / 2.0).max(horizontal_length - LABELLED_MIN)
+            // The label rests in the middle of the horizontal line. On a long line, it rests nearer to the client.
+            let middle = horizontal_length / 2.0;
+            let near_client = horizontal_length - LABELLED_MIN;
+            to_corner + middle.max(near_client)
         } else {
             // The horizontal line is too short, so the label rests halfway to the corner.
             to_corner / 2.0
@@ -94,7 +103,8 @@ impl Detours {
         Some(Detour::with_label_at(points, to_label))
     }
 
-    /// Returns the detour from the left end of a row to the first pill, if there is room for it and for a label on it.
+    /// Returns the detour from the left end of a row to the left end of a pill. Returns `None` unless the pill is above
+    /// the rows' left edge and the left margin has room for the detour and its label.
     pub(crate) fn left(&self, row: Rect, pill: Rect) -> Option<Detour> {
         let is_margin_narrow = self.brackets_left < 2.0 * DISTANCE_MAX;
         let is_pill_indented = pill.left() > row.left() + 1.0;
@@ -103,18 +113,18 @@ impl Detours {
             return None;
         }
         let start = Point { x: row.left() - 1.0, ..row.centre };
-        let outside = Point { x: self.brackets_left - DISTANCE_MAX, ..start };
+        let first_corner = Point { x: self.brackets_left - DISTANCE_MAX, ..start };
         let end = Point { x: pill.left() - 1.0, ..pill.centre };
         // The label rests on the vertical line, level with the gap between the pill and the first row.
         let label_y = f64::midpoint(pill.bottom(), self.first_row.top());
-        let leftward = start.x - outside.x;
+        let leftward = start.x - first_corner.x;
         let to_label = leftward + start.y - label_y;
-        Some(Detour::with_label_at([start, outside, Point { x: outside.x, ..end }, end, end], to_label))
+        Some(Detour::with_label_at([start, first_corner, Point { x: first_corner.x, ..end }, end, end], to_label))
     }
 }
 
 impl Detour {
-    /// Creates a detour whose label is at a distance from its start.
+    /// Creates a detour on which a message slows down after travelling `distance`, so that its label can be read.
     fn with_label_at(points: [Point; 5], distance: f64) -> Self {
         Self { points, slowest_at: distance / Path::Detour(points).length() }
     }

@@ -57,9 +57,11 @@ pub struct Logs {
     pub label: EntryLabel,
     /// Entries that are committed although no running node knows it, as after the crash of the only node that knew.
     pub forgotten: Vec<Entry>,
-    /// The ends of the committed entries. Each side of a partition shows the first boundary that one of its nodes owns.
+    /// The lines that mark where the committed entries end. Each boundary belongs to a node. During a partition, each
+    /// side shows only the first boundary that belongs to a node on that side.
     pub boundaries: Vec<Boundary>,
-    /// The sets of replicas that matter, such as the voters. Their number must not change during a run.
+    /// The brackets that mark sets of replicas, such as the voters. The number of brackets must not change during a
+    /// run.
     pub brackets: Vec<Bracket>,
     /// The replicas that forward to each other, in that order. `None` reserves no space for the arrows.
     pub chain: Option<Vec<ProcessId>>,
@@ -73,8 +75,8 @@ pub struct Logs {
     pub has_entries: bool,
     /// The clients that never send a request in this run. They are drawn small.
     pub idle: Vec<ProcessId>,
-    /// Whether the slots hold the values of a store's keys, instead of a log. They then have no indices, and none is
-    /// missing.
+    /// Whether the slots hold the values of a store's keys, instead of a log. The slots then show no indices,
+    /// and an empty slot does not count as a missing entry.
     pub is_store: bool,
     /// An index that stays in view even if some logs are much longer. [`Log::entries`] must then hold the entries
     /// around this index.
@@ -140,8 +142,8 @@ impl Logs {
         }
     }
 
-    /// Returns a copy without the quorums that are still being collected. At a violation, a reader would mistake them
-    /// for its cause.
+    /// Returns a copy without the quorums that are still being collected. The copy is drawn at a violation, where a
+    /// reader would take an incomplete quorum for the cause of the violation.
     fn without_open_quorums(&self) -> Self {
         let mut logs = self.clone();
         for log in &mut logs.logs {
@@ -178,7 +180,7 @@ impl Logs {
         let known = self.logs.iter().filter_map(|log| log.entry(entry.index)).filter(|other| other.is_committed);
         let forgotten = self.forgotten.iter().filter(|other| other.index == entry.index);
         let uncompacted = known.chain(forgotten).filter(|other| !other.is_compacted);
-        // `committed` prefers uncompacted entries, so it adds a compacted entry only if `uncompacted` is empty.
+        // If every committed entry at this index is compacted, `entry` is compared with the result of `committed`.
         uncompacted.chain(self.committed(entry.index)).any(|other| entry.is_copy_of(other))
     }
 
@@ -194,8 +196,8 @@ impl Logs {
         if self.boundaries.is_empty() { self.derived_boundary().into_iter().collect() } else { self.boundaries.clone() }
     }
 
-    /// Returns a boundary after the committed entries at the start of the window. Its owner is a node that has the
-    /// last of those entries.
+    /// Derives a boundary by walking through the window from its start, for as long as the indices are committed. The
+    /// boundary follows the last committed entry, and belongs to a node that has a copy of that entry.
     fn derived_boundary(&self) -> Option<Boundary> {
         let window_start = self.end().saturating_sub(Self::WINDOW).max(self.first_index);
         let window = window_start..self.end();
@@ -205,14 +207,15 @@ impl Logs {
         Some(Boundary::new(owner.id, last.index + 1, Text::key("figure.committed")))
     }
 
-    /// Returns the index after the end of the longest log, but at most the index after the focus.
+    /// Returns the exclusive end of the window. The window ends with the last entry of the longest log, or with
+    /// [`Self::focus`] if that index is lower.
     fn end(&self) -> u32 {
         let last_entries = self.logs.iter().filter_map(|log| log.entries.last());
         let last_shown = |entry: &Entry| self.focus.map_or(entry.index, |focus| entry.index.min(focus));
         last_entries.map(|entry| last_shown(entry) + 1).fold(self.first_index, u32::max)
     }
 
-    /// Returns whether every remark of the status is strong. The status is then written larger.
+    /// Returns whether every remark of the status is [strong](Remark::strong). The status is then written larger.
     fn has_headline(&self) -> bool {
         self.status.as_ref().is_some_and(|remarks| remarks.iter().all(|remark| remark.is_strong))
     }
@@ -221,7 +224,7 @@ impl Logs {
     fn paint_status(&self, canvas: &mut Canvas<'_>, line: Rect) {
         let remarks = self.status.as_deref().unwrap_or_default();
         let texts: Vec<String> = remarks.iter().map(|remark| canvas.translate(&remark.text)).collect();
-        // The gap between two remarks equals the font size.
+        // The gap between two remarks equals the font size. No gap follows the last remark.
         let total_width = |size: f64| texts.iter().map(|text| Font::bold(size).width(text) + size).sum::<f64>() - size;
         let is_wide = canvas.view().width >= breakpoint::WIDE;
         let largest = match (is_wide, self.has_headline()) {
@@ -232,8 +235,8 @@ impl Logs {
         let fits = |size: &f64| total_width(*size) <= line.width && *size < line.height;
         let size = font_size::up_to(largest).find(fits).unwrap_or(font_size::SMALL);
         let mut left = line.left();
-        // The status may list several phases, with the current phase strong. If they do not all fit on a phone, only
-        // the strong remarks are shown.
+        // The status may list several phases, and mark the current phase as strong. If the phases do not all fit on a
+        // phone, only the strong remarks are shown.
         let is_abridged = canvas.view().width < breakpoint::PHONE
             && total_width(size) > line.width
             && remarks.iter().any(|remark| remark.is_strong);
@@ -256,12 +259,12 @@ impl Logs {
 }
 
 impl Log {
-    /// Creates a replica that has only its entries.
+    /// Creates a replica with these entries, and without seats or facts.
     pub fn new(id: ProcessId, entries: Vec<Entry>) -> Self {
         Self { id, entries, seats: Vec::new(), facts: Vec::new() }
     }
 
-    /// Returns whether its node is running and has a leading role.
+    /// Returns whether the log's node is running and has a leading role.
     fn leads(&self, canvas: &Canvas<'_>) -> bool {
         canvas.sizing.scene.card(self.id).is_some_and(|card| card.emphasis == Emphasis::Strong && !card.is_down())
     }
@@ -354,8 +357,8 @@ impl Element for Logs {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let has_caption = !canvas.step.caption().is_empty();
-        let hides_open_quorums = canvas.routing.is_at_violation && !has_caption;
+        let is_walkthrough_step = !canvas.step.caption().is_empty();
+        let hides_open_quorums = canvas.routing.is_at_violation && !is_walkthrough_step;
         let logs = if hides_open_quorums { &self.without_open_quorums() } else { self };
         let is_drawn_as_ring = canvas.sizing.arrangement == Arrangement::Ring && ring::paint(logs, canvas, rect);
         if !is_drawn_as_ring {

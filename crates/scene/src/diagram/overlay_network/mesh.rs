@@ -1,4 +1,7 @@
-//! [`Mesh`]: all nodes in the scene's own arrangement, with the lines ([`Tie`]s) between them.
+//! [`Mesh`]: all nodes at the positions that the scene gives them, on a ring, a grid or a tree.
+//!
+//! A [`Peer`] is what is shown on a node, and a [`Tie`] is a line or an arrow between two nodes. A *link* is a
+//! connection in the scene's network, and is drawn as a tie.
 
 use super::{Peer, Tie, between};
 use crate::diagram::block::{Element, into_block};
@@ -18,7 +21,7 @@ const DIAMETERS: [f64; 3] = [42.0, 36.0, 26.0];
 const GAP: f64 = 7.0;
 /// The gap that a message needs to travel along a link of a grid or a tree.
 const LINK_LENGTH: f64 = 56.0;
-/// The greatest factor by which the arrangement is stretched more in one direction than in the other.
+/// The greatest ratio between the horizontal and the vertical scale of the arrangement, either way round.
 const STRETCH_MAX: f64 = 1.8;
 /// The least height of a ring.
 const RING_HEIGHT: f64 = 290.0;
@@ -28,12 +31,12 @@ const LINKED_HEIGHT: f64 = 356.0;
 const ABRIDGED_HEIGHT: f64 = 220.0;
 /// How far the sides of a partition move apart, in radii of their ring.
 const SIDE_SHIFT: f64 = 0.45;
-/// How far the two directions of a link bend apart.
+/// How far an arrow bends sideways if another arrow runs in the opposite direction.
 const OPPOSED_BEND: f64 = 36.0;
 /// With more nodes than this on a ring, a straight tie would touch the nodes that it passes.
 const STRAIGHT_NODES_MAX: usize = 6;
-/// Scales down the outward bend of a tie between neighbours, so that the tie follows the ellipse. See [`outward_bend`].
-const BULGE_SHARE: f64 = 0.85;
+/// A tie between neighbours on a ring bends by this fraction of [`outward_bend`], so that it follows the ring closely.
+const OUTWARD_BEND_SHARE: f64 = 0.85;
 /// The fraction of the way toward the centre by which a tie bends in a crowded ring.
 const INWARD_BEND: f64 = 0.6;
 
@@ -48,7 +51,7 @@ pub struct Mesh {
 }
 
 impl Mesh {
-    /// Creates a mesh from a peer for each node. All cards get the size of the first peer's card, so the peers should
+    /// Creates a mesh, with one peer per node. All cards get the size of the first peer's card, so the peers should
     /// have the same kinds of content throughout the run.
     pub fn new(peers: impl IntoIterator<Item = Peer>, ties: impl IntoIterator<Item = Tie>) -> Self {
         Self {
@@ -101,8 +104,8 @@ fn has_straight_links(scene: &Scene) -> bool {
     !scene.links.is_empty() && !scene.is_ring()
 }
 
-/// Moves the two sides of a partition apart, so that the stopped messages have room. Returns `None` unless each side is
-/// one arc of a small ring.
+/// Moves the two sides of a partition apart, to make room for the messages that end at its line. Returns `None`
+/// unless each side is one arc of a small ring.
 fn move_sides_apart(scene: &Scene, mut points: Vec<Point>) -> Option<Vec<Point>> {
     let [side, _] = &scene.sides()[..] else { return None };
     let is_member = |index: usize| side.contains(&scene.cards[index % scene.cards.len()].id);
@@ -134,14 +137,14 @@ fn outward_bend(count: usize) -> f64 {
     1.0 - cosine.powi(2).recip()
 }
 
-/// Scales points so that boxes of a size around them fill an area.
+/// Returns a box of the given size for each point. The points are scaled so that the boxes fill `area`.
 fn spread(points: &[Point], size: Rect, area: Rect) -> Vec<Rect> {
     let bounds = Rect::around_points(points);
-    let across = (area.width - size.width) / bounds.width.max(TOLERANCE);
-    let down = (area.height - size.height) / bounds.height.max(TOLERANCE);
+    let x_scale = (area.width - size.width) / bounds.width.max(TOLERANCE);
+    let y_scale = (area.height - size.height) / bounds.height.max(TOLERANCE);
     let at = |point: &Point| Point {
-        x: area.centre.x + (point.x - bounds.centre.x) * across.min(STRETCH_MAX * down),
-        y: area.centre.y + (point.y - bounds.centre.y) * down.min(STRETCH_MAX * across),
+        x: area.centre.x + (point.x - bounds.centre.x) * x_scale.min(STRETCH_MAX * y_scale),
+        y: area.centre.y + (point.y - bounds.centre.y) * y_scale.min(STRETCH_MAX * x_scale),
     };
     points.iter().map(|point| size.translated(at(point))).collect()
 }
@@ -189,23 +192,24 @@ impl Element for Mesh {
             }
         }
         let count = boxes.len();
-        let bulge = outward_bend(count);
+        let neighbour_bend = outward_bend(count);
         let links: Vec<Tie> = scene.links.iter().map(|(one, other)| Tie::link(*one, *other)).collect();
         for tie in links.iter().chain(&self.ties).filter(|tie| !tie.is_superseded(&self.ties)) {
             let [from, to] = [tie.from, tie.to].map(|id| scene.cards.iter().position(|card| card.id == id));
             let is_to_successor = from.map(|index| (index + 1) % count) == to;
-            // How far the curve's control point moves from the middle of the tie toward the centre.
+            // The curve's control point moves from the middle of the tie toward the centre by this fraction of the way.
+            // A negative fraction moves it away from the centre.
             let inward = if self.is_circular && is_to_successor {
-                BULGE_SHARE * bulge
+                OUTWARD_BEND_SHARE * neighbour_bend
             } else if scene.is_ring() && links.is_empty() && count > STRAIGHT_NODES_MAX {
                 INWARD_BEND
             } else {
                 0.0
             };
-            let aside = if tie.is_opposed(&self.ties) { OPPOSED_BEND } else { 0.0 };
+            let sideways_bend = if tie.is_opposed(&self.ties) { OPPOSED_BEND } else { 0.0 };
             tie.paint(canvas, |from, to| {
                 let control = from.centre.toward(to.centre, 0.5).toward(centre, inward);
-                between(from, to, control, aside)
+                between(from, to, control, sideways_bend)
             });
         }
         canvas.routing.label_height = Some(height::ROW);

@@ -35,6 +35,7 @@ pub struct Leaf {
     position: u32,
     identifier: Chip,
     distance: Option<Distance>,
+    /// The label of the shaded subtree that contains the leaf.
     subtree: Option<Chip>,
 }
 
@@ -50,14 +51,14 @@ impl Leaf {
         Self { id, position, identifier, distance: None, subtree: None }
     }
 
-    /// Shows the node's distance as a bar in the tone of its label. The bar is full at a length of 2³². A length of 0
-    /// shows only the label.
+    /// Shows the node's distance from the key as a bar with a label. The bar has the label's tone. A `length` of
+    /// `u32::MAX` fills the bar, and a `length` of 0 shows only the label.
     #[must_use]
     pub fn distance(self, length: u32, label: Chip) -> Self {
         Self { distance: Some(Distance { length, label }), ..self }
     }
 
-    /// Shades the subtree of all leaves with this label.
+    /// Puts the leaf into a labelled subtree. A subtree is shaded if all its leaves have the same label.
     #[must_use]
     pub fn within(self, label: Chip) -> Self {
         Self { subtree: Some(label), ..self }
@@ -125,7 +126,8 @@ impl Trie {
     }
 }
 
-/// Draws the branches of the subtree whose first leaf is in row `first`, and returns its root, which is at `x`.
+/// Draws the branches of the subtree with these leaves, and returns the position of its root. `first` is the row of the
+/// first leaf, and `x` is the root's x coordinate.
 fn paint_branches(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, x: f64) -> Point {
     let Some([zeros, ones]) = halves(leaves) else {
         return Point { x: rows.first_card.left(), ..rows.card(first).centre };
@@ -178,7 +180,8 @@ fn shade(canvas: &mut Canvas<'_>, rows: &Rows, leaves: &[Leaf], first: usize, le
     item.shapes.push(Shape::rounded(band, radius::CARD).shaded(Ink::Tone(label.tone), opacity::SHADE));
     canvas.add(Layer::Regions, item);
     canvas.reserved.has_shaded_groups = true;
-    // In a narrow view, only the label of the last band is clear of the ties, so the others use their shorter texts.
+    // In a narrow view, the ties would cross a long label, so labels use their short text. The last band's label is
+    // clear of the ties, and keeps its full text.
     let is_wide = rows.first_card.width > CARD_WIDTH_MIN;
     let is_last_band = first + leaves.len() == rows.count;
     let width = if is_wide || is_last_band { label.natural_width(canvas) } else { label.short_width(canvas) };
@@ -198,9 +201,11 @@ fn paint_leaf(canvas: &mut Canvas<'_>, rows: &Rows, leaf: &Leaf, rect: Rect, [id
     if let Some((key, tone)) = rows.key {
         // Underlines the digits that the identifier shares with the key.
         let left = identifier.centre.x - Font::BOLD.width(&digits) / 2.0;
-        let shared = Font::BOLD.width(digits.get(..leaf.shared_bits(key)).unwrap_or(&digits));
-        face.shapes
-            .push(Shape::rounded(Rect::from_top_left(left, space::M, shared, space::XS), 0.0).filled(Ink::Tone(tone)));
+        let underline_width = Font::BOLD.width(digits.get(..leaf.shared_bits(key)).unwrap_or(&digits));
+        face.shapes.push(
+            Shape::rounded(Rect::from_top_left(left, space::M, underline_width, space::XS), 0.0)
+                .filled(Ink::Tone(tone)),
+        );
     }
     face.write(digits, identifier.centre, Font::BOLD, Align::Middle, ink);
     let mut parts = vec![card.name.clone(), leaf.identifier.describe(canvas)];
@@ -241,36 +246,44 @@ impl Element for Trie {
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let count = as_length(self.leaves.len().max(1));
         let pitch = ((area.height - ROW) / count).min(PITCH_MAX);
-        // The heading's line, of height `ROW`, and the rows are centred together. `top` is the top of the first row.
-        let top = area.centre.y + (ROW - count * pitch) / 2.0;
+        // `top` is the top of the first row. Without a heading, it would be half the rows' height above the centre. The
+        // heading above the rows moves it down by half the heading's height.
+        let heading_height = ROW;
+        let rows_height = count * pitch;
+        let top = area.centre.y + (heading_height - rows_height) / 2.0;
         let width = (CARDS_SHARE * area.width).max(CARD_WIDTH_MIN);
-        // The branches and the ties divide the width beside the cards in the ratio of their shares.
-        let branches = (area.width - width) * BRANCHES_SHARE / (1.0 - CARDS_SHARE);
-        let centre = Point { x: area.left() + branches + width / 2.0, y: top + pitch / 2.0 };
-        let first = Rect { centre, width, height: (pitch - ROW).max(CHIP_HEIGHT) };
+        // The cards may be wider than their share. The branches and the ties then divide the remaining width, in the
+        // ratio of their shares.
+        let branches_width = (area.width - width) * BRANCHES_SHARE / (1.0 - CARDS_SHARE);
+        let centre = Point { x: area.left() + branches_width + width / 2.0, y: top + pitch / 2.0 };
+        let first_card = Rect { centre, width, height: (pitch - ROW).max(CHIP_HEIGHT) };
         let key = self.key.as_ref().map(|(position, chip)| (*position, chip.tone));
         let rows = Rows {
             area,
-            first_card: first,
+            first_card,
             count: self.leaves.len(),
             key,
             pitch,
-            level_width: branches / as_length(depth(&self.leaves).max(1)),
+            level_width: branches_width / as_length(depth(&self.leaves).max(1)),
         };
         paint_branches(canvas, &rows, &self.leaves, 0, area.left() + space::XS);
 
-        let digits = self.leaves.first().map_or(0, |leaf| canvas.translate(&leaf.identifier.text).len());
-        let height = CHIP_HEIGHT.min(first.height - space::S);
+        let digit_count = self.leaves.first().map_or(0, |leaf| canvas.translate(&leaf.identifier.text).len());
+        let height = CHIP_HEIGHT.min(first_card.height - space::S);
         // These two boxes are relative to a card's centre. The identifier has one character of padding on each side.
-        let identifier =
-            Rect::from_top_left(NAME_WIDTH - width / 2.0, -height / 2.0, as_length(digits + 2) * CHARACTER, height);
+        let identifier = Rect::from_top_left(
+            NAME_WIDTH - width / 2.0,
+            -height / 2.0,
+            as_length(digit_count + 2) * CHARACTER,
+            height,
+        );
         // The bar follows the identifier, and leaves room for its label at the card's right end.
         let bar =
             Rect::from_edges(identifier.right() + space::M, -space::L, width / 2.0 - 2.0 * height::TEXT, space::L);
         // Returns a box in the line above the cards. `left` is relative to a card's centre.
         let above = |left: f64, width: f64| Rect::from_top_left(centre.x + left, top - ROW, width, CHIP_HEIGHT);
         if let Some((_, chip)) = &self.key {
-            let width = chip.natural_width(canvas).min(branches + NAME_WIDTH + identifier.width);
+            let width = chip.natural_width(canvas).min(branches_width + NAME_WIDTH + identifier.width);
             chip.paint(canvas, "origin", above(identifier.right() - width, width), Align::Middle);
             canvas.describe(chip.describe(canvas));
         }
@@ -281,13 +294,13 @@ impl Element for Trie {
         }
 
         // The ties take three quarters of the width beside the cards. The rest is for the subtrees' labels.
-        let room = 0.75 * (area.right() - first.right());
+        let room = 0.75 * (area.right() - first_card.right());
         for tie in &self.ties {
             tie.paint(canvas, |from, to| {
                 let start = Point { x: from.right() + space::XS, ..from.centre };
                 let end = Point { y: to.centre.y, ..start };
                 // The further apart its rows are, the further the arc reaches to the right.
-                let x = start.x + REACH_MIN + room * (end.y - start.y).abs() / (count * pitch);
+                let x = start.x + REACH_MIN + room * (end.y - start.y).abs() / rows_height;
                 [start, Point { x, ..start }, Point { x, ..end }, end]
             });
         }

@@ -13,6 +13,7 @@ use crate::graphics::scale::{breakpoint, height, line, opacity, space};
 use crate::graphics::{Ink, Item, LaneGrid, Shape, Target};
 use crate::{Arg, Rect, Text, Tone, separates};
 use consistory_kernel::ProcessId;
+use core::cmp::Ordering;
 use core::ops::Range;
 
 /// A partition's label lists the processes that are cut off only if there are at most this many.
@@ -41,7 +42,7 @@ impl LanePartition {
     }
 }
 
-/// The band of a partition between two lanes, in the units of its drawing.
+/// The band of a partition between two lanes. It is given in the drawing's coordinates, not in positions.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct DrawnPartition {
@@ -69,9 +70,10 @@ impl ProcessLines {
         present: u64,
     ) {
         let scene = canvas.sizing.scene;
-        let is_missing = !scene.groups.is_empty() && self.partitions.iter().all(|partition| partition.end.is_some());
-        let missing = is_missing.then(|| LanePartition::new(scene.sides(), present));
-        for (index, partition) in self.partitions.iter().chain(&missing).enumerate() {
+        let is_current_unlisted =
+            !scene.groups.is_empty() && self.partitions.iter().all(|partition| partition.end.is_some());
+        let unlisted = is_current_unlisted.then(|| LanePartition::new(scene.sides(), present));
+        for (index, partition) in self.partitions.iter().chain(&unlisted).enumerate() {
             let start = grid.clipped(place(partition.start));
             let along = match &partition.end {
                 // The partition ended before the visible part of the axis.
@@ -95,7 +97,7 @@ impl ProcessLines {
             }
             // If the number of borders is odd, the last border has no shaded lanes beside it. It gets a thicker band
             // instead.
-            let paired_count = borders.len() / 2 * 2;
+            let paired_count = 2 * border_pairs.len();
             for (number, (lane, across)) in borders.into_iter().enumerate() {
                 let drawn = DrawnPartition {
                     sides: partition.sides.clone(),
@@ -107,14 +109,15 @@ impl ProcessLines {
                 let thickness = if number < paired_count {
                     space::XXS
                 } else {
-                    ((grid.across(lane) - across) / 2.0).min(height::CHIP)
+                    let distance_to_lane = grid.across(lane) - across;
+                    (distance_to_lane / 2.0).min(height::CHIP)
                 };
                 let key = format!("partition/{index}/before-{lane}");
                 drawn.paint(canvas, grid, &key, thickness);
                 // Only the first band of a partition has a label.
                 if number == 0 {
-                    let enclosed = if paired_count > 0 { self.process(lane) } else { None };
-                    let name = cut_off_text(canvas, &partition.sides, enclosed);
+                    let shaded = if paired_count > 0 { self.process(lane) } else { None };
+                    let name = cut_off_text(canvas, &partition.sides, shaded);
                     drawn.label(canvas, grid, &key, thickness, name, partition);
                 }
                 canvas.routing.past.partitions.push(drawn);
@@ -130,8 +133,8 @@ impl ProcessLines {
         }
     }
 
-    /// Returns whether two lanes were separated, but only by partitions that ended before the part of the axis that is
-    /// in view.
+    /// Returns whether some partition has separated two lanes, but no partition in view separates them. A partition is
+    /// out of view if it ended before the visible part of the axis.
     pub(in crate::diagram) fn were_separated_out_of_view(&self, canvas: &Canvas<'_>, lanes: [usize; 2]) -> bool {
         let [Some(from), Some(to)] = lanes.map(|lane| self.process(lane)) else { return false };
         self.partitions.iter().any(|partition| separates(&partition.sides, from, to))
@@ -149,9 +152,13 @@ impl ProcessLines {
     /// are skipped.
     pub(in crate::diagram) fn border_lanes(&self, sides: &[Vec<ProcessId>]) -> Vec<usize> {
         let members: Vec<_> = self.cards().filter(|(_, id)| sides.iter().any(|side| side.contains(id))).collect();
-        let neighbours = members.iter().zip(members.iter().skip(1));
-        let separated = neighbours.filter(|((_, previous), (_, id))| separates(sides, *previous, *id));
-        separated.map(|(_, (lane, _))| *lane).collect()
+        let mut lanes = Vec::new();
+        for (&(_, previous), &(lane, process)) in members.iter().zip(members.iter().skip(1)) {
+            if separates(sides, previous, process) {
+                lanes.push(lane);
+            }
+        }
+        lanes
     }
 }
 
@@ -164,17 +171,22 @@ fn bars(grid: &LaneGrid, along: &Range<f64>, edges: [f64; 2], has_ended: bool) -
     Shape::segments(bars).stroked(Ink::Tone(Tone::Bad), line::THICK)
 }
 
-/// Returns a text that lists the processes that are cut off. `enclosed` is a process whose lane is shaded, if any lane
-/// is. The side of that process counts as cut off. Without `enclosed`, the smaller side counts as cut off.
+/// Returns a text that lists the processes that are cut off.
+///
+/// If some lanes are shaded, `shaded` is the process of one such lane, and its side counts as cut off. Otherwise the
+/// smaller side counts as cut off.
 ///
 /// Returns `None` unless there are exactly two sides, and one of them is cut off and small enough to be listed.
-fn cut_off_text(canvas: &Canvas<'_>, sides: &[Vec<ProcessId>], enclosed: Option<ProcessId>) -> Option<Text> {
+fn cut_off_text(canvas: &Canvas<'_>, sides: &[Vec<ProcessId>], shaded: Option<ProcessId>) -> Option<Text> {
     let [one, other] = sides else { return None };
-    let side = match enclosed {
+    let side = match shaded {
         Some(id) if one.contains(&id) => one,
-        None if one.len() == other.len() => return None,
-        None if one.len() < other.len() => one,
-        Some(_) | None => other,
+        Some(_) => other,
+        None => match one.len().cmp(&other.len()) {
+            Ordering::Less => one,
+            Ordering::Equal => return None,
+            Ordering::Greater => other,
+        },
     };
     if side.len() > NAMED_MAX {
         return None;
@@ -196,7 +208,8 @@ impl DrawnPartition {
         let red = Ink::Tone(Tone::Bad);
         let band = grid.strip(self.across, self.along.clone(), thickness);
         // The bars stick out a little on both sides of the band.
-        let edges = [-0.5, 0.5].map(|side| self.across + side * (thickness + space::S));
+        let bar_length = thickness + space::S;
+        let edges = [self.across - bar_length / 2.0, self.across + bar_length / 2.0];
         let mut item = Item::new(key, band).with(Shape::rounded(band, 0.0).shaded(red, opacity::SHADE));
         item.shapes.push(bars(grid, &self.along, edges, !self.is_current));
         let ends = [self.along.start, self.along.end].map(|along| grid.point(along, self.across));
@@ -228,13 +241,15 @@ impl DrawnPartition {
         }
         let label = Chip::from(text).tone(Tone::Bad);
         let label_box = label.rect_at(canvas, band.centre, f64::MAX);
+        // The label's size across the lanes.
         let label_breadth = if grid.is_downward { label_box.width } else { height::TEXT };
-        // The label's possible places are offsets (along, across) from the band's centre. The distance `beside` moves
-        // the label off the band's side, and the distance `past_end` moves it off either end of the band.
+        // The label's possible places are given as offsets (along, across) from the band's centre.
+        // This offset across the lanes puts the label next to the band.
         let beside = thickness.max(space::L) / 2.0 + label_breadth / 2.0 + space::XXS;
+        // This offset along the lanes puts the label just beyond an end of the band.
         let past_end = grid.length_of(band) / 2.0 + grid.length_of(label_box) / 2.0 + space::S;
         let offsets = if self.is_current {
-            // The label prefers the start of the band, because the messages of the present cross its end.
+            // The label prefers the start of the band, because messages in flight cross the end of the band.
             let mut offsets = Vec::new();
             let (along, across) = if grid.is_downward { (0.0, beside) } else { (-past_end, 0.0) };
             // The label must not touch the band of an earlier partition, because it would seem to name that band.
@@ -243,9 +258,10 @@ impl DrawnPartition {
             if is_start_in_view && is_clear {
                 offsets.push((along, across));
             }
-            // The offset `at_start` aligns the label with the start of the band. A label that is longer than the band
-            // stays near the band's centre.
-            let at_start = (grid.length_of(label_box) - grid.length_of(band)).min(0.0) / 2.0 + space::S;
+            // The offset `at_start` aligns the label with the start of the band. The label moves back from the centre
+            // by half of the length that it leaves free. A label that is longer than the band does not move back.
+            let free_length = (grid.length_of(band) - grid.length_of(label_box)).max(0.0);
+            let at_start = space::S - free_length / 2.0;
             for along in [at_start, at_start / 2.0, 0.0] {
                 offsets.extend([(along, -beside), (along, beside), (along, 0.0)]);
             }

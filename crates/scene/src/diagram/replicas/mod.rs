@@ -42,6 +42,8 @@ const FAN_HEIGHT: f64 = 84.0;
 const FAN_HEIGHT_MAX: f64 = 180.0;
 /// As the pitch grows beyond [`PITCH_MIN`], this fraction of the growth widens the gap between two cards.
 const GAP_SHARE: f64 = 0.25;
+/// How much faster the gap below the clients takes spare height than the gap above the cards does.
+const CLIENT_GAP_WEIGHT: f64 = 60.0;
 
 /// The figure of a quorum protocol, from the top: all clients, the [`Coordinator`]s, a row of [`Replica`]s, and two
 /// quorums.
@@ -53,6 +55,7 @@ pub struct Replicas {
     cards: Vec<Replica>,
     /// `None` in a protocol without coordinators, for which no room is then reserved.
     coordinators: Option<Vec<Coordinator>>,
+    /// The bracket of the nodes that can be members of the quorums.
     group: Option<Bracket>,
     quorums: Vec<Bracket>,
     overlap: Option<Chip>,
@@ -86,7 +89,7 @@ impl Grid {
         from_middle(column, self.columns, self.pitch)
     }
 
-    /// Returns the width of a card. Wider cards are further apart.
+    /// Returns the width of a card, which is the pitch without the gap. The gap grows with the pitch.
     fn card_width(self) -> f64 {
         self.pitch - (GAP_SHARE * (self.pitch - PITCH_MIN)).max(space::XS)
     }
@@ -104,7 +107,8 @@ impl Replicas {
         Self { coordinators: Some(coordinators.into_iter().collect()), ..self }
     }
 
-    /// Marks the nodes that can be members of the quorums. A run must have this bracket at every step or at none.
+    /// Sets a bracket that marks the nodes that can be members of the quorums. A run must have this bracket either at
+    /// every step or at no step.
     #[must_use]
     pub fn group(self, group: Option<Bracket>) -> Self {
         Self { group, ..self }
@@ -131,9 +135,9 @@ impl Replicas {
     fn client_grid(&self, sizing: &Sizing<'_>, width: f64) -> Grid {
         let cards = self.grid(width);
         let count = sizing.scene.clients.len();
-        let share = as_length(cards.columns / count.max(1)) * cards.pitch;
+        let width_per_client = as_length(cards.columns / count.max(1)) * cards.pitch;
         // If the width allows, a client takes at least two columns, and enough room for its box.
-        let pitch_max = share.max(2.0 * cards.pitch).max(client::WIDTH + 2.0 * GAP);
+        let pitch_max = width_per_client.max(2.0 * cards.pitch).max(client::WIDTH + 2.0 * GAP);
         Grid::new(count, width, client::WIDTH_MIN + GAP, pitch_max)
     }
 
@@ -155,14 +159,12 @@ impl Replicas {
         let mut fan_height_max = ARCH_HEIGHT_MAX;
         if let Some(coordinators) = &self.coordinators {
             // Spare height goes first to the gap below the clients, until their messages can travel in straight lines.
-            // Any weight far above the other gap's weight of 1 has that effect.
             let least = sizing.abridge((ROUTE_HEIGHT, GAP));
-            let weight = ROUTE_HEIGHT;
-            stack.gap(Length::growing(least, weight).by_at_most(ROUTE_HEIGHT - least));
+            stack.gap(Length::growing(least, CLIENT_GAP_WEIGHT).by_at_most(ROUTE_HEIGHT - least));
             // A coordinator whose node is not in the row is drawn as a card, which sets the height.
-            let is_outside_row = |operation: &&Coordinator| self.cards.iter().all(|card| card.id != operation.node);
+            let is_outside_row = |candidate: &&Coordinator| self.cards.iter().all(|card| card.id != candidate.node);
             let height = match coordinators.iter().find(is_outside_row) {
-                Some(operation) => operation.card().stack(sizing, PITCH_MAX).least(),
+                Some(outsider) => outsider.card().stack(sizing, PITCH_MAX).least(),
                 None => coordinator::HEIGHT,
             };
             stack.add(Band::Coordinators(coordinators), height);
@@ -199,7 +201,7 @@ impl Replicas {
     /// Draws a row of cards and their quorums.
     fn paint_row(&self, canvas: &mut Canvas<'_>, cards: &[Replica], area: Rect) {
         let mut grid = self.grid(area.width);
-        let line = area.top_part(area.height - self.brackets_height());
+        let cards_area = area.top_part(area.height - self.brackets_height());
         // A gap opens wherever a partition separates two neighbouring cards. `borders` says for each card whether such
         // a border follows it.
         let borders: Vec<bool> =
@@ -207,14 +209,19 @@ impl Replicas {
         let borders_before =
             |column: usize| as_length(borders.iter().take(column).filter(|is_border| **is_border).count());
         let border_count = borders_before(cards.len());
-        // The cards move closer together to make room for those gaps.
+        // The cards move closer together to make room for those gaps. `spare` is the width that is free if the cards
+        // are as close as allowed. The gaps share that width, and the cards then spread over what the gaps leave.
         let spare = area.width - as_length(grid.columns) * grid.pitch.min(PARTITIONED_PITCH_MIN);
         let border_gap = (spare / border_count.max(1.0)).min(PITCH);
         grid.pitch = grid.pitch.min((area.width - border_count * border_gap) / as_length(grid.columns));
         for (column, card) in cards.iter().enumerate() {
             // Each earlier border moves a card to the right. Subtracting half of all borders keeps the row centred.
             let x = grid.offset(column) + (borders_before(column) - border_count / 2.0) * border_gap;
-            card.paint(canvas, Rect { centre: line.centre.moved(x, 0.0), width: grid.card_width(), ..line });
+            card.paint(
+                canvas,
+                Rect { centre: cards_area.centre.moved(x, 0.0), width: grid.card_width(), ..cards_area },
+            );
+            // The card's messages start and end at its top edge.
             canvas.set_side(UP);
         }
         let placed: Vec<_> = cards.iter().filter_map(|card| Some((card.id, canvas.find(&card.id.into())?))).collect();
@@ -243,8 +250,9 @@ impl Replicas {
         canvas.describe(label.describe(canvas));
     }
 
-    /// Keeps the partition line straight, by reserving the column above each card of the first row for that card's
-    /// side. A column ends below the lowest box in it that belongs to another side.
+    /// Keeps the partition line straight. For each card of the first row, the column above the card is reserved for the
+    /// card's side. The column reaches up to the top of `area`. If a box of another side is in the way, the column
+    /// stops a client's height below that box.
     fn claim_columns(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let scene = canvas.sizing.scene;
         let ids = scene.clients.iter().map(|client| client.id).chain(scene.cards.iter().map(|card| card.id));
@@ -267,7 +275,8 @@ impl Replicas {
 /// only the first group counts. Returns `None` if the client is on no side.
 fn first_cards_of_side(canvas: &Canvas<'_>, client: ProcessId) -> Option<Rect> {
     let side = canvas.sizing.scene.groups.iter().find(|side| side.contains(&client))?;
-    let join_if_adjacent = |run: Rect, card: Rect| if run.gap(card) < card.width { run.union(card) } else { run };
+    let join_if_adjacent =
+        |joined: Rect, card: Rect| if joined.gap(card) < card.width { joined.union(card) } else { joined };
     side.iter().filter_map(|id| canvas.card(*id)).reduce(join_if_adjacent)
 }
 

@@ -1,8 +1,10 @@
 //! [`SpaceTime`]: events as boxes on the lanes of their processes, with the messages between them.
 //!
-//! A *position* is an event's number in the order of time. A diagram with *phases* shows one operation, and names the
-//! intervals between its positions. A lane's *head* is the card or label at its start. "Along" is the direction of
-//! time, and "across" is the direction from lane to lane.
+//! A *position* is an event's number in the order of time. A lane's *head* is the card or label at its start. "Along"
+//! is the direction of time, and "across" is the direction from lane to lane.
+//!
+//! A diagram that shows a single operation may divide it into named *phases*. The first phase runs from position 0 to
+//! position 1, the second from 1 to 2, and so on.
 
 mod areas;
 mod event;
@@ -32,8 +34,8 @@ const ROW_MIN: (f64, f64) = (58.0, 30.0);
 /// The least length of lanes that run downward.
 const LENGTH_MIN: f64 = 200.0;
 /// The height of a message's label.
-const TOKEN_HEIGHT: f64 = 20.0;
-/// With more messages than this, equal ones share a label, because more labels would hide the arrows.
+const LABEL_HEIGHT: f64 = 20.0;
+/// With more messages than this, equal messages share a label. More labels would hide the arrows.
 const LABELS_MAX: usize = 3;
 
 /// A space-time diagram that fills its block. Time runs to the right, or downward in a narrow view.
@@ -54,7 +56,7 @@ pub struct SpaceTime {
 
 impl SpaceTime {
     /// Creates a lane for each process, with room for the positions `0..=last`. If not all positions fit, the view
-    /// scrolls so that it includes `present + 1`.
+    /// scrolls so that it includes the position after `present`.
     pub fn new(processes: impl IntoIterator<Item = ProcessId>, present: u64, last: u64) -> Self {
         Self {
             lines: ProcessLines { heads: processes.into_iter().map(Head::Card).collect(), ..ProcessLines::default() },
@@ -96,13 +98,13 @@ impl SpaceTime {
         self.waits.push(Wait { lane, during, label });
     }
 
-    /// Shades the past of a cut.
+    /// Sets a cut, which divides every lane into a past and a future. The past is shaded.
     pub fn cut(&mut self, cut: Cut) {
         self.cut = Some(cut);
     }
 
-    /// Names the next interval between two positions, and sets its share of the lanes' length. The phase that starts at
-    /// the present is emphasised.
+    /// Appends a phase, which lasts from one position to the next. The phases divide the length of the lanes in
+    /// proportion to their weights. The phase that starts at the present is emphasised.
     pub fn phase(&mut self, name: Text, weight: u8) {
         self.phases.push(Phase { name, weight });
     }
@@ -110,7 +112,8 @@ impl SpaceTime {
     /// Adds a partition, which starts and ends just before the events at its positions. If the scene's current
     /// partition is not added, it is drawn from the present on.
     pub fn partition(&mut self, partition: LanePartition) {
-        // A partition that has no events yet still needs room for its band.
+        // The current partition may have started after the last event. The axis then needs one more position, so that
+        // there is room to draw the partition.
         if partition.end.is_none() && self.phases.is_empty() {
             self.last = self.last.max(self.present + 1);
         }
@@ -132,6 +135,7 @@ impl SpaceTime {
             return self.lines.paint_partitions(canvas, grid, &|position| grid.before(position), self.present + 1);
         }
         let first = self.first_partitioned_phase(canvas);
+        // A partition that starts with the first phase is drawn from the very start of the lanes.
         let place = |position| if position == 0 { grid.along.start } else { grid.place(position) };
         self.lines.paint_partitions(canvas, grid, &place, first);
         canvas.routing.past.has_phases = true;
@@ -219,11 +223,12 @@ impl Element for SpaceTime {
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let mut grid = Grid::new(self, canvas, rect);
         let scene = canvas.sizing.scene;
+        // Tells the message layer which processes have lanes, because this diagram draws their messages itself.
         canvas
             .routing
             .lanes
             .extend(scene.cards.iter().map(|card| card.id).chain(scene.clients.iter().map(|client| client.id)));
-        canvas.routing.label_height = Some(TOKEN_HEIGHT * grid.zoom);
+        canvas.routing.label_height = Some(LABEL_HEIGHT * grid.zoom);
         canvas.routing.labels_max = Some(LABELS_MAX);
         self.paint_lanes(canvas, &grid);
         let events: Vec<_> = self.events.iter().filter(|event| grid.shows(event.at)).collect();
@@ -246,9 +251,10 @@ impl Element for SpaceTime {
             // The word "time" labels the axis. It goes at the far end of the first lane, on the side that faces away
             // from the other lanes.
             let label = Chip::from(Text::key("figure.time")).tone(Tone::Muted);
-            let size = label.rect_at(canvas, rect.centre, rect.width);
-            let distance_from_lane = if grid.is_downward { size.width } else { size.height / 2.0 };
-            let centre = grid.point(grid.along.end - grid.length_of(size) / 2.0, grid.across(0) - distance_from_lane);
+            let label_box = label.rect_at(canvas, rect.centre, rect.width);
+            let distance_from_lane = if grid.is_downward { label_box.width } else { label_box.height / 2.0 };
+            let centre =
+                grid.point(grid.along.end - grid.length_of(label_box) / 2.0, grid.across(0) - distance_from_lane);
             let is_required = false;
             canvas.float("lanes/time", label, vec![centre], is_required);
         }

@@ -15,14 +15,14 @@ pub(super) use boxed::Boxed;
 pub struct Face {
     /// The process.
     pub id: ProcessId,
-    /// Its border and content. The shapes of every item are relative to the item's origin.
+    /// The border and the content. Within each item, the shapes' coordinates are relative to the item's origin.
     pub drawing: Drawing,
     /// Where the remaining time of [`Card::timer`] is drawn.
     pub timer: Option<TimerMark>,
 }
 
 impl Face {
-    /// Draws a card on its own, in a box of unscaled CSS pixels.
+    /// Draws a single card that is not part of a figure. `rect` is in unscaled CSS pixels.
     pub fn of_card(card: &Card, rect: Rect, variant: Variant, translate: &dyn Fn(&Text) -> String) -> Self {
         let scale = 1.0;
         Boxed { card, rect, outline: rect, variant, mark: None }.face(scale, translate)

@@ -12,7 +12,7 @@ use crate::layout::Point;
 use crate::{Fate, Loss, Message, Rect, Route};
 use consistory_kernel::{ProcessId, Time};
 
-/// The number of pieces in which a path is tested against a partition line.
+/// To find where a path crosses a partition line, the path is divided into this many straight pieces.
 const SAMPLES: u32 = 80;
 /// How far the end of a route is moved sideways to tell it apart from another route, relative to the route's length.
 const SIDEWAYS_SHIFT: f64 = 0.16;
@@ -25,14 +25,16 @@ const CARD_TEST_STRIDE: usize = 4;
 
 /// Returns the fraction of its path after which a message is lost.
 ///
-/// A message between the sides of a partition may be lost for another reason, such as a crashed receiver. Its arrow is
-/// then shortened, so that it ends before the partition's line. `is_timed` turns this shortening off, for messages that
-/// travel along a time axis.
+/// A message that the partition stops ends at the partition's line.
+///
+/// A message may also be addressed across the partition, but be lost for a different reason, such as a crashed
+/// receiver. Its arrow is then shortened, so that it ends before the line. A message that travels along a time axis
+/// (`is_timed`) is not shortened.
 pub(super) fn lost_at(message: &Message, motion: Motion, is_timed: bool, cx: &MessageContext<'_>) -> f64 {
     let flight = &message.flight;
     let is_dropped_on_the_way = matches!(flight.fate, Fate::Doomed { .. }) && message.loss != Some(Loss::Receiver);
     let has_constant_speed = motion.slowest_at.is_none();
-    let without_partition = if is_dropped_on_the_way && has_constant_speed {
+    let usual_end = if is_dropped_on_the_way && has_constant_speed {
         // A dropped message stops progressing, so its progress at `Time::MAX` is where it is dropped.
         motion.fraction_at(flight.progress(Time::MAX)).max(DRAWN_FRACTION_MIN)
     } else {
@@ -41,13 +43,13 @@ pub(super) fn lost_at(message: &Message, motion: Motion, is_timed: bool, cx: &Me
     let ends_at_line = is_at_partition(message, cx);
     let ends_before_line = !is_timed && cx.diagram.routing.separates(flight.from, flight.to);
     if !ends_at_line && !ends_before_line {
-        return without_partition;
+        return usual_end;
     }
     match crossing(&motion.path, cx.partition).or_else(|| nearest_fraction(&motion.path, cx.partition)) {
         Some(at_line) if ends_at_line => at_line,
         // The message is lost for another reason. It ends at most halfway to the line, so it never seems to pass.
-        Some(at_line) => without_partition.min(at_line / 2.0),
-        None => without_partition,
+        Some(at_line) => usual_end.min(at_line / 2.0),
+        None => usual_end,
     }
 }
 
@@ -76,7 +78,9 @@ pub(super) fn diverted(message: &Message, motion: Motion, cx: &MessageContext<'_
     // The arrow may end at any point of a line except the first and the last.
     let mut ends: Vec<Point> = Vec::new();
     for line in cx.partition {
-        ends.extend(line.points.windows(3).map(|triple| triple[1]));
+        if let [_, inner_points @ .., _] = &line.points[..] {
+            ends.extend(inner_points);
+        }
     }
     ends.sort_by(|one, other| cost(one).total_cmp(&cost(other)));
     let end = ends.iter().find(|end| is_clear(**end)).or(ends.first())?;
@@ -109,12 +113,13 @@ pub(super) fn crosses(start: Point, end: Point, lines: &[PartitionLine]) -> Opti
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x)
     };
     lines.iter().flat_map(|line| line.points.windows(2)).find_map(|piece| {
-        let [before, after] = [start, end].map(|point| side(piece[0], piece[1], point));
+        let [start_side, end_side] = [start, end].map(|point| side(piece[0], piece[1], point));
         // Two segments cross if the ends of each are on different sides of the other.
         let is_crossing =
-            (before > 0.0) != (after > 0.0) && side(start, end, piece[0]) * side(start, end, piece[1]) <= 0.0;
-        // `before` and `after` are proportional to the distances from the piece. Interpolate to where that is zero.
-        is_crossing.then(|| before / (before - after))
+            (start_side > 0.0) != (end_side > 0.0) && side(start, end, piece[0]) * side(start, end, piece[1]) <= 0.0;
+        // `start_side` and `end_side` are proportional to the signed distances of the two ends from the piece. The
+        // distance changes linearly along the segment, and is zero at the crossing.
+        is_crossing.then(|| start_side / (start_side - end_side))
     })
 }
 
@@ -139,7 +144,7 @@ fn nearest_fraction(path: &Path, lines: &[PartitionLine]) -> Option<f64> {
 }
 
 /// Returns a straight route for a message that the partition stops, or `None` if that route would meet a card before
-/// the partition's line. The message ends at the line, so its route need not go around the cards behind it.
+/// the partition's line. The message ends at the line, so its route need not go around the cards beyond the line.
 pub(super) fn toward_partition(message: &Message, cx: &MessageContext<'_>) -> Option<Route> {
     let flight = &message.flight;
     let are_sides_moved_apart = cx.layout.reserved.division.is_some();
@@ -156,6 +161,7 @@ pub(super) fn toward_partition(message: &Message, cx: &MessageContext<'_>) -> Op
             && (1..SAMPLES).any(|step| card.contains(from.centre.toward(to, f64::from(step) / f64::from(SAMPLES))))
     };
     let shift = if cx.layout.boxes().any(hides_receiver) { SIDEWAYS_SHIFT } else { 0.0 };
+    // For an arrow with the direction (dx, dy), the vector (-dy, dx) is at a right angle.
     let to = Point { x: to.x - shift * (to.y - from.centre.y), y: to.y + shift * (to.x - from.centre.x) };
     let route = Route::straight(from.edge_toward(to), to);
     let end = crossing(&Path::Curve(route), cx.partition)?;

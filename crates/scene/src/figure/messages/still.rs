@@ -3,7 +3,8 @@
 //! Among messages with the same text, one message gets a label first. The remaining messages get labels if there is
 //! room, and are otherwise drawn as dots. The [`Labeller`] finds the place of each label.
 //!
-//! A *track* is a message with its path, and its *token* is its drawn label. A *kind* is all messages with one name.
+//! A *track* is a message with its path, and its *token* is its drawn label. Messages with the same name, such as
+//! `RequestVote`, are of the same *kind*.
 
 use super::labeller::{CENTRED, LABELS_MAX, Labeller, Side};
 use super::nearby::dot_place;
@@ -41,7 +42,7 @@ pub struct MessageLabel {
     pub messages: Vec<MessageId>,
 }
 
-/// Places the label or the dot of each track, so that none of `texts` is covered.
+/// Places the label or the dot of each track. `texts` are the boxes of the figure's texts, which must stay uncovered.
 ///
 /// Returns the labels and their annotations. An annotation is a line to a distant label, or a message's name beside the
 /// log entries that it carries.
@@ -56,7 +57,7 @@ pub(super) fn settle(
     let occupied = [texts, &[cx.layout.buttons()], &crosses].concat();
     let occupied_before_labels = occupied.len();
     let mut labeller = Labeller::new(tracks, time, occupied, cx);
-    // These and all groups below are indices into `tracks`.
+    // Throughout this function, a list of messages is a list of indices into `tracks`.
     let (pending, ended): (Vec<usize>, Vec<usize>) =
         (0..tracks.len()).filter(|index| tracks[*index].wants_label()).partition(|index| tracks[*index].is_pending());
 
@@ -101,7 +102,7 @@ pub(super) fn settle(
     let obstacles = [texts, &crosses, &labeller.occupied[occupied_before_labels..]].concat();
     for track in tracks.iter_mut().filter(|track| track.token.is_none()) {
         track.is_dot = true;
-        // A dot would hide a short arrow that ends in a cross, so it is left out unless the message is held.
+        // A dot would hide a short arrow that ends in a cross, so the dot is left out. A held message keeps its dot.
         let start = track.motion.path.at(track.motion.arrow.start);
         let is_short = track.cross().is_some_and(|cross| cross.distance(start) < ROUTE_LENGTH_MIN * cx.layout.scale);
         if is_short && !matches!(track.message.flight.fate, Fate::Held { .. }) {
@@ -115,7 +116,7 @@ pub(super) fn settle(
 /// Labels the messages in flight that have no label yet. If a response's label has no room, only its tick or cross is
 /// shown.
 fn label_remaining(labeller: &mut Labeller<'_>, tracks: &mut [Track], pending: &[usize], cx: &MessageContext<'_>) {
-    let are_at_most_two = pending.len() <= 2;
+    let are_few_in_flight = pending.len() <= 2;
     for &index in pending {
         // Detours overlap for most of their length, so one label is enough for equal messages on them.
         let has_same_label = |other: &Track| other.token.is_some() && other.label == tracks[index].label;
@@ -124,7 +125,7 @@ fn label_remaining(labeller: &mut Labeller<'_>, tracks: &mut [Track], pending: &
         }
         let track = &mut tracks[index];
         // Messages that end at a partition's line are too close together for more than a few labels.
-        let is_crowded_at_partition = track.lost_at.is_some() && !cx.partition.is_empty() && !are_at_most_two;
+        let is_crowded_at_partition = track.lost_at.is_some() && !cx.partition.is_empty() && !are_few_in_flight;
         if track.token.is_some() || is_crowded_at_partition {
             continue;
         }
@@ -135,7 +136,7 @@ fn label_remaining(labeller: &mut Labeller<'_>, tracks: &mut [Track], pending: &
             labeller.label_on_route(track, &token, REPEATED_LABEL_REACH, CENTRED)
         } else {
             labeller.label_clear(track, &token, Side::OnArrow)
-                || (are_at_most_two && labeller.label_clear(track, &token, Side::Beside))
+                || (are_few_in_flight && labeller.label_clear(track, &token, Side::Beside))
         };
         if !is_placed && let Some(outcome) = tokens::outcome(&track.message, track.tone(), cx) {
             labeller.label_on_route(track, &outcome, WHOLE_ROUTE, CENTRED);

@@ -1,8 +1,9 @@
 //! Draws a network partition in a figure whose cards stay in place. If one straight line cannot separate the sides,
 //! smooth lines run midway between them.
 //!
-//! A side is given as the boxes of its members. A *neutral* client is on no side, and can reach every node. The
-//! *content* is the diagram's frames and tables.
+//! A *group* lists the ids of processes that can still reach each other. A *side* is a group's geometry: the boxes of
+//! its members. A *neutral* client is on no side, and can reach every node. *Content* means the frames and tables that
+//! a diagram draws besides the cards.
 
 use super::contour::Field;
 use super::{Partition, PartitionLine, corridors, outside, straight};
@@ -13,7 +14,7 @@ use crate::graphics::scale::space;
 use crate::layout::Point;
 use consistory_kernel::ProcessId;
 
-/// The greatest distance of the line from the smaller of two sides, in unscaled CSS pixels.
+/// If there are two sides, the partition line stays within this distance of the smaller side, in unscaled CSS pixels.
 const REACH: f64 = 44.0;
 /// The least distance of a line from the content, in unscaled CSS pixels.
 const CONTENT_GAP: f64 = 1.0;
@@ -31,8 +32,8 @@ pub(super) fn partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Partition
     let outlines = |(index, side): (usize, &Vec<Rect>)| {
         let foreign = corridors::others(&sides, index);
         let reach = reach(layout, &sides, index);
-        // The depth is positive where a point is in both the side's region and the area. The outline is where the depth
-        // is zero.
+        // A point's *depth* says how far the point is inside both the side's region and the area. The depth is negative
+        // outside, so the outline runs where the depth is zero.
         let depth = |point| {
             let depth_in_area = -area.gap(Rect::square(point, 0.0));
             depth_in_side(side, &foreign, point, reach).min(depth_in_area)
@@ -61,17 +62,17 @@ fn straight_partition(layout: &Layout, groups: &[Vec<ProcessId>]) -> Option<Part
     }
     let neutral = neutral_clients(layout, groups);
     let members = boxes(layout, groups).concat().into_iter().reduce(Rect::union)?;
-    let divide = |area| {
+    let divide_area = |area| {
         let area = straight::area_without_clients(area, members, &neutral);
         straight::partition([&first, &second], &neutral, area, layout.scale)
     };
     let usual_area = area(layout).expanded(-1.0);
-    let partition = divide(usual_area)?;
-    // A horizontal line is extended across the whole view, to divide what is drawn beside the cards too.
+    let partition = divide_area(usual_area)?;
+    // A horizontal line is extended across the whole view, so that it also divides anything beside the cards.
     let line_bounds = Rect::around_points(&partition.lines.first()?.points);
     let full_width = Rect::from_edges(space::M, usual_area.top(), layout.width - space::M, usual_area.bottom());
     let is_horizontal = line_bounds.height < 1.0;
-    if is_horizontal { divide(full_width.union(usual_area)) } else { Some(partition) }
+    if is_horizontal { divide_area(full_width.union(usual_area)) } else { Some(partition) }
 }
 
 /// Returns the lines between groups of cards and clients.
@@ -94,42 +95,42 @@ fn neutral_clients(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Rect> {
 /// Returns the boxes of each side: its processes, and the parts of the diagram that belong to those processes. The side
 /// with the most processes comes first.
 fn boxes_with_parts(layout: &Layout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
-    let mut groups = boxes(layout, groups);
-    // The order matters because the first side is not tinted. Among sides of equal size, a side without nodes is first.
-    let has_node = |group: &[Rect]| {
-        layout.cards.iter().filter_map(|(id, _)| layout.outline(*id)).any(|card| group.contains(&card))
-    };
-    groups.sort_by_key(|group| (core::cmp::Reverse(group.len()), has_node(group)));
+    let mut sides = boxes(layout, groups);
+    let has_node =
+        |side: &[Rect]| layout.cards.iter().filter_map(|(id, _)| layout.outline(*id)).any(|card| side.contains(&card));
+    // All sides except the first are tinted. The largest side is sorted first, so that it stays untinted. If two sides
+    // are equally large, a side with only clients comes before a side with a node.
+    sides.sort_by_key(|side| (core::cmp::Reverse(side.len()), has_node(side)));
     for (id, part) in &layout.reserved.parts {
         if let Some(card) = layout.outline(*id)
-            && let Some(group) = groups.iter_mut().find(|group| group.contains(&card))
+            && let Some(side) = sides.iter_mut().find(|side| side.contains(&card))
         {
-            group.push(*part);
+            side.push(*part);
         }
     }
-    groups
+    sides
 }
 
 /// Returns the boxes that belong to each side, and the lines between the sides.
 fn divide(layout: &Layout, groups: &[Vec<ProcessId>]) -> (Vec<Vec<Rect>>, Vec<PartitionLine>) {
     let neutral = neutral_clients(layout, groups);
-    let mut groups = boxes_with_parts(layout, groups);
-    corridors::connect(layout, area(layout).expanded(-space::XXS), &mut groups);
-    let direct = boundaries(layout, &groups, &neutral);
+    let mut sides = boxes_with_parts(layout, groups);
+    corridors::connect(layout, area(layout).expanded(-space::XXS), &mut sides);
+    let direct = boundaries(layout, &sides, &neutral);
     let content = &layout.reserved.content;
     let mut visible = outside(content, CONTENT_GAP, layout, &direct);
     // The number of points serves as a measure of length.
     let length = |lines: &[PartitionLine]| lines.iter().map(|line| line.points.len()).sum::<usize>();
     // If the content hides more than half of the lines, they go around it instead.
     if !content.is_empty() && 2 * length(&visible) < length(&direct) {
-        add_content(layout, &mut groups);
-        visible = outside(content, CONTENT_GAP, layout, &boundaries(layout, &groups, &neutral));
+        add_content(layout, &mut sides);
+        visible = outside(content, CONTENT_GAP, layout, &boundaries(layout, &sides, &neutral));
     }
-    (groups, visible)
+    (sides, visible)
 }
 
-/// Returns the area that is divided. If there is a note below the diagram, the area keeps clear of that note and of the
-/// top margin.
+/// Returns the area that is divided. A diagram may have a note, which is a few lines of text below it. The area then
+/// keeps clear of the note and of the top margin.
 fn area(layout: &Layout) -> Rect {
     let around_processes = layout.network_area();
     // The area grows to include any content that it overlaps.
@@ -148,28 +149,28 @@ fn area(layout: &Layout) -> Rect {
     Rect::from_top_left(area.left(), top, area.width, bottom - top)
 }
 
-/// Returns the lines between all pairs of groups.
-fn boundaries(layout: &Layout, groups: &[Vec<Rect>], neutral: &[Rect]) -> Vec<PartitionLine> {
+/// Returns the lines between all pairs of sides.
+fn boundaries(layout: &Layout, sides: &[Vec<Rect>], neutral: &[Rect]) -> Vec<PartitionLine> {
     let mut lines = Vec::new();
-    for first in 0..groups.len() {
-        for second in first + 1..groups.len() {
-            lines.extend(boundary_between(layout, groups, neutral, first, second));
+    for first in 0..sides.len() {
+        for second in first + 1..sides.len() {
+            lines.extend(boundary_between(layout, sides, neutral, first, second));
         }
     }
     lines
 }
 
-/// Adds each outermost piece of a diagram's content to the group that is nearest to it.
-fn add_content(layout: &Layout, groups: &mut [Vec<Rect>]) {
+/// Adds each outermost piece of a diagram's content to the side that is nearest to it.
+fn add_content(layout: &Layout, sides: &mut [Vec<Rect>]) {
     let content = &layout.reserved.content;
-    // Distances are measured to the groups as they were before any content was added.
-    let processes = groups.to_vec();
+    // Distances are measured to the sides as they were before any content was added.
+    let processes = sides.to_vec();
     let is_nested = |rect: Rect| content.iter().any(|other| *other != rect && other.encloses(rect));
     for rect in content.iter().copied().filter(|rect| !is_nested(*rect)) {
-        let gap = |group: &[Rect]| group.iter().map(|process| process.gap(rect)).fold(f64::INFINITY, f64::min);
-        let nearest = groups.iter_mut().zip(&processes).min_by(|(_, one), (_, other)| gap(one).total_cmp(&gap(other)));
-        if let Some((group, _)) = nearest {
-            group.push(rect);
+        let gap = |side: &[Rect]| side.iter().map(|process| process.gap(rect)).fold(f64::INFINITY, f64::min);
+        let nearest = sides.iter_mut().zip(&processes).min_by(|(_, one), (_, other)| gap(one).total_cmp(&gap(other)));
+        if let Some((side, _)) = nearest {
+            side.push(rect);
         }
     }
 }
@@ -200,7 +201,8 @@ fn reach(layout: &Layout, sides: &[Vec<Rect>], side: usize) -> f64 {
         return f64::INFINITY;
     }
     let reach = REACH * layout.scale;
-    // A flood fill from one member finds out whether all members are connected by gaps within reach.
+    // Two members count as connected if the gap between them is less than `reach`. A flood fill from one member finds
+    // out whether all members are connected.
     let mut unreached = sides[side].clone();
     let mut frontier: Vec<Rect> = unreached.pop().into_iter().collect();
     while let Some(member) = frontier.pop() {
@@ -215,7 +217,7 @@ fn depth_in_side(side: &[Rect], foreign: &[Rect], point: Point, reach: f64) -> f
     let distance_to_side = distance(side, point);
     let depth_from_midline = distance(foreign, point) - distance_to_side;
     // A step of one pixel toward the side adds two to `depth_from_midline`, because both distances change. The factor 2
-    // gives the second depth the same scale.
+    // makes `depth_from_reach` change at the same rate.
     let depth_from_reach = 2.0 * (reach - distance_to_side);
     depth_from_midline.min(depth_from_reach)
 }
@@ -224,27 +226,27 @@ pub(super) fn distance(group: &[Rect], point: Point) -> f64 {
     group.iter().map(|rect| rect.distance(point)).fold(f64::INFINITY, f64::min)
 }
 
-/// Traces the boundary between two groups with the marching squares algorithm. The boundary is left out wherever a
-/// third group or a neutral client is nearer.
+/// Traces the boundary between two sides with the marching squares algorithm. The boundary is left out wherever a
+/// third side or a neutral client is nearer.
 fn boundary_between(
     layout: &Layout,
-    groups: &[Vec<Rect>],
+    sides: &[Vec<Rect>],
     neutral: &[Rect],
     first: usize,
     second: usize,
 ) -> Vec<PartitionLine> {
-    let reach = reach(layout, groups, second);
-    // The field is negative in the second group's region, and positive elsewhere.
-    let field = Field::new(layout, &|point| -depth_in_side(&groups[second], &groups[first], point, reach));
+    let reach = reach(layout, sides, second);
+    // The field is negative in the second side's region, and positive elsewhere.
+    let field = Field::new(layout, &|point| -depth_in_side(&sides[second], &sides[first], point, reach));
     // Half a pixel of tolerance keeps the points on the area's edge.
     let area = area(layout).expanded(0.5);
     let is_boundary = |point: Point| {
-        let nearest = distance(&groups[first], point).min(distance(&groups[second], point));
+        let nearest = distance(&sides[first], point).min(distance(&sides[second], point));
         let is_neutral_client_nearer = distance(neutral, point) < nearest;
-        let mut third_groups = groups.iter().enumerate().filter(|(index, _)| *index != first && *index != second);
+        let mut third_sides = sides.iter().enumerate().filter(|(index, _)| *index != first && *index != second);
         !is_neutral_client_nearer
             && area.contains(point)
-            && third_groups.all(|(_, group)| distance(group, point) >= nearest)
+            && third_sides.all(|(_, side)| distance(side, point) >= nearest)
     };
     field.contours(&is_boundary).into_iter().map(|points| PartitionLine { points }).collect()
 }

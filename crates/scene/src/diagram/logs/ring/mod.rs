@@ -1,5 +1,7 @@
-//! Arranges the logs on a ring. Each card shows its last entries. During a partition, each side has an area with a ring
-//! of its own, unless a straight line can divide the whole ring.
+//! Arranges the logs on a ring. Each card shows its last entries.
+//!
+//! During a partition, the cards stay in place if a horizontal line can separate the sides. Otherwise each side gets an
+//! area with a ring of its own.
 //!
 //! A *pill* is the small box of a client or of a node without a log. *Seats* show a quorum as circles that its members
 //! fill. The *status* is a line of text about the whole cluster.
@@ -41,13 +43,13 @@ const SPREAD_MAX: f64 = 2.2;
 /// What each further card adds to [`SPREAD_MAX`].
 const SPREAD_PER_CARD: f64 = 0.68;
 /// The width of the band around a partition line.
-const DIVIDER: f64 = 28.0;
+const DIVIDER_WIDTH: f64 = 28.0;
 /// The greatest distance between the band of the clients and the cards.
 const PASSAGE_MAX: f64 = 46.0;
 /// The least distance between two cards for a partition line to pass between them.
-const CUT_MIN: f64 = 150.0;
+const CUT_GAP_MIN: f64 = 150.0;
 /// The height of the status and of a side's title.
-const LINE: f64 = height::CHIP + space::XXS;
+const TEXT_LINE_HEIGHT: f64 = height::CHIP + space::XXS;
 /// The heights that are tried in search of the least height at which a ring fits.
 const HEIGHTS: RangeInclusive<u32> = 200..=500;
 /// The difference between two heights that are tried.
@@ -60,7 +62,8 @@ const PILL_PER_CARD_HEIGHT: f64 = 0.42;
 const SEATS_PER_CARD_HEIGHT: f64 = 0.62;
 /// The ratio of width to height above which the sides of a partition are beside each other.
 const SIDE_BY_SIDE_ASPECT: f64 = 1.2;
-/// The share of the area for a side with a ring, before its cards are counted. A side of up to two cards has share 1.
+/// The sides of a partition divide the area in proportion to their shares. The share is 1 for a side with one or two
+/// cards. A side with more cards forms a ring, and has this share plus [`RING_SHARE_PER_CARD`] for each card.
 const RING_SHARE: f64 = 1.1;
 /// What each card adds to [`RING_SHARE`].
 const RING_SHARE_PER_CARD: f64 = 0.2;
@@ -108,7 +111,7 @@ struct Ring<'a> {
     /// The area of each side.
     areas: Vec<Rect>,
     cards: Vec<(&'a Log, Rect)>,
-    /// Whether the cards have stayed in place although there is a partition.
+    /// Whether there is a partition, but the cards keep their positions on the undivided ring.
     is_in_place: bool,
 }
 
@@ -133,17 +136,17 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     else {
         return false;
     };
-    let free = pills::paint(canvas, logs, &ring.sides.neutral, ring.neutral_band, ring.pill_height, None);
-    logs.paint_status(canvas, ring.status_line(area, free));
+    let free_width = pills::paint(canvas, logs, &ring.sides.neutral, ring.neutral_band, ring.pill_height, None);
+    logs.paint_status(canvas, ring.status_line(area, free_width));
     if ring.sides.is_divided() {
         for (side, side_area) in ring.sides.all.iter().zip(&ring.areas) {
             let inner = side_area.expanded(-ring.size.padding);
             let size = if area.width >= breakpoint::WIDE { font_size::BODY } else { font_size::SMALL };
-            // Cards that have stayed in place leave no room at the bottom.
+            // A lower side has its title at the bottom. But if the cards keep their positions, there is no room there.
             let is_title_at_bottom = is_lower_side(*side_area, ring.areas[0]) && !ring.is_in_place;
             // The side's title and its pills share one strip. This returns the strip's top for a given height.
             let strip_top = |height: f64| if is_title_at_bottom { inner.bottom() - height } else { inner.top() };
-            let title = Rect::from_top_left(inner.left(), strip_top(LINE), inner.width, LINE);
+            let title = Rect::from_top_left(inner.left(), strip_top(TEXT_LINE_HEIGHT), inner.width, TEXT_LINE_HEIGHT);
             let left = side.paint_title(canvas, logs, title, size) + space::L;
             let width = inner.right() - left;
             let band_height = pills::height(side.others.len(), width, ring.pill_height);
@@ -158,7 +161,7 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) -> bool {
     for (log, rect) in &ring.cards {
         ring.paint_seats(canvas, log, *rect, area);
     }
-    // The labels of messages grow with the cards.
+    // The labels of messages grow with the cards: a label is about a quarter as high as a card.
     canvas.routing.label_height =
         Some((ring.size.height / 4.0 - space::XXS).clamp(height::LINE + space::XXS, height::TALL));
     true
@@ -200,23 +203,23 @@ impl<'a> Ring<'a> {
         if bounds(&sides.all[0])?.top() > bounds(&sides.all[1])?.top() {
             sides.all.reverse();
         }
-        let above = bounds(&sides.all[0])?.bottom();
-        let below = bounds(&sides.all[1])?.top();
+        let upper_bottom = bounds(&sides.all[0])?.bottom();
+        let lower_top = bounds(&sides.all[1])?.top();
         // The title of the upper side is above its cards.
-        let top = bounds(&sides.all[0])?.top() - LINE - space::L;
-        let has_room = below - above >= CUT_MIN && top >= self.neutral_band.bottom();
+        let top = bounds(&sides.all[0])?.top() - TEXT_LINE_HEIGHT - space::L;
+        let has_room = lower_top - upper_bottom >= CUT_GAP_MIN && top >= self.neutral_band.bottom();
         if !has_room || sides.all.iter().any(|side| !side.others.is_empty()) {
             return None;
         }
-        let line = f64::midpoint(above, below);
+        let line = f64::midpoint(upper_bottom, lower_top);
         let areas = vec![area.with_top(top).with_bottom(line - space::L), area.with_top(line + space::L)];
         Some(Self { sides, areas, is_in_place: true, ..self })
     }
 
     /// Gives each side an area and spreads its cards in it. Returns `None` if the cards do not fit.
     fn of_sides(logs: &'a Logs, scene: &Scene, mut sides: Sides<'a>, area: Rect, size: Size) -> Option<Self> {
-        // A card's home is its direction on the undivided ring. Ordering the sides by their homes makes the cards move
-        // as little as possible.
+        // A card's *home* is its position on the undivided ring, relative to the centre. The sides are sorted by the
+        // mean of their cards' homes, so that the cards move as little as possible when a partition starts.
         let home = |log: &Log| {
             layout::ring(logs.logs.iter().position(|other| other.id == log.id).unwrap_or(0), logs.logs.len())
         };
@@ -229,14 +232,17 @@ impl<'a> Ring<'a> {
         let pill_height = if is_wide && size.entry_height > height::ROW {
             height::TWO_LINES
         } else {
-            (PILL_PER_CARD_HEIGHT * size.height).clamp(LINE, height::TALL - space::XXS)
+            (PILL_PER_CARD_HEIGHT * size.height).clamp(TEXT_LINE_HEIGHT, height::TALL - space::XXS)
         };
-        let is_status_brief = logs.has_headline() && sides.neutral.len() == 1 && area.width >= breakpoint::WIDE / 2.0;
-        let has_room_beside_pills = area.width >= breakpoint::FULL || is_status_brief;
+        // The status shares the line of the pills if there is room. A very wide area always has room. A narrower area
+        // has room only for a headline beside a single pill.
+        let fits_beside_one_pill =
+            logs.has_headline() && sides.neutral.len() == 1 && area.width >= breakpoint::WIDE / 2.0;
+        let has_room_beside_pills = area.width >= breakpoint::FULL || fits_beside_one_pill;
         let has_nodes_without_log = scene.cards.len() > logs.logs.len();
         let has_status_line =
             logs.status.is_some() && (!has_room_beside_pills || sides.is_divided() || has_nodes_without_log);
-        let top = area.top() + if has_status_line { LINE } else { 0.0 };
+        let top = area.top() + if has_status_line { TEXT_LINE_HEIGHT } else { 0.0 };
         let neutral_band = Rect::from_top_left(
             area.left(),
             top,
@@ -256,7 +262,8 @@ impl<'a> Ring<'a> {
         let mut cards = Vec::new();
         for (side, side_area) in sides.all.iter().zip(&areas) {
             let inner = if sides.is_divided() {
-                let title_height = pills::height(side.others.len(), side_area.width / 2.0, pill_height).max(LINE);
+                let title_height =
+                    pills::height(side.others.len(), side_area.width / 2.0, pill_height).max(TEXT_LINE_HEIGHT);
                 let inner =
                     cards_area(*side_area, size, side.logs.len(), title_height, is_lower_side(*side_area, rest));
                 // Messages end at the partition line, and need room on their way to it.
@@ -279,17 +286,17 @@ impl<'a> Ring<'a> {
         Some(Self { sides, size, pill_height, neutral_band, areas, cards, is_in_place: false })
     }
 
-    /// Returns the place of the status. That is its own line if one is reserved. Otherwise it is the `free` width
-    /// beside the pills, shortened if a card is in the way.
-    fn status_line(&self, area: Rect, free: f64) -> Rect {
+    /// Returns the box of the status. The status may have a line of its own above the pills. Otherwise it uses the
+    /// `free_width` that the pills leave in their line, or less if a card is in the way.
+    fn status_line(&self, area: Rect, free_width: f64) -> Rect {
         if self.neutral_band.top() > area.top() {
-            return area.top_part(LINE);
+            return area.top_part(TEXT_LINE_HEIGHT);
         }
-        let beside = area.top_part(self.pill_height).left_part(free).inset(space::M, 0.0);
+        let beside = area.top_part(self.pill_height).left_part(free_width).inset(space::M, 0.0);
         if self.cards.iter().all(|(_, card)| card.gap(beside) > 0.0) {
             return beside;
         }
-        area.top_part(LINE).left_part(free.min(area.width / 2.0 - self.size.width))
+        area.top_part(TEXT_LINE_HEIGHT).left_part(free_width.min(area.width / 2.0 - self.size.width))
     }
 
     fn paint_card(&self, canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, rect: Rect) {
@@ -301,6 +308,7 @@ impl<'a> Ring<'a> {
         let is_role_below =
             !self.size.has_role() && entry_height >= height::TEXT && logs.is_election(canvas.sizing.scene);
         let role_line = is_role_below.then(|| inner.bottom_part(entry_height));
+        // Draws the heading. If the fact does not fit there, it is returned, and is later drawn as a tag.
         let unwritten_fact = Heading::new(canvas, card, rect).with_dial(logs, head, role_line, main_fact(&log.facts));
         if is_role_below || !logs.has_entries {
             paint_tags(canvas, card, unwritten_fact, rect);
@@ -311,8 +319,8 @@ impl<'a> Ring<'a> {
         let fitting = u32::try_from(floor_count(line.width / pitch)).unwrap_or(1);
         let needed = logs.end().max(logs.last_index + 1) - logs.first_index;
         let count = fitting.min(needed.max(SLOTS_MIN)).max(1);
-        // All cards normally show the same indices. A card whose log is far behind shows earlier indices, so that its
-        // last entry is still in its first slot.
+        // All cards normally show the same indices. A log that is far behind would then have no entry in view. Its card
+        // shows earlier indices instead, starting with the log's last entry.
         let last = log.entries.last().map_or(0, |entry| entry.index);
         let window_end = logs.end().min(last + count);
         let mut slots = Slots::new(logs, line, count, window_end);
@@ -321,6 +329,7 @@ impl<'a> Ring<'a> {
         }
         slots.paint(canvas, logs, log, line);
         paint_tags(canvas, card, unwritten_fact, rect);
+        // The entries that a message carries are drawn like these slots, but with a minimum width.
         canvas.routing.entries = Some(Slots { pitch: slots.pitch.max(height::TWO_LINES), ..slots });
     }
 }
@@ -339,8 +348,10 @@ fn cards_area(side_area: Rect, size: Size, count: usize, title_height: f64, is_l
     // The cards keep this distance from the top, where the partition line is.
     let top_margin = 0.5 * size.gap;
     let shifted_down = padded.with_top(padded.top() + top_margin).top_part(height_without_title);
+    // Shifting the box down has moved its bottom into the title's room, so the same distance is cut off there.
     let height_for_cards = shifted_down.height - top_margin;
-    // One or two cards can be in a single line. That line may also use the clearance above the title.
+    // One or two cards can be in a single line. That line may also use the clearance above the title. If there is
+    // spare height, the line moves further down, away from the partition line.
     let spare_height = height_for_cards + size.clearance() - size.height;
     if count <= 2 && spare_height >= 0.0 {
         let further_margin = (spare_height / 2.0).min(top_margin);
@@ -355,7 +366,7 @@ fn is_side_by_side(area: Rect) -> bool {
     area.width > SIDE_BY_SIDE_ASPECT * area.height
 }
 
-/// Returns whether a side is below another side. `topmost` is a box whose top edge is that of the highest side.
+/// Returns whether a side is below another side. The top edge of `topmost` is where the highest side starts.
 fn is_lower_side(side_area: Rect, topmost: Rect) -> bool {
     side_area.top() > topmost.top() + 1.0
 }
@@ -382,7 +393,7 @@ fn strips(sides: &Sides<'_>, area: Rect, is_side_by_side: bool) -> Vec<Rect> {
     };
     // A stack pairs each length with some content. Only the boxes are needed here, so the content is `()`.
     let lengths = sides.all.iter().map(|side| ((), Length::growing(0.0, weight(side))));
-    let stack = Stack::with_gaps(lengths, DIVIDER.into());
+    let stack = Stack::with_gaps(lengths, DIVIDER_WIDTH.into());
     let strips = if is_side_by_side { stack.across(area) } else { stack.down(area) };
     strips.into_iter().map(|((), strip)| strip).collect()
 }
@@ -398,15 +409,16 @@ enum Outline {
 /// Spreads a side's cards over an area, or returns `None` if they would be too close.
 fn spread(count: usize, area: Rect, size: Size, outline: Outline) -> Option<Vec<Rect>> {
     // The greatest horizontal and vertical distances between the centres of two cards.
-    let mut across = area.width - size.width;
-    let mut down = area.height - size.height;
-    if count > 0 && (across < 0.0 || down < 0.0) {
+    let mut x_range = area.width - size.width;
+    let mut y_range = area.height - size.height;
+    if count > 0 && (x_range < 0.0 || y_range < 0.0) {
         return None;
     }
     // Two cards are one above the other, unless there is clearly more room side by side.
-    let gap_if_side_by_side = across - size.width;
-    let gap_if_stacked = down - size.height;
+    let gap_if_side_by_side = x_range - size.width;
+    let gap_if_stacked = y_range - size.height;
     let is_stacked = count == 2 && gap_if_side_by_side < SIDE_BY_SIDE_ADVANTAGE * gap_if_stacked;
+    // Two stacked cards are half a turn apart, at 12 and at 6 o'clock.
     let point = |index| if is_stacked { layout::on_circle(as_length(index) / 2.0) } else { layout::ring(index, count) };
     // This parabola moves x away from 0, and leaves -1, 0 and 1 in place.
     let widened = |point: Point| Point { x: point.x * (2.0 - point.x.abs()), ..point };
@@ -415,18 +427,20 @@ fn spread(count: usize, area: Rect, size: Size, outline: Outline) -> Option<Vec<
     let bounds = Rect::around_points(&points);
     // In a large area, the cards must not drift too far apart, and the ring must not become too flat or too tall.
     let spread_max = SPREAD_MAX + SPREAD_PER_CARD * as_length(count.saturating_sub(3));
-    across = across.min(spread_max * size.width);
+    x_range = x_range.min(spread_max * size.width);
     if count > 2 {
-        across = across.min(STRETCH_MAX * down * bounds.width / bounds.height);
-        down = down.min(STRETCH_MAX * across * bounds.height / bounds.width).min(spread_max * size.width);
+        // The points are stretched by `x_range / bounds.width` in one direction, and by `y_range / bounds.height` in
+        // the other. Neither factor may exceed `STRETCH_MAX` times the other factor.
+        x_range = x_range.min(STRETCH_MAX * y_range * bounds.width / bounds.height);
+        y_range = y_range.min(STRETCH_MAX * x_range * bounds.height / bounds.width).min(spread_max * size.width);
     } else {
-        down = down.min(SPREAD_MAX * size.height + size.gap / 2.0);
+        y_range = y_range.min(SPREAD_MAX * size.height + size.gap / 2.0);
     }
     let offset_from_middle =
         |at: f64, middle: f64, extent: f64| if extent > TOLERANCE { (at - middle) / extent } else { 0.0 };
     let card = |point: &Point| {
-        let x = area.centre.x + across * offset_from_middle(point.x, bounds.centre.x, bounds.width);
-        let y = area.centre.y + down * offset_from_middle(point.y, bounds.centre.y, bounds.height);
+        let x = area.centre.x + x_range * offset_from_middle(point.x, bounds.centre.x, bounds.width);
+        let y = area.centre.y + y_range * offset_from_middle(point.y, bounds.centre.y, bounds.height);
         Rect { centre: Point { x, y }, width: size.width, height: size.height }
     };
     let cards: Vec<Rect> = points.iter().map(card).collect();

@@ -4,7 +4,7 @@ use super::slides::Slides;
 use consistory_runs::Session;
 use consistory_scene::figure::{Figure, Sprite, Transition};
 
-/// The frames of an animation. Each has the size and the caption of a slide.
+/// The frames of an animation. Each frame is drawn like a slide, with the same size and caption.
 pub struct Animation<'a> {
     slides: &'a Slides<'a>,
     previous: Option<Figure>,
@@ -18,8 +18,8 @@ impl<'a> Animation<'a> {
         Self { slides, previous: None, transitions: Vec::new() }
     }
 
-    /// Renders the run at its cursor as the next frame, which is shown for `duration_ms` of real time. If that is at
-    /// least the duration of a transition, the frame counts as a pause and shows all transitions finished.
+    /// Renders the run at its cursor as the next frame, which is shown for `duration_ms` of real time. If the frame
+    /// lasts at least as long as a transition, it shows all transitions as finished.
     pub fn frame(&mut self, session: &dyn Session, duration_ms: f64) -> String {
         let slide = self.slides.lay_out(session, self.slides.index_at(session));
         let phase_increment = duration_ms / Transition::DURATION_MS;

@@ -11,7 +11,7 @@ use consistory_scene::{Arg, Card, Scene, Status, Text};
 pub(super) fn summary(card: &Card, wording: &Wording<'_>) -> String {
     let translate = wording.sentence;
     let badge = translate(&card.badge);
-    // A node that is down may have no badge.
+    // `picture.card-down` is the wording without a badge. It is named for the case of a node that is down.
     let key = if badge.is_empty() { "picture.card-down" } else { "picture.card" };
     let summary = Text::key(key)
         .with("node", Arg::Plain(card.name.clone()))

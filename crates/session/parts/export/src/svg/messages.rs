@@ -1,6 +1,7 @@
 //! Draws the messages at one instant. Each message has an arrow, and on the arrow a label or a dot.
 //!
-//! A *track* is a message with its path, a *mark* is its position at the instant, and a *token* is its drawn label.
+//! A *track* is a message with its path. A *mark* is a message's position at the instant. A *token* is a message's
+//! drawn label.
 
 use super::drawing::Drawing;
 use super::figure::draw_layer;
@@ -46,7 +47,7 @@ pub(super) fn draw_messages(
     }
 }
 
-/// Opens the group of a message, with its name and its ends as the tooltip.
+/// Opens the SVG group of a message. The tooltip names the message, its sender and its receiver.
 fn open_group(drawing: &mut Drawing<'_>, flight: &Flight, is_pending: bool) {
     let class = match flight.fate {
         // A message that has arrived or been lost leaves only a trail.

@@ -1,4 +1,6 @@
 //! Draws the main view at an instant: the diagram with its cards and clients, partitions, cut links and messages.
+//!
+//! A picture may have a warning about disabled rules at the top, and the run's time in a footer.
 
 use super::card::{draw_face, summary};
 use super::colours::Colours;
@@ -27,8 +29,8 @@ const FONT_SIZE: f64 = 13.0;
 /// The distance from the top of the footer to the baseline of the time.
 const FOOTER_BASELINE: f64 = 20.0;
 
-/// Renders a scene's cards and messages in a picture of 960 by 720 units. `now` is a time from the scene's event up to
-/// the next event. The protocol's diagram is left out; use [`Snapshot`] to include it.
+/// Renders a scene's cards and messages in a picture of 960 by 720 units. `now` must lie between the scene's event
+/// and the next event. The protocol's diagram is left out; use [`Snapshot`] to include it.
 pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours) -> String {
     // A scene does not say which rules are disabled, so the warning gives only their number.
     let count = Arg::Number(i64::try_from(scene.rules_off).unwrap_or(i64::MAX));
@@ -153,7 +155,7 @@ impl Snapshot {
 
     /// Lays out the snapshot exactly as the page does in a view of this size.
     pub fn figure(&self, viewport: Viewport, wording: &Wording<'_>) -> Figure {
-        // A shared viewport is one of several views in a picture, so it gets the compact layout.
+        // A viewport is *shared* if the picture has several views, as in a comparison. It then gets the compact layout.
         let arrange = if viewport.is_shared() { Figure::compact_at_step } else { Figure::at_step };
         arrange(&self.scene, self.diagram.as_deref(), viewport, &self.step(wording), wording.sentence)
     }
@@ -234,13 +236,15 @@ impl Snapshot {
         let focus = &self.focus(figure, drawing.wording);
         let partition = Partition::new(layout, &scene.groups);
         draw_rules_off(drawing, self.rules_off.as_ref(), layout);
+        // The tinted sides of a partition may have holes, so they are filled by the even-odd rule.
         drawing.svg.open("g", &[("fill-rule", &"evenodd")]);
         draw_layer(drawing, "sides", &figure::Drawing::of_sides(&partition, layout), focus);
         drawing.svg.close();
         draw_layer(drawing, "topology", &figure::Drawing::of_topology(scene, layout, self.selected), focus);
         draw_layer(drawing, "diagram", &figure.drawing, focus);
-        let lines = partition.lines_between(&figure.drawing.covered, layout);
-        draw_layer(drawing, "wall", &figure::Drawing::of_partition(&lines, layout), focus);
+        // The partition's lines are interrupted where they would cross a text.
+        let partition_lines = partition.lines_between(&figure.drawing.covered, layout);
+        draw_layer(drawing, "wall", &figure::Drawing::of_partition(&partition_lines, layout), focus);
         for face in &figure.faces {
             draw_face(drawing, face, scene, self.now, focus);
         }
@@ -249,19 +253,19 @@ impl Snapshot {
         for (number, sprite) in sprites.iter().enumerate() {
             draw_sprite(drawing, *sprite, number);
         }
-        let mut label = figure::Drawing::default();
+        let mut partition_label = figure::Drawing::default();
         if !scene.groups.is_empty() {
             let word = drawing.translate_key("picture.partition");
             let step = self.step(drawing.wording);
             let cx = self.message_context(&partition, &step, figure, drawing.wording);
             // In an animation, the label stays in place.
             let obstacles = if self.is_moving { Vec::new() } else { MessageLayer::obstacles(&self.messages, &cx) };
-            label = figure::Drawing::of_partition_label_avoiding(&word, &partition, figure, &obstacles);
+            partition_label = figure::Drawing::of_partition_label_avoiding(&word, &partition, figure, &obstacles);
         }
-        let label_box = label.items.first().map(|item| item.bounds.scaled(label.scale));
+        let label_box = partition_label.items.first().map(|item| item.bounds.scaled(partition_label.scale));
         let messages = self.messages_around(&partition, label_box, figure, drawing.wording);
         draw_messages(drawing, &messages, &scene.flights, layout, self.now);
-        draw_layer(drawing, "wall-label", &label, focus);
+        draw_layer(drawing, "wall-label", &partition_label, focus);
     }
 }
 
@@ -272,8 +276,9 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, warning: Option<&Text>, layout: &La
     const HEIGHT: f64 = 21.0;
     const BASELINE: f64 = 24.0;
     let Some(warning) = warning else { return };
-    // Two margins are left free for the sides of the picture, and a third for the padding of the warning's box.
-    let caption = truncate(&drawing.translate(warning), layout.width - 3.0 * MARGIN, FONT_SIZE);
+    // The text leaves room for the picture's left and right margins. A third `MARGIN` is enough for the box's padding.
+    let text_width_max = layout.width - 3.0 * MARGIN;
+    let caption = truncate(&drawing.translate(warning), text_width_max, FONT_SIZE);
     let box_width = width(&caption, FONT_SIZE) + 2.0 * PADDING;
     let colours = drawing.colours;
     let bad = &colours.tone(Tone::Bad).fill;

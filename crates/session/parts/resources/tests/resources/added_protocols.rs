@@ -1,4 +1,5 @@
-//! The protocols that `add_protocol` refuses or ignores. `examples/mutex` tests one that it adds.
+//! Tests the cases in which `add_protocol` refuses or ignores a protocol. The successful case is tested in
+//! `examples/mutex`.
 
 use consistory_protocols::consensus::majority_vote::Registered;
 use consistory_protocols::{AnySpec, FIRST};
@@ -17,7 +18,7 @@ fn an_id_that_is_in_use_is_refused() {
 }
 
 #[test]
-fn an_id_that_an_address_cannot_hold_is_refused() {
+fn an_id_that_is_empty_or_has_forbidden_characters_is_refused() {
     for id in ["", "Lock", "my lock", "my/lock", "锁"] {
         assert_eq!(add_protocol(with_id(id)), Err(AddProtocolError::InvalidId(id)));
     }

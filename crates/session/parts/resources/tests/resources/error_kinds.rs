@@ -28,7 +28,7 @@ fn errors_of_statements_have_kinds() {
 }
 
 #[test]
-fn errors_of_addresses_have_kinds() {
+fn errors_of_url_fragments_have_kinds() {
     for (address, kind) in [
         ("#/p/raft/missing", ErrorKind::NotFound),
         // A link's first character is its format version. Version 1 exists, and version 9 does not.
@@ -48,8 +48,9 @@ fn a_suggestion_keeps_the_kind_and_the_subject() {
 }
 
 #[test]
-fn a_message_that_quotes_an_error_does_not_take_its_kind() {
+fn a_message_that_quotes_an_error_does_not_inherit_its_kind() {
     let quoted = Arg::Text(Box::new(error_of("crash").text));
+    // A caller wraps the error in a message with a translation key of its own.
     let message_of_caller = Text::key("own").with("problem", quoted);
     assert_eq!(SessionError::new(message_of_caller).kind(), ErrorKind::Other);
 }

@@ -1,8 +1,9 @@
 //! The queries for links, panels and downloads. Their code is large, and the page's first screen does not use them.
 //!
-//! They are ordinarily methods of [`Session`](super::Session). But every method of a trait object is in its vtable, and
-//! so in the page's first load. With the feature `static-queries` they are inherent methods instead, with the same
-//! names. The code splitter then sees who calls them, and puts their code in the same download as the caller.
+//! The queries are ordinarily methods of [`Session`](super::Session). But every method of a trait object is in its
+//! vtable, so the queries would all be part of the page's first load. With the feature `static-queries` they are
+//! inherent methods instead, with the same names. The code splitter then sees who calls each query, and puts the
+//! query's code in the same download as the caller.
 
 use super::{ResponseOrigin, WalkthroughLine};
 use consistory_analysis::availability::PartitionAvailability;
@@ -48,17 +49,17 @@ pub(crate) trait LargeQueries {
 /// them as inherent methods.
 macro_rules! methods {
     ($($visibility:ident)?) => {
-        /// Returns the steps of the walkthrough in time order. Unlike [`Session::story`], it includes the violations
-        /// after the cursor.
+        /// Returns the steps of the walkthrough in time order. Unlike [`Session::story`], the result also includes
+        /// the violations that occur after the cursor.
         $($visibility)? fn all_steps(&self) -> Vec<WalkthroughLine> {
             $crate::wrapped::large_queries(self).all_steps()
         }
-        /// Returns the availability during the partitions before the cursor, or `None` if there was none or the
-        /// protocol runs transactions.
+        /// Returns the availability during the partitions before the cursor. Returns `None` if there was no partition,
+        /// or if the protocol runs transactions.
         $($visibility)? fn availability(&self) -> Option<PartitionAvailability> {
             $crate::wrapped::large_queries(self).availability()
         }
-        /// Returns the chart that the large-cluster view draws at the cursor, such as that of the servers' queues.
+        /// Returns the chart that the large-cluster view draws at the cursor, such as the servers' queue lengths.
         $($visibility)? fn bar_chart(&self) -> Option<BarChart> {
             $crate::wrapped::large_queries(self).bar_chart()
         }
@@ -88,7 +89,7 @@ macro_rules! methods {
         $($visibility)? fn fault_events(&self) -> Vec<FaultEvent> {
             $crate::wrapped::large_queries(self).fault_events()
         }
-        /// Returns the route that the large-cluster view draws at the cursor, such as that of the current lookup.
+        /// Returns the route that the large-cluster view draws at the cursor, such as the current lookup's route.
         $($visibility)? fn featured_path(&self) -> Option<FeaturedPath> {
             $crate::wrapped::large_queries(self).featured_path()
         }
@@ -100,9 +101,11 @@ macro_rules! methods {
         $($visibility)? fn large_cluster_by(&self, aspect: usize) -> Option<LargeCluster> {
             $crate::wrapped::large_queries(self).large_cluster_by(aspect)
         }
-        /// Returns the URL fragment that shares the current branch, with its edits, cursor and digest: `#/s/…`, or
-        /// `#/v/…` for a comparison. The link of a very large run cannot be opened, so use `checked_link` for any link
-        /// that is handed to the user.
+        /// Returns a URL fragment for sharing the current branch: `#/s/…`, or `#/v/…` for a comparison. The fragment
+        /// encodes the edits, the cursor and the digest.
+        ///
+        /// The link of a very large run cannot be opened, so use `checked_link` for any link that is handed to the
+        /// user.
         $($visibility)? fn link(&self, view: ViewState, codec: Codec) -> String {
             $crate::wrapped::large_queries(self).link(view, codec)
         }
@@ -121,7 +124,7 @@ macro_rules! methods {
         $($visibility)? fn operation_events(&self) -> Vec<OperationEvent> {
             $crate::wrapped::large_queries(self).operation_events()
         }
-        /// Returns every parameter with its value at the cursor, including those fixed at the start.
+        /// Returns every parameter with its value at the cursor, even a parameter that cannot change during a run.
         $($visibility)? fn parameters(&self) -> Vec<ParameterInfo> {
             $crate::wrapped::large_queries(self).parameters()
         }

@@ -46,7 +46,7 @@ pub fn check_scenario(text: &str) {
     assert_eq!(open_scenario(text).expect(text).unmet, [], "{text}");
 }
 
-/// Checks that an error's key is translated into both languages, and that every placeholder has an argument.
+/// Asserts that an error's key is translated into both languages, and that every placeholder has an argument.
 pub fn check_translated(error: &SessionError) {
     for language in [Language::English, Language::Chinese] {
         let key = error.text.key;
@@ -54,7 +54,7 @@ pub fn check_translated(error: &SessionError) {
         // A placeholder is written `%{name}`.
         for (placeholder, _) in template.split("%{").skip(1).filter_map(|rest| rest.split_once('}')) {
             let has_argument = error.text.args.iter().any(|(name, _)| *name == placeholder);
-            assert!(has_argument, "{key}: nothing fills %{{{placeholder}}}");
+            assert!(has_argument, "{key}: the placeholder `{placeholder}` has no argument");
         }
         assert!(!sentence(language, &error.text, &|id| id.to_string()).is_empty());
     }

@@ -1,4 +1,4 @@
-//! Expectations about the faults in effect: `crashed`, `paused` and `reaches`. They do not need the history checker.
+//! Evaluates the expectations about the faults in effect: `crashed n1`, `paused n1` and `reaches n1 n2`.
 
 use crate::counts::process;
 use crate::parse::Token;
@@ -22,25 +22,25 @@ pub(crate) fn evaluate(
     arguments: &[Token<'_>],
 ) -> Result<(bool, Text), SessionError> {
     let malformed = || {
-        let form = format!("{} {}", keyword.text, if keyword.text == REACHES { "n1 n2" } else { "n1" });
-        keyword.error(ErrorMessage::InvalidObservation.text().with("form", plain(form)))
+        let example = format!("{} {}", keyword.text, if keyword.text == REACHES { "n1 n2" } else { "n1" });
+        keyword.error(ErrorMessage::InvalidObservation.text().with("form", plain(example)))
     };
     let world = timeline.world();
     let find_process = |name: &Token<'_>| process(timeline, *name).map_err(|_| malformed());
     let has_status =
         |name, status| find_process(name).map(|id| world.process(id).is_some_and(|process| process.status == status));
-    let (holds, [key_if_true, key_if_false]) = match (keyword.text, arguments) {
+    let (holds, key_if_true, key_if_false) = match (keyword.text, arguments) {
         (CRASHED, [node]) => {
-            (has_status(node, ProcessStatus::Crashed)?, ["observation.crashed", "observation.not-crashed"])
+            (has_status(node, ProcessStatus::Crashed)?, "observation.crashed", "observation.not-crashed")
         }
-        (PAUSED, [node]) => {
-            (has_status(node, ProcessStatus::Paused)?, ["observation.paused", "observation.not-paused"])
-        }
+        (PAUSED, [node]) => (has_status(node, ProcessStatus::Paused)?, "observation.paused", "observation.not-paused"),
         (REACHES, [from, to]) => (
             world.network().can_reach(find_process(from)?, find_process(to)?),
-            ["observation.link-open", "observation.link-cut"],
+            "observation.link-open",
+            "observation.link-cut",
         ),
         _ => return Err(malformed()),
     };
-    Ok((holds, Text::key(if holds { key_if_true } else { key_if_false }).with("node", plain(arguments[0].text))))
+    let key = if holds { key_if_true } else { key_if_false };
+    Ok((holds, Text::key(key).with("node", plain(arguments[0].text))))
 }

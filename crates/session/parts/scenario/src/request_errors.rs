@@ -13,8 +13,10 @@ pub(crate) fn known_errors(spec: &AnySpec) -> Vec<&'static str> {
     spec.words.iter().flat_map(|words| words.en.entries()).filter_map(|(key, _)| kind_of(key)).collect()
 }
 
-/// Returns the kind of the last error that was noted for an operation. The search goes backwards from the operation's
-/// `end` to its invocation, because a node may answer a retry with a stored response, long after it noted the error.
+/// Returns the kind of the last error that was noted for an operation. `end` is the event that ended the operation.
+///
+/// A node may answer a retry with a stored response, long after the node noted the error. The search therefore goes
+/// backwards from `end` as far as the operation's invocation.
 pub(crate) fn last_error(timeline: &Recording, end: &OperationEvent) -> Option<&'static str> {
     for step in (0..end.step.0).rev().map(StepId) {
         let journal = timeline.journal_of(step);
@@ -30,7 +32,9 @@ pub(crate) fn last_error(timeline: &Recording, end: &OperationEvent) -> Option<&
             return Some(error);
         }
         let mut operations = operations_of(journal, step).iter();
-        if operations.any(|event| event.client == end.client && matches!(event.stage, OperationStage::Invoked(_))) {
+        let has_reached_invocation =
+            operations.any(|event| event.client == end.client && matches!(event.stage, OperationStage::Invoked(_)));
+        if has_reached_invocation {
             break;
         }
     }

@@ -50,6 +50,7 @@ impl RunValues<'_> {
     /// without a value stays as it is.
     fn word(&self, word: &str) -> Result<String, SessionError> {
         let Some((before, after)) = word.split_once('$') else { return Ok(word.to_owned()) };
+        // The variable ends at the `..` of a range, or else at the end of the word.
         let (variable, rest) = after.split_at(after.find("..").unwrap_or(after.len()));
         Ok(self.value(variable)?.map_or_else(|| word.to_owned(), |value| format!("{before}{value}{rest}")))
     }
@@ -64,7 +65,7 @@ impl RunValues<'_> {
         })
     }
 
-    /// Counts the events with a key since the walkthrough's previous step.
+    /// Counts the notes with this key that have been recorded since the walkthrough's previous step.
     fn count(&self, key: &str) -> usize {
         let steps = (self.since.0..self.timeline.world().steps().0).map(StepId);
         steps.flat_map(|step| self.timeline.journal_of(step).notes_of(step)).filter(|note| note.key == key).count()
@@ -74,6 +75,7 @@ impl RunValues<'_> {
 /// Returns the value of a variable without a colon: the time, a number derived from the cluster's size, or a parameter.
 fn simple_value(setup: &AnySetup, timeline: &Recording, name: &str) -> Option<String> {
     let world = timeline.world();
+    // Control nodes, such as a master, do not count as servers.
     let servers = setup.nodes - setup.spec.control_nodes();
     match name {
         "time" => Some(duration_text(world.time())),
@@ -88,7 +90,8 @@ fn simple_value(setup: &AnySetup, timeline: &Recording, name: &str) -> Option<St
     }
 }
 
-/// Returns a fact of the latest event with a key. The name `by` stands for the process that recorded the event.
+/// Finds the latest note with this `key`, and returns the value of its fact `name`. The name `by` stands for the
+/// process that recorded the note.
 fn latest_fact(timeline: &Recording, key: &str, name: &str) -> Option<String> {
     (0..timeline.world().steps().0).rev().map(StepId).find_map(|step| {
         let journal = timeline.journal_of(step);
@@ -106,6 +109,8 @@ fn without_unit(value: &str) -> String {
     if let Some((low, high)) = value.split_once("..") {
         return format!("{}–{}", without_unit(low), without_unit(high));
     }
-    let duration = parse_duration(value.strip_prefix("const:").unwrap_or(value));
-    duration.map_or_else(|| value.to_owned(), |duration| ((duration + MS / 2) / MS).to_string())
+    // A constant latency is written `const:10ms`.
+    let Some(duration) = parse_duration(value.strip_prefix("const:").unwrap_or(value)) else { return value.to_owned() };
+    let rounded_milliseconds = (duration + MS / 2) / MS;
+    rounded_milliseconds.to_string()
 }

@@ -2,10 +2,10 @@
 
 use consistory_kernel::StepId;
 
-/// Bisects the steps before `end` for the first one after which a condition holds. Returns `None` if the condition does
-/// not hold after the last of those steps.
+/// Finds the step that makes a condition true, by a binary search among the steps before `end`. `holds_after` says
+/// whether the condition holds after a step. Returns `None` if the condition does not hold after the last step.
 ///
-/// For a condition that can cease to hold, the result is one of the steps that make it true.
+/// If the condition becomes true several times, any of the steps that make it true may be returned.
 pub fn first_step(end: StepId, mut holds_after: impl FnMut(StepId) -> bool) -> Option<StepId> {
     let mut low = 0;
     let mut high = end.0.checked_sub(1)?;

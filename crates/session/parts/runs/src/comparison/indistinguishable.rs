@@ -21,7 +21,7 @@ struct Pair {
 }
 
 struct Run {
-    /// The translation key of its name.
+    /// The translation key of the run's name.
     name: &'static str,
     statements: &'static str,
 }
@@ -67,6 +67,7 @@ static PAIRS: [Pair; 3] = [
             set nodes=3 clients=1 latency=const:10ms stagger=5ms client_retry=10s client_give_up=8s\n\
             at 20ms client c1 via tm txn write x 1, write y 1\n",
         runs: [
+            // The coordinator `tm` makes its decision between 78 ms and 82 ms.
             Run { name: "pair.blocked.undecided", statements: "at 78ms crash tm\nat 600ms restart tm\nrun 300ms\n" },
             Run { name: "pair.blocked.decided", statements: "at 82ms crash tm\nat 600ms restart tm\nrun 300ms\n" },
         ],
@@ -97,6 +98,7 @@ impl Pair {
             entry.name = Text::key(run.name);
         }
         let ComparisonItem { id, title, summary, .. } = self.item;
+        // The origin records the pair's default cursor, and not the `cursor` at which the pair is opened here.
         comparison.origin = Some(Origin { id, title, summary, settings: Vec::new(), cursor: 0 });
         Ok(comparison)
     }

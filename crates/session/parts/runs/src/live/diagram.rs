@@ -10,11 +10,13 @@ use consistory_scene::diagram::{Alert, AlertAge, Arrangement, ClientQueue, Diagr
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
-/// A figure can leave out *optional details*, each of which has a name. This name stands for the alert.
+// An *optional detail* is a part of a figure that can be hidden. Each optional detail has a name.
+
+/// The name under which the alert is hidden.
 const VIOLATION: &str = "violation";
-/// The optional detail that stands for the diagram's note, which is the sentence below the diagram.
+/// The name under which the diagram's note is hidden. The note is the sentence below the diagram.
 const CAPTION: &str = "caption";
-/// The optional detail that stands for the marks on links with a custom latency.
+/// The name under which the marks on links with a custom latency are hidden.
 pub(super) const LATENCIES: &str = "latencies";
 
 /// Caches the latest diagram. The alert is cached separately, because building an alert replays part of the run.
@@ -24,6 +26,7 @@ pub(super) struct DiagramCache {
     diagram: Option<Rc<Diagram>>,
     /// The arrangement (ring or rows) of the first diagram that was built. All later diagrams of the run reuse it.
     arrangement: Option<Arrangement>,
+    /// The latest violation and its alert. The inner `None` records that this violation has no alert.
     alert: Option<(AlertKey, Option<Alert>)>,
     caption: Option<Caption>,
 }
@@ -143,8 +146,12 @@ impl DiagramCache {
     }
 }
 
-/// Classifies how much has happened between a violation and the cursor. The alert is outdated after an edit, earlier
-/// once time has passed, and superseded once one of the violation's nodes has taken another step.
+/// Classifies what has happened between a violation and the cursor. The first case that applies is returned:
+///
+/// - `Outdated`: the run has been edited.
+/// - `Earlier`: time has passed.
+/// - `Superseded`: one of the violation's nodes has taken another step.
+/// - `Current`: none of the above.
 fn age(timeline: &Recording, violation: &Violation) -> AlertAge {
     if is_acted_on_after(timeline, violation.step) {
         return AlertAge::Outdated;
@@ -168,6 +175,7 @@ fn queues(world: &AnyWorld) -> Vec<ClientQueue> {
         let client = world.client(id)?;
         ClientQueue::new(id, client.queue.len(), client.pending.as_ref().map_or(0, |pending| pending.attempts))
     };
+    // The ids of the clients follow the ids of the nodes.
     let clients = world.process_ids().skip(world.node_count().into());
     clients.filter_map(queue).collect()
 }
@@ -182,18 +190,21 @@ pub(super) fn main_violation(timeline: &Recording) -> Option<&Violation> {
 
 /// Does the same as [`main_violation`] for any world.
 pub(crate) fn main_violation_in<'a>(spec: &AnySpec, world: &'a AnyWorld) -> Option<&'a Violation> {
-    // A mutant disables one rule of the protocol, and names the property that this breaks.
+    // A mutant disables one rule of the protocol. Its field `breaks` is the id of the property that needs this rule.
     let is_due_to_mutant = |violation: &&Violation| {
-        let property = spec.properties.get(usize::from(violation.property)).map(|property| property.id);
-        (0..).zip(spec.mutants).any(|(number, mutant)| world.has_mutant(number) && Some(mutant.breaks) == property)
+        let Some(property) = spec.properties.get(usize::from(violation.property)) else { return false };
+        let mut active_mutants = (0..).zip(spec.mutants).filter(|(index, _)| world.has_mutant(*index));
+        active_mutants.any(|(_, mutant)| mutant.breaks == property.id)
     };
     world.violations().iter().find(is_due_to_mutant).or(world.violations().first())
 }
 
-/// Describes a violation with the state right after it. Returns `None` if the violation is not of a property, but
-/// only records that the run has reached a limit of the simulator.
+/// Builds the alert for a violation, from the state right after the violation.
+///
+/// Reaching a limit of the simulator is recorded as a violation too. That has no alert, so the result is `None`.
 fn alert(timeline: &Recording, violation: &Violation) -> Option<Alert> {
     let (alert, _) = worded_alert(timeline.spec, timeline.world_after(violation.step).as_ref(), violation)?;
+    // The alert may need a fact that only an earlier state has, such as a log entry that has since been deleted.
     let alert = match timeline.spec.earlier_fact(timeline, violation) {
         Some(fact) => alert.with_first_fact(fact),
         None => alert,
@@ -212,15 +223,12 @@ fn worded_alert(spec: &AnySpec, world: Option<&AnyWorld>, violation: &Violation)
     let property = spec.properties.get(usize::from(violation.property))?;
     let about_property =
         |key| Text::key(key).with("property", Arg::Word(property.name)).with("time", Arg::Time(violation.time));
-    // This short sentence is used if the protocol has no alert for the violation. Otherwise the closure below replaces
-    // it with a sentence that includes the protocol's details.
-    let mut sentence = about_property("diagram.violated_at");
-    let alert = match world.and_then(|world| spec.violation(world, violation)) {
-        Some(alert) => alert.reworded(|detail| {
-            sentence = about_property("diagram.violated").with("detail", Arg::Text(Box::new(detail)));
-            sentence.clone()
-        }),
-        None => Alert::new(sentence.clone()),
+    let Some(alert) = world.and_then(|world| spec.violation(world, violation)) else {
+        // The protocol has no alert for this violation, so the sentence gives only the property and the time.
+        let sentence = about_property("diagram.violated_at");
+        return Some((Alert::new(sentence.clone()), sentence));
     };
+    let alert = alert.reworded(|detail| about_property("diagram.violated").with("detail", Arg::Text(Box::new(detail))));
+    let sentence = alert.sentence().clone();
     Some((alert, sentence))
 }

@@ -36,10 +36,11 @@ impl LiveRun {
         Provenance { item: self.origin.item, script, encoded_narration: self.custom_narration() }
     }
 
-    /// Iterates over the times of the walkthrough's steps. It stops where the current branch departs from the run that
-    /// the walkthrough describes.
+    /// Iterates over the times of the walkthrough's steps. The iteration stops where the current branch departs from
+    /// the run that the walkthrough describes.
     pub(crate) fn step_times(&self) -> impl Iterator<Item = Time> {
         let until = self.interruption().unwrap_or(Time::MAX);
+        // A narration that no longer matches its run ends with a caption that says so. That caption is not a step.
         let steps = self.narration().filter(|(_, caption)| !walkthrough::is_divergence(caption));
         steps.map(|(time, _)| *time).filter(move |time| *time < until)
     }
@@ -47,6 +48,7 @@ impl LiveRun {
     /// Simulates until no client is waiting for a response, but not beyond `limit`.
     pub(crate) async fn await_responses(&mut self, limit: Time) {
         let is_waiting = |world: &AnyWorld| {
+            // The ids of the clients follow the ids of the nodes.
             let mut clients =
                 (0..self.setup.clients).filter_map(|index| world.client(ProcessId(self.setup.nodes + index)));
             clients.any(|client| client.pending.is_some())
@@ -72,7 +74,9 @@ impl Provenance {
     pub(crate) fn script_end<'a>(&self, edits: impl Iterator<Item = &'a (Moment, Edit)>) -> Option<Time> {
         let script = self.script.as_ref()?;
         let time_and_digest = |(moment, edit): &(Moment, Edit)| (moment.time, edit.digest());
-        script.edits.iter().map(time_and_digest).eq(edits.map(time_and_digest)).then_some(script.end)
+        let script_edits = script.edits.iter().map(time_and_digest);
+        let are_same_edits = script_edits.eq(edits.map(time_and_digest));
+        are_same_edits.then_some(script.end)
     }
 
     /// Returns the gallery scenario's own setup.
@@ -99,8 +103,9 @@ impl Provenance {
         Ok(if has_timed_out && is_postponed { None } else { Some(run) })
     }
 
-    /// Builds a run from the timeline of a replay. Sharing the replay as a link and opening that link gives the same
-    /// run. `has_other_settings` says whether the replay's settings differ from the original run's.
+    /// Builds a run from the timeline of a replay. The result equals the run that a link to the replay would open.
+    ///
+    /// `has_other_settings` says whether the replay's settings differ from the original run's.
     pub(crate) async fn assemble(
         &self,
         setup: AnySetup,

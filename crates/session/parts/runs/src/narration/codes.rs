@@ -16,7 +16,7 @@ impl Codes {
         note: &NoteRecord,
         rules: &[StepRule],
     ) -> bool {
-        // The rules name the fact whose value is the code.
+        // A rule's `replacement` holds the name of the fact that contains the code, and the words to show instead.
         let Some((code_name, _)) = rules.iter().find_map(|rule| rule.replacement) else { return false };
         let Some((_, code)) = journal.facts_of(note).into_iter().find(|(fact_name, _)| *fact_name == code_name) else {
             return false;
@@ -26,6 +26,7 @@ impl Codes {
         if !codes.iter().rev().any(|known| *known == code) {
             codes.push(code);
         }
-        codes.last() != Some(&code)
+        let newest_code = codes.last();
+        newest_code != Some(&code)
     }
 }

@@ -31,7 +31,7 @@ pub struct Change {
     pub kind: ChangeKind,
     /// The sentence that describes the change.
     pub(super) text: Text,
-    /// Whether it is an action that only affects timing.
+    /// Whether the change is an action that only affects timing.
     pub(super) is_minor: bool,
 }
 
@@ -81,7 +81,7 @@ pub enum ChangeKind {
 pub enum Reason {
     /// A process cannot exchange messages with some nodes.
     Unreachable(Obstacles),
-    /// The obstacles keep a node from reaching a quorum. The number is the quorum's size.
+    /// A node cannot reach a quorum, because of these obstacles. The number is the quorum's size.
     LacksQuorum(Obstacles, u16),
     /// No node can reach a quorum. The number is the quorum's size.
     NoQuorum(u16),

@@ -1,9 +1,13 @@
 //! Generates the walkthrough of any run from its events.
 //!
-//! A [`Narrator`] executes a copy of the run, ahead of its cursor. `changes` finds what each event has changed, `folding`
-//! leaves out repetition, and `reasons` finds what blocks a node or a request. A [`Step`] holds a change and its reason
-//! as typed data, which `wording` turns into sentences.
-//! Nothing is recorded in the run, so transcripts and digests do not depend on any of this.
+//! A [`Narrator`] executes a copy of the run, and so can look beyond the run's cursor. For each event:
+//!
+//! - The module `changes` finds what the event has changed.
+//! - `folding` leaves out repetition.
+//! - `reasons` finds what blocks a node or a request.
+//!
+//! A [`Step`] holds a change and its reason as typed data, which the module `wording` turns into sentences. Nothing is
+//! recorded in the run, so transcripts and digests do not depend on any of this.
 
 mod changes;
 mod codes;

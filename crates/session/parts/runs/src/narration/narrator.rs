@@ -37,7 +37,11 @@ const REQUESTS_MAX: usize = 40;
 /// Returns the steps of the current branch from its start up to a time.
 pub fn steps_until(run: &LiveRun, time: Time) -> Vec<Step> {
     let Some(mut narrator) = Narrator::after(run, None) else { return Vec::new() };
-    while narrator.player.next_time().is_some_and(|next| next <= time) && narrator.play() {}
+    while narrator.player.next_time().is_some_and(|next| next <= time) {
+        if !narrator.play() {
+            break;
+        }
+    }
     narrator.steps
 }
 
@@ -78,6 +82,7 @@ pub struct Narrator {
     recent: VecDeque<PastEvent>,
     /// The operation in progress at each client.
     requests: Map<ProcessId, Request>,
+    /// Counts how often each topic has occurred, so that repetitions can be left out.
     folding: Folding,
     codes: Codes,
     /// The changes that have not been turned into steps yet.
@@ -99,14 +104,17 @@ pub struct Narrator {
 impl Narrator {
     /// Creates a narrator for the part of the current branch around its cursor. It has no steps yet.
     pub fn new(run: &LiveRun) -> Option<Self> {
-        let window = window(registry::answers(run.setup().spec.id));
-        Self::after(run, run.timeline().world().steps().0.checked_sub(window).map(StepId))
+        let inspector = registry::answers(run.setup().spec.id);
+        let cursor = run.timeline().world().steps().0;
+        let window_start = cursor.checked_sub(window(inspector));
+        Self::after(run, window_start.map(StepId))
     }
 
     /// Creates a narrator that starts after an event, or at the start of the run if `event` is `None`.
     fn after(run: &LiveRun, event: Option<StepId>) -> Option<Self> {
         let player = Player::after(run, event)?;
-        let is_scripted = run.action_list().own.is_empty();
+        let user_actions = run.action_list().own;
+        let is_scripted = user_actions.is_empty();
         let requests = run.all_edits().into_iter().filter(|(_, edit)| matches!(edit, Edit::Invoke { .. }));
         let mut narrator = Self {
             setup: run.setup().clone(),
@@ -167,7 +175,7 @@ impl Narrator {
         &self.steps
     }
 
-    /// Returns why no step follows [those so far](Self::steps), or `None` if one may.
+    /// Returns why the walkthrough ends after [the steps so far](Self::steps). Returns `None` if more steps may follow.
     pub fn ending(&self, run: &LiveRun) -> Option<Ending> {
         // The time of the last step or of the cursor, whichever is later.
         let latest = self.steps.last().map_or(0, |step| step.time).max(run.timeline().world().time());
@@ -200,7 +208,9 @@ impl Narrator {
     fn will_give_up(&self) -> bool {
         self.requests.values().any(|request| {
             let client = self.player.world.client(request.client).filter(|client| client.workload.is_none());
-            client.is_some_and(|client| request.invoked_at.saturating_add(client.policy.give_up_after) < TIME_MAX)
+            let gives_up_at = client.map(|client| request.invoked_at.saturating_add(client.policy.give_up_after));
+            // No run continues beyond `TIME_MAX`.
+            gives_up_at.is_some_and(|time| time < TIME_MAX)
         })
     }
 
@@ -261,13 +271,18 @@ impl Narrator {
         let has_many_requests = self.scripted_requests > REQUESTS_MAX;
         let event = Event { present, journal: &self.journal, step: event_id, record, has_many_requests };
         let is_one_of_many_requests = has_many_requests && matches!(action, Some((Edit::Invoke { .. }, _)));
+        // `Invoke` is a client's operation. `Order` is a command that is specific to the protocol.
         let is_request = matches!(action, Some((Edit::Invoke { .. } | Edit::Order(_), _)));
+
+        // Every action gets a step, except in a script with many requests, where only the first few requests do.
         let mut changes = Vec::new();
-        if let Some((edit, text)) = action
-            && (!is_one_of_many_requests || self.folding.admits(Topic::Request))
-        {
-            changes.push(event.action(&edit, text));
+        if let Some((edit, text)) = action {
+            let gets_step = if is_one_of_many_requests { self.folding.admits(Topic::Request) } else { true };
+            if gets_step {
+                changes.push(event.action(&edit, text));
+            }
         }
+
         // Repetitions are counted within a *period*. Each action that gets a step starts a new period, unless the
         // action is one of many requests.
         let mut is_new_period = !changes.is_empty() && !is_one_of_many_requests;
@@ -281,6 +296,8 @@ impl Narrator {
                 changes.push(fault);
             }
         }
+        // A new period resets the counts of repetitions. A request resets them too, except for the count of lost
+        // messages.
         if is_request && !is_one_of_many_requests {
             self.folding.start_request(event_id);
         } else if is_new_period {
@@ -289,6 +306,7 @@ impl Narrator {
         if is_new_period {
             self.is_concluded = false;
         }
+
         let rules = step_rules(self.inspector);
         for note in self.journal.notes_of(event_id) {
             let has_older_code = self.codes.record_and_check_if_older(&self.journal, note, rules);
@@ -307,11 +325,12 @@ impl Narrator {
             let note_change = event.note(note, &rule, &mut self.folding);
             // If another node has recorded the same note at this time, the two nodes share one step.
             let is_same_note_of_other_node = |change: &Change| {
-                // The first argument of a note's text is the node, so it is left out of the comparison.
-                let text = || worded(present.spec, &self.journal, note, &rule);
-                change.kind == ChangeKind::Note(note.key)
-                    && change.process != note.actor
-                    && change.text.args[1..] == text().args[1..]
+                if change.kind != ChangeKind::Note(note.key) || change.process == note.actor {
+                    return false;
+                }
+                // The first argument of a note's text is the node, so only the remaining arguments are compared.
+                let note_text = worded(present.spec, &self.journal, note, &rule);
+                change.text.args[1..] == note_text.args[1..]
             };
             match self.pending.iter_mut().find(|pending| is_same_note_of_other_node(&pending.candidate.change)) {
                 Some(pending) if !pending.other_nodes.contains(&note.actor) => pending.other_nodes.push(note.actor),
@@ -395,6 +414,7 @@ impl Narrator {
         } else if is_news {
             let process = situation.nodes[0];
             let change = Change::new(last, process, ChangeKind::Situation(situation.id), situation_text(&situation));
+            // The reason is a fault that has hindered the process during the recent events, if there is one.
             let reason = self.present().hindrance(process, RUN_START);
             steps.push(Step { time: self.player.world.time(), after: last, change, reason });
         }
@@ -419,17 +439,20 @@ impl Narrator {
     }
 
     /// Adds one step for the violations of the last event. `known_count` is the number of violations before that event.
-    /// If the run's main violation is new, this also analyses which steps have caused it.
+    ///
+    /// The run's *main* violation is the one that the diagram shows. If the last event has caused the main violation,
+    /// this method also analyses which steps have led to it.
     fn add_violation(&mut self, known_count: usize) {
         let world = &self.player.world;
-        let new = &world.violations()[known_count..];
-        let main = main_violation_in(self.setup.spec, world)
-            .filter(|main| new.iter().any(|violation| violation.property == main.property));
-        let violation = main.unwrap_or(&new[0]);
+        let new_violations = &world.violations()[known_count..];
+        let is_newly_violated = |property| new_violations.iter().any(|violation| violation.property == property);
+        let new_main = main_violation_in(self.setup.spec, world).filter(|main| is_newly_violated(main.property));
+        // The step describes the main violation if that is new, and otherwise the first of the new violations.
+        let violation = new_main.unwrap_or(&new_violations[0]);
         let Some(text) = violation_sentence(self.setup.spec, world, violation) else { return };
         // The analysis replays the run from the narrator's start several times, so that stretch must be short.
         let is_near_start = || violation.step.0 - self.start.world.steps().0 <= 2 * WINDOW;
-        if main.is_some() && !self.is_recorded() && is_near_start() {
+        if new_main.is_some() && !self.is_recorded() && is_near_start() {
             let analysis = Analysis::new(&self.setup, self.inspector, &self.start, world, violation);
             analysis.add_skipped_rule(&mut self.steps);
             if self.focuses_on_violation {
@@ -437,6 +460,7 @@ impl Narrator {
                 self.is_concluded = !self.player.has_edits();
             }
         } else if self.is_concluded {
+            // An earlier violation has already ended the walkthrough.
             return;
         }
         let process = violation.nodes.first().copied().unwrap_or(ProcessId(0));

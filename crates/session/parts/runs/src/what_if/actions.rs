@@ -75,9 +75,10 @@ impl Actions {
         changes.apply(&self.setup).map(drop)
     }
 
-    /// Returns the time at which outcomes are measured. For an unedited scenario, that is the scenario's end. Otherwise
-    /// it is two seconds after the last action, or as far as `shown` (the run on the screen) has been simulated,
-    /// whichever is later.
+    /// Returns the time at which outcomes are measured.
+    ///
+    /// For an unedited scenario, that is the scenario's end. For any other run, it is two seconds after the last
+    /// action. `shown` is the run on the screen. If `shown` has been simulated further, the end of `shown` is used.
     pub fn end(&self, shown: &LiveRun) -> Time {
         let last = self.edits.last().map_or(0, |(moment, _)| moment.time);
         let settled = shown.timeline().tip().time().max(last + SETTLING_TIME).min(TIME_MAX);
@@ -109,8 +110,9 @@ impl Actions {
             None => self.repeat_edits(changes, setup, position.end).await?,
         };
         let run = &mut replayed.run;
-        let same_step = position.step.and_then(|step| run.step_times().nth(step));
-        match same_step {
+        // If the original cursor was at a step of the walkthrough, go to that step, whose time may have changed.
+        let step_time = position.step.and_then(|step| run.step_times().nth(step));
+        match step_time {
             Some(time) => run.seek_stop(time),
             None => run.seek_in_slices(Moment::after(position.cursor)).await,
         }
@@ -121,10 +123,10 @@ impl Actions {
     async fn execute_script(&self, changes: &Changes, setup: &AnySetup) -> Result<Option<LiveRun>, SessionError> {
         // A script that names a message by its id would hit an unrelated message under other settings.
         let names_message = self.edits.iter().any(|(_, edit)| matches!(edit, Edit::Message(..)));
-        let unaffected = self.edits.iter().filter(|(_, edit)| changes.effect_on(&self.setup, edit) == Effect::None);
-        // Edits that assign a changed setting are ignored. The remaining edits must be exactly the script's edits, or
-        // else `script_end` returns `None`.
-        if names_message || self.provenance.script_end(unaffected).is_none() {
+        // Compare the run's edits with the script's, ignoring the edits that assign one of the changed settings.
+        let other_edits = self.edits.iter().filter(|(_, edit)| changes.effect_on(&self.setup, edit) == Effect::None);
+        let is_unedited = || self.provenance.script_end(other_edits).is_some();
+        if names_message || !is_unedited() {
             return Ok(None);
         }
         let Some(original) = self.provenance.original_setup(setup.spec) else { return Ok(None) };
@@ -141,8 +143,8 @@ impl Actions {
         Ok(Replayed { run, skipped })
     }
 
-    /// Performs the actions under the new `setup`. First, the original setup's directives (instructions for single
-    /// nodes) are copied into `setup`.
+    /// Performs the actions in a new timeline with the new `setup`. First, the original setup's directives
+    /// (instructions for single nodes) are copied into `setup`.
     async fn record(&self, changes: &Changes, setup: &mut AnySetup) -> Result<Recorded, SessionError> {
         // A directive for a node that the new setup lacks is reported as a skipped action at time 0.
         let inapplicable_directives = translate::directives(&self.setup, setup).into_iter();
@@ -190,19 +192,21 @@ impl Actions {
         let identities = self.edits.iter().map(|(moment, edit)| (*moment, edit.digest()));
         let targets: BTreeMap<_, _> = identities.zip(messages::targets(start, &self.edits).await).collect();
         for Item { moment, edit, author } in self.plan.active() {
-            let target = targets.get(&(*moment, edit.digest()));
+            let original_target = targets.get(&(*moment, edit.digest()));
+            let is_original_edit = original_target.is_some();
+            let hit_message = original_target.and_then(Option::as_ref);
             let mut description = edit_text(old.spec, edit, old.names());
-            let action = match (changes.effect_on(old, edit), edit, target) {
+            let action = match (changes.effect_on(old, edit), edit, hit_message) {
                 (Effect::Redundant, ..) => continue,
                 (Effect::Overridden, ..) => Err(Text::key("replay.overridden")),
                 // A fault that hit a message in the original run is aimed at the corresponding message.
-                (Effect::None, Edit::Message(_, act), Some(Some(flight))) => {
+                (Effect::None, Edit::Message(_, act), Some(flight)) => {
                     let on_message = Text::key("replay.on-message").with("action", nested(description));
                     description = on_message.with("message", nested(message_title(old.spec, flight)));
                     MessageFault::new(old, new, flight, *act).map(Action::OnMessage).ok_or_else(missing_process_reason)
                 }
                 // The message was not in flight in the original run either.
-                (Effect::None, Edit::Message(..), Some(None)) => Err(missing_message_reason()),
+                (Effect::None, Edit::Message(..), None) if is_original_edit => Err(missing_message_reason()),
                 (Effect::None, ..) => {
                     translate::edit(old, new, edit).map(Action::Edit).ok_or_else(missing_process_reason)
                 }
@@ -248,7 +252,10 @@ async fn advance(timeline: &mut Recording, moment: Moment) {
 
 /// Performs an action at the cursor, or returns why it does not apply.
 fn perform(timeline: &mut Recording, edit: Edit) -> Result<(), Text> {
-    let checked = timeline.world().check(&edit).map_err(|error| edits::edit_error(error, edits::limits(&edit)).text);
+    let checked = timeline.world().check(&edit).map_err(|error| {
+        let valid_range_key = edits::limits(&edit);
+        edits::edit_error(error, valid_range_key).text
+    });
     // A skipped edit stays in the run and in its link, and may apply again under other settings.
     timeline.edit_or_skip(edit);
     checked

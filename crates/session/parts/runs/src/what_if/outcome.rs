@@ -1,4 +1,4 @@
-//! [`Outcome`]: what went wrong in a replay, and what it cost.
+//! [`Outcome`]: what went wrong in a replay, and the replay's costs, such as latency and messages.
 
 use super::Replayed;
 use super::controls::milliseconds;
@@ -115,10 +115,11 @@ fn checks_as_drawn(run: &LiveRun) -> Vec<Check> {
     }
     let timeline = run.timeline();
     let faults = timeline.edits().filter(|(.., edit)| !matches!(edit, Edit::Invoke { .. }));
-    // Look just before and just after each fault.
+    // Each fault contributes two steps: the step before the fault, and the fault itself.
     let steps: Vec<StepId> = faults.flat_map(|(step, ..)| [StepId(step.0.saturating_sub(1)), step]).collect();
-    let earlier = steps.iter().rev().take(2 * SAMPLED_FAULTS).filter_map(|step| timeline.world_after(*step));
-    let earlier_situations = earlier.filter_map(|world| inspector.situation(&world));
+    let steps_of_latest_faults = steps.iter().rev().take(2 * SAMPLED_FAULTS);
+    let earlier_worlds = steps_of_latest_faults.filter_map(|step| timeline.world_after(*step));
+    let earlier_situations = earlier_worlds.filter_map(|world| inspector.situation(&world));
     for situation in earlier_situations.chain(inspector.situation(timeline.world())) {
         if let Some(check) = checks.iter_mut().find(|check| is_unreached_harm(check) && check.id == situation.id) {
             check.state = CheckState::Reached;
@@ -130,25 +131,28 @@ fn checks_as_drawn(run: &LiveRun) -> Vec<Check> {
 /// Counts the fire-and-forget writes that never reached a node. The client of such a write assumes success without a
 /// response. No monitor can report the write as lost, because no node has seen it.
 fn undelivered_writes(run: &LiveRun) -> u64 {
-    // Such a write is invoked and completed in the same step. First count those writes for each step. Then subtract the
-    // messages sent in that step that have arrived or are still in flight.
-    let mut missing: BTreeMap<StepId, u64> = BTreeMap::new();
+    // First count the fire-and-forget writes of each step. They are the operations that are invoked and completed in
+    // the same step.
+    let mut writes_by_step: BTreeMap<StepId, u64> = BTreeMap::new();
     for pair in run.operation_events().windows(2) {
         let [event, next] = pair else { continue };
         if event.step == next.step && event.stage == Stage::Invoked && matches!(next.stage, Stage::Ok(_)) {
-            *missing.entry(event.step).or_default() += 1;
+            *writes_by_step.entry(event.step).or_default() += 1;
         }
     }
-    if missing.is_empty() {
+    if writes_by_step.is_empty() {
         return 0;
     }
+    // Then subtract each message that has arrived or is still in flight, from the count of the step that sent it. That
+    // step is the message's `cause`. The writes that remain were not delivered.
     let timeline = run.timeline();
     let records = (0..run.step().0).filter_map(|step| timeline.record(StepId(step)));
-    let delivered = records.filter(|record| record.kind == StepKind::Deliver).map(|record| record.cause);
-    for sent_in in delivered.chain(timeline.world().flights().map(|flight| flight.cause)) {
-        missing.entry(sent_in).and_modify(|count| *count = count.saturating_sub(1));
+    let sent_and_delivered = records.filter(|record| record.kind == StepKind::Deliver).map(|record| record.cause);
+    let sent_and_in_flight = timeline.world().flights().map(|flight| flight.cause);
+    for sending_step in sent_and_delivered.chain(sent_and_in_flight) {
+        writes_by_step.entry(sending_step).and_modify(|count| *count = count.saturating_sub(1));
     }
-    missing.values().sum()
+    writes_by_step.values().sum()
 }
 
 fn finding(check: Check) -> Option<Finding> {
@@ -162,8 +166,11 @@ fn finding(check: Check) -> Option<Finding> {
             let text = Text::key("outcome.violated").with("property", nested(check.name));
             Finding { text, severity: Severity::Damage, metric: metric("violated") }
         }
-        // A state that has been reached is a finding only if it is harmful.
-        CheckState::Reached => Finding { severity: check.harm?, metric: metric("reached"), text: check.name },
+        CheckState::Reached => {
+            // A state that has been reached is a finding only if it is harmful.
+            let severity = check.harm?;
+            Finding { severity, metric: metric("reached"), text: check.name }
+        }
         CheckState::NotYet | CheckState::Holds => return None,
     })
 }
@@ -176,14 +183,13 @@ fn costs(run: &LiveRun, summary: &RunSummary) -> Vec<Cost> {
     if let Some((name, state)) = inspector.and_then(|inspector| inspector.final_state(run.timeline().world())) {
         add(name, state);
     }
-    for metric in summary.own.iter().filter(|metric| key_metrics.contains(&metric.id()) && metric.value.is_some()) {
+    let protocol_metrics = summary.own.iter();
+    for metric in protocol_metrics.filter(|metric| key_metrics.contains(&metric.id()) && metric.value.is_some()) {
         add(metric.name, metric.formatted());
     }
     let latencies = SuccessfulOperations::from_events(&run.operation_events()).latencies;
     if let Some((least, most)) = latencies.iter().min().zip(latencies.iter().max()) {
-        // Round to whole milliseconds, except below one millisecond.
-        let rounded = [least, most].map(|time| if *time < MS { *time } else { (time + MS / 2) / MS * MS });
-        add("outcome.latency", milliseconds(&rounded));
+        add("outcome.latency", milliseconds(&[rounded(*least), rounded(*most)]));
     }
     if run.setup().nodes > 1 {
         add("outcome.messages", Text::plain(summary.messages.to_string()));
@@ -192,6 +198,11 @@ fn costs(run: &LiveRun, summary: &RunSummary) -> Vec<Cost> {
         add("outcome.bytes", Text::plain(summary.bytes.to_string()));
     }
     costs
+}
+
+/// Rounds a duration to the nearest millisecond. A duration below one millisecond is left as it is.
+fn rounded(duration: Time) -> Time {
+    if duration < MS { duration } else { (duration + MS / 2) / MS * MS }
 }
 
 fn text_with_count(key: &'static str, number: u64) -> Text {

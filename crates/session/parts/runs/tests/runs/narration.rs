@@ -31,10 +31,10 @@ fn why(run: &LiveRun, selection: Selection) -> String {
     english(run, &answer(run, selection).and_then(|answer| answer.reason).expect("it has a reason"))
 }
 
-/// Narrates a run to its end, in portions of `events` events.
-fn narrate(run: &LiveRun, events: u32) -> Narrator {
+/// Narrates a run to its end. Each call of `look_ahead` executes at most `events_per_call` events.
+fn narrate(run: &LiveRun, events_per_call: u32) -> Narrator {
     let mut narrator = Narrator::new(run).expect("the run has started");
-    while !narrator.look_ahead(run, events) {}
+    while !narrator.look_ahead(run, events_per_call) {}
     narrator
 }
 
@@ -47,12 +47,12 @@ fn terms_such_as_split_vote_appear_only_in_runs_that_they_describe() {
         ("paxos/duel", "p1 and p2 are duelling proposers"),
         ("two-phase-commit/crash-after-votes", "rm1 and rm2 are blocked"),
     ];
-    for (scenario, name) in cases {
-        let has_name = |id: &str| step_texts(&open_address(&format!("#/p/{id}")).session).concat().contains(name);
-        assert!(has_name(scenario), "{scenario}");
+    for (scenario, term) in cases {
+        let mentions_term = |id: &str| step_texts(&open_address(&format!("#/p/{id}")).session).concat().contains(term);
+        assert!(mentions_term(scenario), "{scenario}");
         // A protocol's id alone opens its first scenario, in which the situation does not occur.
         let protocol = scenario.split('/').next().expect("a protocol");
-        assert!(!has_name(protocol), "the first scenario, for {scenario}");
+        assert!(!mentions_term(protocol), "the first scenario, for {scenario}");
     }
     for (fault, verdict) in [
         ("pause n2", "false suspicion: n2 is only paused"),
@@ -70,21 +70,22 @@ fn terms_such_as_split_vote_appear_only_in_runs_that_they_describe() {
 #[test]
 fn a_node_that_knows_the_decision_needs_no_quorum() {
     for protocol in ["paxos", "majority-vote"] {
-        let misses_quorum = |before_crashes: &str| {
+        let reports_missing_quorum = |before_crashes: &str| {
             let script =
                 format!("protocol {protocol}\nset nodes=3 clients=1\n{before_crashes}\ncrash n2\ncrash n3\nrun 2s");
             step_texts(&open_text(&script)).concat().contains("there is no quorum")
         };
-        assert!(misses_quorum("run 500ms"), "{protocol}");
-        assert!(!misses_quorum("client c1 via n1 propose 7\nrun 500ms"), "{protocol}");
+        assert!(reports_missing_quorum("run 500ms"), "{protocol}");
+        assert!(!reports_missing_quorum("client c1 via n1 propose 7\nrun 500ms"), "{protocol}");
     }
 }
 
 #[test]
-fn hopeless_elections_are_summarised_whatever_the_portion_size() {
+fn hopeless_elections_are_summarised() {
     let mut run = open_text(RAFT);
     act(&mut run, "partition {n3}");
     let narrator = narrate(&run, 7);
+    // Narrating a few events at a time gives the same steps as narrating all events at once.
     assert_eq!(narrator.steps(), narrate(&run, u32::MAX).steps());
     let later = narrator.steps().iter().filter(|step| step.time > 100 * MS);
     let first_election = later.clone().next().expect("an election").time;
@@ -108,6 +109,7 @@ fn a_violation_names_the_vote_that_the_rule_would_have_refused() {
         "protocol raft\nset nodes=3 latency=const:10ms\nmutant vote-twice\ntimeout n1\nat 1ms timeout n2\nrun 500ms",
     );
     let steps = step_texts(&run);
+    // The walkthrough is short, and ends with the violation.
     assert!((3..=8).contains(&steps.len()) && steps[steps.len() - 1].contains("violated"), "{steps:#?}");
     assert!(
         steps.iter().any(|step| step.contains("votes for n2") && step.contains("(vote-twice) would have acted")),
@@ -195,12 +197,12 @@ fn replicas_are_said_to_differ_until_they_converge() {
 }
 
 #[test]
-fn the_first_actions_of_a_long_counterexample_are_one_step() {
+fn the_first_actions_of_a_long_counterexample_are_summarised_in_one_step() {
     let earlier = "crash n3\nrestart n3\n".repeat(6);
     let steps = step_texts(&open_text(&format!(
         "protocol raft\nset nodes=3 latency=const:10ms\nmutant vote-twice\n{earlier}timeout n1\nat 1ms timeout n2\nrun 500ms"
     )));
-    // Ten of the twelve crashes and restarts become one step, which leaves seven steps before the violation.
+    // The first step summarises ten of the twelve crashes and restarts. Six further steps and the violation follow.
     assert!(steps.len() == 8 && steps[0].starts_with("10 earlier"), "{steps:#?}");
 }
 
@@ -223,8 +225,11 @@ fn the_present_state_names_all_waiting_clients_and_the_last_loss() {
     };
     let waiting = state("protocol cache\nset clients=2\ncrash db\nclient c1 write x 5\nclient c2 write y 6");
     assert!(waiting.starts_with("c1 waits for the result of “x = 5” (also waiting: c2)."), "{waiting}");
-    let failing = state("protocol leases\npartition {lock}");
-    assert!(failing.contains("Acquire message from") && failing.contains("to lock was lost at"), "{failing}");
+    let with_lost_message = state("protocol leases\npartition {lock}");
+    assert!(
+        with_lost_message.contains("Acquire message from") && with_lost_message.contains("to lock was lost at"),
+        "{with_lost_message}"
+    );
     // A message to rm1 is lost in the partition, but a later one arrives, so the loss is no longer mentioned.
     let healed =
         state("protocol saga\npartition {rm1}\nclient c1 txn write x 5, write y 6\nat 500ms heal\nat 800ms crash rm1");

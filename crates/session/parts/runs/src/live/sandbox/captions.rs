@@ -29,13 +29,17 @@ impl LiveRun {
     /// Returns the time at which generated steps take over from the written steps. Returns `None` if the written steps
     /// describe the whole current branch.
     pub fn generated_from(&self) -> Option<Time> {
+        // Without written steps, generated steps describe the run from its start.
         let Some((time, last)) = self.captions.last() else { return Some(0) };
         // A narration that no longer matches its run ends with a caption that says so.
         let diverged_at = walkthrough::is_divergence(last).then_some(*time);
-        [self.interruption(), diverged_at].into_iter().flatten().min()
+        // The written steps also stop applying where the current branch departs from the run that they describe.
+        let departed_at = self.interruption();
+        [departed_at, diverged_at].into_iter().flatten().min()
     }
 
-    /// Returns whether the run has steps with custom text, as opposed to translation keys. Its link carries that text.
+    /// Returns whether the run has steps with custom text, as opposed to translation keys. Custom text is stored in
+    /// the run's link.
     pub fn has_own_steps(&self) -> bool {
         self.narration().any(|(_, caption)| matches!(caption, Caption::Own(_)))
     }
@@ -58,8 +62,9 @@ impl LiveRun {
                 Caption::Key(_) => {}
             }
         }
-        for step in generated.chunk_by(|one, other| one.time == other.time) {
-            add(step[0].time, CustomText::captions(step.iter().map(|line| &line.text), translate));
+        // The generated lines with the same time form one step.
+        for lines in generated.chunk_by(|one, other| one.time == other.time) {
+            add(lines[0].time, CustomText::captions(lines.iter().map(|line| &line.text), translate));
         }
         captions
     }
@@ -117,10 +122,16 @@ impl LiveRun {
         let end = self.all_edits().last().map_or(until, |(moment, _)| moment.time.max(until));
         self.timeline.advance(end);
         let mut plan = self.plan();
-        // The timeline records one attempt to apply each item that is not dropped, in the order of the plan. So each of
-        // those items consumes the next attempt.
+        // The timeline has tried to apply each item of the plan in order, except the dropped items.
         let mut attempts = self.timeline.attempts().into_iter();
-        plan.items.retain(|item| item.is_dropped() || attempts.next().is_some_and(|attempt| !attempt.is_skipped));
+        plan.items.retain(|item| {
+            if item.is_dropped() {
+                return true;
+            }
+            let attempt_for_item = attempts.next();
+            attempt_for_item.is_some_and(|attempt| !attempt.is_skipped)
+        });
+        // Switch the run to the shortened plan.
         self.follow(plan, self.timeline.moment());
         self.seek(cursor);
     }

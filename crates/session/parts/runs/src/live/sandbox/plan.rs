@@ -1,4 +1,7 @@
 //! [`Plan`]: the edits of a branch with their authors.
+//!
+//! The *script* is the scenario or the link from which the run was opened. When the user acts, some of the script's
+//! edits may be *dropped*: they no longer run, but stay in the plan so that the user can restore them.
 
 use crate::live::LiveRun;
 use crate::live::baseline::{Edits, contains};
@@ -8,10 +11,10 @@ use consistory_kernel::{Edit, Moment};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ActionId(u32);
 
-/// The author of an edit.
+/// Who made an edit. For an edit of the script, this also says whether the edit has been dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Author {
-    /// The scenario or the link from which the run was opened.
+    /// The edit is from the script.
     Script,
     /// The edit is from the script, but has been dropped from the run.
     Dropped,
@@ -113,24 +116,28 @@ impl LiveRun {
     /// Records the authors of the current branch's edits.
     pub(crate) fn keep_plan(&mut self, plan: Plan) {
         self.plans.insert(self.timeline.current(), plan);
+        // Recompute where the branch departs from the script.
         self.update_departure();
     }
 
-    /// Returns how many items of the current branch's plan precede the cursor. A dropped item was never attempted, so
-    /// its time decides whether it precedes the cursor.
+    /// Returns how many items of the current branch's plan precede the cursor.
     pub(super) fn past_item_count(&self, plan: &Plan) -> usize {
         let world = self.timeline.world();
         let mut attempts = self.timeline.attempts();
         attempts.retain(|attempt| attempt.precedes(world.steps(), world.time()));
-        // Each attempt before the cursor corresponds to one item that is not dropped.
-        let mut unmatched_attempts = attempts.len();
+        // The timeline has made one attempt for each active (not dropped) item, in order. `attempts` now holds only
+        // the attempts before the cursor, so that many active items precede the cursor.
+        let mut active_count = 0;
         for (index, item) in plan.items.iter().enumerate() {
+            let has_attempts_left = active_count < attempts.len();
+            // A dropped item was never attempted, so its time decides whether it precedes the cursor.
             let is_dropped_in_past = item.is_dropped() && item.moment.time < world.time();
-            if unmatched_attempts == 0 && !is_dropped_in_past {
+            let is_past = has_attempts_left || is_dropped_in_past;
+            if !is_past {
                 return index;
             }
             if !item.is_dropped() {
-                unmatched_attempts -= 1;
+                active_count += 1;
             }
         }
         plan.items.len()

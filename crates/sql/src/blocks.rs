@@ -17,7 +17,7 @@ struct State {
 }
 
 impl Blocks {
-    /// `open` are the clients that are already in a transaction.
+    /// Creates a tracker. `open` lists the clients that are already in a transaction.
     pub(crate) fn new(engine: Engine, open: impl IntoIterator<Item = ProcessId>) -> Self {
         let sessions = open.into_iter().map(|client| (client, State { is_open: true, ..State::default() }));
         Self { engine, sessions: sessions.collect() }
@@ -31,7 +31,7 @@ impl Blocks {
     /// Records a client's next statement, and returns whether a commit must precede it.
     pub(crate) fn record_and_needs_commit(&mut self, client: ProcessId, statement: &Statement) -> bool {
         let state = self.sessions.entry(client).or_default();
-        let commits = statement.is_begin() && state.is_open && self.engine == Engine::MySql;
+        let needs_commit = statement.is_begin() && state.is_open && self.engine == Engine::MySql;
         match statement {
             Statement::Commit | Statement::Rollback => state.is_open = false,
             Statement::SetAutocommit(false) => state.is_autocommit_off = true,
@@ -44,6 +44,6 @@ impl Blocks {
                 }
             }
         }
-        commits
+        needs_commit
     }
 }

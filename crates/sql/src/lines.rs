@@ -2,10 +2,13 @@
 //!
 //! - A *mark* is a name that assigns statements to a session, as in `T1: BEGIN`.
 //! - A *remark* is a name in a comment that assigns nothing, for example because the script's marks have another style.
-//! - A *mention* is a sentence about a session, such as `-- T2 cannot see this`. It is used as a mark only where there
-//!   is no other.
+//! - A *mention* is a sentence about a session, such as `-- T2 cannot see this`. A mention serves as a mark only for a
+//!   statement that has no other mark.
 //! - An *instant* is a comment such as `-- t1` that denotes a point in time, and not a session.
 //! - A *title* is a name on a line of its own. It is the mark of the lines below it.
+//!
+//! A *certain* name is any name that is not just a mention. A name's *style* is its form, such as `Session A` or `T1`.
+//! The style of `T1` is the *standard* style. The special mark `either` says that any session may send a statement.
 //!
 //! The input is a list of [`Piece`]s, the lines of SQL that were extracted from the pasted text. The tokenizer has read
 //! one line for each piece.
@@ -19,7 +22,7 @@ use sqlparser::tokenizer::{Token, TokenWithSpan, Whitespace};
 
 /// The greatest number of tokens in a name at the start of a line.
 const NAME_TOKENS_MAX: usize = 8;
-/// The number of comments such as `t1` that are needed to take them for instants.
+/// Comments such as `-- t1` count as instants only if a script has at least this many of them.
 const INSTANTS_MIN: usize = 3;
 /// The number of comments that are examined to decide whether `t1`, `t2`, … are instants.
 const INSTANTS_MAX: usize = 16;
@@ -77,6 +80,7 @@ pub(crate) fn read<'a>(tokens: &'a [TokenWithSpan], pieces: &'a [Piece]) -> Resu
             is_within_statement = false;
         }
         let line = RawLine::read(piece, tokens, is_within_statement);
+        // Column titles such as `T1    T2` mean that sessions are still side by side here, which is refused.
         if line.comment == Some(Label::Columns) && line.code.is_empty() {
             return Err(at(SessionError::new(Text::key("sql.side_by_side")), piece.place.locate(1)));
         }
@@ -98,7 +102,7 @@ fn forget_instants(lines: &mut [RawLine<'_>]) {
         line.comment.and_then(Label::certain).filter(|name| name.style == Style::STANDARD && !line.code.is_empty())
     };
     let marks: Vec<Mark> = lines.iter().filter_map(instant).map(|name| name.mark).take(INSTANTS_MAX).collect();
-    let are_distinct = (0..marks.len()).all(|index| !marks[..index].contains(&marks[index]));
+    let are_distinct = marks.iter().enumerate().all(|(index, mark)| !marks[..index].contains(mark));
     let has_other_style = lines.iter().filter_map(RawLine::certain).any(|name| name.style != Style::STANDARD);
     if marks.len() >= INSTANTS_MIN && are_distinct && has_other_style {
         for line in lines.iter_mut().filter(|line| instant(line).is_some()) {
@@ -138,9 +142,11 @@ impl<'a> RawLine<'a> {
         let text = text_of(code);
         // Within a statement, however, a single ASCII word such as `t1` is the name of a table or a column.
         let is_single_ascii_word = text.is_ascii() && !text.trim().contains(' ');
-        let may_be_title = !(is_within_statement && is_single_ascii_word);
+        let is_identifier = is_within_statement && is_single_ascii_word;
+        let may_be_title = !is_identifier && !text.contains(['(', ')']);
         match Label::read(&text) {
-            Some(title @ (Label::Bare(_) | Label::Columns)) if may_be_title && !text.contains(['(', ')']) => {
+            // The line is just one name, or the names of several columns.
+            Some(title @ (Label::Bare(_) | Label::Columns)) if may_be_title => {
                 Self { piece, code: &[], prefix: None, comment: Some(title) }
             }
             _ => Self { piece, code, prefix, comment },
@@ -162,7 +168,8 @@ impl<'a> RawLine<'a> {
 /// Returns the session that the first comment among `tokens` is about, when it is read as prose.
 fn mention_in_comment(tokens: &[TokenWithSpan]) -> Option<Label> {
     let comment = tokens.iter().find_map(comment_of)?;
-    match hint_after(None, comment)? {
+    let earlier_hint = None;
+    match hint_after(earlier_hint, comment)? {
         Hint::Title(name) | Hint::Subject(name) => Some(Label::Mention(name)),
         Hint::Switch(_) | Hint::Unclear => None,
     }
@@ -218,12 +225,15 @@ impl Convention {
         let mentions: Vec<Name> = lines.iter().filter_map(RawLine::mention).collect();
         let names_several_sessions = |style: &Style| {
             let mut marks = mentions.iter().filter(|name| name.style == *style).map(|name| name.mark);
-            marks.next().is_some_and(|first| marks.any(|other| other != first))
+            let Some(first) = marks.next() else { return false };
+            marks.any(|other| other != first)
         };
+        // Mentions in a style other than `T1` count only if they name at least two sessions.
         let style = usual_style(&mentions).filter(|style| *style == Style::STANDARD || names_several_sessions(style));
-        let on_own_line = lines.iter().filter(|line| line.code.is_empty() && line.mention().is_some()).count();
-        let are_half_on_own_line = 2 * on_own_line >= mentions.len();
-        Self { style, has_mentions_as_titles: are_half_on_own_line, is_in_prose: false }
+        // The mentions serve as titles if at least half of them are on lines without a statement.
+        let standalone_mentions = lines.iter().filter(|line| line.code.is_empty() && line.mention().is_some()).count();
+        let has_mentions_as_titles = 2 * standalone_mentions >= mentions.len();
+        Self { style, has_mentions_as_titles, is_in_prose: false }
     }
 
     /// Decides which of a line's names are marks under this convention.

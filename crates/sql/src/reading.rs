@@ -1,4 +1,5 @@
-//! How a pasted text was read, in a form that the user can correct before it runs.
+//! [`Reading`]: the statements and sessions that were found in a pasted text. The user can correct them before the
+//! script runs.
 
 use crate::assembly::sessions_of;
 use crate::errors::Engine;
@@ -97,7 +98,8 @@ impl Reading {
     }
 }
 
-/// Returns the statements that would create and fill the tables that a script uses, but that do not exist.
+/// Finds the tables that a script uses without creating them, and returns SQL that would create and fill those tables.
+/// Returns an empty string if there is nothing to propose.
 pub(crate) fn proposal(sources: &[Source], engine: Engine, existing: &Tables) -> String {
     let mut created = Vec::new();
     let mut queries = Vec::new();
@@ -116,6 +118,7 @@ pub(crate) fn proposal(sources: &[Source], engine: Engine, existing: &Tables) ->
     if !are_definitions_readable || can_use_existing() {
         return String::new();
     }
+    // Keep only the queries on tables that the script does not create.
     queries.retain(|query| !created.iter().any(|name| name.eq_ignore_ascii_case(&query.table)));
     propose(&queries, engine)
 }

@@ -16,7 +16,8 @@ use consistory_session::{Command, LiveRun, Opened, Overrides, Session, SessionEr
 
 /// The greatest number of sessions for which the diagram has columns.
 pub(crate) const SESSIONS_MAX: u8 = 4;
-/// The time between statements. It is long enough for a session that was just unblocked to run nine queued statements.
+/// The time between statements. A round trip takes 2 ms, so a session that has just been unblocked can run nine queued
+/// statements before the next statement is sent.
 pub(crate) const INTERVAL: Time = 20 * MS;
 const LATENCY: Time = MS;
 /// The client that runs the setup.
@@ -28,7 +29,7 @@ pub(crate) const SETUP_CLIENT: ProcessId = ProcessId(1);
 pub struct Statement {
     /// The client that sends it. The client of session T1 has the id 1.
     pub client: ProcessId,
-    /// The line on which it starts, unless the script only implies it.
+    /// The line on which it starts. This is `None` for a statement that is not in the text, such as an implicit commit.
     pub line: Option<u32>,
     /// Its text, without comments.
     pub text: String,
@@ -84,7 +85,8 @@ impl Script {
             Ok(script) => return Ok(script),
             Err(error) => error,
         };
-        let tables = proposal(&sources, engine, &Tables::new(engine == Engine::MySql));
+        let is_mysql = engine == Engine::MySql;
+        let tables = proposal(&sources, engine, &Tables::new(is_mysql));
         if tables.is_empty() {
             return Err(error);
         }
@@ -158,13 +160,14 @@ impl Script {
         (self.setup.len() + index) as Time * INTERVAL
     }
 
-    /// Runs the script to its end. An error in the setup is an error of the script.
+    /// Runs the script to its end. If a statement of the setup fails, its error is returned.
     pub fn open(&self, overrides: &Overrides) -> Result<Opened<LiveRun>> {
         let scenario = self.scenario();
         let mut opened =
             open_run(consistory_session::Source::Text(&scenario), overrides).map_err(SessionError::without_position)?;
         let end = opened.session.now();
-        let setup_results = results::until(&mut opened.session, self.time_of(0).min(end))?;
+        let setup_end = self.time_of(0).min(end);
+        let setup_results = results::until(&mut opened.session, setup_end)?;
         for (statement, (_, entry)) in self.setup.iter().zip(setup_results) {
             if let Response::Error(message) = entry.response {
                 return Err(SessionError::new(message).at(statement.line.unwrap_or(1), 1));
@@ -196,8 +199,11 @@ impl Script {
     }
 }
 
-/// Returns the time to wait after the last statement of a script is sent. In the worst case, all of the script's
-/// `statements` are still queued then, and each needs one round trip.
-pub(crate) fn rest_after(statements: usize) -> Time {
-    statements as Time * 2 * LATENCY + LATENCY
+/// Returns how long a run must continue after the last statement of a script is sent.
+///
+/// In the worst case, all of the script's statements are still queued at that time. The wait allows one round trip for
+/// each statement, and one further message delay.
+pub(crate) fn rest_after(statement_count: usize) -> Time {
+    let round_trip = 2 * LATENCY;
+    statement_count as Time * round_trip + LATENCY
 }

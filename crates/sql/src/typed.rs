@@ -9,6 +9,7 @@ use std::any::TypeId;
 /// The byte order mark and the zero-width space.
 pub(crate) const INVISIBLE: [char; 2] = ['\u{FEFF}', '\u{200B}'];
 
+/// Returns the ASCII equivalent of a typographic or full-width character. Any other character is returned unchanged.
 fn ascii(character: char) -> char {
     /// The distance from ASCII to the full-width forms in Unicode.
     const FULL_WIDTH: u32 = 0xFEE0;
@@ -23,7 +24,7 @@ fn ascii(character: char) -> char {
 
 /// Returns a text with ASCII in place of its typographic and full-width characters, also within literals.
 pub(crate) fn folded(text: &str) -> String {
-    text.chars().filter(|next| !INVISIBLE.contains(next)).map(ascii).collect()
+    text.chars().filter(|character| !INVISIBLE.contains(character)).map(ascii).collect()
 }
 
 /// A dialect for the tokenizer. It accepts the tokens of both engines, but follows the given engine's rules for
@@ -110,8 +111,10 @@ impl Scanner {
                 continue;
             }
             let current = ascii(typed);
-            let second = rest.chars().next().map(ascii);
-            let after_second = rest.chars().next().map_or(rest, |second| &rest[second.len_utf8()..]);
+            // Look one character ahead, to recognise pairs such as `/*`.
+            let mut lookahead = rest.chars();
+            let second = lookahead.next().map(ascii);
+            let after_second = lookahead.as_str();
             // Only `PostgreSQL` nests block comments.
             let may_open_comment = self.comment_depth == 0 || self.engine == Engine::Postgres;
             match (current, second) {

@@ -6,7 +6,9 @@ use super::Place;
 use super::markdown::fence;
 use super::output::is_rule;
 use super::prompts::Prompt;
-use super::shape::{after_mark, is_begin, is_end, may_begin};
+use super::shape::{
+    after_mark, is_begin as begins_transaction, is_end as ends_transaction, may_begin as may_begin_statement,
+};
 use super::tables::{Cell, Table, has_sessions, has_statement, session};
 use crate::errors::Result;
 use crate::names::{Label, Name};
@@ -37,6 +39,7 @@ struct Segment {
 fn segments(line: &str, tab_width: usize, title_positions: &[usize]) -> Vec<Segment> {
     let mut segments: Vec<Segment> = Vec::new();
     let mut position = 0;
+    // The width of the whitespace before the current character. The start of the line counts as a separating gap.
     let mut gap = SEPARATING_GAP;
     for (offset, character) in line.char_indices() {
         let width = if character == '\t' { tab_width - position % tab_width } else { character.width().unwrap_or(0) };
@@ -56,7 +59,8 @@ fn segments(line: &str, tab_width: usize, title_positions: &[usize]) -> Vec<Segm
         position += width;
     }
     // Ignore a time axis that is drawn as an arrow down the left side.
-    if segments.first().is_some_and(|first| ["|", "v", "V", "↓"].contains(&&line[first.start..first.end])) {
+    let first_text = segments.first().map(|first| &line[first.start..first.end]);
+    if matches!(first_text, Some("|" | "v" | "V" | "↓")) {
         segments.remove(0);
     }
     segments
@@ -84,17 +88,21 @@ pub(super) fn table(lines: &[&str], line_number: usize) -> Result<Option<Table>>
     }
     let rows = lines[1..].iter().take_while(|line| !ends_table(line)).count();
     let lines = &lines[..=rows];
+    // If the columns are unclear with the first tab width, try the second.
     with_tab_width(lines, line_number, TAB_WIDTHS[0]).or_else(|_| with_tab_width(lines, line_number, TAB_WIDTHS[1]))
 }
 
 /// Returns whether a line cannot be a row: it is a code fence, or names a session in another way.
 fn ends_table(line: &str) -> bool {
     let text = folded(line);
-    // A table may have a column of times, so a leading `t1:` does not count as the name of a session.
-    let has_mark = after_mark(&text).is_some_and(may_begin) && Prompt::read(line).is_none() && !text.starts_with('t');
+    // A *mark* is a session's name before a statement, as in `S1: BEGIN`.
+    let is_marked_statement = after_mark(&text).is_some_and(may_begin_statement) && Prompt::read(line).is_none();
+    // A table may have a column of times, so a leading `t1:` does not count as a mark.
+    let has_mark = is_marked_statement && !text.starts_with('t');
     // A bare `T1` may be a time as well. A name counts only with a whole word (`Session 1`) or in a comment (`-- T1`).
-    let is_spelled_out = |name: Name| name.style.noun.len() > 1 || text.starts_with(['-', '#']);
-    let is_name = matches!(Label::read(&text), Some(Label::Bare(name)) if is_spelled_out(name));
+    let is_comment = text.starts_with(['-', '#']);
+    let has_whole_word = |name: Name| name.style.noun.len() > 1;
+    let is_name = matches!(Label::read(&text), Some(Label::Bare(name)) if has_whole_word(name) || is_comment);
     let is_title = is_name && !text.starts_with(char::is_whitespace);
     fence(line).is_some() || has_mark || is_title || is_title_line(line)
 }
@@ -108,38 +116,40 @@ fn with_tab_width(lines: &[&str], line_number: usize, tab_width: usize) -> Resul
 
     // First find where each column starts. A title may be centred, so a column starts where its statements do.
     let mut starts: Vec<Option<usize>> = vec![None; titles.len()];
-    // The last row that is certainly in the table. A statement at the left margin is doubtful if it is outside a
-    // transaction, because it may be ordinary SQL below the table.
+    // The same loop finds the last row that is certainly in the table. Ordinary SQL below the table looks like a
+    // statement in the leftmost column. So a statement in that column is certain only if it is indented, or if it is
+    // part of a transaction.
     let mut last_row = 0;
     // Whether the session of the leftmost column has an open transaction.
     let mut is_first_in_transaction = false;
     // The columns before that of the first session hold times or step numbers.
-    let first_session = titles.iter().position(|title| session(title).is_some()).unwrap_or(0);
+    let first_session_column = titles.iter().position(|title| session(title).is_some()).unwrap_or(0);
     for (index, segment) in rows().flat_map(|(index, row)| row.iter().map(move |segment| (index, segment))) {
         let text = &lines[index][segment.start..segment.end];
-        if !has_statement(text) && !may_begin(text) {
+        if !has_statement(text) && !may_begin_statement(text) {
             continue;
         }
-        let nearest = (first_session..titles.len())
+        let nearest_column = (first_session_column..titles.len())
             .min_by_key(|column| positions[*column].abs_diff(segment.position))
             .unwrap_or(0);
-        let start = *starts[nearest].get_or_insert(segment.position);
+        let start = starts[nearest_column].unwrap_or(segment.position);
         let leftmost = start.min(segment.position);
-        let is_left_of_title = leftmost + TOLERANCE < positions[nearest];
+        let is_left_of_title = leftmost + TOLERANCE < positions[nearest_column];
         let is_out_of_line = start.abs_diff(segment.position) > 2 * TOLERANCE;
         // If a column's statements start left of its title and are not aligned with each other, one of them may belong
         // to the previous column.
-        if nearest > first_session && is_left_of_title && is_out_of_line {
+        if nearest_column > first_session_column && is_left_of_title && is_out_of_line {
             return Err(Place::of(line_number + index).error("sql.unclear_column", text));
         }
-        starts[nearest] = Some(leftmost);
+        starts[nearest_column] = Some(leftmost);
         // Indentation proves nothing if a column of times comes first, since every statement is then indented.
-        let is_indented = segment.position > TOLERANCE && first_session == 0;
-        if nearest > first_session || is_indented || is_first_in_transaction || is_end(text) {
+        let is_indented = segment.position > TOLERANCE && first_session_column == 0;
+        let is_part_of_transaction = || is_first_in_transaction || ends_transaction(text);
+        if nearest_column > first_session_column || is_indented || is_part_of_transaction() {
             last_row = index;
         }
-        if nearest == first_session {
-            is_first_in_transaction = is_begin(text) || (is_first_in_transaction && !is_end(text));
+        if nearest_column == first_session_column {
+            is_first_in_transaction = begins_transaction(text) || (is_first_in_transaction && !ends_transaction(text));
         }
     }
     if starts.iter().flatten().count() < 2 {
@@ -149,11 +159,13 @@ fn with_tab_width(lines: &[&str], line_number: usize, tab_width: usize) -> Resul
     // The table ends at the first empty line after `last_row`.
     let length = (last_row..lines.len()).find(|index| lines[*index].trim().is_empty()).unwrap_or(lines.len());
 
-    // Assign each segment to a column. Neighbouring segments in the same column form one cell.
+    // A column starts at its title or at its leftmost statement, whichever is further left.
     let column_start = |column: usize| starts[column].map_or(positions[column], |start| start.min(positions[column]));
     let column_of = |segment: &Segment| {
         (0..titles.len()).rfind(|column| column_start(*column) <= segment.position + TOLERANCE).unwrap_or(0)
     };
+
+    // Neighbouring segments in the same column form one cell.
     let mut cells = Vec::new();
     for (index, row) in rows().take_while(|(index, _)| *index < length) {
         for part in row.chunk_by(|one, other| column_of(one) == column_of(other)) {

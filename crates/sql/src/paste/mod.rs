@@ -109,7 +109,10 @@ fn normalize_line_endings(pasted: &str) -> String {
 pub(crate) fn read(pasted: &str, engine: Engine) -> Result<Vec<Piece>> {
     let numbered = rewrite::lines(&normalize_line_endings(pasted));
     // Maps the number of a rewritten line (from 1) back to its number in the pasted text.
-    let original_number = |line: usize| numbered.get(line.wrapping_sub(1)).map_or(line, |rewritten| rewritten.number);
+    let original_number = |line: usize| {
+        let rewritten = line.checked_sub(1).and_then(|index| numbered.get(index));
+        rewritten.map_or(line, |rewritten| rewritten.number)
+    };
     let lines: Vec<&str> = numbered.iter().map(|line| line.text.as_str()).collect();
     let mut pieces = read_lines(&lines, engine).map_err(|mut error| {
         error.line = error.line.and_then(|line| original_number(line as usize).try_into().ok());
@@ -138,12 +141,14 @@ fn read_lines(lines: &[&str], engine: Engine) -> Result<Vec<Piece>> {
     reader.sheet.finish()
 }
 
-/// Returns whether a line belongs to a script, a transcript or a table, and not to a program.
+/// Returns whether a line in a code block looks like SQL, and not like a program in another language. The SQL may
+/// follow a prompt or be in a table.
 fn looks_like_sql(line: &str) -> bool {
     let text = folded(line);
     let code = shape::after_mark(text.trim()).unwrap_or(&text);
     let has_prompt = Prompt::read(line).is_some_and(|prompt| shape::may_begin(prompt.input));
-    let is_row = line.split('|').any(tables::has_statement) || output::shown_table(line).is_some();
+    let is_show_create_table_result = || output::shown_table(line).is_some();
+    let is_row = line.split('|').any(tables::has_statement) || is_show_create_table_result();
     tables::has_statement(code) || has_prompt || is_row || aligned::is_title_line(line)
 }
 
@@ -157,22 +162,23 @@ struct Reader {
 }
 
 impl Reader {
-    /// Reads the line, table or block that these lines begin with, and returns the number of its lines.
-    fn read_part(&mut self, lines: &[&str], number: usize) -> Result<usize> {
+    /// Reads the line, table or block that these lines begin with, and returns how many lines it has. `line_number`
+    /// is the number of `lines[0]` in the text.
+    fn read_part(&mut self, lines: &[&str], line_number: usize) -> Result<usize> {
         let line = lines[0];
         let is_prose = self.stream.context == Context::Prose;
         if let Some(language) = fence(line) {
             return self.read_fence(language, lines);
         }
         if !self.stream.expects_more()
-            && let Some(length) = self.read_table(lines, number)?
+            && let Some(length) = self.read_table(lines, line_number)?
         {
             return Ok(length);
         }
         if is_prose && !self.stream.expects_more() {
-            self.stream.read(&prose_line(line), Place::of(number), &mut self.sheet)?;
+            self.stream.read(&prose_line(line), Place::of(line_number), &mut self.sheet)?;
         } else {
-            self.stream.read(line, Place::of(number), &mut self.sheet)?;
+            self.stream.read(line, Place::of(line_number), &mut self.sheet)?;
         }
         Ok(1)
     }
@@ -181,10 +187,12 @@ impl Reader {
     /// block if that is a program in another language.
     fn read_fence(&mut self, language: &str, lines: &[&str]) -> Result<usize> {
         let is_opening = self.stream.context == Context::Prose || !language.is_empty();
-        // A block is read as a transcript. A closing fence leads back to prose, but only in a post.
-        let next_context = if is_opening || !self.is_post { Context::Transcript } else { Context::Prose };
+        // In a post, prose follows a closing fence. The lines after any other fence are read as a client's transcript.
+        let closes_block_in_post = self.is_post && !is_opening;
+        let next_context = if closes_block_in_post { Context::Prose } else { Context::Transcript };
         self.stream.leave_block(next_context)?;
-        let length = lines[1..].iter().position(|line| fence(line).is_some()).map_or(lines.len(), |end| end + 1);
+        // The block extends up to the next fence, or else to the end of the text.
+        let length = (1..lines.len()).find(|index| fence(lines[*index]).is_some()).unwrap_or(lines.len());
         // People often label SQL with another language, so the content must be checked too.
         let is_program = !language.is_empty() && !language.to_ascii_lowercase().contains("sql");
         let skips_block = is_program && !lines[1..length].iter().any(|line| looks_like_sql(line));
@@ -192,22 +200,22 @@ impl Reader {
     }
 
     /// Reads a result or a table of sessions, if `lines` begin with one, and returns the number of its lines.
-    fn read_table(&mut self, lines: &[&str], number: usize) -> Result<Option<usize>> {
+    fn read_table(&mut self, lines: &[&str], line_number: usize) -> Result<Option<usize>> {
         if let Some(statement) = output::shown_table(lines[0]) {
-            return self.read_shown_table(statement, lines, number).map(Some);
+            return self.read_shown_table(statement, lines, line_number).map(Some);
         }
         if let Some(length) = output::result_length(lines) {
             self.stream.close()?;
             // The result's rows do not matter, so the answer is recorded with an empty text.
-            self.stream.note_answer("", Place::of(number), &mut self.sheet);
+            self.stream.note_answer("", Place::of(line_number), &mut self.sheet);
             return Ok(Some(length));
         }
-        let mut table = tables::with_bars(lines, number, self.stream.has_prompt())?;
+        let mut table = tables::with_bars(lines, line_number, self.stream.has_prompt())?;
         if table.is_none() {
-            table = tables::with_tabs(lines, number)?;
+            table = tables::with_tabs(lines, line_number)?;
         }
         if table.is_none() {
-            table = aligned::table(lines, number)?;
+            table = aligned::table(lines, line_number)?;
         }
         let Some(table) = table else { return Ok(None) };
         self.stream.close()?;
@@ -220,7 +228,7 @@ impl Reader {
     }
 
     /// Reads the result of `SHOW CREATE TABLE`, which ends with the line that closes its parenthesis.
-    fn read_shown_table(&mut self, statement: &str, lines: &[&str], number: usize) -> Result<usize> {
+    fn read_shown_table(&mut self, statement: &str, lines: &[&str], line_number: usize) -> Result<usize> {
         self.stream.close()?;
         let is_new_table = self.sheet.accept_shown_table(statement);
         // If the text has already created this table, the result is read only to find its end, and then discarded.
@@ -231,7 +239,7 @@ impl Reader {
         for line in std::iter::once(&statement).chain(&lines[1..]).take_while(|line| fence(line).is_none()) {
             // Remove the result's right border, and the `\n` that some clients print in place of line breaks.
             let code = line.trim_end().trim_end_matches('|').replace("\\n ", " ").replace("\\n)", ")");
-            stream.read(&code, Place::of(number + length), sheet)?;
+            stream.read(&code, Place::of(line_number + length), sheet)?;
             length += 1;
             if !stream.expects_more() {
                 break;

@@ -1,4 +1,7 @@
 //! Reads the prose before a statement, in English or Chinese, to find out which session sends that statement.
+//!
+//! Lists of words are written as strings with spaces: `is_among(word, "in on")` asks whether `word` is `in` or `on`.
+//! A name's *noun* is the word before its number, such as `session` in `Session 2` or `t` in `T1`.
 
 use super::shape::{is_among, mentions_wait, words};
 use crate::names::{Label, Mark, Name, read_name};
@@ -77,27 +80,21 @@ fn hint_of(sentence: &str) -> Option<Hint> {
     let names = names_in(sentence);
     let Some(&(offset, name)) = names.first() else { return hint_without_name(sentence) };
     let before = sentence[..offset].trim_end();
-    // Recognise the exact form `In session 1 and session 2:`.
-    if let [(_, first), (second_offset, second)] = names[..]
-        && [first.mark, second.mark] == [Mark::Session(1), Mark::Session(2)]
-        && words(before).all(|(_, word)| is_among(word, "in on both"))
-        && ["&", "and", "和", ","].iter().any(|word| sentence[..second_offset].trim_end().ends_with(word))
-        && read_name(&sentence[second_offset..]).is_some_and(|(_, rest)| rest == ":")
-    {
+    if names_both_sessions(sentence, &names) {
         return Some(Hint::Switch(Switch::Both));
     }
-    // Find the word before the name, such as `in` in `in the second session`.
+    // Find the word before the name, such as `in` in `in the second session`. Commas and `the` are skipped.
     let words_before = words(before).map(|(_, word)| word).filter(|word| !is_among(word, "the ,"));
     let preposition = words_before.last().unwrap_or_default();
     // The session is where something is done: `in session 2`. The Chinese characters mean "in" and "to".
-    let is_place = is_among(preposition, "in on from")
+    let is_location = is_among(preposition, "in on from")
         || preposition.ends_with(['在', '到'])
         || before.to_ascii_lowercase().contains("switch");
     let is_early = before.chars().count() <= if before.is_ascii() { EARLY_IN_ENGLISH } else { EARLY_IN_CHINESE };
     let is_only_session = names.iter().all(|(_, other)| other.mark == name.mark);
     let is_awaited = is_among(preposition, "for") && mentions_wait(before);
-    // The session is not the one that acts: `blocked by session 2`. In Chinese, the preceding word is then
-    // `被` ("by"), `等待` ("wait for") or `阻塞` ("block"). Only its last character is compared.
+    // The session is the object of the sentence, as in `blocked by session 2`. The three Chinese characters are the
+    // endings of the words `被` ("by"), `等待` ("wait for") and `阻塞` ("block").
     let is_object = is_among(preposition, "by of with than until blocks unblocks")
         || is_awaited
         || preposition.ends_with(['被', '待', '塞']);
@@ -106,7 +103,7 @@ fn hint_of(sentence: &str) -> Option<Hint> {
     // A sentence without a final period is more likely to be a heading than an explanation.
     let has_period = sentence.ends_with('.');
     // For example, `In session 2, run this.` An instruction may name a second session only if it has no period.
-    let is_instruction = is_place && is_early && (is_only_session || !has_period);
+    let is_instruction = is_location && is_early && (is_only_session || !has_period);
     let ends_with_name = read_name(&sentence[offset..]).is_some_and(|(_, rest)| rest.is_empty());
     // For example, `Session 2 inserts a row:`, `Now session 2 reads`, or `The same query is then run in session 2`.
     let introduces_statement =
@@ -120,6 +117,22 @@ fn hint_of(sentence: &str) -> Option<Hint> {
     })
 }
 
+/// Returns whether a sentence has the form `In session 1 and session 2:`. `names` are the names in the sentence, each
+/// with its offset.
+fn names_both_sessions(sentence: &str, names: &[(usize, Name)]) -> bool {
+    let [(first_offset, first), (second_offset, second)] = *names else { return false };
+    if first.mark != Mark::Session(1) || second.mark != Mark::Session(2) {
+        return false;
+    }
+    let before_first = sentence[..first_offset].trim_end();
+    let before_second = sentence[..second_offset].trim_end();
+    let has_only_preposition = words(before_first).all(|(_, word)| is_among(word, "in on both"));
+    // `和` means "and".
+    let has_conjunction = ["&", "and", "和", ","].iter().any(|word| before_second.ends_with(word));
+    let ends_with_colon = read_name(&sentence[second_offset..]).is_some_and(|(_, rest)| rest == ":");
+    has_only_preposition && has_conjunction && ends_with_colon
+}
+
 /// Finds `in another session` and the like. Without a word such as `in` or `open`, the sentence may be an explanation
 /// and not an instruction.
 fn hint_without_name(sentence: &str) -> Option<Hint> {
@@ -129,6 +142,7 @@ fn hint_without_name(sentence: &str) -> Option<Hint> {
     /// A sentence of at most this many words is a title, such as `Another session:`.
     const TITLE_WORDS_MAX: usize = 3;
 
+    // Skip the article and the client's name, so that `another psql session` reads as `another session`.
     let tokens: Vec<&str> =
         words(sentence).map(|(_, word)| word).filter(|word| !is_among(word, "a psql mysql sql")).collect();
     // A title without a name, such as `Terminal:`.
@@ -148,7 +162,8 @@ fn hint_without_name(sentence: &str) -> Option<Hint> {
     // The Chinese for "in both connections", "sessions", "windows" and "terminals". `执行` means "run".
     let has_both_in_chinese =
         ["在两个连接", "在两个会话", "在两个窗口", "在两个终端"].iter().any(|phrase| sentence.contains(phrase));
-    if tokens.windows(3).position(is_both).is_some_and(is_instruction_at)
+    let position_of_both = tokens.windows(3).position(is_both);
+    if position_of_both.is_some_and(is_instruction_at)
         || is_plural_title
         || (has_both_in_chinese && sentence.contains("执行"))
     {
@@ -163,8 +178,8 @@ fn hint_without_name(sentence: &str) -> Option<Hint> {
         if is_among(tokens[position], "new") && is_among(tokens[position + 1], "transaction") {
             return None;
         }
-        let is_place = before.last().is_some_and(|last| is_among(last, "in on from to open start"));
-        let is_instruction = (is_place && is_instruction_at(before.len() - 1)) || tokens.len() <= TITLE_WORDS_MAX;
+        let is_location = before.last().is_some_and(|last| is_among(last, "in on from to open start"));
+        let is_instruction = (is_location && is_instruction_at(before.len() - 1)) || tokens.len() <= TITLE_WORDS_MAX;
         let switch = if is_the { Switch::TheOther } else { Switch::Another };
         return Some(if is_instruction { Hint::Switch(switch) } else { Hint::Unclear });
     }
@@ -199,10 +214,12 @@ pub(super) fn names_in(sentence: &str) -> Vec<(usize, Name)> {
         if !first.is_alphabetic() || continues_word {
             continue;
         }
+        // `head` keeps only as much of the text as a name can need.
         let text = head(&sentence[offset..]);
         let Some((name, rest)) = read_name(text) else { continue };
         let written = &text[..text.len() - rest.len()];
-        if !only_resembles_name(name, written, rest) && matches!(name.mark, Mark::Session(0..=9)) {
+        let has_single_digit = matches!(name.mark, Mark::Session(0..=9));
+        if has_single_digit && !only_resembles_name(name, written, rest) {
             names.push((offset, name));
         }
     }
@@ -212,6 +229,7 @@ pub(super) fn names_in(sentence: &str) -> Vec<(usize, Name)> {
 /// Returns whether `name`, which is spelled `written` and followed by `rest`, means something else in prose.
 fn only_resembles_name(name: Name, written: &str, rest: &str) -> bool {
     let noun = name.style.noun;
+    // These nouns often name something other than a session. The noun is empty if a letter stands alone, as in `A`.
     let has_vague_noun = ["", "c", "user", "mysql", "tab", "process"].contains(&noun);
     // A lower-case `t1` is usually a table.
     let is_table = noun.len() == 1 && written.starts_with(char::is_lowercase);

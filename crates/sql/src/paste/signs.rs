@@ -1,7 +1,7 @@
 //! Tells which engine a text was written for.
 
 use super::prompts::Prompt;
-use super::shape::{begins_with, is_among, may_begin, words};
+use super::shape::{begins_with, is_among, may_begin as may_begin_statement, words};
 use super::{Piece, normalize_line_endings, read};
 use crate::errors::Engine;
 use crate::typed::Scanner;
@@ -27,7 +27,7 @@ pub(crate) fn has_mysql_prompt_or_upsert(text: &str) -> bool {
 /// Syntax counts only within statements, and not in prose, output, comments or literals.
 pub(crate) fn engine_of(text: &str) -> Option<Engine> {
     let text = normalize_line_endings(text);
-    let prompts = text.lines().filter_map(Prompt::read).filter(|prompt| may_begin(prompt.input));
+    let prompts = text.lines().filter_map(Prompt::read).filter(|prompt| may_begin_statement(prompt.input));
     let mut engines: Vec<Engine> = prompts.filter_map(|prompt| prompt.engine).collect();
     if let Some(code) = code_in_either_dialect(&text) {
         if has_phrase(&code, MYSQL) {
@@ -41,8 +41,8 @@ pub(crate) fn engine_of(text: &str) -> Option<Engine> {
     engines.iter().all(|other| *other == first).then_some(first)
 }
 
-/// Returns the [`code_of`] a text, or `None` if the text cannot be read. The engines have different rules for literals
-/// and comments, so the rules of both are tried.
+/// Extracts the SQL from a text, without its comments and the contents of its literals. Returns `None` if the text
+/// cannot be read. The engines have different rules for literals and comments, so the rules of both are tried.
 fn code_in_either_dialect(text: &str) -> Option<String> {
     for engine in [Engine::MySql, Engine::Postgres] {
         if let Ok(pieces) = read(text, engine) {
@@ -69,8 +69,12 @@ fn code_of(pieces: &[Piece], engine: Engine) -> String {
 
 /// Returns whether code has any of the comma-separated `phrases`.
 fn has_phrase(code: &str, phrases: &str) -> bool {
-    words(code).any(|(offset, word)| {
-        // `begins_with` alone would give the answer. For speed, `is_among` first checks that the phrase has this word.
-        phrases.split(',').any(|phrase| is_among(word, phrase) && begins_with(&code[offset..], phrase))
-    })
+    for (offset, word) in words(code) {
+        // As an optimisation, a phrase is compared with the code here only if the phrase contains this word.
+        let mut candidates = phrases.split(',').filter(|phrase| is_among(word, phrase));
+        if candidates.any(|phrase| begins_with(&code[offset..], phrase)) {
+            return true;
+        }
+    }
+    false
 }

@@ -23,6 +23,7 @@ pub(super) fn is_binary(collation: &str) -> bool {
 pub(super) struct Reader<'a> {
     pub(super) engine: Engine,
     pub(super) table: &'a mut TableDefinition,
+    /// Collects the indexes and constraints that will be added to the table.
     pub(super) addition: &'a mut Addition,
     pub(super) notes: &'a mut Vec<Text>,
 }
@@ -34,6 +35,7 @@ impl Reader<'_> {
         let column_type =
             column_type(&text, self.engine).ok_or_else(|| about("sql.column_type", &written.data_type))?;
         let mut column = ColumnDefinition::new(written.name.value.as_str().into(), column_type);
+        // A *binary* column compares its texts by their bytes, and so is case-sensitive.
         column.is_binary = is_table_binary || BYTE_TYPES.contains(&base);
         if base.contains("serial") {
             let is_mysql = self.engine == Engine::MySql;
@@ -69,6 +71,7 @@ impl Reader<'_> {
             ColumnOption::Default(value) => column.default = Some(scope.expression(value)?),
             ColumnOption::PrimaryKey(_) => self.add_index(column, Some(option), IndexKind::Primary),
             ColumnOption::Unique(_) => {
+                // Only a plain B-tree index is simulated.
                 require_plain(option)?;
                 self.add_index(column, Some(option), IndexKind::Unique);
             }
@@ -113,7 +116,7 @@ fn column_type(text: &str, engine: Engine) -> Option<ColumnType> {
     // The type in the canonical spelling that `ColumnType::parse` accepts.
     let canonical = match name {
         "serial" if is_mysql => "bigint-unsigned".to_owned(),
-        // The length of an integer is only a width for display.
+        // A length such as the 11 in `integer(11)` is only a width for display, so it is dropped.
         "integer" | "int4" | "serial" | "serial4" => format!("int{sign_suffix}"),
         "int2" | "smallserial" => format!("smallint{sign_suffix}"),
         "int8" | "bigserial" | "serial8" => format!("bigint{sign_suffix}"),

@@ -86,9 +86,12 @@ fn translate_source(
         ast::Statement::Update(update) => query::update(&update, engine)?,
         ast::Statement::Delete(delete) => query::delete(&delete, engine)?,
         other => {
-            return session::control(&other, words, &text).map(|control| session::global_if_written(control, words));
+            // Any other supported statement begins or ends a transaction, or sets an isolation level.
+            let control = session::control(&other, words, &text)?;
+            return Ok(session::global_if_written(control, words));
         }
     };
+    // `until` says how the statement's wait for a lock is interrupted, as in `UNTIL TIMEOUT`.
     Ok(Translated::Statement(Statement::Query(Query { until: source.until, ..query }.into())))
 }
 
@@ -103,7 +106,7 @@ pub(crate) fn is_definition(source: &Source) -> bool {
     ["create", "alter", "drop"].contains(&source.verb().as_str())
 }
 
-/// Returns a name without that of its schema.
+/// Returns the last part of a qualified name: `public.accounts` becomes `accounts`.
 fn name(name: &ObjectName) -> Result<Name> {
     let last = name.0.last().and_then(|part| part.as_ident()).filter(|last| !last.value.is_empty());
     last.map(|last| last.value.as_str().into()).ok_or_else(|| about("sql.name", name))

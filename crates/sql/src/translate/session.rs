@@ -11,7 +11,7 @@ use consistory_protocols::transactions::isolation::language::{Level, Scope, Stat
 use sqlparser::ast::{self, Set, TransactionAccessMode, TransactionIsolationLevel, TransactionMode};
 use std::time::Duration;
 
-/// The beginnings of statements that no result depends on.
+/// A statement that begins with one of these phrases cannot affect any result.
 const IRRELEVANT: [&str; 19] = [
     "show",
     "use",
@@ -151,8 +151,10 @@ fn variable_assignment(text: &str, engine: Engine) -> Result<Option<Statement>> 
         ("autocommit", Engine::MySql) => {
             let is_on = ["1", "on", "true"].contains(&value.as_str());
             let is_off = ["0", "off", "false"].contains(&value.as_str());
-            return Ok((is_on || is_off).then_some(Statement::SetAutocommit(is_on)));
+            let is_valid = is_on || is_off;
+            return Ok(is_valid.then_some(Statement::SetAutocommit(is_on)));
         }
+        // This variable has the same effect as `SET SESSION CHARACTERISTICS`: it applies to later transactions.
         // `SET LOCAL` would change the default only until the transaction ends, which is not simulated.
         ("default_transaction_isolation", Engine::Postgres) if words[1] != "local" => Scope::Characteristics,
         ("transaction_isolation", Engine::Postgres) => Scope::Transaction,

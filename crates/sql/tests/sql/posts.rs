@@ -2,7 +2,9 @@
 //! wait ends.
 //!
 //! [`check`] expects each statement as `session@line text`. [`check_results`] expects the results of the statements
-//! that read or write rows, in the order in which the results appear.
+//! that read or write rows, in the order in which the results appear. A write gives a count such as `2 rows`,
+//! and a blocked statement gives `waits`. A query gives its rows: `5 6` are two rows with one column, and `1=5` is a
+//! row with the key 1 and the value 5.
 
 use crate::paste::check;
 use crate::support::{check_script, english, report};
@@ -90,6 +92,7 @@ psql> delete from t where k < 2;
 #[test]
 fn copied_text_may_begin_within_a_code_block_or_lack_line_breaks() {
     check("\n-- T1\nbegin;\n```\nAnd:\n```sql\n-- T2\nbegin;", "1@3 begin | 2@8 begin");
+    // The line breaks between the prompts, the output and the next title have been lost.
     check(
         "\nSession 1\nmysql>begin;Query OK (0.00 sec) mysql>commit;Session 2\nbegin;",
         "1@3 begin | 1@3 commit | 2@4 begin",
@@ -98,6 +101,7 @@ fn copied_text_may_begin_within_a_code_block_or_lack_line_breaks() {
 
 #[test]
 fn step_numbers_and_sleeps_interleave_sessions_that_are_listed_one_after_another() {
+    // Each layout is a template, in which `STATEMENT` and the step number `N` are filled in.
     for layout in ["STATEMENT -- step N", "STATEMENT -- (N)", "STATEMENT -- tN", "N. STATEMENT"] {
         let line = |statement, number| layout.replace("STATEMENT", statement).replace('N', number);
         let lines = [line("begin;", "1"), line("commit;", "3"), line("begin;", "2"), line("commit;", "4")];
@@ -121,7 +125,7 @@ fn numbers_beside_queries_are_not_taken_for_step_numbers() {
 fn a_statement_that_is_said_to_wait_comes_before_the_other_commit() {
     let text = "-- Session 1\nbegin; delete from t; commit;\n-- Session 2\nbegin;\ndelete from t; -- blocks\ncommit;";
     check_results(text, "2 rows | waits | 0 rows");
-    // A script that names its sessions `T1` and `T2` is never reordered, for compatibility.
+    // A script that names its sessions `T1` and `T2` always runs in the written order, so here nothing waits.
     let marked = text.replace("Session ", "T");
     check_results(&marked, "2 rows | 0 rows");
     assert!(notes(&marked).contains("one session after the other"));
@@ -134,26 +138,30 @@ fn a_statement_that_is_printed_again_with_its_output_runs_once() {
         "Session 1\nmysql> begin;\n{update}\nQuery OK\nSession 2\nmysql> begin;\n{update}\nSession 1\nmysql> commit;
          Session 2\nmysql> begin;\n{update}\nQuery OK\n{update}\nQuery OK\nmysql> select v from t where k = 1;"
     );
-    // Session 1 updates once, and session 2 twice, which takes the value from 5 to 8.
+    // Session 2's first update is printed twice: once as it blocks, and again with its output. So there are three
+    // updates in all, which take the value from 5 to 8.
     check_results(&text, "1 row | waits | 1 row | 1 row | 8");
 }
 
 #[test]
 fn a_wait_ends_as_the_text_says() {
-    let holder = "Session 1\nbegin; delete from t where k = 1;\nSession 2\n";
+    let lock_row_in_session_1 = "Session 1\nbegin; delete from t where k = 1;\nSession 2\n";
     let next = "delete from t where k = 2;";
     let interrupted = "ERROR 1317 (70100): Query execution was interrupted";
-    for (waiter, error) in [
+    for (blocked_statement, error) in [
         (format!("mysql> delete from t where k = 1;\n{TIMEOUT}"), TIMEOUT),
         ("mysql> delete from t where k = 1;\n^C".to_owned(), interrupted),
         ("delete from t where k = 1 UNTIL TIMEOUT;".to_owned(), TIMEOUT),
         ("set innodb_lock_wait_timeout = 1; delete from t where k = 1;".to_owned(), TIMEOUT),
         ("delete from t where k = 1; -- blocked".to_owned(), interrupted),
     ] {
-        check_results(&format!("{holder}{waiter}\n{next}"), &format!("1 row | {error} | 1 row"));
+        check_results(
+            &format!("{lock_row_in_session_1}{blocked_statement}\n{next}"),
+            &format!("1 row | {error} | 1 row"),
+        );
     }
     // If the text does not say how the wait ends, a note suggests a way to say it.
-    assert!(notes(&format!("{holder}delete from t; {next}")).contains("UNTIL TIMEOUT"));
+    assert!(notes(&format!("{lock_row_in_session_1}delete from t; {next}")).contains("UNTIL TIMEOUT"));
 }
 
 #[test]

@@ -3,6 +3,9 @@
 //! A *tag* is the line with which `psql` confirms a statement, such as `COMMIT`. A *listing* is output of several
 //! lines, such as a deadlock's log. A *mark* is a session's name before a statement, and a *title* is a session's name
 //! on a line of its own.
+//!
+//! The results are collected in a [`Sheet`], where the lines of one statement form a *group*. An *answer* records that
+//! a statement has produced output, or that it waits.
 
 mod context;
 
@@ -12,7 +15,7 @@ use super::line_kinds::{Listing, after_step, check_command, is_title, without_st
 use super::markdown::with_comment;
 use super::prompts::{Prompt, after_continuation};
 use super::prose::{Hint, ends_transaction, hint_after};
-use super::shape::{self, Progress, after_mark, begins_with, has_sql, is_sentence, may_begin};
+use super::shape::{self, Progress, after_mark, begins_with, has_sql, is_sentence, may_begin as may_begin_statement};
 use super::sheet::is_single_statement;
 use super::{Answer, Piece, Place, Sheet, output};
 use crate::errors::{Engine, Result};
@@ -37,7 +40,7 @@ pub(super) struct Stream {
     pub(super) context: Context,
     scanner: Scanner,
     open: Option<OpenStatement>,
-    /// The index of the group in the sheet that takes further lines.
+    /// The index of the sheet's group to which lines are being added.
     group: usize,
     /// The session of that group.
     group_name: Option<Name>,
@@ -47,7 +50,7 @@ pub(super) struct Stream {
     prompt_text: Option<String>,
     /// The session that the last prompt named. An empty line or a mark clears it.
     prompt_session: Option<Name>,
-    /// The first words of the last statements, whose command tags may follow.
+    /// The verb, such as `commit`, of each recent statement whose tag has not appeared yet.
     unanswered: Vec<String>,
     listing: Option<Listing>,
     /// What the prose since the last statement says about the session of the next one.
@@ -154,7 +157,7 @@ impl Stream {
     /// point to a result.
     fn is_real_prompt(&self, prompt: &Prompt<'_>) -> bool {
         let is_of_known_client = prompt.engine.is_some();
-        if (is_of_known_client && self.has_prompt()) || may_begin(prompt.input) {
+        if (is_of_known_client && self.has_prompt()) || may_begin_statement(prompt.input) {
             return true;
         }
         // Weaker evidence counts only between statements.
@@ -167,11 +170,12 @@ impl Stream {
         if names_session && !text.starts_with("/*") {
             self.note_title();
         }
+        // The comment may change the session without naming one, as in `-- in another session`.
         if let Some(Hint::Switch(switch)) = hint_after(None, text) {
             self.hint = Some(Hint::Switch(switch));
         }
         // The comment may be the mark of a statement, as in `/* T1 */ BEGIN`.
-        let has_statement = after_mark(text).is_some_and(may_begin) && !self.expects_more();
+        let has_statement = after_mark(text).is_some_and(may_begin_statement) && !self.expects_more();
         if has_statement {
             self.begin_statement(None, place, sheet);
         } else if self.open.is_none() {
@@ -201,9 +205,11 @@ impl Stream {
             return false;
         }
         if progress.is_ended_by(text) {
-            // If the open statement has a mark, it is unclear whether that mark covers this line too. Joining the two
-            // statements makes the parser report an error, which is better than a guess.
-            return *is_marked;
+            // The line looks like a new statement. If the open statement has a mark, it is unclear whether that mark
+            // covers the new statement too. To avoid a guess, the line is then treated as a continuation, so that the
+            // parser reports an error.
+            let is_session_unclear = *is_marked;
+            return is_session_unclear;
         }
         progress.is_continued_by(text) || !self.context.may_drop(text)
     }
@@ -217,16 +223,16 @@ impl Stream {
             return self.close();
         }
         let code = after_mark(text).unwrap_or(text);
-        // In a script, `INSERT 0 1` is the scenario language's shorthand for inserting the key 0. Elsewhere it is a
-        // tag.
-        let is_late_tag = self.context != Context::Script && output::is_tag(text, "insert");
-        if output::is_message(code) || output::begins_listing(text) || is_late_tag {
+        // `INSERT 0 1` is a tag even if no `INSERT` is waiting for one. The exception is a plain script, where these
+        // words are the scenario language's shorthand for inserting the key 0.
+        let is_insert_tag = self.context != Context::Script && output::is_tag(text, "insert");
+        if output::is_message(code) || output::begins_listing(text) || is_insert_tag {
             self.close()?;
             self.listing = output::begins_listing(text).then_some(Listing::Fields);
             if self.listing.is_none() {
                 self.note_answer(text, place, sheet);
             }
-            // The first line of a listing may already change its state.
+            // Process the listing's first line too, because that line may announce a quoted statement.
             self.advance_listing(text);
             return Ok(());
         }
@@ -279,7 +285,8 @@ impl Stream {
     /// Reads a line that is dropped as prose, and remembers what it says about the sessions.
     fn read_prose(&mut self, text: &str, place: Place, sheet: &mut Sheet) -> Result<()> {
         // A remark such as `(blocked)` says that the last statement is still waiting.
-        if shape::is_outcome(text.trim_start_matches(['(', '['])) && shape::mentions_wait(text) {
+        let without_bracket = text.trim_start_matches(['(', '[']);
+        if shape::is_outcome(without_bracket) && shape::mentions_wait(text) {
             let still_waiting = Answer { name: None, interruption: None, has_ended: false, has_waited: true };
             self.push_answer(still_waiting, place, sheet);
         }
@@ -316,6 +323,7 @@ impl Stream {
         let is_command =
             is_single_statement(text) && ["use", "exit", "quit"].iter().any(|command| begins_with(text, command));
         if text.is_empty() || is_command || text.starts_with('\\') || text.starts_with("^C") {
+            // The input is not SQL. It is dropped, unless it is a command that would affect the results.
             return check_command(text, place);
         }
         self.check_instruction(text)?;
@@ -369,13 +377,14 @@ impl Stream {
         self.group_name = if let Context::Column(column_name) = self.context { Some(column_name) } else { name };
     }
 
-    /// Adds a line of SQL to the group. A remark after its last semicolon becomes a comment.
+    /// Adds a line of SQL to the group. Prose or output after the last semicolon, as in `COMMIT; (blocked)`, becomes a
+    /// comment.
     fn append(&mut self, line: &str, place: Place, sheet: &mut Sheet) {
         if !self.scanner.is_in_quote_or_comment() {
             self.last_unquoted_line = (place, line.trim().to_owned());
         }
         let mut text = String::new();
-        let mut message = None;
+        let mut server_message = None;
         let mut rest = line;
         loop {
             let (scanned, after) = self.scanner.scan(rest);
@@ -412,7 +421,9 @@ impl Stream {
             if self.context.is_remark(rest) {
                 text.push_str(" -- ");
                 text.push_str(&folded(rest));
-                message = Some(rest.trim()).filter(|remark| output::is_message(remark));
+                if output::is_message(rest.trim()) {
+                    server_message = Some(rest.trim());
+                }
                 break;
             }
         }
@@ -421,7 +432,7 @@ impl Stream {
         }
         sheet
             .push(self.group, Piece { text, place, name: self.group_name, step: self.step.take(), ..Piece::default() });
-        if let Some(message) = message {
+        if let Some(message) = server_message {
             self.note_answer(message, place, sheet);
         }
     }

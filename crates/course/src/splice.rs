@@ -1,15 +1,18 @@
-//! SPLICE, the messages with which an embedded exercise reports its score to a textbook, and gets its state back.
+//! Implements SPLICE, a protocol between an online textbook (the host) and an exercise that is embedded in it (the
+//! page). The page reports the learner's score and state to the host. On the next visit, the host returns that state.
 //!
-//! The messages follow Runestone's `spliceWrapper.ts` and `splice-iframe.js` of `OpenDSA`. The textbook, called the
-//! host, stores only the state of the last report. So a report must not overwrite earlier work that the page has not
-//! received yet.
+//! The host stores only the state of the last report. The page therefore asks for the stored state before it sends any
+//! report. Otherwise a report could overwrite the learner's work from an earlier visit.
+//!
+//! The messages follow Runestone's `spliceWrapper.ts` and `splice-iframe.js` of `OpenDSA`.
 
 use crate::address::Address;
 use crate::host_state;
 use crate::progress::{LessonRecord, Score};
 use serde::{Deserialize, Serialize};
 
-/// How long reports wait for the host's response, in milliseconds. The learner never waits.
+/// How long the page holds back its reports while it waits for the host's response, in milliseconds. The learner can
+/// work in the meantime.
 pub const WAIT_MS: u32 = 3_000;
 
 /// What the page knows of its host during one visit.
@@ -29,7 +32,7 @@ pub struct Exchange {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Report {
-    /// The best score, from 0 to exactly 1.
+    /// The best score, from 0 to 1. Full marks are exactly 1.
     pub score: f64,
     /// The state, as the JSON text of an object.
     pub state: String,
@@ -72,7 +75,8 @@ impl Exchange {
     pub fn on_score(&mut self, score: Score, state: &str) {
         let score = Fraction::from(score);
         // An assignment has its own rules about which attempt counts, so its current score is reported as it is.
-        self.best = if matches!(self.page, Address::Assignment(_)) { score } else { self.best.or_better(score) };
+        self.best =
+            if matches!(self.page, Address::Assignment(_)) { score } else { Fraction::higher(self.best, score) };
         self.unsent = Some(state.to_owned());
     }
 
@@ -87,7 +91,7 @@ impl Exchange {
         if state.page != self.page.key() || state.answers.len() > host_state::LENGTH_MAX {
             return None;
         }
-        self.best = self.best.or_better(state.best);
+        self.best = Fraction::higher(self.best, state.best);
         let answers = state.answers.clone();
         // If this visit has already sent a report, that report has overwritten `state` on the host. `self.stored` is
         // then up to date.
@@ -109,11 +113,10 @@ impl Exchange {
             return None;
         }
         let state = State { page: self.page.key(), best: self.best, answers: self.unsent.take()? };
-        // A response without a state does not prove that nothing is stored: Runestone also responds without a state
-        // when its server fails. A report could then overwrite earlier work, so the page reports only if the learner
-        // has done new work.
         let is_due = match &self.stored {
             Some(stored) => *stored != state,
+            // The host may have stored earlier work although it has returned no state. Runestone, for example,
+            // returns no state when its server fails. To protect that work, report only if the learner has new work.
             None => state.has_work(),
         };
         if !is_due {
@@ -137,12 +140,13 @@ impl State {
 }
 
 impl Fraction {
+    /// Returns the fraction as a number from 0 to 1. A fraction whose `max` is 0 has the value 0.
     fn value(self) -> f64 {
         f64::from(self.points.min(self.max)) / f64::from(self.max.max(1))
     }
 
-    fn or_better(self, other: Self) -> Self {
-        if other.value() > self.value() { other } else { self }
+    fn higher(old: Self, new: Self) -> Self {
+        if new.value() > old.value() { new } else { old }
     }
 }
 

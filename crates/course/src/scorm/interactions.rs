@@ -4,7 +4,8 @@
 //! same index for every learner and in every visit. A SCORM package cannot read `cmi.interactions` to look an index up.
 //! Instead, the package contains a fixed list of question ids, and a question's index is its position in that list.
 //!
-//! An item is a lesson, challenge or quiz in an assignment.
+//! A package contains either one page of the course or an assignment. An assignment is a list of items, and each item
+//! is a lesson, a challenge or a quiz.
 
 use crate::address::{Address, Origin};
 use crate::document::Document;
@@ -96,12 +97,12 @@ pub(super) fn question_ids(page: &Address) -> Vec<String> {
             ids.extend(plan.flat_map(|(index, topic)| part_ids(item, index, topic)));
         }
         let Some(origin) = origin_of(address) else { continue };
-        let Some(unpacked) = origin.text(Language::English) else {
+        let Some(text_or_error) = origin.text(Language::English) else {
             // The document is on another site, so its questions are unknown.
             reserved.extend((0..REMOTE_QUESTIONS).map(|index| numbered_id(item, index)));
             continue;
         };
-        if let Ok(text) = unpacked
+        if let Ok(text) = text_or_error
             && let Ok(Document::Lesson(lesson)) = Document::parse(&text)
         {
             ids.extend(questions(item, origin, &lesson).map(|question| question.id));

@@ -4,7 +4,7 @@
 
 use crate::{english, lesson};
 use consistory_course::essay::{Column, Part};
-use consistory_course::{Clip, INCIDENTS, LESSONS, WORDS};
+use consistory_course::{Clip, INCIDENTS, LESSONS, Step, WORDS};
 use consistory_sampling as sampling;
 use consistory_scene::figure::Figure;
 use consistory_session::words::{Language, sentence_with};
@@ -12,6 +12,7 @@ use consistory_session::{LiveRun, Session};
 
 /// Returns the outcome of a step in which n1 wins an election. `prompt` is the text of the step's question.
 fn outcome(prompt: &str) -> Clip {
+    // The lesson has one step: a scenario, a question with two options, and the scenario of the outcome.
     let lesson = lesson(&format!(
         "# a\n## b\n```scenario\nprotocol raft\nset nodes=3 clients=0\ntimeout n1\n```\n### {prompt}\n\
          - [ ] n2 `expect leader n2`\n  > No.\n- [x] **n1** `expect leader n1`\n  > Yes.\n```scenario\nrun 100ms\n```"
@@ -19,6 +20,7 @@ fn outcome(prompt: &str) -> Clip {
     Part::Outcome.clip(&lesson.steps[0])
 }
 
+/// Returns the caption of the run's diagram. The caption is also called the diagram's note or conclusion.
 fn caption(run: &LiveRun) -> String {
     english(run.diagram(None).expect("a diagram").conclusion().expect("a note"))
 }
@@ -44,9 +46,8 @@ fn a_question_is_not_used_as_a_caption_if_it_is_long_or_has_a_formula() {
 fn the_captions_of_the_outcomes_are_not_truncated() {
     for entry in sampling::of(LESSONS.iter().chain(INCIDENTS)) {
         for language in [Language::English, Language::Chinese] {
-            // Only a step with an outcome has a second figure.
-            for step in lesson(entry.text(language)).steps.iter().filter(|step| Part::in_second_figure(step).is_some())
-            {
+            let has_outcome = |step: &&Step| Part::in_second_figure(step).is_some();
+            for step in lesson(entry.text(language)).steps.iter().filter(has_outcome) {
                 let (run, _) = Part::Outcome.clip(step).open_at_end().expect("a run");
                 let translate = |text: &_| sentence_with(language, &WORDS, text, &|id| run.names().name(id));
                 for column in Column::ALL {

@@ -17,7 +17,7 @@ use std::{env, fs};
 
 const SEEDS: u64 = 10;
 
-/// A game with the run of its first question.
+/// A game, and its run up to the first question.
 struct Game {
     exercise: Exercise,
     run: LiveRun,
@@ -48,7 +48,7 @@ impl Game {
     /// Formats a part as a question sheet: the node's state, the question, the options and the explanation.
     /// The right option is marked with `[x]`.
     fn sheet(&self, language: Language, part: &Part) -> String {
-        let setting = part.setting.as_ref().expect("a decision has its own situation");
+        let setting = part.setting.as_ref().expect("every part of a game has a setting");
         let render = |text| self.render(language, text);
         let rows = setting.state.rows.iter().map(|row| format!("{}: {}", render(&row[0]), render(&row[1])));
         let mut lines = vec![rows.collect::<Vec<_>>().join(" | "), format!("? {}", render(&part.question))];
@@ -86,8 +86,12 @@ fn check_steps(game: &Game, id: &str) {
     for (index, part) in game.exercise.parts.iter().enumerate() {
         let before = open(&game.exercise.posed(index).clip);
         let after = open(&part.solution);
-        let record = before.timeline().record(before.step()).expect("a further step");
-        assert!(record.actor == game.node() && matches!(record.kind, StepKind::Deliver | StepKind::Timer), "{id}");
+        let next_step = before.timeline().record(before.step()).expect("a further step");
+        assert!(
+            next_step.actor == game.node() && matches!(next_step.kind, StepKind::Deliver | StepKind::Timer),
+            "{id}"
+        );
+        // The parts follow each other in the run, and a solution adds exactly one step.
         assert!(before.step().0 >= previous_end && after.step().0 == before.step().0 + 1, "{id} part {index}");
         // The solution violates no property, and its run is the same as the game's run.
         assert!(after.findings().is_empty() && after.timeline().tip().digest() == game.run.timeline().tip().digest());
@@ -95,7 +99,7 @@ fn check_steps(game: &Game, id: &str) {
         let caption = game.english(&history.caption_of_decision(&before)[0]);
         assert!(["receives", "handles", "expires"].iter().any(|verb| caption.contains(verb)), "{id}: {caption}");
         let figure = history.view_of_decision(&before).html(1_000.0, &|text| game.english(text));
-        let is_from_peer = record.kind == StepKind::Deliver && record.peer != game.node();
+        let is_from_peer = next_step.kind == StepKind::Deliver && next_step.peer != game.node();
         // The figure highlights the arriving message, if it comes from another process.
         assert_eq!(figure.matches("node-latest").count(), usize::from(is_from_peer), "{id} part {index}");
         previous_end = after.step().0;
@@ -108,7 +112,7 @@ fn check_texts(game: &Game, id: &str) {
         game.exercise.parts.iter().flat_map(|part| [(part, Language::English), (part, Language::Chinese)])
     {
         let sheet = game.sheet(language, part);
-        // A text without a translation would appear as its key.
+        // A text without a translation would appear as its key. These strings are fragments of such keys.
         assert!(!["game.", "node-view.", ".rule"].iter().any(|key| sheet.contains(key)), "{id}: {sheet}");
         let choices = part.input.choices();
         let labels: BTreeSet<String> = choices.iter().map(|choice| game.render(language, &choice.label)).collect();
@@ -127,6 +131,7 @@ fn a_game_asks_about_five_to_ten_steps_of_its_node() {
             let game = Game::generated(topic, seed);
             let id = format!("{} {seed}", topic.id());
             assert!((5..=topic.parts_max()).contains(&game.exercise.parts.len()), "{id}");
+            // At least one option in the game is a mistake: a step that breaks a rule of the protocol.
             let mut choices = game.exercise.parts.iter().flat_map(|part| part.input.choices());
             assert!(choices.any(|choice| choice.mistake.is_some()), "{id}");
             check_steps(&game, &id);
@@ -135,8 +140,9 @@ fn a_game_asks_about_five_to_ten_steps_of_its_node() {
     }
 }
 
-/// Quiz links name a seed, so the game that a seed generates must not change. `UPDATE_EXPECT=1` rewrites the expected
-/// file. Use that only after a change of wording.
+/// A link to a quiz contains only a seed, so the game that a seed generates must not change.
+///
+/// `UPDATE_EXPECT=1` rewrites the expected file. Use that only after a change of wording.
 #[test]
 fn pinned_games_are_unchanged() {
     let mut sheets = String::new();
@@ -172,6 +178,7 @@ fn a_counterexample_becomes_a_game_in_which_the_wrong_answer_leads_to_its_violat
     assert!(
         game.english(&part.explanation).starts_with("“else if voted for another candidate” (votedFor = n1) is true.")
     );
+    // The right answer breaks no rule.
     assert_eq!(part.chosen_faulty_step(&part.input.answer()), None);
 
     let wrong = part.input.choices().iter().position(|choice| !choice.is_correct).expect("a wrong option");
@@ -181,8 +188,8 @@ fn a_counterexample_becomes_a_game_in_which_the_wrong_answer_leads_to_its_violat
     let clip = harm.clip.expect("a violation");
     let run = open(&clip);
     assert_eq!(run.findings().len(), 1);
-    // The clip starts at the step with the mistake. An edit is a step too: the preceding step disables the rule, and
-    // the following step enables the rule again.
+    // The clip starts at the step with the mistake. The rule is disabled for only that step, by one edit just before
+    // the step and another edit just after it. Each edit takes a step of its own.
     let rule_edits = run.timeline().edits().filter(|(_, _, edit)| matches!(edit, Edit::Rule(..)));
     let (run_at_start, _) = clip.open().expect("a clip that opens");
     let start = run_at_start.step().0;

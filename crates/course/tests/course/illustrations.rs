@@ -17,7 +17,7 @@ fn a_figure_lasts_for_its_step_and_leaves_the_run_as_it_is() {
     let steps = lesson(&illustrated()).steps;
     let shown: Vec<_> = steps.iter().map(|step| step.staging.illustration).collect();
     assert_eq!(shown, [Some(Illustration::ThreeGenerals), None, Some(Illustration::ValenceTree), None]);
-    let ends: Vec<_> = steps.iter().map(|step| step.clip.open().unwrap()).map(|(_, end)| end.time).collect();
+    let ends: Vec<_> = steps.iter().map(|step| step.clip.open().unwrap()).map(|(_run, end)| end.time).collect();
     // The end times are in microseconds. The third step shows a figure, and ends at the same time as the second step.
     assert_eq!(ends, [20_000, 20_000, 20_000, 25_000]);
     assert_eq!(problems(&illustrated()), []);
@@ -25,16 +25,21 @@ fn a_figure_lasts_for_its_step_and_leaves_the_run_as_it_is() {
 
 #[test]
 fn a_misused_figure_is_reported_at_its_line() {
-    // Each case has a text, its replacement, and the line and key of each resulting problem.
+    // Each case replaces some text in the lesson. The case then lists the line and the key of each expected problem.
     let mistakes: [Mistake; 5] = [
+        // No figure has this name.
         ("valence-tree", "tree", &[(23, "course.problem.figure")]),
+        // Without this heading, a figure and a scenario are in the same step.
         ("## Election", "", &[(23, "course.problem.figure-alone")]),
+        // A step has two figures.
         ("## Start", "```figure\nvalence-tree\n```\n## Start", &[(6, "course.problem.figure-alone")]),
+        // A step has a figure and a question with an `expect` statement.
         (
             "## Start",
             "### Who?\n- [x] n1 `expect leader n1`\n- [ ] n2\n  > No.\n## Start",
             &[(6, "course.problem.figure-alone")],
         ),
+        // Without this heading, the figure is in no step.
         ("## Generals", "", &[(6, "course.problem.figure-alone")]),
     ];
     for (text, replacement, expected) in mistakes {
@@ -51,7 +56,7 @@ fn every_figure_fits_its_view_and_is_legible() {
                 let schematic =
                     illustration.draw(width, &|text| sentence_with(language, &WORDS, text, &|_| String::new()));
                 let case = format!("{illustration:?}, {language:?}, {width}");
-                assert_eq!(schematic.defects(), [""; 0], "{case}");
+                assert_eq!(schematic.defects(), Vec::<String>::new(), "{case}");
                 assert!(schematic.width.round() <= width, "{case}");
                 let mut lines = schematic.drawing.items.iter().flat_map(|item| &item.texts);
                 assert!(lines.all(|line| line.font.size >= 12.0), "{case}");
@@ -62,6 +67,7 @@ fn every_figure_fits_its_view_and_is_legible() {
 
 #[test]
 fn each_lieutenant_cannot_tell_two_runs_apart() {
+    // This is the description for screen readers. It lists the messages of three runs, and ends with two labels.
     let expected = "In run A, n3 is the traitor. n1 tells n2: attack. n3 tells n2: retreat. n1 tells n3: attack. \
         In run C, n1 is the traitor. n1 tells n2: attack. n3 tells n2: retreat. n1 tells n3: retreat. n2 tells n3: attack. \
         In run B, n2 is the traitor. n1 tells n2: retreat. n1 tells n3: retreat. n2 tells n3: attack. \

@@ -7,13 +7,16 @@ use consistory_programs::{CHALLENGES, Challenge};
 
 const LINK: &str = "#/course/assignment?item=challenge/elect-n3&item=program/echo&item=program/raft";
 
-/// Returns a text that compresses badly: each line still takes about six characters when packed.
+/// Returns a text with one pseudo-random number per line. The text compresses badly: each line still takes about six
+/// characters after compression.
 fn noise(lines: std::ops::Range<u64>) -> String {
+    // The constants are arbitrary primes.
     lines.map(|line| (line.pow(3) * 7_919 % 1_000_000_007).to_string()).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
 fn every_challenge_is_assigned_in_one_week() {
+    // Returns the ids of the programming challenges in each unit of a path. The path `term` has one unit per week.
     let assigned = |id| -> Vec<Vec<&str>> {
         let units = Path::from_id(id).unwrap().units();
         units.map(|unit| unit.assignment("").programs().map(|challenge| challenge.id).collect()).collect()
@@ -31,6 +34,7 @@ fn every_challenge_is_assigned_in_one_week() {
 fn a_program_item_round_trips_and_has_the_storage_key_of_its_challenge() {
     assert_eq!(Address::parse(LINK).unwrap().to_string(), LINK);
     assert_eq!(Address::parse(&LINK.replace("echo", "none")), None);
+    // This link was copied with the full stop of its sentence.
     assert_eq!(Address::parse_task("https://c.example/#/code/challenge/raft.").unwrap().key(), "code/challenge/raft");
 }
 
@@ -54,10 +58,11 @@ fn programs_have_priority_in_a_state_and_omitted_programs_are_listed() {
         progress.challenges.entry(key).or_default().attempt = noise(lines);
     }
     let mut record = AssignmentRecord::default();
-    record.improve(2, Grade::partial(2, 5));
+    let raft_item = 2;
+    record.improve(raft_item, Grade::partial(2, 5));
     let current_item = 0;
     let state = host_state::of_assignment(&progress, &assignment, &record, current_item);
-    // The state lists the percentages of the three items.
+    // The state lists the grades of the three items in percent, separated by hyphens. Raft has 2 of 5 points, or 40%.
     assert!(state.len() <= host_state::LENGTH_MAX && state.contains("-0-0-40-"));
     assert_eq!(host_state::answers(&state).program(echo), progress.program(echo));
     assert_eq!(host_state::omitted_programs(&progress, &assignment, &state), [raft]);
@@ -70,11 +75,19 @@ fn a_host_never_loses_a_program_that_it_has_kept() {
     let mut progress = Progress::default();
     let mut state = String::new();
     let current_item = 1;
-    // Each round has the program to edit, its new lines, and the programs whose latest version is then omitted from the
-    // state. The state has room for only 400 lines, so the state keeps the first version of Raft throughout.
-    for (challenge, lines, omitted) in
-        [(raft, 0..400, &[][..]), (echo, 400..800, &[echo]), (raft, 0..2_000, &[echo, raft]), (echo, 0..9, &[raft])]
-    {
+    // Each round edits one program. A round consists of the challenge, the new lines of its program, and the challenges
+    // whose latest program is then missing from the state. The state has room for about 400 lines.
+    let rounds: [(_, _, &[&Challenge]); 4] = [
+        // The first version of Raft fits.
+        (raft, 0..400, &[]),
+        // Echo does not fit beside Raft.
+        (echo, 400..800, &[echo]),
+        // The second version of Raft is too long, so the state keeps the first version.
+        (raft, 0..2_000, &[echo, raft]),
+        // A very short version of Echo fits beside Raft.
+        (echo, 0..9, &[raft]),
+    ];
+    for (challenge, lines, omitted) in rounds {
         progress.challenges.entry(program_key(challenge)).or_default().attempt = noise(lines);
         let fitting = host_state::with_fitting_programs(&progress, &assignment, &state);
         state = host_state::of_assignment(&fitting, &assignment, &AssignmentRecord::default(), current_item);

@@ -43,6 +43,7 @@ fn a_broadcast_shows_its_range_of_arrival_times_and_a_late_message_gets_its_own_
     let schematic = drawn(&lesson.steps[0], Column::Wide, Language::English);
     let texts = schematic.drawing.items.iter().flat_map(|item| &item.texts).map(|text| text.text.as_str());
     let texts: Vec<&str> = texts.filter(|text| !text.is_empty()).collect();
+    // A row consists of two consecutive texts: the time and the label.
     assert!(texts.windows(2).any(|row| row == ["10–14 ms", "RequestVote 1"]), "{texts:?}");
     assert!(texts.windows(2).any(|row| row == ["35 ms", "RequestVote 1 (sent at 0 ms)"]), "{texts:?}");
 }
@@ -54,8 +55,9 @@ fn earlier_steps_are_included_if_all_rows_fit() {
     let steps: String = (1..=5).map(step).collect();
     let lesson = lesson(&format!("{setup}{steps}"));
     let rows = |index: usize| drawn(&lesson.steps[index], Column::Wide, Language::English).drawing.description;
+    // Step 0 is the setup, and step n adds n. The diagram of step 2 also shows the messages of step 1.
     assert_eq!(rows(2), ["c1 to n1: +1", "n1 to c1: ok", "c1 to n1: +2", "n1 to c1: ok"]);
-    // All five steps would take ten rows, which is too many.
+    // Steps 1 to 5 would take ten rows together. That is too many, so the diagram shows only step 5.
     assert_eq!(rows(5), ["c1 to n1: +5", "n1 to c1: ok"]);
 }
 
@@ -80,7 +82,7 @@ fn the_diagrams_of_the_course_are_legible() {
             for step in lesson.steps.iter().filter(|step| step.staging.has_sequence) {
                 for column in Column::ALL {
                     let schematic = drawn(step, column, language);
-                    assert_eq!(schematic.defects(), [""; 0], "{} {}", entry.id, step.id);
+                    assert_eq!(schematic.defects(), Vec::<String>::new(), "{} {}", entry.id, step.id);
                     assert!(schematic.drawing.description.len() > 1, "{} {}", entry.id, step.id);
                 }
             }

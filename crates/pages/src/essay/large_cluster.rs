@@ -1,6 +1,7 @@
 //! Draws a cluster that is too large to show each node in detail. The picture is a square grid with a small symbol (a
-//! glyph) for each node, and a legend with the number of nodes in each state. A look is the glyph and the colour
-//! that stand for one state.
+//! glyph) for each node, and a legend with the number of nodes in each state.
+//!
+//! Each state has a "look", which consists of a glyph (`sign`), a colour (`tone`) and the key of a name (`says`).
 
 use super::still::Picture;
 use crate::pictures::theme_variables;
@@ -27,6 +28,7 @@ pub(super) fn picture(cluster: &LargeCluster, viewport: Viewport, translate: &dy
     let node_count = u16::try_from(cluster.nodes.len()).unwrap_or(u16::MAX);
     let columns = u32::from(grid_width(node_count));
     let scale = (grid_side - 2.0 * MARGIN) / f64::from(columns * NodeGlyph::SIZE);
+    let grid_transform = format!("translate({MARGIN} {MARGIN}) scale({scale:.3})");
     let legend = legend(cluster, translate);
     let is_wide = viewport.width > grid_side;
     let legend_left = if is_wide { grid_side + MARGIN } else { MARGIN };
@@ -35,9 +37,10 @@ pub(super) fn picture(cluster: &LargeCluster, viewport: Viewport, translate: &dy
         svg viewBox={ "0 0 " (viewport.width) " " (viewport.height) } fill-rule="evenodd" aria-hidden="true" {
             @for (row, LegendLine { look_index, label }) in (0..).zip(&legend) {
                 @let look = &cluster.looks[*look_index];
+                @let line_top = legend_top + f64::from(row) * LINE_HEIGHT;
                 g fill=(colours.fill(look.tone)) {
-                    path transform=(format!("translate({MARGIN} {MARGIN}) scale({scale:.3})")) d=(glyphs_path(cluster, *look_index, columns)) {}
-                    g transform=(format!("translate({legend_left:.0} {:.0})", legend_top + f64::from(row) * LINE_HEIGHT)) {
+                    path transform=(grid_transform) d=(glyphs_path(cluster, *look_index, columns)) {}
+                    g transform=(format!("translate({legend_left:.0} {line_top:.0})")) {
                         // The legend's line: the glyph, and the label to its right.
                         path d=(look.sign.path()) {}
                         text x="20" y="11" fill="currentColor" { (label) }

@@ -37,7 +37,7 @@ impl<'a> Still<'a> {
         Ok(Self { step, part, run, language })
     }
 
-    /// Chooses the figure for a lesson's preview image. Among the first few figures, the one with the most items wins.
+    /// Chooses the figure for a lesson's preview image. Picks the figure with the most drawn items among the first few.
     pub(super) fn for_preview(lesson: &'a Lesson, language: Language) -> Result<Self> {
         const CANDIDATES: usize = 4;
         let figures =
@@ -81,7 +81,7 @@ impl<'a> Still<'a> {
         if let Some(cluster) = &self.run.scene().crowd {
             return large_cluster::picture(cluster, viewport, &|text| self.translate(text));
         }
-        // A figure above a question must not give the answer away.
+        // A figure above a question must not give the answer away, so its verdicts and its caption are hidden.
         let precedes_question = self.step.question.is_some() && self.part != Part::Outcome;
         let viewport = if precedes_question { viewport.without_verdicts().with_blank_note() } else { viewport };
         self.draw(|snapshot, wording| Picture {
@@ -110,13 +110,15 @@ impl<'a> Still<'a> {
     }
 
     pub(super) fn translate(&self, text: &Text) -> String {
-        let words = [&WORDS[..], &[consistory_node_view::WORDS]].concat();
+        let node_view_words = [consistory_node_view::WORDS];
+        let words = [WORDS.as_slice(), &node_view_words].concat();
         sentence_with(self.language, &words, &with_rounded_times(text), &|id| self.run.names().name(id))
     }
 }
 
 /// Rounds the times in a text to a tenth of a millisecond, as the live page does. A time below 0.1 ms is kept.
 fn with_rounded_times(text: &Text) -> Text {
+    // Times are in microseconds.
     const TENTH_MS: u64 = 100;
     let rounded = |arg: &Arg| match arg {
         Arg::Time(time) if *time > TENTH_MS => Arg::Time(time.saturating_add(TENTH_MS / 2) / TENTH_MS * TENTH_MS),

@@ -14,7 +14,7 @@ pub(crate) type Series = chart::Series<Pick>;
 const REACH: i32 = 24;
 
 /// The names of a chart's colours: one for each series, then the background (`paper`), the text (`ink`) and the lines.
-/// The caller of [`Picture::svg`] needs to resolve only these names, because `ink` replaces any other colour.
+/// [`Picture::svg`] asks its caller for only these colours. It draws anything else in the colour `ink`.
 const COLOURS: [&str; SERIES_MAX + 3] = [
     "tone-epoch-1",
     "tone-epoch-2",
@@ -68,9 +68,9 @@ fn pixel(x: f64, y: f64) -> (i32, i32) {
 pub struct Target {
     /// The mark's top left and bottom right corners, in pixels.
     pub corners: [(i32, i32); 2],
-    /// The run.
+    /// The run that the mark opens.
     pub run: RunId,
-    /// The same run, with the reason why the chart shows it.
+    /// That run again, together with the reason why it was picked to represent the mark's value.
     pub pick: Pick,
     /// The mark's value in words.
     pub text: String,
@@ -105,7 +105,7 @@ impl Picture {
     pub fn target_at(&self, x: i32, y: i32) -> Option<&Target> {
         let gaps = self.targets.iter().map(|target| {
             let [(left, top), (right, bottom)] = target.corners;
-            // A gap is 0 if the position is between the mark's edges.
+            // Measure the distance to the nearest point of the mark. Both gaps are 0 for a position inside the mark.
             let x_gap = (x - x.clamp(left, right)).abs();
             let y_gap = (y - y.clamp(top, bottom)).abs();
             (target, x_gap, y_gap)

@@ -14,8 +14,9 @@ pub struct Continuations {
 }
 
 impl Continuations {
-    /// Returns the continuations from the end of a run. If an edit happens at the very time at which the run ends, the
-    /// continuations start right after the last such edit.
+    /// Returns the continuations from the end of a run.
+    ///
+    /// A run may have edits at its end time. The continuations then start right after the last of those edits.
     pub fn of(run: &Run) -> Self {
         let timeline = run.timeline();
         let last_edit = timeline.edits().last().filter(|(_, moment, _)| moment.time == run.until);
@@ -34,8 +35,10 @@ impl Continuations {
         (injector.world().clone(), injector.into_run())
     }
 
-    /// Simplifies a continuation by removing edits and ending it earlier. `execute` runs a candidate, and returns the
-    /// executed run if it is still of interest. All candidates together take about `steps_max` steps.
+    /// Simplifies a continuation by removing edits and ending it earlier.
+    ///
+    /// `execute` runs a simplified candidate. It returns the executed run if the candidate still shows what the caller
+    /// is looking for. All candidates together take about `steps_max` steps.
     pub fn shrink(&self, run: Run, steps_max: u32, execute: &dyn Fn(&Run) -> Option<Run>) -> Run {
         let original_edits = self.fork.past.edits.len();
         if run.edits.len() <= original_edits {
@@ -51,7 +54,7 @@ impl Continuations {
         let fixed_edits = if is_reseeded { original_edits + 1 } else { original_edits };
         let mut shrinker = Shrinker::keeping(run, Some(fixed_edits));
         let try_candidate = |candidate: &Run| {
-            // Another seed for the whole run would change the past too.
+            // Reject a candidate with a different initial seed, because that seed would also change the original run.
             if candidate.setup.seed != self.fork.past.setup.seed {
                 return None;
             }

@@ -30,7 +30,8 @@ pub(super) fn counterexample(run: &mut LiveRun, attempt: u32) -> Option<Explanat
 
 /// Explains a run that ends where it meets its goals.
 pub(super) fn example(run: &mut LiveRun, goals: &[String], attempt: u32) -> Option<Explanation<'static>> {
-    let name = nested(list(goals.iter().map(|goal| goal_name(run, goal)))?);
+    let goal_names = list(goals.iter().map(|goal| goal_name(run, goal)))?;
+    let name = nested(goal_names);
     let ending = goal_ending(run, goals, Text::key("lab.why.goal-met").with("name", name.clone()));
     Some(Explanation {
         title: Text::key("lab.why.goal-title").with("name", name.clone()),
@@ -41,8 +42,8 @@ pub(super) fn example(run: &mut LiveRun, goals: &[String], attempt: u32) -> Opti
     })
 }
 
-/// Describes how a run ends. `met` is the sentence which says that the goals are met.
-fn goal_ending(run: &mut LiveRun, goals: &[String], met: Text) -> Ending {
+/// Describes how a run ends. `goals_met` is the sentence which says that the goals are met.
+fn goal_ending(run: &mut LiveRun, goals: &[String], goals_met: Text) -> Ending {
     let last = seek_last_step(run);
     let violations = run.findings();
     // A goal can ask for a violation. It then has the form `<property id> violated`.
@@ -52,10 +53,11 @@ fn goal_ending(run: &mut LiveRun, goals: &[String], met: Text) -> Ending {
     {
         return Ending::at_violation(run, violation);
     }
+    // A run may continue for some time after its last step.
     let ends_with_last_step = run.now() == run.timeline().tip().time();
     let ending = if ends_with_last_step { Ending::at_step(run, last) } else { Ending::at_end(run) };
     if let Some(violation) = violations.first() {
-        return ending.and(met).and(Text::key("lab.violated").with("name", property_name(run, violation)));
+        return ending.and(goals_met).and(Text::key("lab.violated").with("name", property_name(run, violation)));
     }
     // Two leaders at once look like a bug, so the ending says why the correct protocol allows them.
     let is_correct_protocol = run.setup().mutants == 0;
@@ -64,7 +66,7 @@ fn goal_ending(run: &mut LiveRun, goals: &[String], met: Text) -> Ending {
         Some(leaders) if is_correct_protocol && wants_two_leaders => {
             ending.and(Text::key("lab.why.two-leaders").with("leaders", nested(leaders)))
         }
-        _ => ending.and(met).and(Text::key("lab.why.safe")),
+        _ => ending.and(goals_met).and(Text::key("lab.why.safe")),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-/// The number of significant digits that a spreadsheet program keeps of a number.
+/// Spreadsheet programs round numbers to this many significant digits.
 pub(crate) const DIGITS_KEPT: usize = 15;
 /// What people and forms enter in place of a missing value, in lower case.
 const PLACEHOLDERS: [&str; 13] =
@@ -35,7 +35,8 @@ pub(crate) fn plain_id(cell: &str) -> Cow<'_, str> {
 /// Converts the full-width form of an ASCII character to that character, and leaves any other as it is.
 fn from_full_width(character: char) -> char {
     // Unicode has the full-width forms in the same order as the ASCII characters from `!` to `~`.
-    let mut pairs = ('！'..='～').zip('!'..);
+    let full_width_forms = '\u{FF01}'..='\u{FF5E}';
+    let mut pairs = full_width_forms.zip('!'..);
     pairs.find(|(full_width, _)| *full_width == character).map_or(character, |(_, ascii)| ascii)
 }
 
@@ -54,16 +55,18 @@ pub(crate) fn is_placeholder(value: &str) -> bool {
     is_error
         || is_shortened(value)
         || !value.contains(char::is_alphanumeric)
-        || PLACEHOLDERS.contains(&&*value.to_lowercase())
+        || PLACEHOLDERS.contains(&value.to_lowercase().as_str())
 }
 
 /// Returns whether a value is a number that a spreadsheet has shortened to `2.026E+15`.
 pub(crate) fn is_shortened(value: &str) -> bool {
+    // Some locales write a decimal comma, as in `2,026E+15`.
     value.to_uppercase().contains("E+") && value.replace(',', ".").parse::<f64>().is_ok()
 }
 
 /// Returns whether a cell describes a submission and not its author: a time, a date, a duration or a score.
 pub(crate) fn is_incidental(cell: &str) -> bool {
+    // A score looks like `3 / 5`.
     let is_score = cell.contains(" / ") && !cell.contains(char::is_alphabetic);
     is_time(cell) || is_duration(cell) || is_score
 }

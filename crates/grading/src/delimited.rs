@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 /// The delimiters, in order of preference. The tab comes first because links contain no tabs: a file with one link per
 /// line is then not split at all.
 const DELIMITERS: [u8; 3] = *b"\t;,";
-/// Detecting the delimiter stops after this number of rows with links.
+/// The number of rows with links that are examined to detect the delimiter.
 const SAMPLE_ROWS: usize = 200;
 
 /// Returns the rows that are not blank.
@@ -52,11 +52,17 @@ fn has_stray_quote(text: &str, delimiter: u8) -> bool {
             loop {
                 match bytes.next() {
                     None => return true,
-                    // A doubled quotation mark is part of the cell. A single one closes it.
-                    Some(b'"') if bytes.next_if_eq(&b'"').is_none() => break,
+                    Some(b'"') => {
+                        // A doubled quotation mark is part of the cell. A single quotation mark closes the cell.
+                        let is_doubled = bytes.next_if_eq(&b'"').is_some();
+                        if !is_doubled {
+                            break;
+                        }
+                    }
                     Some(inner) => has_line_break |= inner == b'\n',
                 }
             }
+            // Skip the spaces after the closing quotation mark.
             while bytes.next_if_eq(&b' ').is_some() {}
             if has_line_break && bytes.peek().is_some_and(|next| !is_boundary(*next)) {
                 return true;
@@ -76,7 +82,8 @@ fn records(text: &str, delimiter: u8) -> impl Iterator<Item = StringRecord> {
     std::iter::from_fn(move || {
         let mut record = StringRecord::new();
         // Valid UTF-8 with an ASCII delimiter and a flexible number of cells always parses.
-        reader.read_record(&mut record).is_ok_and(|is_read| is_read).then_some(record)
+        let has_record = reader.read_record(&mut record).unwrap_or(false);
+        has_record.then_some(record)
     })
 }
 
@@ -114,6 +121,7 @@ fn score(text: &str, delimiter: u8) -> Option<Score> {
         if record.len() > 1 {
             *rows_by_width.entry(record.len()).or_default() += 1;
         }
+        // A header is a row near the top that has at least two known column titles.
         has_header |= index < TOP_ROWS && record.iter().filter(|cell| is_known_column_title(cell.trim())).count() > 1;
         let link = record.iter().enumerate().find(|(_, cell)| evidence(cell) != Evidence::None);
         let Some((column, cell)) = link else { continue };
@@ -123,6 +131,7 @@ fn score(text: &str, delimiter: u8) -> Option<Score> {
             continue;
         }
         score.split_rows += 1;
+        // A link starts as a URL, as a bare fragment such as `#/p/raft`, or as an HTML tag.
         if ["http", "#", "<"].iter().any(|start| cell.trim_start().starts_with(start)) {
             score.signs_of_clean_split += 1;
         }

@@ -16,9 +16,9 @@ pub struct ItemResult {
     pub number: usize,
     /// The item's title.
     pub title: Text,
-    /// The share of the item's points, from 0 to 100.
+    /// The score for the item, from 0 to 100.
     pub percent: usize,
-    /// The evidence for that share.
+    /// The evidence for that score.
     pub basis: Basis,
     /// What the lecturer should know about the item, such as a missed goal.
     pub remarks: Vec<Text>,
@@ -61,7 +61,7 @@ impl ItemResult {
         Self { percent: percent.min(100), basis: Basis::Reported, ..self }
     }
 
-    /// Sets the grade of a run or a program. One that cannot be executed earns nothing.
+    /// Sets the grade of a run or a program. If `outcome` is an error, the item earns nothing.
     #[must_use]
     pub fn replayed(self, outcome: Result<Outcome, SessionError>) -> Self {
         let (percent, remarks) = match &outcome {
@@ -93,7 +93,8 @@ impl Outcome {
         if self.is_met() {
             return 100;
         }
-        // A program earns credit for each stage of its test, and a run for each goal. `goals_earned` counts either.
+        // A program earns credit for each stage of its test that it passes. A run earns credit for each goal that it
+        // meets. For a program, `goals_earned` returns the number of stages.
         let total = self.program_credits.first().map_or(self.goals.len(), |credit| credit.stages);
         (100 * self.goals_earned()).checked_div(total).unwrap_or(0)
     }
@@ -106,8 +107,8 @@ impl Row {
         let mut outcome = Outcome::default();
         for item in &items {
             outcome.earned += item.percent;
-            // `Outcome::credit` averages `earned / stages` over `program_credits`. Adding each item there as a share
-            // of 100 therefore gives the mean of the items.
+            // The row's credit is the mean of `earned / stages` over all `program_credits`. Each item is added as
+            // a program with 100 stages, so the row's credit becomes the mean of the items' percentages.
             outcome.program_credits.push(Credit { earned: item.percent, stages: 100 });
             if item.percent < 100 {
                 outcome.unmet.push(item.text());

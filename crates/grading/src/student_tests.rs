@@ -2,6 +2,12 @@
 //!
 //! The expected lines are those of a Canvas gradebook. Each has the name, the Canvas id, the student id, the login or
 //! email address, the section and the grade.
+//!
+//! Some column titles are in other languages:
+//!
+//! - Chinese: 姓名 (name), 学号 (student id), 班级 (class), 用时 (time taken) and 说明 (remark).
+//! - German: Wer? (who?), Matrikel (student id) and Kontakt (contact).
+//! - French: Courriel (email), Début (start), Fin (end) and Tuteur (tutor).
 
 use crate::spreadsheet::Options;
 use crate::upload::fixtures::{FAIL, OTHER, PASS, canvas, grade, grade_upload, sentences, upload, zip};
@@ -23,7 +29,8 @@ fn check(list: &str, expected: &[&str]) -> String {
 }
 
 #[test]
-fn a_difference_under_any_title_is_ambiguous_until_a_column_is_chosen() {
+fn rows_that_differ_in_another_column_are_merged_only_after_a_column_is_chosen() {
+    // In each list, the two rows have the same identifier in column 2, but differ in column 1.
     for (list, difference) in [
         ("Wer?,Student ID\nA,7001\nB,7001", "“Wer?” has “A” and “B”"),
         ("班级,学号\n1班,1\n2班,1", "“班级” has “1班” and “2班”"),
@@ -54,12 +61,15 @@ fn a_resubmission_may_differ_in_its_number_and_its_times() {
 fn rows_with_the_same_name_and_email_or_long_id_are_merged_despite_other_differences() {
     check("Name,Email,Attempt,IP address\nA,a@x,1,10.0.0.1\nA,a@x,2,10.0.0.2", &["A,,,a@x,,100"]);
     check("姓名,学号,说明\n甲,20260001,先这样\n甲,20260001,改过了", &["甲,,20260001,,,100"]);
+    // The id `01` is short, so two students in different classes could share it.
     assert!(canvas(&grade(with_links("姓名,学号,班级\n甲,01,1班\n甲,01,2班"))).is_err());
 }
 
 #[test]
 fn ids_are_exported_in_plain_digits() {
     for title in ["Student ID", "Student ID (8 digits)", "学号（必填）"] {
+        // The ids are a decimal, the formula `="0702"` (quoted for CSV), full-width digits, and digits after an
+        // apostrophe.
         let list = format!("Name,{title}\nA,7001.0\nB,\"=\"\"0702\"\"\"\nC,７００３\nD,'7004");
         check(&list, &["B,,0702,,,0", "A,,7001,,,100", "C,,7003,,,0", "D,,7004,,,0"]);
     }
@@ -84,6 +94,7 @@ fn short_ids_in_different_lists_are_ambiguous() {
     for list in ["ID\n1\n2", "学号\n01\n02"] {
         assert!(grade_twice(list).unwrap_err().contains("Grade the lists separately"), "{list}");
     }
+    // A long id is unambiguous, and so is a short id together with a name.
     assert_eq!(grade_twice("学号\n20260001").unwrap().len(), 1);
     assert_eq!(grade_twice("学号,姓名\n01,甲").unwrap().len(), 1);
 }
@@ -92,6 +103,7 @@ fn short_ids_in_different_lists_are_ambiguous() {
 fn a_title_in_the_form_of_a_question_is_recognised() {
     for header in [
         "What is your name?,What is your student ID? (8 digits)",
+        // These two headers ask for the name and the student id in Chinese.
         "1、您的姓名：,2、您的学号：",
         "请填写姓名,你的学号是什么？",
         "Name1,Student ID *",
@@ -109,7 +121,9 @@ fn row_numbers_are_not_ids_and_email_addresses_are_recognised_under_any_title() 
     assert!(notes.contains("column 1 (“ID”) seem to count"), "{notes}");
     // The numbers do not start at 1, but the two columns of times show that they count the responses to a form.
     check("ID,Début,Fin,Courriel\n57,9:00,9:01,a@x\n58,9:00,9:02,b@x", &by_address);
+    // The email addresses are placeholders, so the last column identifies the students.
     check("ID,E-Mail,Wer?\n1,anonym,A\n2,anonym,B", &["A,,,,,100", "B,,,,,0"]);
+    // These numbers are real ids.
     check("ID\n7001\n7002", &["7001,,7001,,,100", "7002,,7002,,,0"]);
     check("Name,Kontakt\nA,a@x\nB,b@x", &["A,,,a@x,,100", "B,,,b@x,,0"]);
     // These addresses belong to a partner or a tutor.
@@ -122,10 +136,13 @@ fn row_numbers_are_not_ids_and_email_addresses_are_recognised_under_any_title() 
 fn words_among_numbers_and_rounded_numbers_are_not_ids() {
     let notes = check("Name,Student ID\nA,pending\nB,pending\nC,7001", &["C,,7001,,,0", "A,,,,,100", "B,,,,,0"]);
     assert!(notes.contains("ignored: “pending”"), "{notes}");
+    // In a column without numbers, words are ids.
     check("Student ID\nab\nab2", &["ab,,ab,,,100", "ab2,,ab2,,,0"]);
 
+    // A spreadsheet keeps 15 digits. These ids have only zeros after the 15th digit, so they count as rounded.
     let notes = check("Name,Student ID\nA,202610050000001000\nB,202610050000001000", &["A,,,,,100", "B,,,,,0"]);
     assert!(notes.contains("has rounded these ids"), "{notes}");
+    // The 16th digit of B's id is not zero, so this column has not been rounded.
     check(
         "Name,Student ID\nA,2026000000000010\nB,2026000000000011",
         &["A,,2026000000000010,,,100", "B,,2026000000000011,,,0"],

@@ -66,11 +66,14 @@ fn ambiguous_rows_are_refused_until_a_column_is_chosen() {
         };
         // A column is chosen by its number or its title. Seat is column 4.
         assert_eq!(identified_by("4")[0], "A,,7,,,100");
+        // The seat numbers, 7 and 8, become the student ids.
         assert!(identified_by("seat")[1].ends_with(",,8,,,0"));
-        // The first row's name is always A.
+        // If the name identifies the student, two rows with the same name are merged into one line. The first row has
+        // the name A, and the second row has A or B.
         let names_differ = second.contains('B');
         assert_eq!(identified_by("name").len(), if names_differ { 2 } else { 1 });
     }
+    // The column of links cannot identify students.
     let options = Options { student_column: Some("link"), ..Options::default() };
     assert!(matches!(read("", b"id,link\na,#/p/raft", options), Err(SheetError::NoStudentColumn(_))));
 }
@@ -106,18 +109,22 @@ fn an_empty_gradebook_gives_the_real_cause() {
 #[test]
 fn a_title_that_canvas_would_drop_is_refused() {
     let rows = grade(format!("id,link\n1,{PASS}"));
+    // Returns the remedy that the error suggests, or `None` if the export accepts the title.
     let remedy = |title| Export { title, ..Export::new(Platform::Canvas) }.write(&rows, &english).err()?.remedy;
     let titles = ["Lab 2 Final Score", "Section", "Final project", "Section 2"];
     assert_eq!(titles.map(remedy), [Some(Remedy::Title), Some(Remedy::Title), None, None]);
 }
 
 #[test]
-fn the_maximum_of_a_worksheet_is_kept() {
+fn grades_are_scaled_to_the_maximum_grade_of_the_worksheet() {
+    // The maximum grade is 7.5, written with a decimal comma. A passes and has no grade yet. B fails, but already has
+    // the grade 6.
     let list = format!("{WORKSHEET}\nParticipant 1,A,,\"7,50\",{PASS},-,\nParticipant 2,B,6.00,\"7,50\",{FAIL},today,");
     let rows = grade(&list);
     let file = moodle(&rows, |_| {}).unwrap();
     assert_eq!([column(&file, GRADE), column(&file, MODIFIED)], [["7.5", "0"], ["", "today"]]);
     assert!(sentences(&file.warnings).contains("already has: B, 2 (6 → 0)."));
+    // The teacher may ask for fewer points than the maximum, but not for more.
     assert_eq!(column(&moodle(&rows, |export| export.points = Some(7)).unwrap(), GRADE), ["7", "0"]);
     assert_eq!(moodle(&rows, |export| export.points = Some(8)).unwrap_err().remedy, Some(Remedy::Points));
     let scale = moodle(&grade(list.replace("Maximum grade", "Scale")), |_| {}).unwrap_err();
@@ -126,10 +133,12 @@ fn the_maximum_of_a_worksheet_is_kept() {
 
 #[test]
 fn comments_are_kept_and_earlier_feedback_is_replaced() {
+    // Each comment has a teacher's text, followed by this grader's earlier feedback, which starts with `[Consistory]`.
     let rows = grade(format!(
         "{WORKSHEET}\nParticipant 1,A,,10,{PASS},-,\"- Good &amp; short.\n[Consistory] old\"\n\
         Participant 2,B,,10,{FAIL},-,See me. [Consistory] old"
     ));
+    // Comments are HTML. A leading `-` is written as `&#45;`, so that a spreadsheet does not read it as a formula.
     let kept = ["&#45; Good &amp; short.".to_owned(), format!("See me.\n[Consistory] {FEEDBACK}")];
     assert_eq!(column(&moodle(&rows, |_| {}).unwrap(), COMMENTS), kept);
     let replaced = moodle(&rows, |export| export.replaces_comments = true).unwrap();

@@ -11,7 +11,7 @@ use consistory_session::words::Language;
 use consistory_session::words::args::{count, nested, plain};
 use std::cell::Cell;
 
-/// How many stages of a challenge count for a program.
+/// The partial credit of a program, measured in stages of its challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Credit {
@@ -87,7 +87,7 @@ impl Assessment {
     }
 }
 
-/// The test of a challenge's starter, which may pass some stages. Handing in the starter must earn nothing.
+/// Tests a challenge's starter. The starter may already pass some stages, but handing it in must earn nothing.
 pub struct Baseline {
     test: Test,
     /// The number of the challenge's stages.
@@ -125,7 +125,8 @@ impl Baseline {
 /// no grade.
 fn advance_to_failure(test: &mut Test, is_due: &dyn Fn() -> bool) -> bool {
     while test.failed().is_none() {
-        // The test asks before each event whether time is up. Answering no once, and then yes, runs one event.
+        // The test calls this closure before each event, to ask whether time is up. `replace` returns the old value, so
+        // the first call answers no and every later call answers yes. The test therefore runs exactly one event.
         let was_asked = Cell::new(false);
         let is_due_after_one_event = || was_asked.replace(true);
         let is_finished = test.advance(&is_due_after_one_event);

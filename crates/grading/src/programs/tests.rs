@@ -72,9 +72,13 @@ fn a_link_survives_prose_html_line_breaks_and_workbooks() {
     let (start, end) = url.split_at(MID_LINK);
     for cell in [
         format!("Here it is: {url} thank you"),
+        // Chinese prose has no spaces around the link.
         format!("答案{url}。"),
+        // A line break splits the link.
         format!("{start}\r\n{end}"),
+        // An HTML link shows only the start of its target. The quotation marks are doubled for CSV.
         format!("<a href=\"\"{url}\"\">{start}…</a>"),
+        // The cell also has a program for another challenge, and a link to a run.
         format!("{}\n{url} #/p/raft", link("raft", BROKEN)),
     ] {
         assert_eq!(
@@ -83,6 +87,7 @@ fn a_link_survives_prose_html_line_breaks_and_workbooks() {
             "{cell}"
         );
     }
+    // In this workbook, the link is the target of a hyperlink with the text `mine`.
     let rows =
         ods_rows("Name,Answer\nAnn,mine").replace("mine", &format!("<text:a xlink:href=\"{url}\">mine</text:a>"));
     assert!(graded(&["echo"], ods(&[Tab::new("Sheet", rows)]))[0].is_met());
@@ -139,12 +144,14 @@ fn files_are_matched_to_students_and_challenges() {
             &["echo", "efficient-broadcast"],
             zip(&[(ann_echo, ECHO), (ann_broadcast, BROKEN), (bob_echo, ECHO)]),
         );
+        // Both students solve one of two challenges. Ann's second program is broken, and Bob's is missing.
         assert_eq!(rows.iter().map(Row::credit).collect::<Vec<_>>(), [Some(0.5); 2], "{ann_echo}");
         assert_says(&rows[0], "in line 2. TypeError");
         assert_says(&rows[1], "no program was handed in");
         assert!(canvas(&rows).unwrap()[1].starts_with("bob"));
     }
     assert_eq!(results(&graded(&["echo"], zip(&[("ann/echo.js", ECHO)]))), [("ann", Some(true))]);
+    // A file name without a challenge is enough if only one challenge is graded.
     let unnamed = zip(&[("s01.js", ECHO), ("s02.js", BROKEN)]);
     assert_eq!(results(&graded(&["echo"], &unnamed)), [("s01", Some(true)), ("s02", Some(false))]);
     assert_says(&graded(&["echo", "raft"], &unnamed)[0], "save it as echo.js");
@@ -157,7 +164,8 @@ fn an_undecided_program_is_never_a_zero() {
     assert_says(&rows[0], "Echo: no verdict in stage 1 of 1");
     let has_bom = false;
     assert!(csv(&rows, &[], has_bom, &english).contains("ann,undecided,"));
-    // Bob has another program that passes. Ann's other program fails, so her grade stays open.
+    // Each student has one undecided program. Bob's second program passes, so he gets full marks. Ann's second program
+    // fails, so the gradebook has no line for her.
     let lines = canvas(&rows).unwrap();
     assert!(matches!(&lines[..], [only] if only.contains("bob") && only.ends_with(",100")), "{lines:?}");
     assert!(canvas(&rows[..2]).unwrap_err().contains("Undecided"));
@@ -166,13 +174,17 @@ fn an_undecided_program_is_never_a_zero() {
 #[test]
 fn only_a_copy_of_substantial_work_is_flagged() {
     let long = format!("{ECHO}\n{}", "node.show({ count: 1 });\n".repeat(20));
+    // This copy differs only in comments and white space.
     let disguised = format!("/* Mine */\n{}", long.replace(";\n", " ; // mine\r\n\t"));
+    // The first two programs are copies of each other. The third program has different code. The last two programs
+    // are equal, but too short to count as copies.
     let sources = [&long, &disguised, &long.replace("count", "total"), ECHO, ECHO];
     // The files are named `s10.js`, `s11.js` and so on.
     let files: Vec<_> = (10..).zip(sources).map(|(id, source)| (format!("s{id}.js"), source)).collect();
     let rows = graded(&["echo"], zip(&files));
     assert_eq!(rows.iter().map(Row::needs_review).collect::<Vec<_>>(), [true, true, false, false, false]);
     assert_says(&rows[1], "flagged: Echo: duplicate of s10");
+    // The starter code has no fingerprint, so it is never flagged as a copy.
     assert_eq!(super::fingerprint::of(challenge("raft"), &challenge("raft").starter(Language::Chinese)), None);
 }
 
@@ -192,7 +204,7 @@ fn any_spelling_of_a_challenge_keeps_a_students_files_together() {
 }
 
 #[test]
-fn a_test_that_is_given_up_is_undecided_and_keeps_its_link() {
+fn a_submission_that_runs_out_of_time_is_undecided_and_keeps_its_program() {
     let upload =
         upload::read("file", link("echo", ECHO).as_bytes(), Options { has_programs: true, ..Options::default() });
     let submissions = upload.unwrap().submissions;

@@ -7,7 +7,8 @@ use crate::spreadsheet::{BYTES_MAX, ROWS_MAX, SheetError};
 /// is a constant and not a `size_of`, so that the limit is the same on every machine.
 const ITEM_BYTES: usize = 8;
 
-/// The totals of one upload. Callers count an amount before they allocate memory for it.
+/// The amounts that one upload has used so far. A caller adds an amount first, and allocates memory only if that
+/// succeeds.
 #[derive(Default)]
 pub(super) struct Budget {
     /// The size of the files that were decompressed.
@@ -24,7 +25,7 @@ impl Budget {
         require(self.unpacked <= UNPACKED_MAX as u64, SheetError::ArchiveTooLarge)
     }
 
-    /// Counts text that is copied or searched.
+    /// Adds the length of a text that the caller is about to copy or search.
     pub(super) fn add_text(&mut self, bytes: usize) -> Result<(), SheetError> {
         self.bytes += bytes;
         require(self.bytes <= BYTES_MAX, SheetError::WorkbookTooLarge)

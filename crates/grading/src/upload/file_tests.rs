@@ -38,6 +38,7 @@ fn a_canvas_archive_becomes_a_canvas_gradebook() {
     let page = format!("<!DOCTYPE html>\n<title>Task 2: Student A</title>\n<a href=\"{PASS}\">my run</a>");
     let single_file = read("saved/a_11_text.html", page.as_bytes(), Options::default()).unwrap();
     assert_eq!(single_file.submissions[0].name, "Student A, 11");
+    // Canvas starts a file name with the student's name, `LATE` for a late submission, and the student's Canvas id.
     let rows = grade(zip(&[
         ("a_LATE_11_text.html", page.as_str()),
         ("b_12_7_run.txt", FAIL),
@@ -62,6 +63,7 @@ fn a_moodle_archive_becomes_a_worksheet() {
         ("Task/学生 甲_7_assignsubmission_file_/run.scn", "protocol raft\nrun 1s"),
         ("Task/=B_8_assignsubmission_onlinetext_onlinetext.html", PASS),
     ]));
+    // The name `=B` gets an apostrophe, so that a spreadsheet does not read the name as a formula.
     let expected = "Identifier,Full name,Grade,Last modified (grade)\nParticipant 7,学生 甲,5,\nParticipant 8,'=B,5,\n";
     assert_eq!(export(&rows, Platform::Moodle, "", 5, &english).unwrap().csv, expected);
 }
@@ -70,6 +72,7 @@ fn a_moodle_archive_becomes_a_worksheet() {
 fn a_blackboard_attempt_and_a_plain_folder_are_one_row_each() {
     let receipt = "Name: Student A (s_1)\r\nAssignment: Task\r\nDate Submitted: today\r\nCurrent Grade: none\r\n\r\n";
     let receipt_with_link = format!("{receipt}<p>{PASS}</p>");
+    // `Versuch` is German for `attempt`.
     let single_file =
         read("Task_s_1_Versuch_2026-10-05-10-15-00.txt", receipt_with_link.as_bytes(), Options::default()).unwrap();
     assert_eq!(single_file.submissions[0].name, "Student A, s_1");
@@ -115,7 +118,7 @@ fn dates_and_numbers_in_a_file_name_are_not_mistaken_for_a_platforms_naming_sche
         ["hw_s1_2026-10-05-10-15-00", "hw_s2_2026-10-05-10-16-00"],
     ] {
         let paths = stems.map(|stem| format!("{stem}.txt"));
-        assert_eq!(authors(&paths.each_ref().map(String::as_str), None), stems);
+        assert_eq!(authors(&[&paths[0], &paths[1]], None), stems);
     }
     let attempts = ["Task_a_1_attempt_2026-10-05-10-15-00_x.txt", "Task_b_1_attempt_2026-10-05-10-15-00_x.txt"];
     assert_eq!(authors(&attempts, None), ["a_1", "b_1"]);
@@ -133,11 +136,14 @@ fn the_content_of_a_plain_file_does_not_name_its_author() {
 #[test]
 fn folders_of_sections_are_not_students() {
     for paths in [
+        // The folders A and B are sections, with a file or a folder for each student.
         &["A/s01.txt", "A/s02.txt", "B/s03.txt"][..],
         &["A/s01.txt", "A/s02.pdf", "B/s03.txt"],
         &["hw/A/s01/run.txt", "hw/A/s02/run.txt", "hw/B/s03/run.txt"],
+        // The README at the top belongs to no student.
         &["README.md", "hw/s01.txt", "hw/s02.txt", "hw/s03.txt"],
         &["README.md", "s01/README.md", "s02/src/run.txt", "s03.html", "s03.txt"],
+        // Here the top folders are students.
         &["s01/raft.txt", "s01/report.pdf", "s02/hw.txt", "s03/link.txt"],
     ] {
         assert_eq!(authors(paths, None), ["s01", "s02", "s03"], "{paths:?}");
@@ -155,8 +161,9 @@ fn a_link_that_a_student_repeats_is_one_answer() {
 
 #[test]
 fn a_layout_with_two_readings_is_refused_with_a_pattern_for_each() {
-    // The folders could be students, or sections of a class. Each case lists the paths and a pattern for each reading.
-    for (paths, students, sections) in [
+    // The folders could be students, or sections of a class. The error then suggests two patterns: one to use if the
+    // folders are students, and one to use if they are sections.
+    for (paths, for_students, for_sections) in [
         (&["s01/try1.txt", "s01/try2.txt", "s02/hw.txt", "s03/link.txt"][..], "{id}/", "{name}"),
         (&["s1/a.txt", "s1/b.txt", "s2/a.txt"], "{name}/", "{name}"),
         (&["A/a.txt", "A/b.pdf", "B/c.txt"], "{name}/", "{name}"),
@@ -166,7 +173,7 @@ fn a_layout_with_two_readings_is_refused_with_a_pattern_for_each() {
         let rows = grade(with_own_links(paths));
         let error = canvas(&rows).unwrap_err();
         assert!(
-            error.contains(&format!("pattern “{students}”")) && error.contains(&format!("give “{sections}”")),
+            error.contains(&format!("pattern “{for_students}”")) && error.contains(&format!("give “{for_sections}”")),
             "{error}"
         );
         assert_eq!(Roster::new(&rows).ambiguities().count(), 1);
@@ -218,6 +225,7 @@ fn lists_in_an_archive_are_read_as_lists() {
         describe(&[("a.csv", &csv), ("b.xlsx", &workbook)])[1..3],
         ["s2 (file[a.csv]:3)", "s3 (file[b.xlsx]:2)"]
     );
+    // A CSV file with nothing but a link is one student's submission, and not a list.
     assert_eq!(authors(&["s1.csv", "s2.csv"], None), ["s1", "s2"]);
 }
 
@@ -234,6 +242,7 @@ fn the_names_in_an_archive_share_an_encoding() {
         }
         let upload = read("file", &archive, Options { encoding, ..Options::default() }).unwrap();
         assert_eq!(upload.submissions.iter().map(|submission| &*submission.name).collect::<Vec<_>>(), expected);
+        // A note names the encoding only if the reader had to guess it.
         assert_eq!(sentences(&upload.notes).contains("are read as"), encoding.is_none());
     };
     // These names are in code page 437, the default of the ZIP format.
@@ -255,8 +264,9 @@ fn an_unreadable_archive_names_its_cause() {
     // Byte 10 of an entry in the central directory is its compression method, and 12 stands for bzip2.
     bzip2[entry + 10] = 12;
     assert_eq!(read("", &bzip2, Options::default()).unwrap_err(), SheetError::Compression);
-    // Too many files, and 65 files of 1 MiB, which are too large together.
+    // `select` takes the path and the size of each file. This archive has too many files.
     assert!(select(&vec![(String::new(), 0); FILES_MAX + 1]).is_err());
+    // These 65 files of 1 MiB each are too large together.
     assert!(select(&vec![(String::new(), 1 << 20); 65]).is_err());
 }
 

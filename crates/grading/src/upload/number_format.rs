@@ -11,9 +11,10 @@ const CODE_MAX: usize = 255;
 const DAY_SECONDS: u32 = 24 * 60 * 60;
 /// A greater number of days is not shown as a date. It would be after the year 4600.
 const DAYS_MAX: f64 = 1e6;
-/// Day 0 of the 1900 epoch, 30 December 1899, in days since 1 March of year 0.
+/// A workbook stores a date as the number of days since an epoch. The 1900 epoch is 30 December 1899. This constant
+/// counts the days from 1 March of year 0 to that epoch, because [`calendar_date`] counts from there.
 const EPOCH_1900: u64 = 693_899;
-/// Day 0 of the 1904 epoch, 1 January 1904, in days since 1 March of year 0.
+/// The number of days from 1 March of year 0 to the 1904 epoch, which is 1 January 1904.
 const EPOCH_1904: u64 = 695_361;
 
 /// A cell's number format (ECMA-376, part 1, section 18.8.31), reduced to what matters for grading.
@@ -70,7 +71,7 @@ impl Format {
                 '#' => slots.push(Slot::Optional),
                 '"' => slots.extend(characters.by_ref().take_while(|next| *next != '"').map(Slot::Literal)),
                 '\\' => slots.extend(characters.next().map(Slot::Literal)),
-                // These pad the cell with the next character, which is not part of the number.
+                // `_x` inserts a space as wide as `x`, and `*x` fills the cell with `x`. Skip the `x`.
                 '_' | '*' => {
                     characters.next();
                 }
@@ -106,21 +107,23 @@ pub(super) fn shown_or_stored(shown: &str, value: &str) -> String {
     let has_all_digits = !digits.is_empty() && digits.trim_start_matches('0') == number.trim_start_matches('0');
     let looks_like_id = shown.trim().chars().all(|character| character.is_alphanumeric() || character == '-');
     let is_shown_usable = has_all_digits && looks_like_id;
-    if is_number(&number) && !is_shown_usable { number } else { shown.to_owned() }
+    let is_whole_number = is_number(&number);
+    if is_shown_usable || !is_whole_number { shown.to_owned() } else { number }
 }
 
-/// Writes a value without an exponent: `2.5E+3` becomes `2500`. A number that is too long for a spreadsheet keeps its
-/// exponent, since its last digits are lost. A value of only digits is not changed, since a float might round it.
+/// Writes a number without an exponent: `2.5E+3` becomes `2500`.
+///
+/// A number with more than [`DIGITS_KEPT`] digits keeps its exponent, because the spreadsheet has lost its last digits.
 fn in_full(value: &str) -> String {
     let value = value.trim();
-    match value.parse::<f64>() {
-        Ok(number) if !is_number(value) => {
-            let full = number.to_string();
-            let is_rounded = is_number(&full) && full.len() > DIGITS_KEPT;
-            if is_rounded { format!("{number:E}").replace('E', "E+") } else { full }
-        }
-        _ => value.to_owned(),
+    // A value that has only digits is already in full. Parsing it as a float could round it.
+    if is_number(value) {
+        return value.to_owned();
     }
+    let Ok(number) = value.parse::<f64>() else { return value.to_owned() };
+    let full = number.to_string();
+    let is_rounded = is_number(&full) && full.len() > DIGITS_KEPT;
+    if is_rounded { format!("{number:E}").replace('E', "E+") } else { full }
 }
 
 /// Fills a template with a number's digits, from the right. The leftmost digit slot takes all digits that remain.
@@ -164,7 +167,7 @@ fn calendar_date(days: u64) -> Option<String> {
     let year = (0..=days / 365).rfind(|year| days_before(*year) <= days)?;
     let day_of_year = days - days_before(year);
     // From March on, the lengths of the months repeat every five months (31, 30, 31, 30, 31), which have 153 days. So
-    // month m, counted from March as 0, begins on day (153 m + 2) / 5 of the year. The next line inverts that formula.
+    // month m, counted from March as 0, begins on day (153 m + 2) / 5 of the year. Solving that for m gives the month.
     let months_since_march = (5 * day_of_year + 2) / 153;
     let day = day_of_year - (153 * months_since_march + 2) / 5 + 1;
     let month = (months_since_march + 2) % 12 + 1;

@@ -1,7 +1,12 @@
 //! Tests the reading of workbooks: their sheets, numbers, hyperlinks and limits.
 //!
-//! The two formats are Excel (`xlsx`) and `OpenDocument` (`ods`). The XML of an `OpenDocument` sheet is abbreviated
-//! here: the attribute `DOWN` repeats a row, and `RIGHT` repeats a cell.
+//! The two formats are Excel (`xlsx`) and `OpenDocument` (`ods`). The helpers [`xlsx`] and [`ods`] build a workbook
+//! from the XML of its sheets.
+//!
+//! - An Excel sheet can use some predefined values. A cell with `t='s'` holds the index of a shared string: 0 is `id`
+//!   and 1 is `link`. The style `s='1'` pads a number to six digits. `r:id='site'` stands for `https://c.example/`.
+//! - An `OpenDocument` sheet can use abbreviations. `ROW` and `CELL` are the elements for rows and cells. The attribute
+//!   `DOWN` repeats a row, and `RIGHT` repeats a cell.
 
 use super::fixtures::{
     FAIL, OTHER, PASS, Tab, canvas, grade, grade_upload, ods, ods_rows, results, sentences, upload, xlsx, xlsx_parts,
@@ -58,13 +63,14 @@ fn both_kinds_of_workbook_are_lists() {
 
 #[test]
 fn each_sheet_has_its_own_header_and_skipped_ones_are_named() {
-    let tabs = |rows: fn(&str) -> String| {
+    // `to_xml` converts comma-separated lines to the XML of one format.
+    let tabs = |to_xml: fn(&str) -> String| {
         [
-            Tab::new("Task", rows(&format!("Assignment,{FAIL}"))),
-            Tab::new("A", rows(&format!("Assignment: {FAIL}\nStudent ID,Name,Link\ns1,A,{FAIL}"))),
-            Tab { is_hidden: true, ..Tab::new("Old", rows(&format!("Student ID,Name,Link\ns1,A,{PASS}"))) },
-            Tab::new("B", rows(&format!("Link,Name,Student ID\n{PASS},B,s2"))),
-            Tab::new("Notes", rows("none")),
+            Tab::new("Task", to_xml(&format!("Assignment,{FAIL}"))),
+            Tab::new("A", to_xml(&format!("Assignment: {FAIL}\nStudent ID,Name,Link\ns1,A,{FAIL}"))),
+            Tab { is_hidden: true, ..Tab::new("Old", to_xml(&format!("Student ID,Name,Link\ns1,A,{PASS}"))) },
+            Tab::new("B", to_xml(&format!("Link,Name,Student ID\n{PASS},B,s2"))),
+            Tab::new("Notes", to_xml("none")),
         ]
     };
     for upload in [xlsx(&tabs(xlsx_rows)), ods(&tabs(ods_rows))].map(upload) {
@@ -74,6 +80,8 @@ fn each_sheet_has_its_own_header_and_skipped_ones_are_named() {
             ["file[A]:3", "file[B]:2"]
         );
         let notes = sentences(&upload.notes);
+        // The notes name three skipped sheets: Old is hidden, Notes has no links, and Task has no column for students.
+        // They also name the skipped line above the header of sheet A.
         for words in ["hidden sheets: “Old”", "without links: “Notes”", "students: “Task”", "header: line 1 of “A”"]
         {
             assert!(notes.contains(words), "{notes}");
@@ -83,6 +91,7 @@ fn each_sheet_has_its_own_header_and_skipped_ones_are_named() {
 
 #[test]
 fn a_visible_column_is_preferred_to_a_hidden_one() {
+    // The first two columns are hidden in both formats.
     let list = format!("Student ID,Old,Student ID,Link\ns2,{PASS},s1,{PASS}\ns1,{OTHER},s2,{FAIL}");
     let excel = format!(
         "<cols><col min='1' max='2' hidden='1'/><col min='5' max='16384' hidden='1'/></cols>{}",
@@ -108,12 +117,14 @@ fn a_hidden_row_is_graded_unless_it_would_improve_a_visible_grade() {
         let excel = hide_last(xlsx_rows(&list), "<row>", "<row hidden='true'>");
         in_both_formats(excel, hide_last(ods_rows(&list), "<ROW>", "<ROW table:visibility='filter'>")).map(upload)
     };
+    // The hidden row belongs to a new student, or is worse than the visible row of s2.
     for (row, students) in [(format!("s3,{OTHER}"), 3), (format!("s2,{FAIL}"), 2)] {
         for upload in with_hidden(row) {
             assert_eq!(canvas(&grade_upload(&upload)).unwrap().len(), students);
             assert!(sentences(&upload.notes).contains("rows are graded too: line 4."));
         }
     }
+    // The hidden row passes, but the visible row of s1 fails.
     for upload in with_hidden(format!("s1,{OTHER}")) {
         assert!(canvas(&grade_upload(&upload)).unwrap_err().contains("s1 (file:4) is hidden"));
     }
@@ -134,10 +145,11 @@ fn ids_keep_their_zeros_and_all_their_digits() {
 
 #[test]
 fn the_target_of_a_formula_is_read_unless_it_is_computed() {
-    // The three targets are one literal, two joined literals, and a literal joined with the cell Z1.
-    let list = |cell: fn(&str) -> String| {
+    // Builds a list with three `HYPERLINK` formulas. Their targets are one literal, two joined literals, and a literal
+    // joined with the cell Z1. `formula_cell` writes the XML of a cell with a given target.
+    let list = |formula_cell: fn(&str) -> String| {
         let joined = "\"https://c.example/#/p/raft\" &amp; \"/start?latency=const:9s\"";
-        let cells = [&format!("\"{PASS}\""), joined, "\"https://c.example/\"&amp;Z1"].map(cell);
+        let cells = [&format!("\"{PASS}\""), joined, "\"https://c.example/\"&amp;Z1"].map(formula_cell);
         format!("id,link\ns1,{}\ns2,{}\ns3,{}", cells[0], cells[1], cells[2])
     };
     // `xlsx_rows` splits at commas, so `COMMA` stands in for the one in the formula.
@@ -179,6 +191,7 @@ fn a_small_file_cannot_expand_without_limit() {
     let ods_error = |xml: &str| error(&ods(&[Tab::new("A", xml)]));
     assert_eq!(ods_error("<ROW DOWN='999999999'><CELL>a</CELL></ROW>"), SheetError::TooManyRows);
     assert_eq!(ods_error("<ROW DOWN='40000'><CELL RIGHT='400'/><CELL>a</CELL></ROW>"), SheetError::WorkbookTooLarge);
+    // The XML has 200 nested elements.
     assert_eq!(ods_error(&["<a>", "</a>"].map(|tag| tag.repeat(200)).concat()), SheetError::TooDeep);
     // XFD is Excel's last column.
     assert_eq!(error(&xlsx(&[Tab::new("A", XLSX.replace("C4", "XFD4"))])), SheetError::TooManyColumns(4));
@@ -210,7 +223,8 @@ fn a_small_file_cannot_expand_without_limit() {
 fn parts_are_found_through_their_relationships() {
     let kind = |word: &str| format!("Type='http://purl.oclc.org/ooxml/officeDocument/relationships/{word}'");
     let strings = format!("<Relationship Id='s' {} Target='../text/all.xml'/></Relationships>", kind("sharedStrings"));
-    // Move the workbook and its shared strings away from their usual paths.
+    // Move the workbook to `data/book.xml`, and its shared strings to `text/all.xml`. Only the relationships `root` and
+    // `strings` say where these parts are.
     let moved = xlsx_parts(&[Tab::new("A", XLSX)]).into_iter().map(|(path, xml)| {
         let xml = if path.ends_with("workbook.xml.rels") { xml.replace("</Relationships>", &strings) } else { xml };
         (path.replace("xl/sharedStrings", "text/all").replace("xl/", "data/").replace("workbook", "book"), xml)
@@ -271,7 +285,8 @@ proptest! {
         let mut packed = xlsx(&[Tab::new("A", XLSX)]);
         *at.get_mut(&mut packed) = byte;
         for bytes in in_both_formats(changed(XLSX), changed(ODS)).into_iter().chain([packed]) {
-            // An error is fine. Otherwise, the damage may split or join the two submissions, but not multiply them.
+            // An error is fine. The undamaged workbook has two submissions. The damage may change that number a little,
+// but must not produce many submissions.
             if let Ok(upload) = read("", &bytes, Options::default()) {
                 prop_assert!((1..=6).contains(&upload.submissions.len()));
             }

@@ -1,6 +1,7 @@
 //! The workload `kafka` of Jepsen and Maelstrom: clients send messages to logs, and poll them with their offsets.
 //!
-//! A final poll reads a log from its beginning at the end of a test, so it should return every acknowledged message.
+//! A test ends with final polls. A final poll reads a whole log again, so it should return every acknowledged message.
+//! An acknowledged message is called unseen if no poll has read that far in its log.
 
 use crate::{Fault, Message, SkippedRecords};
 use consistory_checks::logs::{Anomaly, Kind, Logs, Operation};
@@ -100,7 +101,7 @@ impl LogHistory {
     /// the message was acknowledged.
     fn final_poll_after(&self, unseen: &Anomaly) -> Option<usize> {
         let poll = *self.final_polls.get(&unseen.record.key)?;
-        // The only operation of this kind of anomaly is the send.
+        // The anomaly of an unseen message involves only one operation: the message's send.
         let send = unseen.last;
         let acknowledged = self.operations[send].positions.ended?;
         let polled = self.operations[poll].positions.invoked;

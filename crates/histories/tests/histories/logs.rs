@@ -17,8 +17,11 @@ fn operation(process: u8, function: &str, argument: &str, outcome: &str, result:
     record("invoke", argument) + &record(outcome, result)
 }
 
-/// Returns a send that is acknowledged at an offset.
-fn send(process: u8, offset: u8, message: u8) -> String {
+/// The offset of a message in the log.
+struct Offset(u8);
+
+/// Returns the operation in which `process` sends `message`, and the message is acknowledged at the given offset.
+fn send(process: u8, Offset(offset): Offset, message: u8) -> String {
     operation(process, "send", &format!("[[:send 7 {message}]]"), "ok", &format!("[[:send 7 [{offset} {message}]]]"))
 }
 
@@ -34,7 +37,7 @@ fn assign(function: &str, keys: &str) -> String {
 
 /// Returns an `assign` that moves the consumer back to the start of the log.
 fn seek_to_beginning() -> String {
-    // The text after `[7]` becomes a further field of the record.
+    // `:value` is the last field of a record, so appending text to the value `[7]` adds another field.
     assign("assign", "[7] :seek-to-beginning? true")
 }
 
@@ -49,13 +52,15 @@ fn result(operations: &[String]) -> &'static str {
 #[test]
 fn each_anomaly_has_jepsens_name() {
     // The log has the messages 10, 11 and 12 at the offsets 0, 1 and 4.
-    let three_sends = send(0, 0, 10) + &send(0, 1, 11) + &send(0, 4, 12);
+    let three_sends = send(0, Offset(0), 10) + &send(0, Offset(1), 11) + &send(0, Offset(4), 12);
     let refused = operation(1, "send", "[[:send 7 13]]", "fail", "[[:send 7 13]]");
+    // Each case has the expected result, and the operations that follow the three sends. Jepsen's prefix `int-` means
+    // that the anomaly is within one operation. G1a is a read of a failed write.
     for (expected, rest) in [
         ("log.valid", vec![poll("[0 10]"), poll(""), poll("[1 11] [4 12]")]),
-        ("inconsistent-offsets", vec![send(1, 1, 13)]),
+        ("inconsistent-offsets", vec![send(1, Offset(1), 13)]),
         ("duplicate", vec![poll("[0 10] [1 11] [4 12] [5 12]")]),
-        ("nonmonotonic-send", vec![send(0, 3, 13)]),
+        ("nonmonotonic-send", vec![send(0, Offset(3), 13)]),
         ("poll-skip", vec![poll("[0 10]"), poll("[4 12]")]),
         ("int-poll-skip", vec![poll("[0 10] [4 12]")]),
         ("nonmonotonic-poll", vec![poll("[0 10] [1 11]"), poll("[1 11]")]),
@@ -71,7 +76,7 @@ fn each_anomaly_has_jepsens_name() {
 
 #[test]
 fn a_consumer_may_poll_a_message_again_only_after_it_has_lost_its_position() {
-    let poll_twice = |between: String| result(&[send(0, 0, 10), poll("[0 10]"), between, poll("[0 10]")]);
+    let poll_twice = |between: String| result(&[send(0, Offset(0), 10), poll("[0 10]"), between, poll("[0 10]")]);
     assert_eq!(poll_twice(assign("assign", "[7 8]")), "nonmonotonic-poll");
     for between in [
         assign("assign", "[8]") + &assign("assign", "[7]"),
@@ -87,15 +92,16 @@ fn a_consumer_may_poll_a_message_again_only_after_it_has_lost_its_position() {
 fn an_unpolled_message_is_unseen_only_after_a_final_poll() {
     // A final poll reads the log again from its start.
     let final_poll = seek_to_beginning() + &poll("");
-    assert_eq!(result(&[send(0, 0, 10), final_poll.clone()]), "unseen");
-    assert_eq!(result(&[final_poll, send(0, 0, 10)]), "log.not-yet");
+    assert_eq!(result(&[send(0, Offset(0), 10), final_poll.clone()]), "unseen");
+    assert_eq!(result(&[final_poll, send(0, Offset(0), 10)]), "log.not-yet");
     let is_settled = true;
-    assert_eq!(read(&send(0, 0, 10)).unwrap().check(is_settled).anomaly, Some("unseen"));
+    assert_eq!(read(&send(0, Offset(0), 10)).unwrap().check(is_settled).anomaly, Some("unseen"));
     assert_eq!(result(&[poll("")]), "log.empty");
 }
 
 #[test]
 fn json_and_tables_give_the_same_result() {
+    // Message 10 is acknowledged at offset 0, but a poll returns message 11 at that offset.
     let json = r#"{"process":0,"type":"invoke","f":"send","value":[["send",7,10]]}
         {"process":0,"type":"ok","f":"send","value":[["send",7,[0,10]]]}
         {"process":1,"type":"invoke","f":"poll","value":[["poll"]]}
@@ -119,10 +125,15 @@ fn notes_say_what_is_not_checked() {
 #[test]
 fn a_malformed_operation_is_an_error_at_its_line() {
     for (text, line, key) in [
+        // The acknowledgement has no offset.
         (operation(0, "send", "[[:send 7 1]]", "ok", "[[:send 7 1]]"), 2, "log.access"),
+        // The value is not a list.
         (operation(0, "send", "5", "info", "5"), 1, "log.access"),
+        // The acknowledgement is for a different message.
         (operation(0, "send", "[[:send 7 1]]", "ok", "[[:send 7 [0 2]]]"), 1, "log.repeat"),
+        // The result has an offset without a message.
         (poll("[0]"), 2, "log.access"),
+        // Logs have no operation `read`.
         (poll("") + &operation(0, "read", "nil", "ok", "1"), 3, "log.function"),
     ] {
         let error = read(&text).unwrap_err();

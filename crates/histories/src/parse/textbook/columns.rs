@@ -34,7 +34,8 @@ pub(super) fn place<'r>(rows: &'r [Row<'r>]) -> Vec<Placed<'r>> {
     let mut labels = BTreeSet::new();
     let mut block = 0;
     for row in rows {
-        if !labels.insert(row.label) {
+        let is_new_label = labels.insert(row.label);
+        if !is_new_label {
             labels = BTreeSet::from([row.label]);
             block += 1;
         }

@@ -30,8 +30,9 @@ pub(super) fn rows<'t>(text: &'t str, original: &str, notes: &mut Vec<Message>) 
     let mut rows = Vec::new();
     let mut step_count = 0;
     for (line, original) in lines(text).zip(original.lines()) {
-        // Skip blank lines and the underlining of titles.
-        if line.rest().trim().chars().all(|character| character == '=') {
+        // Skip blank lines, and lines such as `=====` that underline a title.
+        let content = line.rest().trim();
+        if content.is_empty() || content.chars().all(|character| character == '=') {
             continue;
         }
         let mut row = Row::parse(line, original);
@@ -41,12 +42,14 @@ pub(super) fn rows<'t>(text: &'t str, original: &str, notes: &mut Vec<Message>) 
         // Titles can stand only above the first step.
         let is_below_first_step = !rows.is_empty();
         match row {
+            // The row is empty.
             Ok(row) if row.label.is_empty() && row.steps.is_empty() => {}
             Ok(row) if is_below_first_step || !row.steps.is_empty() => {
                 step_count += row.steps.len();
                 rows.push(row);
             }
             Err(error) if is_below_first_step || !can_be_title(line) => return Err(error),
+            // The line is above the first step, and may be a title. That is decided below, once all labels are known.
             row => headings.push(Heading { line, row }),
         }
         if step_count > STEPS_MAX {
@@ -57,7 +60,8 @@ pub(super) fn rows<'t>(text: &'t str, original: &str, notes: &mut Vec<Message>) 
     let stems: BTreeSet<String> = rows.iter().map(|row| row::stem(row.label)).collect();
     let mut all_rows = Vec::new();
     for Heading { line, row } in headings {
-        // Above `P2: R(x)1`, a line that begins with `P1:` is a process and not a title, even if it has a syntax error.
+        // A heading is a row if its label has the same stem as a later row. For example, `P1:` above `P2: R(x)1` is a
+        // row. A syntax error in that row is then reported. Any other heading is a title.
         let mut scanner = line;
         let label = row::label(&mut scanner);
         if !label.is_empty() && stems.contains(&row::stem(label)) {

@@ -12,9 +12,10 @@ use std::collections::BTreeSet;
 
 /// Turns a list such as `T1:R(A), T2:W(A)` into the schedule `R1(A) W2(A)`. The list may also have one step per line.
 ///
-/// The parser has mistaken the `T1:` at the start of a line for the row's label. This function removes that label, and
-/// gives the label's number to the row's first step.
+/// The parser reads the `T1:` at the start of a line as the label of the whole row. In a list, that `T1:` belongs to
+/// only the first step. This function therefore moves the number from the row's label to the row's first step.
 pub(super) fn number_listed_steps(rows: &mut [Row<'_>]) {
+    // A step has a prefix if it is written like `T2:W(A)`.
     let is_list = steps(&*rows).any(Step::has_prefix) || is_one_step_per_line(rows);
     if !is_list {
         return;
@@ -32,13 +33,13 @@ pub(super) fn number_listed_steps(rows: &mut [Row<'_>]) {
 /// directly below each other, so time must run downwards.
 fn is_one_step_per_line(rows: &[Row<'_>]) -> bool {
     let labels: BTreeSet<&str> = rows.iter().map(|row| row.label).collect();
-    // All steps overlap in some column if the rightmost start is left of the leftmost end.
+    // The steps share a column if every step starts before any step ends.
     let rightmost_start = steps(rows).map(|step| step.columns.start).max();
     let leftmost_end = steps(rows).map(|step| step.columns.end).min();
     let share_a_column = rightmost_start < leftmost_end;
     let has_repeated_label = labels.len() < rows.len();
-    // If every step has one item and states its value, as `W(x)1` does, the text is a history of processes. Labels
-    // such as `T1` then name processes, not transactions.
+    // A step such as `W(x)1` accesses one item and gives its value. If all steps have that form, the rows are taken to
+    // be processes and not transactions, even if they have labels such as `T1`.
     let are_processes = steps(rows).all(super::is_single_read_or_write);
     has_repeated_label
         && rows.iter().all(|row| row.is_transaction() && row.steps.len() == 1)
@@ -60,13 +61,14 @@ pub(super) fn of_schedule<'r>(rows: &'r [Row<'r>], notes: &mut Vec<Message>) -> 
     if !may_be_figure {
         return Ok(by_line);
     }
-    // If each line has one transaction and no steps share a column, the lines may be the rows of a figure. The text is
-    // then ambiguous, unless reading it by columns gives the same order.
+    // Each line has the steps of one transaction, so the author may have meant a figure, to be read from left to right.
+    // The text is ambiguous if it is a valid figure (no steps share a column) whose order differs from `by_line`.
     let mut by_column = by_line.clone();
     by_column.sort_by_key(|step| step.columns.start);
     let are_columns_disjoint = by_column.windows(2).all(|pair| pair[0].columns.end <= pair[1].columns.start);
-    let goes_left = |pair: &&[&Step<'_>]| pair[1].columns.start < pair[0].columns.start;
-    if are_columns_disjoint && let Some([_, later]) = by_line.windows(2).find(goes_left) {
+    if are_columns_disjoint
+        && let Some([_, later]) = by_line.windows(2).find(|pair| pair[1].columns.start < pair[0].columns.start)
+    {
         return Err(later.error("textbook.two-orders"));
     }
     notes.push(Message::new("note.lines"));

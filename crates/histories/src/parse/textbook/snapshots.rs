@@ -1,9 +1,9 @@
-//! Checks whether a scheduler that implements snapshot isolation (Berenson et al. 1995, section 4.2) could produce a
-//! schedule, assuming that each transaction starts at its first step.
+//! Checks whether a schedule is possible under snapshot isolation (Berenson et al. 1995, section 4.2). Each transaction
+//! is assumed to take its snapshot at its first step.
 //!
-//! [`Model::SnapshotIsolation`] asks only whether some start and commit times explain the results, so it holds for
-//! every serializable history. A schedule also states those times. If snapshot isolation rules them out, the user gets
-//! a note.
+//! This check is stricter than [`Model::SnapshotIsolation`]. That model may choose any start and commit times that
+//! explain the results, so it holds for every serializable history. A schedule, however, fixes when each transaction
+//! starts and commits. The user gets a note if snapshot isolation is impossible with those times.
 
 use super::step::{Action, Step};
 use crate::{Message, ParsedHistory};
@@ -51,8 +51,9 @@ fn overlapping_writers(events: &[Event<'_>], lifetimes: &Lifetimes<'_>) -> Optio
     for (index, (later, lifetime)) in writes.iter().enumerate() {
         let is_concurrent =
             |other: &Range<usize>| other != *lifetime && other.start < lifetime.end && lifetime.start < other.end;
-        let conflict =
-            writes[..index].iter().find(|(earlier, other)| earlier.item == later.item && is_concurrent(other));
+        let conflict = writes[..index]
+            .iter()
+            .find(|(earlier, earlier_lifetime)| earlier.item == later.item && is_concurrent(earlier_lifetime));
         if let Some((earlier, _)) = conflict {
             let message = Message::new(OVERLAPPING_WRITERS).with("item", later.item);
             return Some(message.with("first", earlier.step.number).with("second", later.step.number));

@@ -24,7 +24,7 @@ impl History {
         let key = if event.time == run.now() { "node-view.sentence" } else { "node-view.earlier" };
         let input =
             Text::key(key).with("time", Arg::Time(event.time)).with("clause", nested(self.input_text(run, event)));
-        let mut reactions = self.notes(run, event);
+        let mut reactions = self.note_texts(run, event);
         if reactions.is_empty() {
             reactions.extend(self.sent_text(run, event));
         }
@@ -33,7 +33,8 @@ impl History {
         [input].into_iter().chain(reactions).collect()
     }
 
-    /// Returns the caption of [`History::view_of_decision`]: the input, without what the node does.
+    /// Returns the caption of [`History::view_of_decision`]. The caption names the input that the node is about to
+    /// handle, but not the node's reaction.
     pub fn caption_of_decision(&self, run: &LiveRun) -> Vec<Text> {
         let Some(event) = self.imminent(run) else { return self.caption(run) };
         vec![Text::key("node-view.sentence").with("clause", nested(self.input_text(run, event)))]
@@ -74,10 +75,10 @@ impl History {
 
     /// Returns what the node's protocol code has noted in an event. The kernel's notes are left out: they are about
     /// faults and violations, which no node knows.
-    fn notes(&self, run: &LiveRun, event: &Event) -> Vec<Text> {
+    fn note_texts(&self, run: &LiveRun, event: &Event) -> Vec<Text> {
         let journal = run.timeline().journal_of(event.step);
-        let notes = journal.notes_of(event.step).iter();
-        let node_notes = notes.filter(|note| note.actor == self.node && !notes::is_from_kernel(note.key));
+        let all_notes = journal.notes_of(event.step).iter();
+        let node_notes = all_notes.filter(|note| note.actor == self.node && !notes::is_from_kernel(note.key));
         node_notes.take(NOTES_MAX).map(|note| note_text(run.setup().spec, journal, note)).collect()
     }
 

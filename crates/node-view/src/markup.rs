@@ -10,7 +10,7 @@ use consistory_scene::{Arg, Cell, Emphasis, Status, Strip, StripKind, Text, Time
 use consistory_session::words::args::plain;
 use maud::{Markup, html};
 
-/// The least width of a peer's column, in unscaled CSS pixels.
+/// The least width of a peer's column, in CSS pixels before any scaling of the figure.
 const COLUMN_WIDTH_MIN: f64 = 136.0;
 
 type Translate<'a> = &'a dyn Fn(&Text) -> String;
@@ -40,6 +40,7 @@ impl NodeView {
             (Status::Up, Emphasis::Tentative) => "node-own-tentative",
             (Status::Up, Emphasis::Strong) => "node-own-strong",
         };
+        // The facts are short texts that follow the node's name in the heading, such as "Follower" and "term 1".
         let mut facts = vec![card.shown_role(), card.badge.clone()];
         facts.extend(quorum_text(card));
         facts.extend(card.gauge.iter().map(|gauge| gauge.says.clone()));
@@ -96,8 +97,8 @@ impl NodeView {
         }
     }
 
-    /// Says how long ago something happened: with `now_key` if it was at this instant, and otherwise with
-    /// `earlier_key`.
+    /// Returns a text such as "heard 40ms ago". `earlier_key` is the translation key of that text. `now_key` is used
+    /// instead if `time` is the current instant.
     fn age(&self, time: Time, now_key: &'static str, earlier_key: &'static str) -> Text {
         if time == self.now {
             Text::key(now_key)
@@ -108,7 +109,7 @@ impl NodeView {
 }
 
 /// Writes the strip of a card: the entries of its log, or its other items. A log entry shows its full title, and any
-/// other item only its short label.
+/// other item only its short label. A log entry is preceded by its position, such as "3, term 2".
 fn cells(strip: &Strip, entries: &[Entry], translate: Translate<'_>) -> Markup {
     let list_item = |cell: &Cell| {
         let title = translate(&cell.title);

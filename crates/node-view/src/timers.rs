@@ -1,8 +1,10 @@
 //! Finds the names of a node's timers.
 //!
-//! A protocol's inspector may declare a timer's name. Otherwise the timer's deadline is looked up among the fields of
-//! the node's state, and then in the countdown (the arc) on its card. The timer takes the name of the field or
-//! countdown that shows its deadline.
+//! A timer gets the first of these names that exists:
+//!
+//! 1. The name that the protocol's inspector declares for the timer.
+//! 2. The name of a field in the node's state that shows the timer's deadline.
+//! 3. The name of the countdown (the arc) on the node's card, if the countdown ends at the timer's deadline.
 
 use consistory_kernel::{AnyWorld, StepId, Time};
 use consistory_scene::{Arg, Card, Field, Text, TimerArc};

@@ -23,6 +23,8 @@ fn go_to_next(history: &mut History, run: &mut LiveRun) -> String {
 fn a_follower_sees_only_silence_after_its_leader_crashes() {
     let mut run = open(ELECTION);
     seek(&mut run, 120 * MS);
+    // `figure_text` joins the figure's texts with ` | `. The figure starts with n2's name, role and term. Then comes
+    // its log, whose only entry is a no-op at index 1 in term 1. Then come the names and values of its fields.
     let words = figure_text(&history(&run, "n2"), &run);
     assert!(
         words.starts_with(
@@ -30,6 +32,7 @@ fn a_follower_sees_only_silence_after_its_leader_crashes() {
         ),
         "{words}"
     );
+    // The figure ends with n2's timer and its peers. For n1, it shows the last message received and the last one sent.
     let peers = "n1 | heard 40ms ago | Received: | heartbeat | match index 1 | sent 40ms ago | n3 | nothing heard";
     assert!(words.ends_with(&format!("Election timeout | in 128.773ms | {peers}")), "{words}");
 }
@@ -53,6 +56,7 @@ fn a_node_sees_its_own_crash_and_forgets_whom_it_has_heard() {
     let mut run = open(&format!("{ELECTION}\nrestart n1"));
     seek(&mut run, 120 * MS);
     let history = history(&run, "n1");
+    // The node's timeline marks the crash and the restart.
     assert_eq!(history.timeline(&run).marks.iter().map(|mark| mark.time).collect::<Vec<_>>(), [100 * MS, 120 * MS]);
     assert!(figure_text(&history, &run).ends_with("n2 | nothing heard | n3 | nothing heard"));
 }
@@ -62,7 +66,8 @@ fn an_updated_history_equals_a_new_one_after_any_seek_or_edit() {
     // The leader has several times as many events as a history keeps.
     let mut run = open("protocol raft\nset nodes=9\ntimeout n1\nat 1s crash n9\nrun 120s");
     let mut updated = history(&run, "n1");
-    let crash = Command::Edit(EditCommand::Crash(consistory_kernel::ProcessId(1), Disk::Kept));
+    let n2 = consistory_kernel::ProcessId(1);
+    let crash = Command::Edit(EditCommand::Crash(n2, Disk::Kept));
     let seeks = [110_000, 500, 60_000, 60_100].map(|milliseconds| Command::Seek { to: milliseconds * MS });
     for command in
         seeks.into_iter().chain([crash, Command::Advance { to: 61_000 * MS }, Command::SwitchBranch { branch: 0 }])
@@ -75,7 +80,8 @@ fn an_updated_history_equals_a_new_one_after_any_seek_or_edit() {
             (new.view(&run), new.input_digest(&run)),
             "{command:?}"
         );
-        // n9 crashes early, so the event with its last message is dropped. The view must still show that message.
+        // n9 crashes early, so its last message to n1 is older than all events that the history keeps. The view must
+        // still show that message.
         let has_forgotten = figure_text(&updated, &run).contains("nothing heard");
         assert!(!has_forgotten, "n9's last message outlasts the kept events");
     }
@@ -86,6 +92,7 @@ fn a_users_text_is_escaped() {
     let mut run = open("protocol isolation\nclient c1 SELECT '<b>&' FROM t\nrun 50ms");
     seek(&mut run, 50 * MS);
     let screen = screen(&history(&run, "db"), &run, Language::English);
+    // The first line of `screen` is the HTML of the figure.
     assert!(screen.lines().next().is_some_and(|figure| figure.contains("&lt;b&gt;&amp;")), "{screen}");
 }
 

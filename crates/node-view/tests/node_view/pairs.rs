@@ -10,7 +10,8 @@ use consistory_session::comparison::{self, indistinguishable_pairs};
 use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, LiveRun, Session, ViewState, codec};
 
-/// Returns why a node can tell two runs apart at their cursors, if it can.
+/// Returns a sentence that says how a node can tell two runs apart at their current times. Returns `None` if the runs
+/// look the same to the node.
 fn distinction(runs: [&LiveRun; 2], node: &str) -> Option<String> {
     let histories = runs.map(|run| history(run, node));
     let names = [Text::plain("A"), Text::plain("B")];
@@ -32,6 +33,7 @@ fn a_slow_peer_looks_crashed_until_its_next_heartbeat() {
     // The slow peer's next heartbeat arrives at 430 ms.
     let (before, transcripts) = compare_pair_at("slow-or-crashed", 429);
     assert_eq!(before, None);
+    // In both runs, n1 declares at the same time that n2 has failed.
     assert!(transcripts.iter().all(|transcript| transcript.contains("303.232ms n1 heartbeats.declares other=n2")));
     let heartbeat = "n1 can tell them apart from 430ms on. Only in “B”, n1 receives “Heartbeat 3” from n2.";
     let (after, _) = compare_pair_at("slow-or-crashed", 435);
@@ -42,7 +44,8 @@ fn a_slow_peer_looks_crashed_until_its_next_heartbeat() {
 fn a_sender_never_learns_whether_its_request_or_the_response_was_lost() {
     let (at_end, [lost_request, lost_response]) = compare_pair_at("lost-request-or-response", 180);
     assert_eq!(at_end, None);
-    // The receiver acts once in each run: on the retry if the request was lost, and otherwise on the first request.
+    // The note `saga.does` says that the receiver executes the request. If the request was lost, the receiver executes
+    // the retry at 140 ms. If the response was lost, the receiver executes only the first request, at 40 ms.
     assert!(lost_request.contains(" 140ms rm1 saga.does") && lost_response.contains(" 40ms rm1 saga.does"));
     assert!([lost_request, lost_response].iter().all(|transcript| transcript.matches("saga.does").count() == 1));
 }
@@ -62,17 +65,18 @@ fn a_blocked_participant_cannot_tell_a_coming_abort_from_a_coming_commit() {
 
 #[test]
 fn a_pair_keeps_its_address_and_walkthrough_until_it_is_edited() {
-    // `step_count` is the number of captions in the walkthrough. Each bundled pair has three.
     for item in indistinguishable_pairs() {
         let address = format!("#/vs/{}?t=100ms", item.id);
         let mut pair = comparison::open(&address).expect("the pair opens");
         assert_eq!(pair.link(ViewState::default(), codec()), address);
+        // `step_count` is the number of captions in the walkthrough. Each built-in pair has three.
         assert_eq!(pair.step_count(), 3);
         assert_eq!([pair.protocol()], item.protocols);
         pair.apply(Command::Edit(EditCommand::Pause(consistory_kernel::ProcessId(1)))).expect("it is running");
         let reopened = comparison::open(&pair.link(ViewState::default(), codec())).expect("the link opens");
         assert_eq!(reopened.digest(), pair.digest());
         assert_eq!(pair.step_count(), 0);
+        // The two runs still have different names.
         assert_ne!(reopened.entries()[0].name, reopened.entries()[1].name);
     }
 }

@@ -73,6 +73,7 @@ pub(crate) fn records(result: &Value) -> impl Iterator<Item = Record<'_>> {
 
 /// Returns the offset of each key's last record in a result.
 fn last_offsets(result: &Value) -> Offsets {
+    // In the map, each record overwrites the earlier records with the same key.
     records(result).map(|record| (record.key, record.offset)).collect()
 }
 
@@ -87,15 +88,16 @@ impl LogOp {
         if let Self::Scan(scan) | Self::Poll(_, Some(scan)) = self { Some(scan) } else { None }
     }
 
-    /// Parses an operation such as `send 1 5`. A scan is named `final-scan` if no other scan follows it.
+    /// Parses an operation such as `send 1 5`. The last scan of a run is written `final-scan`, and any earlier scan
+    /// is written `scan`.
     pub(super) fn parse(name: &str, numbers: &[u32]) -> Option<Self> {
         let is_last_scan = name == "final-scan";
         match (name, numbers) {
             ("send", &[key, message]) => Some(Self::Send { key, message }),
-            ("poll", [_, ..]) => Some(Self::Consume(numbers.to_vec())),
-            ("commit_offsets", &[key, offset]) => Some(Self::Commit([(key, offset.into())].into())),
-            ("list_committed_offsets", [_, ..]) => Some(Self::ListCommitted(numbers.to_vec())),
-            ("scan" | "final-scan", [_, ..]) => Some(Self::Scan(Scan::new(numbers, is_last_scan))),
+            ("poll", keys) if !keys.is_empty() => Some(Self::Consume(keys.to_vec())),
+            ("commit_offsets", &[key, offset]) => Some(Self::Commit(Offsets::from([(key, offset.into())]))),
+            ("list_committed_offsets", keys) if !keys.is_empty() => Some(Self::ListCommitted(keys.to_vec())),
+            ("scan" | "final-scan", keys) if !keys.is_empty() => Some(Self::Scan(Scan::new(keys, is_last_scan))),
             _ => None,
         }
     }
@@ -147,12 +149,13 @@ impl LogOp {
             }
             Self::Commit(_) => Ok(Value::Nil),
             Self::ListCommitted(_) => {
+                // The whole map may be `null`, and so may the offset of a key. A key without an offset is left out.
                 let offsets: Option<BTreeMap<String, Option<i64>>> =
                     field(&fields, "offsets").ok_or_else(|| response.error("program.error.offsets"))?;
                 // The committed offsets are stored like a poll's result, as records whose message is nil.
                 let to_record =
                     |(key, offset): (String, Option<i64>)| Some(record(key.parse().ok()?, offset?, Value::Nil));
-                Ok(Value::list(offsets.into_iter().flatten().filter_map(to_record)))
+                Ok(Value::list(offsets.unwrap_or_default().into_iter().filter_map(to_record)))
             }
         }
     }
@@ -163,6 +166,7 @@ impl LogOp {
             Self::Send { .. } | Self::Commit(_) => result.to_string(),
             Self::ListCommitted(_) => json!(last_offsets(result)).to_string(),
             Self::Consume(_) | Self::Scan(_) | Self::Poll(..) => {
+                // For example, `{"7":[[0,10],[1,11]]}` says that key 7 has the messages 10 and 11 at offsets 0 and 1.
                 let mut logs: BTreeMap<u32, Vec<String>> = BTreeMap::new();
                 for Record { key, offset, message } in records(result) {
                     logs.entry(key).or_default().push(format!("[{offset},{}]", AsJson(message)));
@@ -200,13 +204,16 @@ impl LogOp {
     /// scan. `result` is `None` if the poll has failed.
     pub(super) fn follow_up(&self, result: Option<&Value>) -> Option<Self> {
         let Self::Poll(requested, scan) = self else { return None };
-        // Whether the poll has returned a message at or after the offset that it asked for.
-        let is_new = |(key, last_offset): (&u32, &i64)| requested.get(key).is_some_and(|from| last_offset >= from);
-        match (scan, result.map(last_offsets)) {
-            (None, polled) => polled.filter(|offsets| !offsets.is_empty()).map(Self::Commit),
-            (Some(scan), Some(polled)) => scan.after_result(polled.iter().any(is_new)).map(Self::Scan),
-            (Some(scan), None) => scan.after_failure().map(Self::Scan),
-        }
+        let Some(scan) = scan else {
+            // An ordinary poll is followed by a commit, unless the poll has failed or has returned nothing.
+            let polled = last_offsets(result?);
+            return if polled.is_empty() { None } else { Some(Self::Commit(polled)) };
+        };
+        let Some(result) = result else { return scan.after_failure().map(Self::Scan) };
+        // A message is new if its offset is at least the offset that the poll has requested for its key.
+        let is_new = |(key, offset): (&u32, &i64)| requested.get(key).is_some_and(|from| offset >= from);
+        let has_new_messages = last_offsets(result).iter().any(is_new);
+        scan.after_result(has_new_messages).map(Self::Scan)
     }
 }
 

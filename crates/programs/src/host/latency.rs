@@ -8,10 +8,13 @@ use crate::contract::{Message, SERVICES};
 use crate::options::Version;
 use consistory_kernel::{Latency, MS, Time};
 
-/// The longest latency between a client and a node. It is short, but long enough for their messages to be seen.
+/// The longest latency between a client and a node. It is short, but long enough for the user to see a message in
+/// flight.
 const CLIENT_LATENCY_MAX: Time = 5 * MS;
-/// A script's messages are delayed as if they went through a pipe. This is the least delay, in microseconds.
-/// A script handles events in no time, so without this delay no two operations would overlap.
+/// The shortest delay of a simulated pipe, in microseconds.
+///
+/// A script handles events in no time, so without any delay no two operations would overlap. A script's messages are
+/// therefore delayed as if they went through a pipe.
 const PIPE_LATENCY_MIN: Time = 50;
 /// The longest delay of the simulated pipe, in microseconds.
 const PIPE_LATENCY_MAX: Time = 350;
@@ -42,7 +45,8 @@ impl Config {
         let shortest = if self.simulates_pipes() { PIPE_LATENCY_MIN } else { 0 };
         // `gap` is the mean time between requests. To reach the requested rate, a round trip may take at most half of
         // the gap, so each direction may take a quarter.
-        let longest = self.options.gap.map_or(Time::MAX, |gap| gap / 4);
-        Latency::Constant(self.options.mean_latency.clamp(shortest, CLIENT_LATENCY_MAX).min(longest))
+        let longest_for_rate = self.options.gap.map_or(Time::MAX, |gap| gap / 4);
+        let preferred = self.options.mean_latency.clamp(shortest, CLIENT_LATENCY_MAX);
+        Latency::Constant(preferred.min(longest_for_rate))
     }
 }

@@ -5,7 +5,7 @@ use crate::contract::{Message, abridged};
 use consistory_kernel::{ProcessId, Time};
 use std::rc::Rc;
 
-/// The number of characters that are kept of a message, or of an error's text.
+/// A quoted message or error text is shortened to about this many characters.
 const QUOTE_MAX: usize = 300;
 
 /// A response that did not help its client: an error, or an invalid message that the client has ignored.
@@ -24,7 +24,7 @@ pub(crate) struct Unsuccessful {
 pub(crate) enum Content {
     /// The fields of an error, as JSON.
     Error { code: Option<String>, text: Option<String> },
-    /// The `type` of an ignored message, and its beginning.
+    /// A message that the client has ignored. `name` is the message's `type`, and `output` is the start of its text.
     Ignored { name: Rc<str>, output: String },
 }
 
@@ -46,7 +46,7 @@ impl Content {
 /// Cuts the middle out of a long text. Both ends are kept, because some programming languages name the exception
 /// before the stack trace and others after it.
 fn abridged_middle(text: &str) -> String {
-    // A short text is all tail: `tail_start` is then 0.
-    let (tail_start, _) = text.char_indices().nth_back(QUOTE_MAX / 2).unwrap_or_default();
+    // Keep the end of the text as it is, and shorten the part before it. In a short text, the end starts at index 0.
+    let tail_start = text.char_indices().nth_back(QUOTE_MAX / 2).map_or(0, |(index, _)| index);
     abridged(&text[..tail_start], QUOTE_MAX / 2) + &text[tail_start..]
 }

@@ -40,7 +40,8 @@ impl Event {
 
 #[derive(Default)]
 pub(super) struct Node {
-    /// The node's id in the logs. The id is empty if the logs count this member but never mention it.
+    /// The node's id in the logs. The logs may report a cluster of five nodes but mention only three. The other two
+    /// nodes then have empty ids.
     pub(super) id: String,
     /// The name of a member of etcd.
     pub(super) name: Option<String>,
@@ -68,6 +69,7 @@ pub(super) struct Draft {
 impl Draft {
     /// Finds or adds the node with an id.
     pub(super) fn node(&mut self, id: &str) -> Result<ProcessId, SessionError> {
+        // A new node gets the index after the last node.
         let index = self.nodes.iter().position(|node| node.id == id).unwrap_or(self.nodes.len());
         let number = u16::try_from(index).ok().filter(|number| *number < NODES_MAX);
         let number = number.ok_or_else(|| exceeded("imported.too_many_nodes", NODES_MAX.into()))?;
@@ -83,26 +85,27 @@ impl Draft {
 
     /// Removes the nodes that have no records, and whose id only stands for "no vote".
     fn remove_placeholders(&mut self) {
-        // If a program prints `null` for "no vote", then its id 0 is a real node.
+        // Some programs print 0 for "no vote". If this program prints `null` for that, then 0 must be a real node.
         let has_null_votes = self.events().any(|event| event.record.vote == Some(Vote::Nobody));
-        let is_nobody = |id: &str| NO_VOTE.contains(&&*id.to_lowercase()) || (id == "0" && !has_null_votes);
+        let is_nobody = |id: &str| NO_VOTE.contains(&id.to_lowercase().as_str()) || (id == "0" && !has_null_votes);
         self.nodes.retain(|node| !node.events.is_empty() || !is_nobody(&node.id));
     }
 
     /// Sorts the nodes, adds the members that the logs never mention, and returns the names of all nodes. The names
     /// start at `n0` if the logs have a node 0, and otherwise at `n1`.
     pub(super) fn number_nodes(&mut self) -> Names {
-        let old_ids: Vec<String> = self.nodes.iter().map(|node| node.id.clone()).collect();
+        let ids_in_old_order: Vec<String> = self.nodes.iter().map(|node| node.id.clone()).collect();
         self.remove_placeholders();
         self.nodes.sort_by_cached_key(|node| (node.name.clone(), node.number(), node.id.clone()));
         let cluster_size = self.events().filter_map(|event| event.record.members).map(|members| members.count).max();
-        let named_nodes = self.nodes.len().try_into().unwrap_or(NODES_MAX);
-        let count = cluster_size.unwrap_or(0).max(named_nodes).min(NODES_MAX);
+        let mentioned_count = self.nodes.len().try_into().unwrap_or(NODES_MAX);
+        let count = cluster_size.unwrap_or(0).max(mentioned_count).min(NODES_MAX);
         let is_zero_based = self.nodes.first().and_then(Node::number) == Some(0);
         self.add_unmentioned_members(count, is_zero_based);
-        // Sorting has moved the nodes, so the records' references to nodes must be updated.
+        // Records refer to a node by its `ProcessId`, which is its index. Sorting has changed the indices, so look up
+        // each node's new index by the node's id in the logs.
         let find = |id: &String| (0..count).map(ProcessId).find(|new| self.nodes[new.index()].id == *id);
-        let new_ids: Vec<Option<ProcessId>> = old_ids.iter().map(find).collect();
+        let new_ids: Vec<Option<ProcessId>> = ids_in_old_order.iter().map(find).collect();
         for node in &mut self.nodes {
             renumber(&mut node.events, &new_ids);
             settle(&mut node.events);
@@ -137,11 +140,12 @@ pub(super) fn renumber(events: &mut [Event], new_ids: &[Option<ProcessId>]) {
     }
 }
 
-/// Fills in the terms that a node's records omit, and sets their [`Record::settled_below`]: the term below which the
-/// node has reported everything that it did.
+/// Fills in the terms that a node's records omit, and sets each record's [`Record::settled_below`]. The node has
+/// reported everything that it did in the terms below `settled_below`.
 ///
-/// `settled_below` is normally the record's own term. If no record is missing before the next one, the node has done
-/// nothing in between, so the next record's term is used.
+/// A record in term 3 normally has `settled_below` 3. Suppose that the node's next record is in term 5, and that no
+/// record is missing between the two. The node then has nothing more to report about terms 3 and 4, so the first
+/// record gets `settled_below` 5.
 fn settle(events: &mut [Event]) {
     let mut previous: Option<&mut Record> = None;
     for Event { record, .. } in events {

@@ -5,8 +5,9 @@
 //! candidate has campaigned. If a record has to wait beyond its own timestamp, the clock of its node is assumed to be
 //! behind by the difference.
 //!
-//! The figure shows the records in the merged order. The monitor also gets them in that order, because it can check
-//! more when causes come first. A wrong order never makes the monitor raise a false alarm.
+//! The user sees the records in the merged order. The monitor, which checks Raft's properties, also gets them in that
+//! order, because it can check more when causes come first. A wrong order never makes the monitor raise a false
+//! alarm.
 //!
 //! An event is a record together with its timestamp and its [`Place`], which is the location of its line in a file.
 
@@ -27,9 +28,9 @@ const SPACING: Time = 10 * MS;
 const PRINTING_DELAY: Timestamp = (10 * MS).cast_signed();
 /// If the clocks turn out to differ by more than this, the records are merged again with the corrected clocks.
 const NOTABLE_SKEW: Time = 100 * MS;
-/// The length that a run must stay below, which leaves a margin before the latest time that a session supports.
+/// A run must be shorter than this. The limit is a little below the latest time that a session supports.
 const RUN_LENGTH_LIMIT: Time = TIME_MAX - 10 * SECOND;
-/// A limit on pauses that is too high to shorten any pause of a run that fits into a session.
+/// Stands for "no limit" on the pause between two records. No pause in a session can be longer than this.
 const UNLIMITED_PAUSE: Time = TIME_MAX;
 
 /// One element of the merged sequence. It refers to a record, and gives that record a time.
@@ -37,8 +38,8 @@ const UNLIMITED_PAUSE: Time = TIME_MAX;
 pub(super) struct Slot {
     /// The record's time in the run. No two slots have the same time.
     ///
-    /// [`Merge`] first stores a relative time here: the pause since the previous slot. `assign_times` then adds up
-    /// the pauses to get absolute times.
+    /// While the records are being merged, this field temporarily holds the pause since the previous slot.
+    /// `assign_times` then replaces the pauses with times.
     pub(super) time: Time,
     pub(super) node: ProcessId,
     /// The record's index among its node's events.
@@ -251,6 +252,7 @@ impl<'a> Merge<'a> {
             (self.corrected_time(*node, event), event.record.term, event.place.number)
         };
         let is_ready = |(node, event): &(ProcessId, &Event)| !self.waits(*node, &event.record);
+        // Usually the earliest event is ready, and the other events need not be checked.
         let earliest = next_events().min_by_key(rank)?;
         if is_ready(&earliest) {
             return Some(earliest);
@@ -262,7 +264,8 @@ impl<'a> Merge<'a> {
         self.ordered.monitor.replica(node).expect("the monitor has all nodes")
     }
 
-    /// Returns whether a node may still report something about `term`: its next record is from that term or earlier.
+    /// Returns whether a node may still report something about `term`: its next record is from that term or earlier,
+    /// or has no term.
     fn may_still_report(&self, node: ProcessId, term: u32) -> bool {
         self.peek(node).is_some_and(|event| event.record.term <= Some(term))
     }
@@ -275,8 +278,11 @@ impl<'a> Merge<'a> {
             || self.awaits_replicas(node, record, term)
     }
 
-    /// Returns whether a record waits for an earlier step of its election: a term begins with a candidate, a vote
-    /// follows the candidate's campaign, and a leader follows its votes.
+    /// Returns whether a record waits for an earlier step of its election. An election happens in this order:
+    ///
+    /// 1. A candidate enters the term.
+    /// 2. Other nodes vote for the candidate.
+    /// 3. The candidate becomes the leader.
     fn awaits_election(&self, node: ProcessId, record: &Record, term: u32) -> bool {
         let election = &self.elections[&term];
         let has_yet_to_enter_term = |id: &ProcessId| {
@@ -289,9 +295,9 @@ impl<'a> Merge<'a> {
             let is_outstanding_vote = |Ballot { voter, candidate }: &Ballot| {
                 *candidate == node && !counted.contains(voter) && self.may_still_report(*voter, term)
             };
-            // A node whose log is missing may have voted for this leader.
-            let without_log = self.ids().filter(|id| self.draft.nodes[id.index()].events.is_empty()).count();
-            let has_majority = counted.len() + without_log > self.node_count() / 2;
+            // A node without any records may have voted for this leader.
+            let without_records = self.ids().filter(|id| self.draft.nodes[id.index()].events.is_empty()).count();
+            let has_majority = counted.len() + without_records > self.node_count() / 2;
             return !has_majority && election.votes.iter().any(is_outstanding_vote);
         }
         match record.vote {
@@ -319,8 +325,10 @@ impl<'a> Merge<'a> {
     fn awaits_replicas(&self, node: ProcessId, record: &Record, term: u32) -> bool {
         let replica = self.replica(node);
         let Some(commit_end) = record.commit_end.filter(|end| *end > replica.state.commit_end) else { return false };
+        // The index of the last entry that the record commits.
         let index = commit_end - 1;
-        // If this very record brings the committed entry, the node's log does not show yet which entry that is.
+        // A record may also replace the end of the node's Raft log (`suffix`). If that changes the entry at `index`,
+        // then `replica.log` is out of date and cannot tell which entry is committed.
         let is_replaced_by_record = record.suffix.as_ref().is_some_and(|suffix| index >= suffix.from);
         if is_replaced_by_record {
             return false;

@@ -31,16 +31,16 @@ impl Line {
     }
 }
 
-/// The lines of a cluster, by member and then by file.
+/// The lines of a cluster. Each member has one list of lines for each file in which the member appears.
 type Cluster = BTreeMap<Member, Vec<Vec<Line>>>;
 
 /// Identifies a cluster across its members' files. A cluster that is created again has the same member ids and starts
 /// again at term 0, so one file can contain several clusters.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Generation {
-    /// The position of the cluster in a member's file.
+    /// The position of the cluster in a member's file: 0 for the file's first cluster, 1 for the second, and so on.
     index: usize,
-    /// The number of clusters in that file. Clusters are matched only between files with the same number of clusters.
+    /// The number of clusters in that file. Two files describe the same clusters only if this number is equal.
     count: usize,
 }
 
@@ -104,10 +104,10 @@ impl Reader {
             let next_term = lines.peek().and_then(Line::term);
             let is_prefix_of = |next: u32| term < next && next.to_string().starts_with(&term.to_string());
             // Every cluster starts with term 1, so term 1 counts as complete even if a term such as 12 follows.
-            let is_shortened = term > highest && term > 1 && next_term.is_some_and(is_prefix_of);
+            let is_start_of_next_term = term > highest && term > 1 && next_term.is_some_and(is_prefix_of);
             if term == 0 && highest > 0 {
                 parts.push(std::mem::take(&mut part));
-            } else if term < highest || is_shortened {
+            } else if term < highest || is_start_of_next_term {
                 self.cut_off += 1;
                 continue;
             }
@@ -133,8 +133,8 @@ fn oldest_first(mut lines: Vec<Line>) -> Vec<Line> {
     let terms: Vec<u32> = lines.iter().filter_map(Line::term).collect();
     let mut times = lines.iter().filter(|line| line.term().is_some()).filter_map(|line| line.time);
     let is_newest_first = matches!((times.next(), times.next_back()), (Some(first), Some(last)) if last < first);
-    let do_terms_descend = || terms.iter().rev().is_sorted();
-    if is_newest_first && do_terms_descend() {
+    let terms_descend = || terms.is_sorted_by(|earlier, later| earlier >= later);
+    if is_newest_first && terms_descend() {
         lines.reverse();
     }
     lines

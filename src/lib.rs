@@ -60,14 +60,14 @@ pub fn start_with(protocols: &[&'static AnySpec]) {
 
 /// Starts the page with the built-in protocols.
 pub fn start() {
-    // Yew would otherwise replace a hook set through `std::panic` with its own.
+    // The panic hook is set through Yew, because Yew would overwrite a hook that was set through `std::panic`.
     yew::set_custom_panic_hook(Box::new(|info| report(&info.to_string())));
     let Some(window) = web_sys::window() else {
         // There is no window in a web worker, which loads this same module.
         return spawn_local(split_points::become_worker());
     };
-    // A static essay is a lesson that was pre-rendered as an HTML page of its own. It is recognised by the attribute
-    // that holds the simulator's URL, which no other page has.
+    // A static essay is a lesson that was pre-rendered as an HTML page of its own. Only a static essay has the
+    // attribute `data-simulator`, which `url::simulator` reads.
     let is_static_essay = url::simulator().is_some();
     if is_static_essay {
         return spawn_local(split_points::start_static_essay());
@@ -79,7 +79,7 @@ pub fn start() {
         TimeoutFuture::new(0).await;
         // If the download fails, the page falls back to English.
         LOADER.load_language(settings.language).await;
-        // The "library" is the separately downloaded code that opens shared and saved runs.
+        // `Library` is the lazily loaded code that opens shared and saved runs.
         let needs_library = needs_full_open(&url::fragment()) || url::history_state().is_some();
         let library = if needs_library { LOADER.load_library().await } else { None };
         open_and_mount(&window, library, settings).await;
@@ -92,12 +92,13 @@ async fn open_and_mount(window: &Window, library: Option<Library>, settings: Set
     let (opened, problem) = match open_or_default(&fragment, library).await {
         Ok(run_and_problem) => run_and_problem,
         Err(problem) => {
-            report(&i18n::text(settings.language, &[], &problem.text));
+            let process_names = &[];
+            report(&i18n::text(settings.language, process_names, &problem.text));
             return;
         }
     };
     let store = Store::new(opened, library, settings, app::current_layout(window), LOADER);
-    // The URL may ask to show the run as one node sees it.
+    // If the URL names a node, show the run as that node sees it.
     store.view_as_addressed(&fragment);
     match problem {
         Some(problem) => store.show_problem(problem),

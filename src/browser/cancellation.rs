@@ -7,7 +7,7 @@ use std::rc::Rc;
 #[derive(Default)]
 pub(crate) struct CancelOnDrop(CancellationToken);
 
-/// Held by a task, which checks it after each pause and stops once it is cancelled.
+/// Held by a task. The task checks the token whenever it resumes, and stops if the token is cancelled.
 #[derive(Clone, Default)]
 pub(crate) struct CancellationToken(Rc<Cell<bool>>);
 

@@ -9,5 +9,6 @@ pub(crate) async fn loaded() -> Option<()> {
     let document = web_sys::window()?.document()?;
     let fonts = Reflect::get(&document, &JsValue::from_str("fonts")).ok()?;
     let ready: Promise = Reflect::get(&fonts, &JsValue::from_str("ready")).ok()?.dyn_into().ok()?;
-    JsFuture::from(ready).await.ok().map(drop)
+    JsFuture::from(ready).await.ok()?;
+    Some(())
 }

@@ -1,4 +1,4 @@
-//! The stored picture of a protocol, for pages that load it on demand.
+//! Shows the pre-rendered picture of a protocol. Pages outside the catalog load the component [`Thumbnail`] lazily.
 
 use crate::ui::lazy::Pictured;
 use consistory_catalog::thumbnail_of;

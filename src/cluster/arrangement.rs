@@ -12,8 +12,10 @@ use yew::prelude::*;
 #[component]
 pub(crate) fn ArrangementSwitch() -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
-    let Some(default) = shown_diagram(store).and_then(|diagram| diagram.arrangement()) else { return Html::default() };
-    let current = store.read_view(|view| view.arrangement).unwrap_or(default);
+    let Some(default_arrangement) = shown_diagram(store).and_then(|diagram| diagram.arrangement()) else {
+        return Html::default();
+    };
+    let current = store.read_view(|view| view.arrangement).unwrap_or(default_arrangement);
     html! {
         <div class="choice" role="group" aria-label={store.word("stage.arrangement")}>
             for (arrangement, key) in [(Arrangement::Ring, "stage.ring"), (Arrangement::Rows, "stage.rows")] {
@@ -29,7 +31,8 @@ pub(crate) fn ArrangementSwitch() -> Html {
 /// run's link, so that readers see the picture that the captions describe.
 fn arrange(store: &Store, arrangement: Arrangement) {
     store.update_view(ViewChange::Arrange(Some(arrangement)));
-    if store.is_full_page() && store.read_run(LiveRun::has_own_steps) == Some(true) {
+    let has_user_captions = || store.read_run(LiveRun::has_own_steps) == Some(true);
+    if store.is_full_page() && has_user_captions() {
         store.write_run(|run| run.keep_arrangement(arrangement));
         store.announce_change();
     }

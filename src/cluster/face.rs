@@ -25,7 +25,7 @@ impl PartialEq for FaceProps {
     }
 }
 
-/// The face of a process of a figure. It fills its parent, which has the size of the process's box.
+/// The face of the process `id`. The face fills its parent element, which has the size of the process's box.
 #[component]
 pub(super) fn FaceView(FaceProps { figure, focus, id }: &FaceProps) -> Html {
     match (figure.face(*id), figure.layout.rect(*id)) {
@@ -39,9 +39,14 @@ pub(crate) fn face(face: &Face, rect: Rect, focus: &Focus) -> Html {
     // The SVG's view box is in the units of the drawing, so undo the drawing's scale.
     let rect = rect.scaled(1.0 / face.drawing.scale);
     let view_box = format!("{:.1} {:.1} {:.1} {:.1}", rect.left(), rect.top(), rect.width, rect.height);
+    let render_item = |drawn_item| {
+        let is_dimmed = focus.dims_item(drawn_item);
+        let onclick = None;
+        item(drawn_item, is_dimmed, onclick)
+    };
     html! {
         <svg class="face" viewBox={view_box} aria-hidden="true" focusable="false">
-            { face.drawing.items.iter().map(|part| item(part, focus.dims_item(part), None)).collect::<Html>() }
+            { face.drawing.items.iter().map(render_item).collect::<Html>() }
         </svg>
     }
 }

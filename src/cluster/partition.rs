@@ -1,6 +1,6 @@
 //! Shows a network partition in the cluster view. Each group of nodes has a background area, called a side, and lines
 //! separate the sides. This module also previews the partition that a gesture would create, and renders the controls
-//! that heal a partition.
+//! that heal a partition. The CSS classes call the line between the sides a "wall".
 
 use super::Shared;
 use super::gesture::{Gesture, Groups, Outcome};
@@ -75,12 +75,12 @@ pub(super) fn use_partition_overlay(
     };
     let preview = intended.is_some();
     let groups = intended.unwrap_or_else(|| scene.groups.clone());
-    // The code for curved lines is in the lazily loaded library. When the library arrives, `can_draw_curves` changes,
-    // and the partition is laid out again. The store of a run in a comparison never holds the library, so there is
-    // nothing to wait for.
+    // The code for curved lines is in a lazily loaded chunk, which the store calls its library. The partition must be
+    // laid out again when that chunk arrives, so `is_done_loading` is a dependency of the memo. A run in a comparison
+    // has a store that never receives the library, so such a run counts as done from the start.
     let is_in_comparison = store.is_run_in_comparison();
-    let can_draw_curves = store.library().is_some() || is_in_comparison;
-    let placed = use_memo((layout.clone(), groups.clone(), can_draw_curves), |(layout, groups, _)| {
+    let is_done_loading = store.library().is_some() || is_in_comparison;
+    let placed = use_memo((layout.clone(), groups.clone(), is_done_loading), |(layout, groups, _)| {
         let partition = Partition::new(layout, groups);
         let sides = Drawing::of_sides(&partition, layout);
         PlacedPartition { partition, sides }
@@ -113,9 +113,11 @@ pub(super) fn use_partition_label(
     let is_needed = is_partitioned && (is_healable || !is_on_time_axis);
     let text = is_needed.then(|| store.word(key));
     let inputs = (Shared(moment.clone()), Shared(figure.clone()), Shared(partition.placed.clone()));
-    // The boxes that the label should avoid: the diagram's texts and, while the run is paused, the messages.
+    let diagram_texts = &figure.drawing.covered;
+    // The obstacles are the boxes that the label should avoid: the diagram's texts and, while the run is paused, the
+    // messages. While no label is needed, the memo's dependency stays `None`, so the obstacles are not recomputed.
     let obstacles = &*use_memo(is_needed.then_some(inputs), |_| {
-        let mut obstacles = figure.drawing.covered.clone();
+        let mut obstacles = diagram_texts.clone();
         if is_needed && moment.paused_at.is_some() {
             let lines = &partition.placed.partition.lines;
             let message_boxes = |cx: MessageContext<'_>| MessageLayer::obstacles(&moment.messages, &cx);
@@ -123,25 +125,26 @@ pub(super) fn use_partition_label(
         }
         obstacles
     });
-    let last_place = use_ref(|| Cell::new(None::<Rect>));
-    // Increasing this counter makes the memo below look for a new place.
-    let moves = use_ref(|| Cell::new(0_u32));
+    // The label's box is memoised, so that the label stays still. `move_count` is a dependency of that memo. If an
+    // obstacle now overlaps the previous box, the count is increased, and the memo then searches for a new box.
+    let previous_box = use_ref(|| Cell::new(None::<Rect>));
+    let move_count = use_ref(|| Cell::new(0_u32));
     let overlaps_obstacle = |label: Rect| obstacles.iter().any(|obstacle| label.gap(*obstacle) < 0.0);
-    if last_place.take().is_some_and(overlaps_obstacle) {
-        moves.set(moves.get().wrapping_add(1));
+    if previous_box.take().is_some_and(overlaps_obstacle) {
+        move_count.set(move_count.get().wrapping_add(1));
     }
-    let place = use_memo((Shared(partition.placed.clone()), text.clone(), moves.get()), |(placed, text, _)| {
-        let size =
-            Rect { width: LABEL_FONT.width(text.as_ref()?) + LABEL_PADDING, height: LABEL_HEIGHT, ..Rect::default() };
-        let Shared(placed) = placed;
-        let partition = &placed.partition;
-        let place_avoiding = |avoided| partition.label_place(layout, avoided, size.scaled(layout.font_scale()));
-        // If the label cannot avoid all obstacles, it may cover messages, but still no text of the diagram.
-        let diagram_texts = &figure.drawing.covered;
-        place_avoiding(obstacles).or_else(|| place_avoiding(diagram_texts))
-    });
-    last_place.set(*place);
-    let rect = (*place)?;
+    let label_box =
+        use_memo((Shared(partition.placed.clone()), text.clone(), move_count.get()), |(placed, text, _)| {
+            let text = text.as_ref()?;
+            let size = Rect { width: LABEL_FONT.width(text) + LABEL_PADDING, height: LABEL_HEIGHT, ..Rect::default() };
+            let Shared(placed) = placed;
+            let partition = &placed.partition;
+            let place_avoiding = |avoided| partition.label_place(layout, avoided, size.scaled(layout.font_scale()));
+            // If the label cannot avoid all obstacles, it may cover messages, but still no text of the diagram.
+            place_avoiding(obstacles).or_else(|| place_avoiding(diagram_texts))
+        });
+    previous_box.set(*label_box);
+    let rect = (*label_box)?;
     let title = description(store, &moment.scene);
     let label = if is_healable {
         html! { <button key="wall-label" type="button" class="wall-label" ~style={style_of(rect)} {title} onclick={store.action(EditCommand::Heal)}>{ text }</button> }
@@ -156,11 +159,12 @@ pub(super) fn use_partition_label(
 fn description(store: &Store, scene: &Scene) -> String {
     let names = |ids: &[ProcessId]| ids.iter().map(|id| store.process_name(*id)).collect::<Vec<_>>().join(" ");
     let groups: Vec<String> = scene.groups.iter().map(|group| format!("{{{}}}", names(group))).collect();
-    let listed = store.text(&Text::key("stage.partition").with("groups", Arg::Plain(groups.join(" | "))));
+    let groups_line = store.text(&Text::key("stage.partition").with("groups", Arg::Plain(groups.join(" | "))));
     let clients = scene.clients.iter().map(|client| client.id);
     let ungrouped: Vec<ProcessId> = clients.filter(|id| scene.groups.iter().all(|group| !group.contains(id))).collect();
     if ungrouped.is_empty() {
-        return listed;
+        return groups_line;
     }
-    format!("{listed}\n{}", store.text(&Text::key("stage.open").with("clients", Arg::Plain(names(&ungrouped)))))
+    let ungrouped_line = store.text(&Text::key("stage.open").with("clients", Arg::Plain(names(&ungrouped))));
+    format!("{groups_line}\n{ungrouped_line}")
 }

@@ -1,5 +1,5 @@
-//! Grades programs with the page's JavaScript engine. The work is split into short tasks, so that the page stays
-//! responsive.
+//! Grades programs with the page's JavaScript engine. The work is split into short tasks of the browser's event
+//! loop, so that the page stays responsive.
 
 use super::bundle;
 use crate::workers::deadline;
@@ -27,7 +27,7 @@ pub(crate) async fn grade_programs(
     let mut rows = Vec::with_capacity(submissions.len());
     for submission in submissions {
         let mut grading = Grading::new(challenges, submission, &|source| Script::new(source, engine.clone()));
-        // Only the time inside tasks is counted, because a browser delays the timers of a hidden tab.
+        // The pauses between tasks do not count against the program's time, because they can be long in a hidden tab.
         let mut time_left_ms = grading.time_allowed().as_secs_f64() * 1_000.0;
         let row = loop {
             // The engine's time limit applies to a whole browser task. Yield first, to start a new task. Otherwise the

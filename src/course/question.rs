@@ -8,7 +8,8 @@ use yew::prelude::*;
 /// Renders the answers as buttons. `chosen` is the index of the learner's answer. `explained` is the index of the
 /// answer whose explanation is open.
 ///
-/// While an explanation is open, the chosen, the explained and the correct answer are marked as right or wrong.
+/// While an explanation is open, up to three answers are marked as right or wrong: the learner's answer, the answer
+/// that is being explained, and the correct answer.
 pub(super) fn options(
     store: &Store,
     question: &Question,
@@ -32,6 +33,7 @@ pub(super) fn explanation(store: &Store, question: &Question, chosen: Option<usi
     let Some(explained) = explained else { return Html::default() };
     let answer = &question.answers[explained];
     let is_chosen = chosen == Some(explained);
+    // The learner's own answer gets a direct verdict. Any other answer is called "the right" or "a wrong" answer.
     let verdict = match (is_chosen, answer.is_correct) {
         (true, true) => "course.verdict.right",
         (true, false) => "course.verdict.wrong",

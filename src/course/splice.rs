@@ -1,5 +1,7 @@
 //! Sends and receives the messages of SPLICE, the protocol with which hosts such as Runestone store an iframe's score
 //! and state. [`Exchange`] decides what is reported, and when.
+//!
+//! The "assigned page" is the page of the course that the host has embedded, such as a lesson or an assignment.
 
 use super::{host_state, score};
 use crate::app::embed::{field, host_window, object, text};
@@ -62,13 +64,13 @@ pub(super) fn report(store: &Store, result: Score, state: &str) {
 }
 
 fn receive(store: &Store, state: &JsValue) {
-    // The state is either an object or JSON text, because Runestone hands states to its server as text.
+    // The state arrives either as an object or as JSON text. Runestone stores a state on its server as text.
     let json = if state.is_object() { JSON::stringify(state).ok().and_then(|json| text(&json)) } else { text(state) };
     let stored_state = with_exchange(|exchange| exchange.on_response(&json.unwrap_or_default())).flatten();
-    // `resume` renders the page again, and the page then sends a report with both the stored and the new answers. A
-    // report is needed here only if that does not happen.
-    let is_shown_again = stored_state.is_some_and(|state| host_state::resume(store, &state));
-    if !is_shown_again {
+    // `resume` restores the stored answers, and returns whether it has rendered the page again. A page that is rendered
+    // again sends a report by itself. Otherwise the report must be sent here.
+    let is_rendered_again = stored_state.is_some_and(|state| host_state::resume(store, &state));
+    if !is_rendered_again {
         send_report(store);
     }
 }

@@ -13,7 +13,8 @@ use yew::prelude::*;
 #[component]
 pub(super) fn QuickPartition() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE));
-    if !store.is_full_page() || store.read(|session| session.scene().cards.len() < 2) {
+    let node_count = || store.read(|session| session.scene().cards.len());
+    if !store.is_full_page() || node_count() < 2 {
         return Html::default();
     }
     html! {
@@ -32,14 +33,13 @@ fn leader_button(store: &Store) -> Option<Html> {
     // The minority lists the leader first.
     let (&leader, peers) = minority.split_first()?;
     let role = store.read(|session| session.scene()).card(leader)?.role.clone();
+    // `side_names` lists the names of the given nodes. It returns `None` if there are no nodes.
     let label = match side_names(store, peers) {
         Some(peers) => Text::key("faults.cut-off-with").with("peers", nested(peers)),
         None => Text::key("faults.cut-off"),
     };
-    let label = label
-        .with("node", Arg::Process(leader))
-        .with("role", nested(role))
-        .with("others", nested(side_names(store, others)?));
+    let other_names = side_names(store, others)?;
+    let label = label.with("node", Arg::Process(leader)).with("role", nested(role)).with("others", nested(other_names));
     let onclick = store.callback(move |store, _| {
         store.update_view(ViewChange::CloseDialog);
         store.edit(EditCommand::Partition(sides.to_vec()));

@@ -11,11 +11,14 @@ use yew::prelude::*;
 /// The most columns that fit on a phone. In a table with more columns, each row wraps on a phone.
 const NARROW_COLUMNS_MAX: usize = 4;
 
+/// A cell's position in the table: `[row, column]`.
+type Position = [usize; 2];
+
 /// The properties of [`RunTable`].
 #[derive(PartialEq, Properties)]
 pub(super) struct RunTableProps {
     pub(super) report: Rc<Report>,
-    /// The index of the report's table to show.
+    /// The index of the table in `report.tables`.
     pub(super) index: usize,
     pub(super) on_open: Callback<Pick>,
 }
@@ -34,13 +37,13 @@ pub(super) fn RunTable(RunTableProps { report, index, on_open }: &RunTableProps)
         let report = report.clone();
         let body = body.clone();
         let index = *index;
-        move |(from, event): ([usize; 2], KeyboardEvent)| {
+        move |(from, event): (Position, KeyboardEvent)| {
             let Some(arrow) = take_arrow(&event) else { return };
             focus::set(report.tables[index].neighbour(from, arrow).and_then(|cell| button_at(&body, cell)));
         }
     });
-    // A cell's `pick` identifies the run that it opens.
-    let cell = |position: [usize; 2], Cell { text, pick, .. }: &Cell| {
+    // `pick` identifies the run that a click on the cell opens. It is `None` if the cell has no run.
+    let cell = |position: Position, Cell { text, pick, .. }: &Cell| {
         let [_row, column] = position;
         if column == 0 {
             return html! { <th scope="row">{ text }</th> };
@@ -97,7 +100,7 @@ pub(super) fn take_arrow(event: &KeyboardEvent) -> Option<Arrow> {
     Some(arrow)
 }
 
-fn button_at(body: &NodeRef, [row, column]: [usize; 2]) -> Option<Element> {
+fn button_at(body: &NodeRef, [row, column]: Position) -> Option<Element> {
     let selector = format!("tr:nth-child({}) > :nth-child({}) button", row + 1, column + 1);
     body.cast::<Element>()?.query_selector(&selector).ok()?
 }

@@ -1,5 +1,7 @@
-//! Edits the run. On the full page, an edit counts as an "action" of the user: it is listed and can be undone. An
-//! action also cancels some or all of what the scenario would still have done, as its [`Takeover`] says.
+//! Edits the run. On the full page, an edit counts as an "action" of the user: it is listed and can be undone.
+//!
+//! The run's scenario may have scheduled further edits, such as a crash. When the user acts, some or all of these
+//! scheduled edits are dropped. The action's [`Takeover`] says which edits are dropped.
 
 use super::undo::State;
 use super::{Store, ViewChange};
@@ -22,7 +24,8 @@ impl Store {
 
     /// Returns whether the run is shown by itself, on the full page or in an embed.
     pub(super) fn is_alone(&self) -> bool {
-        self.course().is_none() && !self.is_run_in_comparison() && self.read(|session| session.as_contest().is_none())
+        let is_comparison = || self.read(|session| session.as_contest().is_some());
+        self.course().is_none() && !self.is_run_in_comparison() && !is_comparison()
     }
 
     /// Returns whether the run comes from a user's program or from imported logs, and gets generated captions.
@@ -45,6 +48,7 @@ impl Store {
         if let Command::Edit(edit) = command {
             return self.try_edit(edit);
         }
+        // While a question to the user is open, the command must not advance the run beyond that question.
         let topics = self.apply_up_to_question(command)?;
         self.0.clock.pace().reset();
         self.notify_topics(topics);
@@ -67,8 +71,8 @@ impl Store {
         } else {
             self.apply_up_to_question(Command::Edit(edit))?;
         }
-        // A setting notice says that a parameter or a statement does not take effect as written. Only new notices about
-        // statements need a warning, because the parameters panel shows the notices about parameters.
+        // A "setting notice" says that a parameter or a scenario statement does not take effect as written. Warn about
+        // the statements whose notices are new. Parameters need no warning, because their panel shows the notices.
         self.warn_about_settings(|notice| notice.is_statement && !earlier_notices.contains(notice));
         self.update_view(ViewChange::Edited(self.read(|session| session.now())));
         self.announce_change();
@@ -95,8 +99,9 @@ impl Store {
         {
             self.0.undo.borrow_mut().record(State::Actions(Box::new(checkpoint)));
             // The remaining edits of a compound action reuse this id.
-            let continued = if compound.is_some() { Some(CompoundAction { takeover, id: Some(id) }) } else { None };
-            self.0.compound_action.set(continued);
+            let compound_with_id =
+                if compound.is_some() { Some(CompoundAction { takeover, id: Some(id) }) } else { None };
+            self.0.compound_action.set(compound_with_id);
         }
         result
     }
@@ -109,13 +114,15 @@ impl Store {
         result
     }
 
-    /// Applies `edit` to `variant`, and shows `variant` in place of the current run. Undo brings the current run back.
-    pub(crate) fn act_in(&self, mut variant: LiveRun, edit: EditCommand) -> Result<(), SessionError> {
-        variant.act(variant.new_action(), edit, Takeover::Conflicting)?;
+    /// Applies `edit` to `new_run`, and shows `new_run` in place of the current run. Undo brings the current run back.
+    pub(crate) fn act_in(&self, mut new_run: LiveRun, edit: EditCommand) -> Result<(), SessionError> {
+        new_run.act(new_run.new_action(), edit, Takeover::Conflicting)?;
+        // Undo must also restore the "variation", which is the starting point for replays under other settings.
         let variation = self.variation();
         let has_own_history_entry = true;
-        let session = self.swap_run(Box::new(variant), has_own_history_entry);
-        self.0.undo.borrow_mut().record(State::Run { session, variation, is_setting: false });
+        let old_run = self.swap_run(Box::new(new_run), has_own_history_entry);
+        // `is_setting` is false because the run was replaced by an action, not by a change of settings.
+        self.0.undo.borrow_mut().record(State::Run { session: old_run, variation, is_setting: false });
         self.announce_change();
         Ok(())
     }
@@ -154,7 +161,8 @@ impl Store {
         // Stop looped playback, which would rewind past the change before its effect is seen.
         self.0.clock.pace().set_loop(None);
         self.publish_link();
-        // An edited run needs a link, and the encoder is in the lazily loaded library. The user does not wait for it.
+        // An edited run needs a link, and the link's encoder is in the lazily loaded library. The library is downloaded
+        // in the background. The user is not waiting for the download, so a failure shows no notice.
         let is_awaited = false;
         self.request_library(is_awaited);
         self.notify_topics(Topics::ALL);

@@ -28,7 +28,8 @@ impl Pointing {
         self.word_targets.borrow().clone()
     }
 
-    /// Returns whether the user points at a word with exactly these `targets`, or at any of them in the cluster view.
+    /// Returns whether a word with these `targets` should be highlighted. That is the case if the pointer is on a word
+    /// with exactly the same targets, or if the pointer is on one of the targets in the cluster view.
     pub(crate) fn is_at(&self, targets: &[Target]) -> bool {
         *self.word_targets.borrow() == targets
             || self.element_targets.borrow().iter().any(|target| targets.contains(target))
@@ -37,7 +38,7 @@ impl Pointing {
     /// Replaces the vocabulary. Texts are then rendered again, so the word under the pointer is forgotten.
     pub(crate) fn set_vocabulary(&self, vocabulary: Vocabulary) {
         if *self.vocabulary() != vocabulary {
-            self.word_targets.take();
+            self.word_targets.replace(Vec::new());
             self.vocabulary.replace(Rc::new(vocabulary));
             self.listeners.notify(());
         }

@@ -11,7 +11,7 @@ pub(crate) struct Viewer {
     pub(crate) node: ProcessId,
     /// Whether the whole cluster is shown too.
     pub(crate) is_revealed: bool,
-    /// Whether a question asks what the node does with its next input.
+    /// Whether the user is asked to predict how the node reacts to its next input.
     pub(crate) is_deciding: bool,
 }
 
@@ -54,8 +54,8 @@ impl Store {
     /// Shows the view of the node that the URL `fragment` names. An embed may also name the node in its URL
     /// parameter `as`.
     pub(crate) fn view_as_addressed(&self, fragment: &str) {
-        let of_embed = || if self.settings().embedded { url::param("as") } else { None };
-        if let Some(name) = viewer_of(fragment).or_else(of_embed) {
+        let name_in_embed_url = || if self.settings().embedded { url::param("as") } else { None };
+        if let Some(name) = viewer_of(fragment).or_else(name_in_embed_url) {
             self.view_as_named(&name);
         }
     }

@@ -1,4 +1,7 @@
-//! The row above the caption: the user's actions, what the scenario will still do, Undo and Redo.
+//! The row above the caption. It lists the user's past actions and the scenario's upcoming actions, and has the Undo
+//! and Redo buttons.
+//!
+//! A "step" is a moment of the run that has a caption. A walkthrough is a sequence of steps.
 
 use super::narration::{interruption, return_button};
 use crate::i18n::count;
@@ -13,11 +16,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// How many of the user's latest actions are listed at first.
-const OWN_SHOWN: usize = 5;
+const USER_ACTIONS_SHOWN: usize = 5;
 /// How many of the scenario's next actions are listed at first.
-const UPCOMING_SHOWN: usize = 2;
+const UPCOMING_ACTIONS_SHOWN: usize = 2;
 /// How many further actions each click on "more" lists.
-const PAGE: usize = 20;
+const ACTIONS_PER_PAGE: usize = 20;
 
 /// The list of actions. It is hidden until there is an action, something to undo, or a walkthrough to return to.
 #[component]
@@ -28,27 +31,29 @@ pub(crate) fn ActionBar() -> Html {
     let actions =
         use_memo((store.version(), passed_edits), |_| store.read_run(LiveRun::action_list).unwrap_or_default());
     // How many further actions the user has asked to see in each list.
-    let extra = use_state_eq(|| 0);
+    let extra_count = use_state_eq(|| 0);
     let scroller = use_node_ref();
     use_effect_with((scroller.clone(), actions.own.len()), |(scroller, _)| show_latest(scroller));
 
     // If the user has interrupted a walkthrough, a button leads back to it.
     let way_back = if interruption(store).is_some() { return_button(store, "action-link step-return") } else { None };
+    // `own` has the user's actions. `dropped` has the scenario's actions that have been cancelled.
     let has_actions = !actions.own.is_empty() || !actions.dropped.is_empty() || !actions.upcoming.is_empty();
-    let has_edited_captions = store.can_undo(Direction::Back) && store.read_run(LiveRun::has_own_steps) == Some(true);
-    let has_undo = has_actions || has_edited_captions || store.has_undone_action();
-    if !has_undo && way_back.is_none() {
+    let has_custom_captions = || store.read_run(LiveRun::has_own_steps) == Some(true);
+    let has_edited_captions = store.can_undo(Direction::Back) && has_custom_captions();
+    let shows_undo_buttons = has_actions || has_edited_captions || store.has_undone_action();
+    if !shows_undo_buttons && way_back.is_none() {
         return Html::default();
     }
-    let hidden_own_count = actions.own.len().saturating_sub(OWN_SHOWN + *extra);
+    let hidden_own_count = actions.own.len().saturating_sub(USER_ACTIONS_SHOWN + *extra_count);
     let (earlier, own) = actions.own.split_at(hidden_own_count);
-    let shown_upcoming_count = actions.upcoming.len().min(UPCOMING_SHOWN + *extra);
+    let shown_upcoming_count = actions.upcoming.len().min(UPCOMING_ACTIONS_SHOWN + *extra_count);
     let (upcoming, later) = actions.upcoming.split_at(shown_upcoming_count);
     let more_button = |hidden: &[ListedAction]| {
-        let extra = extra.clone();
+        let extra_count = extra_count.clone();
         let label = store.text(&Text::key("actions.more").with("count", count(hidden.len())));
-        (!hidden.is_empty())
-            .then(|| text_button("action-link", "more", label, Callback::from(move |_| extra.set(*extra + PAGE))))
+        let show_more = move |_| extra_count.set(*extra_count + ACTIONS_PER_PAGE);
+        (!hidden.is_empty()).then(|| text_button("action-link", "more", label, Callback::from(show_more)))
     };
     html! {
         <div class="action-bar">
@@ -70,7 +75,7 @@ pub(crate) fn ActionBar() -> Html {
                 { restore_button(store, &actions.dropped) }
             </div>
             <div class="action-tools">
-                if has_undo {
+                if shows_undo_buttons {
                     { undo_button(store, "what-if.undo", Direction::Back) }
                     { undo_button(store, "what-if.redo", Direction::Forward) }
                 }
@@ -81,28 +86,29 @@ pub(crate) fn ActionBar() -> Html {
     }
 }
 
-/// Renders the button that edits the step at the cursor, or adds one there. The calling component must re-render
-/// when the time changes.
+/// Renders the button that edits the caption at the run's current time, or adds a caption there. The calling component
+/// must re-render when the time changes.
 pub(crate) fn caption_button(store: &Store, class: &'static str) -> Html {
     text_button(class, "caption", store.word(caption_title(store)), store.action(ViewChange::Open(Dialog::Caption)))
 }
 
-/// Returns the translation key of the caption button: "edit" if there is a step at the cursor, and otherwise "add".
+/// Returns the translation key of the caption button: "edit" if the current time has a step, and otherwise "add".
 fn caption_title(store: &Store) -> &'static str {
     let now = store.read(|session| session.now());
-    let is_generated =
-        store.generated_position().and_then(|position| position.current).is_some_and(|step| step.time == now);
-    if is_generated || store.read(|session| session.is_at_step()) { "caption.edit" } else { "caption.add" }
+    // Besides the steps that an author has written, the page generates steps from the run's events.
+    let generated_step = store.generated_position().and_then(|position| position.current);
+    let is_at_generated_step = generated_step.is_some_and(|step| step.time == now);
+    if is_at_generated_step || store.read(|session| session.is_at_step()) { "caption.edit" } else { "caption.add" }
 }
 
 /// Scrolls the lists so that the user's latest action is in view.
 fn show_latest(scroller: &NodeRef) {
     let Some(scroller) = scroller.cast::<Element>() else { return };
     let Some(list) = scroller.first_element_child() else { return };
-    // The first list has the user's actions. Scroll until its end is visible, with a tenth of the visible width left
-    // over for what follows.
+    // The first list has the user's actions. The end of this list must lie within the left 90% of the visible area. The
+    // remaining 10% show the beginning of the next list.
     let least_scroll = f64::from(list.scroll_width() - scroller.client_width() * 9 / 10);
-    // Scroll on to the start of an item, so that none is cut off at the left.
+    // Round the scroll position up to the left edge of an item, so that no item is cut off.
     let start = list.get_bounding_client_rect().left();
     let items = std::iter::successors(list.first_element_child(), Element::next_element_sibling);
     let item_start =
@@ -140,9 +146,12 @@ fn chips(store: &Store, actions: &[ListedAction]) -> Html {
     actions.iter().map(chip).collect()
 }
 
-/// Renders the button that puts the scenario's dropped actions back. Its tooltip lists up to [`PAGE`] of them.
+/// Renders the button that puts the scenario's dropped actions back. Its tooltip lists up to [`ACTIONS_PER_PAGE`] of
+/// them.
 fn restore_button(store: &Store, dropped: &[Text]) -> Option<Html> {
-    let title = store.text(&list(dropped.iter().take(PAGE).cloned())?);
+    // If no action has been dropped, `list` returns `None`, and there is no button.
+    let dropped_list = list(dropped.iter().take(ACTIONS_PER_PAGE).cloned())?;
+    let title = store.text(&dropped_list);
     let label = match dropped {
         [only] => Text::key("actions.restore-one").with("action", nested(only.clone())),
         _ => Text::key("actions.restore").with("count", count(dropped.len())),

@@ -55,11 +55,13 @@ pub(crate) fn Header(&HeaderProps { content }: &HeaderProps) -> Html {
     };
     // On a phone, the menus of a run leave no room for the link to the home page.
     let has_home_link = !(is_phone && is_run);
-    let is_home_current = false;
+    let is_current_page = false;
+    // No panel has a button of its own in the header, so the menu lists all panels.
+    let panels_with_button = &[];
     html! {
         <header class="header">
             if has_home_link {
-                { page_link("brand", "./".to_owned(), is_home_current, "Consistory".into(), Entry::Home.onclick(store)) }
+                { page_link("brand", "./".to_owned(), is_current_page, "Consistory".into(), Entry::Home.onclick(store)) }
             }
             if is_run {
                 { location::menus(store) }
@@ -78,7 +80,7 @@ pub(crate) fn Header(&HeaderProps { content }: &HeaderProps) -> Html {
                 </button>
             }
             if content == (Content::Exercise { has_panels: true }) {
-                { panel_menu(store, "panel.tabs", &[]) }
+                { panel_menu(store, "panel.tabs", panels_with_button) }
             }
             { more_menu(store, content, layout, section_links) }
         </header>
@@ -92,8 +94,9 @@ fn search_button(store: &Store) -> Html {
         <button type="button" class="button header-search" aria-label={title.clone()} onclick={Entry::Search.onclick(store)}>
             { icon(Icon::Search) }
             <span>{ title }</span>
+            // If single-key shortcuts are enabled, the button shows its key. The style sheet draws the key, so that the
+            // key is not part of the button's accessible name.
             if store.settings().single_keys {
-                // The style sheet draws the shortcut key, so that it is not part of the button's accessible name.
                 <span class="header-key"></span>
             }
         </button>
@@ -103,7 +106,8 @@ fn search_button(store: &Store) -> Html {
 /// Renders the menu with the entries that are not in the header bar itself. `section_links` are the links in the bar.
 fn more_menu(store: &Store, content: Content, layout: Layout, section_links: &[Entry]) -> Html {
     let is_phone = layout == Layout::Phone;
-    // A dialog's header is in the document together with the covered page's header, so their menus need different ids.
+    // While a dialog is open, the document has two headers: the dialog's and the page's. Their menus need different
+    // ids.
     let id = if content == Content::Dialog { "dialog-menu" } else { "more-menu" };
     let has_run = matches!(content, Content::Run | Content::Exercise { .. });
     let is_offered = |entry: &&Entry| match entry {

@@ -1,10 +1,11 @@
-//! Limits the canvas to the horizontal part of the view that is painted on. A smaller canvas is faster, because
-//! a browser without a GPU clears and copies the whole canvas in each frame.
+//! Makes the canvas only as wide as the things that are painted on it. A smaller canvas is faster, because a browser
+//! without a GPU clears and copies the whole canvas in each frame.
 
 use super::{Frame, Painter};
 use consistory_scene::Rect;
 
-/// The canvas's edges are at multiples of this many CSS pixels: a whole number of device pixels at usual zoom levels.
+/// The canvas's left and right edges are rounded to multiples of this many CSS pixels. At the usual zoom levels, the
+/// edges then fall exactly on device pixels.
 const GRID: f64 = 32.0;
 /// The margin on each side of what is painted, in radii of a message's glyph.
 const MARGIN_IN_GLYPH_RADII: f64 = 3.0;
@@ -45,8 +46,9 @@ impl Extent {
 }
 
 impl Painter {
-    /// Returns the extent of the canvas for a frame whose messages have been placed. Resizing is slow too, so the canvas
-    /// shrinks only when the view's width changes.
+    /// Returns the extent that the canvas needs for a frame. The frame's messages must already have their positions.
+    ///
+    /// Resizing a canvas is slow. The canvas therefore grows as needed, but shrinks only when the view's width changes.
     pub(super) fn extent_for(&self, frame: &Frame<'_>) -> Extent {
         let layout = frame.layout;
         // A dragged card, or a message without a laid-out route, can be anywhere in the view.
@@ -54,10 +56,11 @@ impl Painter {
         if frame.dragged.is_some() || has_unrouted_messages {
             return Extent { left: 0.0, right: layout.width };
         }
-        // The widths must be exactly equal, so their bits are compared.
+        // Comparing the bits tests the two floats for exact equality.
         let is_same_width = self.view_width.to_bits() == layout.width.to_bits();
         let previous = if is_same_width { self.extent } else { Extent::NONE };
-        self.painted_extent(frame).padded(MARGIN_IN_GLYPH_RADII * layout.glyph()).union(previous).within(layout.width)
+        let needed = self.painted_extent(frame).padded(MARGIN_IN_GLYPH_RADII * layout.glyph());
+        needed.union(previous).within(layout.width)
     }
 
     fn painted_extent(&self, frame: &Frame<'_>) -> Extent {
@@ -68,7 +71,8 @@ impl Painter {
         let drawn_items = self.layer.drawing.items.iter().map(|item| item.bounds).filter(|bounds| bounds.width > 0.0);
         // A mark is a message at its current position.
         let messages = self.marks.iter().map(|mark| mark.rect);
-        // A sprite is an animated item of a transition between two figures. It is widest at phase 0, its start.
+        // A sprite is an item that is animated while the figure changes. `sprites(0.0)` returns the sprites at the
+        // start of the animation, when they are widest.
         let sprites = self.transitions.iter().flat_map(|running| running.transition.sprites(0.0));
         let sprites = sprites.map(|sprite| sprite.visible.scaled(sprite.scale).translated(sprite.origin));
         let rects = cards.chain(routes).chain(drawn_items).chain(messages).chain(sprites);

@@ -1,4 +1,5 @@
-//! The tabs below the verdict. The first one shows the log file's original lines at the current time of the run.
+//! The tabs below the verdict on imported logs. The first tab shows the log lines that lead up to the run's current
+//! time.
 
 use crate::ui::elements::empty;
 use crate::ui::hooks::{Watch, use_store};

@@ -1,5 +1,5 @@
-//! Shows the verdict on a run that was read from log files. The run's leaders follow, and then notes on what the logs
-//! do not show.
+//! Shows the verdict on a run that was read from log files. Below the verdict are a list of the run's leaders, and
+//! notes on what the logs do not show.
 
 use crate::code::evidence::moment_button;
 use crate::code::results::list;
@@ -13,7 +13,8 @@ use consistory_session::Command;
 use consistory_session::words::args::{count, plain};
 use yew::prelude::*;
 
-/// How many tenures (periods in which one node was the leader) are listed at first. Each click on "more" adds as many.
+/// How many tenures are listed at first, and how many each click on "more" adds. A tenure is a period in which one node
+/// was the leader.
 const TENURES_PER_PAGE: usize = 10;
 
 #[derive(PartialEq, Properties)]
@@ -26,25 +27,25 @@ pub(super) struct VerdictProps {
 #[component]
 pub(super) fn Verdict(VerdictProps { run, line_notes }: &VerdictProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let listed = use_state(|| TENURES_PER_PAGE);
-    let alias = |id| {
+    let listed_count = use_state(|| TENURES_PER_PAGE);
+    let alias_note = |id| {
         // A node's alias is the name that it has in the log files.
         let alias = run.alias(id)?;
         Some(Text::key("log-page.alias").with("node", plain(run.names().name(id))).with("alias", plain(alias)))
     };
-    let aliases: Vec<Text> = (0..run.names().nodes()).map(ProcessId).filter_map(alias).collect();
+    let alias_notes: Vec<Text> = (0..run.names().nodes()).map(ProcessId).filter_map(alias_note).collect();
     html! {
         // The tab stop lets keyboard users scroll this section.
         <section class="program-text log-verdict" tabindex="0" aria-label={store.word("workspace.result")}>
             { heading(store, run) }
             { run.violation().map(|first| violation(store, first)) }
             <h3>{ store.word(if run.tenures().is_empty() { "log-page.no-leaders" } else { "log-page.leaders" }) }</h3>
-            <ol class="program-events">{ for run.tenures().iter().take(*listed).map(|tenure| tenure_item(store, run, tenure)) }</ol>
-            if run.tenures().len() > *listed {
-                { button(store, "button button-small", "log-page.more", Callback::from(move |_| listed.set(*listed + TENURES_PER_PAGE))) }
+            <ol class="program-events">{ for run.tenures().iter().take(*listed_count).map(|tenure| tenure_item(store, run, tenure)) }</ol>
+            if run.tenures().len() > *listed_count {
+                { button(store, "button button-small", "log-page.more", Callback::from(move |_| listed_count.set(*listed_count + TENURES_PER_PAGE))) }
             }
             <h3>{ store.word("log-page.notes") }</h3>
-            { list(store, &[run.notes(), aliases, line_notes.clone()].concat()) }
+            { list(store, &[run.notes(), alias_notes, line_notes.clone()].concat()) }
         </section>
     }
 }

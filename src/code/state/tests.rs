@@ -1,4 +1,7 @@
-//! Tests of the editor's transitions.
+//! Tests how events change the editor's state.
+//!
+//! The state does not open runs itself. It stores a request, a `Wanted`, which says what the page should open. For
+//! example, `Wanted::Paused` is a new paused run, and `Wanted::Outcome` is a failed or recorded run.
 
 use super::*;
 use consistory_programs::{Engine, EngineLimits, Interpreter, Stop, replay};
@@ -28,10 +31,14 @@ fn open_shared_program() -> State {
 }
 
 /// Applies an event, and returns the run that the state then asks for. `None` means that there is no new request.
-fn wanted_after(state: &mut State, event: Event) -> Option<Wanted> {
-    let before = state.wanted.clone();
+fn run_requested_after(state: &mut State, event: Event) -> Option<Wanted> {
+    let previous_request = state.wanted.clone();
     state.apply(event);
-    if state.wanted == before { None } else { state.wanted.clone().map(|(_, run)| run) }
+    if state.wanted == previous_request {
+        return None;
+    }
+    let (_request_id, run) = state.wanted.clone()?;
+    Some(run)
 }
 
 /// Starts a test, and returns its `TestFinished` event without applying that event.
@@ -66,45 +73,47 @@ fn a_draft_takes_the_place_of_the_starter() {
 #[test]
 fn a_loaded_editor_opens_a_run_unless_a_recording_is_open() {
     let mut state = open(Address::Draft(Workload::Echo));
-    assert_eq!(wanted_after(&mut state.clone(), Event::EditorLoaded), Some(Wanted::Paused));
-    assert_eq!(wanted_after(&mut state, recording_opened()), Some(Wanted::Outcome));
-    assert_eq!(wanted_after(&mut state, Event::EditorLoaded), None);
+    assert_eq!(run_requested_after(&mut state.clone(), Event::EditorLoaded), Some(Wanted::Paused));
+    assert_eq!(run_requested_after(&mut state, recording_opened()), Some(Wanted::Outcome));
+    assert_eq!(run_requested_after(&mut state, Event::EditorLoaded), None);
 }
 
 #[test]
 fn a_shared_program_is_executed_only_after_a_click() {
     let mut state = open_shared_program();
     for event in [Event::EditorLoaded, Event::StageSelected(1), options_changed(), Event::Replaced] {
-        assert_eq!(wanted_after(&mut state, event), None);
+        assert_eq!(run_requested_after(&mut state, event), None);
     }
     state.apply(Event::RunRequested);
-    assert_eq!(wanted_after(&mut state, Event::StageSelected(2)), Some(Wanted::Paused));
+    assert_eq!(run_requested_after(&mut state, Event::StageSelected(2)), Some(Wanted::Paused));
 }
 
 #[test]
 fn a_shared_run_is_replayed_until_its_program_or_its_options_change() {
     for change in [Event::Edited("own".to_owned()), Event::StageSelected(1)] {
         let mut state = open_shared_program();
+        // A second click on Run still replays the shared run.
         for _ in 0..2 {
-            assert_eq!(wanted_after(&mut state, Event::RunRequested), Some(Wanted::Shared("run".to_owned())));
+            assert_eq!(run_requested_after(&mut state, Event::RunRequested), Some(Wanted::Shared("run".to_owned())));
         }
         state.apply(change);
-        assert_eq!(wanted_after(&mut state, Event::RunRequested), Some(Wanted::Playing));
+        assert_eq!(run_requested_after(&mut state, Event::RunRequested), Some(Wanted::Playing));
     }
 }
 
 #[test]
 fn only_a_failure_takes_the_user_back_to_the_result() {
-    // The test without stages passes, and the test with Raft's stages fails.
-    for (stages, run, tab) in
+    // The test without stages passes, and the test with Raft's stages fails. After the pass, the open run and
+    // the user's tab stay. After the failure, the failed run opens in the Result tab.
+    for (stages, expected_run, expected_tab) in
         [(Vec::new(), Wanted::Current, Tab::Logs), (raft().stages(), Wanted::Outcome, Tab::Result)]
     {
         let mut state = open(Address::Challenge(raft()));
-        let end = start_test(&mut state, &stages);
+        let test_finished = start_test(&mut state, &stages);
         assert_eq!(state.tab, Tab::Result);
         state.apply(Event::TabSelected(Tab::Logs));
-        assert_eq!(wanted_after(&mut state, end), Some(run));
-        assert_eq!((state.tab, state.testing), (tab, None));
+        assert_eq!(run_requested_after(&mut state, test_finished), Some(expected_run));
+        assert_eq!((state.tab, state.testing), (expected_tab, None));
     }
 }
 
@@ -112,20 +121,21 @@ fn only_a_failure_takes_the_user_back_to_the_result() {
 fn an_interrupted_test_reports_nothing() {
     for interruption in [Event::TestStopped, Event::TestRequested, options_changed(), recording_opened()] {
         let mut state = open(Address::Draft(Workload::Echo));
-        let end = start_test(&mut state, &[]);
+        let test_finished = start_test(&mut state, &[]);
         let progress = state.testing.unwrap();
         state.apply(interruption);
+        // The interrupted test's progress and result arrive late. Both must be ignored.
         state.apply(Event::TestAdvanced(progress));
         assert_ne!(state.testing, Some(progress));
-        assert_eq!(wanted_after(&mut state, end), None);
+        assert_eq!(run_requested_after(&mut state, test_finished), None);
     }
 }
 
 #[test]
 fn a_result_outlasts_an_edit_and_a_change_of_stage_but_not_of_options() {
     let mut state = open(Address::Challenge(raft()));
-    let end = start_test(&mut state, &[]);
-    for event in [end, Event::Edited(String::new()), Event::StageSelected(1)] {
+    let test_finished = start_test(&mut state, &[]);
+    for event in [test_finished, Event::Edited(String::new()), Event::StageSelected(1)] {
         state.apply(event);
         assert!(state.outcome.is_some());
     }

@@ -14,10 +14,11 @@ pub(in crate::course) fn withheld(store: &Store, page: &Address, title: &str) ->
     if param("preview").is_none() || !assignment.withholds_in_preview(page) {
         return None;
     }
+    let link_to_next_item = super::onward(store);
     Some(html! {
         <Page title={title.to_owned()}>
             <p class="course-lead">{ store.word("course.assignment.withheld") }</p>
-            <div class="actions">{ super::onward(store) }</div>
+            <div class="actions">{ link_to_next_item }</div>
         </Page>
     })
 }

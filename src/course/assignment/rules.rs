@@ -12,8 +12,8 @@ pub(in crate::course) fn has_rule(store: &Store, rule: Rule) -> bool {
     current_assignment(store).is_some_and(|assignment| assignment.rules.contains(&rule))
 }
 
-/// Returns whether the page shows an item of an assignment that has any rule. Such an item offers neither its answer
-/// key nor a link that opens it outside the assignment.
+/// Returns whether the page shows an assignment's item, and the assignment has at least one rule. The page then offers
+/// no answer key, and no link that opens the item outside the assignment.
 pub(in crate::course) fn is_restricted(store: &Store) -> bool {
     let Some(assignment) = current_assignment(store) else { return false };
     let shows_item = assignment.open.is_some();
@@ -28,7 +28,7 @@ pub(in crate::course) fn lesson_handout(store: &Store, lesson: &Lesson, printer:
 /// Renders how the assignment is scored.
 pub(super) fn explanation(store: &Store, assignment: &Assignment) -> Html {
     let counts_first_answers = assignment.rules.contains(&Rule::FirstAnswers);
-    let lead = match (counts_first_answers, store.settings().embedded) {
+    let introduction_key = match (counts_first_answers, store.settings().embedded) {
         (false, false) => "course.assignment.lead",
         (false, true) => "course.assignment.lead-embedded",
         (true, false) => "course.assignment.lead-first",
@@ -36,7 +36,7 @@ pub(super) fn explanation(store: &Store, assignment: &Assignment) -> Html {
     };
     html! {
         <>
-            <p class="course-lead">{ store.word(lead) }</p>
+            <p class="course-lead">{ store.word(introduction_key) }</p>
             if !assignment.rules.is_empty() {
                 <ul class="course-points">{ for assignment.rules.iter().map(|rule| html! { <li>{ store.word(rule.summary()) }</li> }) }</ul>
             }

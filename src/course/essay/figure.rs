@@ -137,20 +137,26 @@ pub(super) fn LiveFigure(props: &FigureProps) -> Html {
     let is_question_open = question == QuestionState::Open;
     let state_handle = use_state_eq(|| FigureState::new(part, question));
     let state = *state_handle;
-    let follows_new_answer = state.follows_new_answer(question);
-    let (choice, opening) = state.clip(question);
-    let clip = match choice {
+    // Whether this figure shows the outcome of a question that the reader has just answered.
+    let is_new_outcome = state.follows_new_answer(question);
+    // `start_mode` says whether the clip is played slowly, played quickly, or shown at its end.
+    let (clip_choice, start_mode) = state.clip(question);
+    let clip = match clip_choice {
         ClipChoice::Own => part.clip(step),
         ClipChoice::BeforeQuestion => step.clip.clone(),
         ClipChoice::WithSlider(position) => step.whole_clip(Some(position)),
     };
-    let player = use_player(store, section.index, &clip, &step.staging, opening, is_question_open);
-    let counts_for_tasks = !is_question_open && part.has_controls();
-    let checked_from = if counts_for_tasks { player.span.as_ref().map(|span| span.end) } else { None };
-    use_task_checks(store, step, &section.record, checked_from);
+    let player = use_player(store, section.index, &clip, &step.staging, start_mode, is_question_open);
+    // A step may set tasks for the reader, such as "make sure that no server leads". Only a figure with controls checks
+    // the tasks, and only from the end of its clip onwards.
+    let checks_tasks = !is_question_open && part.has_controls();
+    let task_checks_start = if checks_tasks { player.span.as_ref().map(|span| span.end) } else { None };
+    use_task_checks(store, step, &section.record, task_checks_start);
     let stage = use_node_ref();
-    use_playback_in_view(store, &stage, if follows_new_answer { Zone::Visible } else { Zone::Middle });
-    use_scrolling_into_view(store, &stage, follows_new_answer);
+    // A new outcome plays as soon as it is visible. Any other figure plays only in the middle of the view.
+    let playback_zone = if is_new_outcome { Zone::Visible } else { Zone::Middle };
+    use_playback_in_view(store, &stage, playback_zone);
+    use_scrolling_into_view(store, &stage, is_new_outcome);
 
     // The scrubber covers the clip. If the clip is a single instant, the scrubber covers the run from time 0 up to that
     // instant.
@@ -168,7 +174,8 @@ pub(super) fn LiveFigure(props: &FigureProps) -> Html {
         store.apply(Command::Seek { to: start });
         store.update_view(ViewChange::Play(true));
     });
-    // Moving the slider stores its new position. It also skips the question, as the Skip button does.
+    // Moving the slider has two effects. The closure stores the slider's new position, and `reform` then calls
+    // `on_skip`, which skips the question.
     let on_move = on_skip.reform(move |position| state_handle.set(state.with_slider(position)));
     let on_skip = on_skip.reform(|_| ());
     let initial_slider = step.slider.as_ref().map(|slider| slider.initial);
@@ -220,8 +227,8 @@ fn use_scrolling_into_view(store: &Store, stage: &NodeRef, is_wanted: bool) {
     });
 }
 
-/// Raises the playback speed. The nodes react to the reader's faults only after a timeout. At a low speed, the reader
-/// would wait a long time for that reaction.
+/// Raises the playback speed. When the reader causes a fault, the nodes react only after a timeout. At a low speed, the
+/// reader would wait a long time for that reaction.
 fn speed_up(store: &Store) {
     store.update_view(ViewChange::Speed(store.read_view(|view| view.speed).max(SPEED_LONG)));
 }
@@ -229,9 +236,10 @@ fn speed_up(store: &Store) {
 /// Starts playback when the reader heals the network, because healing has no visible effect while the run is paused.
 #[hook]
 fn use_playback_after_healing(store: &Store, is_changed: bool) {
+    // If the run's last edit is the reader's healing, this is the number of that event.
     let heal_event = store.read_run(|run| {
-        let (step, _, edit) = run.timeline().edits().last()?;
-        (is_changed && matches!(edit, Edit::Heal)).then_some(step)
+        let (event_number, _, edit) = run.timeline().edits().last()?;
+        (is_changed && matches!(edit, Edit::Heal)).then_some(event_number)
     });
     let store = store.clone();
     use_effect_with(heal_event.flatten(), move |heal_event| {
@@ -254,7 +262,8 @@ fn actions(
         <div class="essay-actions">
             { speed_selector(store) }
             if let Some(on_skip) = on_skip {
-                // A step may have a separate figure for the outcome. The Skip button then lies over that figure.
+                // If the step has a separate figure for the outcome, no button is needed here. The outcome's figure is
+                // covered by a button that skips the question.
                 if part == Part::Whole {
                     { button(store, "button", "course.essay.skip", on_skip) }
                 }

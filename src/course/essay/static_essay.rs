@@ -1,5 +1,7 @@
-//! Makes a static essay interactive. Its HTML has a pre-rendered "still" body and the lesson's Markdown. This module
-//! renders a "live" body from the Markdown, which then replaces the still body.
+//! Makes a static essay interactive. A static essay is a lesson that was pre-rendered as an HTML page.
+//!
+//! The page contains the pre-rendered lesson, called the "still" body, and also the lesson's Markdown. This module
+//! renders an interactive "live" body from the Markdown. The live body then replaces the still body.
 
 use super::section::KnownSizes;
 use crate::app::{current_layout, listen_to_size, printing};
@@ -37,7 +39,8 @@ pub(crate) async fn start(library: Library, loader: Loader, components: Componen
     if !loader.load_language(language).await {
         return None;
     }
-    // `missing` returns an error that lists the protocols that are not loaded yet, and `with_protocols` loads them.
+    // Wait until the protocols are loaded. `missing` fails with a list of the protocols that are not loaded yet.
+    // `with_protocols` reacts to that error by downloading the listed protocols.
     loader.with_protocols(|| missing(&protocols)).await.ok()?;
 
     let has_formulas = document.has_formulas();
@@ -70,8 +73,8 @@ struct StaticEssayProps {
 #[component]
 fn StaticEssay(StaticEssayProps { store, components, lesson, still, live }: &StaticEssayProps) -> Html {
     let record = use_keyed_record(store, live.get_attribute("data-lesson"), |progress| &mut progress.lessons);
-    let sizes = use_memo((), |()| sizes(still));
-    let first = use_memo((), |()| first_visible(&sections(still)).unwrap_or(0));
+    let sizes = use_memo((), |()| read_sizes(still));
+    let first_visible_section = use_memo((), |()| first_visible(&sections(still)).unwrap_or(0));
     use_handout(store, {
         let lesson = lesson.clone();
         move |_, printer| handout::lesson(&lesson, printer)
@@ -79,13 +82,15 @@ fn StaticEssay(StaticEssayProps { store, components, lesson, still, live }: &Sta
     use_effect_with((), {
         let still = still.clone();
         let live = live.clone();
-        move |()| _ = Timeout::new(HIDDEN_MS, move || replace(&still, &live)).forget()
+        move |()| {
+            Timeout::new(HIDDEN_MS, move || replace(&still, &live)).forget();
+        }
     });
     html! {
         <ContextProvider<Store> context={store.clone()}>
             <ContextProvider<ComponentLoader> context={*components}>
                 <ContextProvider<KnownSizes> context={KnownSizes::clone(&sizes)}>
-                    { super::body(lesson, &record, *first) }
+                    { super::body(lesson, &record, *first_visible_section) }
                 </ContextProvider<KnownSizes>>
                 { lazy(LazyId::Definition) }
             </ContextProvider<ComponentLoader>>
@@ -103,7 +108,7 @@ fn first_visible(sections: &[Element]) -> Option<usize> {
 }
 
 /// Reads the sizes of the still figures.
-fn sizes(still: &Element) -> KnownSizes {
+fn read_sizes(still: &Element) -> KnownSizes {
     let sections = sections(still);
     let mut figures = Vec::new();
     for (index, section) in sections.iter().enumerate() {
@@ -133,6 +138,7 @@ fn replace(still: &Element, live: &Element) {
     // The live counterpart of the section being read, and the position at which it must end up.
     let anchor = first_visible(&old).and_then(|index| Some((new.get(index)?, top(&old[index]))));
     still.remove();
+    // The live sections take over the ids, so that links to sections keep working.
     for (old, new) in old.iter().zip(&new) {
         new.set_id(&old.id());
     }

@@ -19,7 +19,7 @@ type InputHandle = UseStateHandle<Option<Input>>;
 pub(super) fn report(store: &Store, upload: &Upload, input: &InputHandle) -> Html {
     let chosen = current_choices(input);
     let has_doubtful_header = upload.sheets().any(|sheet| sheet.uncertain_header().is_some());
-    let on_header = change(input, |chosen, event| chosen.has_no_header = is_checked(event));
+    let on_header_toggle = choice_handler(input, |chosen, event| chosen.has_no_header = is_checked(event));
     html! {
         <>
             if let Some(encoding) = upload.sheets().find_map(Sheet::legacy_encoding) {
@@ -34,7 +34,7 @@ pub(super) fn report(store: &Store, upload: &Upload, input: &InputHandle) -> Htm
             }
             if chosen.has_no_header || has_doubtful_header {
                 <label class="switch">
-                    <input type="checkbox" role="switch" checked={chosen.has_no_header} onchange={on_header} />
+                    <input type="checkbox" role="switch" checked={chosen.has_no_header} onchange={on_header_toggle} />
                     <span>{ store.word("course.grading.no-header") }</span>
                 </label>
             }
@@ -50,7 +50,7 @@ pub(super) fn after_error(store: &Store, input: &InputHandle) -> Html {
         if chosen.student_pattern.is_some() {
             { student_pattern(store, input) }
         } else if chosen != Choices::default() {
-            { button(store, "button", "course.grading.reset", change(input, |chosen, _| *chosen = Choices::default())) }
+            { button(store, "button", "course.grading.reset", choice_handler(input, |chosen, _| *chosen = Choices::default())) }
         }
     }
 }
@@ -60,12 +60,14 @@ pub(super) fn after_error(store: &Store, input: &InputHandle) -> Html {
 /// The option whose value is empty means "detect automatically". Detection may decide to grade several columns
 /// together. The sheet then has "joined" columns.
 fn link_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
-    // Offer detection if no single column describes its result, or if the teacher has overridden it.
+    // The option "detect automatically" is needed in two cases. If detection has joined several columns, it is the only
+    // option that can be shown as selected. If the teacher has chosen a column, it lets the teacher undo that choice.
     let offers_detection = sheet.has_joined_columns() || current_choices(input).column.is_some();
     let detected = offers_detection.then(|| (String::new(), store.word("course.grading.detected")));
     let columns = column_options(store, sheet, sheet.link_columns()).chain(detected).collect();
+    // A column's "selector" is the value of its option: the column's title, or its number if the title is not unique.
     let value = if sheet.has_joined_columns() { String::new() } else { sheet.selector(sheet.column()) };
-    let onchange = change(input, |chosen, event| chosen.column = entered(event));
+    let onchange = choice_handler(input, |chosen, event| chosen.column = entered(event));
     html! {
         <div class="course-field">
             { label(store, "", "course-column", "course.grading.column") }
@@ -83,7 +85,7 @@ fn student_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
     let detected = (String::new(), store.word("course.grading.detected"));
     let columns = [detected].into_iter().chain(column_options(store, sheet, &candidates)).collect();
     let value = current_choices(input).student_column.unwrap_or_default();
-    let onchange = change(input, |chosen, event| chosen.student_column = entered(event));
+    let onchange = choice_handler(input, |chosen, event| chosen.student_column = entered(event));
     html! {
         <div class="course-field">
             { label(store, "", "course-student-column", "course.grading.student-column") }
@@ -94,7 +96,7 @@ fn student_column(store: &Store, sheet: &Sheet, input: &InputHandle) -> Html {
 
 fn student_pattern(store: &Store, input: &InputHandle) -> Html {
     let value = current_choices(input).student_pattern.unwrap_or_default();
-    let onchange = change(input, |chosen, event| chosen.student_pattern = entered(event));
+    let onchange = choice_handler(input, |chosen, event| chosen.student_pattern = entered(event));
     html! {
         <>
             <label class="course-field">
@@ -122,7 +124,7 @@ fn entered(event: &Event) -> Option<String> {
 }
 
 /// Returns an event handler that changes the teacher's choices with `apply`. After a change, the file is graded again.
-fn change<E: 'static>(input: &InputHandle, apply: fn(&mut Choices, &E)) -> Callback<E> {
+fn choice_handler<E: 'static>(input: &InputHandle, apply: fn(&mut Choices, &E)) -> Callback<E> {
     let input = input.clone();
     Callback::from(move |event| {
         let mut changed = (*input).clone();

@@ -1,4 +1,5 @@
-//! The page of the history checker: a form for a file or pasted text, beside the verdicts on it.
+//! The page of the history checker. It has a form that takes a history as a file or as pasted text, and it shows the
+//! verdicts beside the form. The translation keys start with `own.`, because the history is the user's own.
 
 use super::import::{Import, use_import};
 use crate::browser::focus;

@@ -24,7 +24,9 @@ pub(super) enum Status {
     Idle,
     /// The input waits for the download of the parser.
     Loading,
+    /// The input has been run.
     Done(SqlReport),
+    /// The input could not be run.
     Refused(SessionError),
 }
 
@@ -60,7 +62,8 @@ impl Field {
     /// Called when the field gets the focus. The parser's download starts, so that it proceeds while the user types.
     /// The result of the previous input is cleared.
     pub(super) fn prepare(&self) {
-        let download = (self.store.loader().sql_runner)();
+        let load_sql_runner = self.store.loader().sql_runner;
+        let download = load_sql_runner();
         spawn_local(async {
             // A failed download is reported only later, when the input is run.
             download.await;
@@ -70,7 +73,7 @@ impl Field {
         }
     }
 
-    /// Keeps the focus in the field when something beside it is pressed, so that a phone's keyboard stays open.
+    /// Keeps the focus in the field when the user presses a nearby element. A phone's keyboard then stays open.
     pub(super) fn keep_focus(&self, event: &MouseEvent) {
         if event.target_dyn_into::<HtmlTextAreaElement>().is_none() {
             event.prevent_default();
@@ -91,8 +94,8 @@ impl Field {
         if event.is_composing() || event.shift_key() {
             return;
         }
-        // In a text of several lines, an arrow recalls an input only if the caret has no further line to move to. The
-        // browser counts the caret's position in UTF-16 units.
+        // The up arrow recalls an input only if the caret is in the first line, and the down arrow only if the caret is
+        // in the last line. The browser counts the caret's position in UTF-16 units.
         let units: Vec<u16> = self.text().encode_utf16().collect();
         let caret = self.element().and_then(|element| element.selection_start().ok()?).unwrap_or(0);
         let (before, after) = units.split_at(units.len().min(caret as usize));
@@ -121,8 +124,8 @@ impl Field {
         self.set_status(Status::Loading);
         let field = self.clone();
         spawn_local(async move {
-            let download = (field.store.loader().sql_runner)();
-            let result = match download.await {
+            let load_sql_runner = field.store.loader().sql_runner;
+            let result = match load_sql_runner().await {
                 Some(run_sql) => run_sql(&field.store, field.client, &text),
                 None => Err(download_failed()),
             };

@@ -1,4 +1,5 @@
-//! The settings above the diagram, and the panel that compares the outcomes of their values.
+//! Lets the user try the same run under other settings. A bar above the diagram changes one setting and replays the
+//! run. The panel "What if?" replays the run with every value of each setting, and compares the outcomes.
 
 mod bar;
 mod control;
@@ -17,7 +18,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The greatest length of a value's label that counts as narrow, such as "all".
+/// A value's label counts as narrow if it is at most this many Latin characters wide. An example is "all".
 const NARROW_LABEL: u32 = 3;
 
 /// Returns the controls of the settings in `names`. If `names` is empty, the protocol's main settings are used.
@@ -39,13 +40,14 @@ fn use_controls(store: &Store, names: Vec<String>) -> Rc<Vec<Control>> {
         })
     });
     use_memo((store.version(), applied_edit_count(store), names), |(.., names)| {
-        // These are the user's actions as they were before any replay under other settings.
+        // Every replay starts from the actions that the user originally performed. The "variation" holds those actions.
         let original_actions = store.variation().map(|variation| variation.actions);
         store.read_run(|run| Control::chosen(run, original_actions.as_deref(), names)).unwrap_or_default()
     })
 }
 
-/// Returns a label without its explanation, which either follows a colon or is in brackets at the end.
+/// Returns a label without its explanation. The explanation either follows a colon or is in brackets at the end. For
+/// example, "all: the whole ISR" becomes "all".
 fn short(store: &Store, label: &Text) -> String {
     let text = store.text(label);
     let ends_with_bracket = text.ends_with([')', '）']);

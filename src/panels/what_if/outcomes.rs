@@ -33,20 +33,27 @@ pub(crate) fn Outcomes() -> Html {
     let store = &use_store(Watch::topics(Topics::PARAMETERS.and(Topics::TIMELINE)).and_view());
     let controls = use_controls(store, Vec::new());
     let groups = groups(&controls);
+    // The "variation" is the starting point of each replay. It includes the user's original actions.
     let variation = use_memo(store.version(), |_| store.variation());
-    // The scenario that the sweep runs, usually as a link. A fault may name a message by its id, which would mean
-    // another message under other settings. Such a scenario is passed as a text without ids.
+    // The sweep usually gets its scenario as the run's link. That does not work if a fault names a message by its id,
+    // because the id would mean another message under other settings. The sweep then gets a scenario text without ids.
     let scenario = use_memo(store.version(), |_| {
         store.read_run(text_without_message_ids).flatten().or_else(|| store.link()).unwrap_or_default()
     });
     let results = use_results(store, (*variation).as_ref(), &groups);
     let rows = || groups.iter().flat_map(|group| &group.rows);
+    // `results.of` returns `None` while a row's replay is still being computed.
     let is_busy = rows().any(|row| results.of(&row.changes).is_none());
     let outcomes: Vec<Outcome> = rows().filter_map(|row| results.of(&row.changes)?.ok()).collect();
+    // An outcome's `end` is the virtual time at which the outcome was measured.
     let earliest_end = outcomes.iter().map(|outcome| outcome.end).min();
     let is_narrow = rows().all(|row| text_width(&short(store, &row.label)) <= NARROW_LABEL);
     let current = rows().find(|row| row.is_current()).and_then(|row| results.of(&row.changes)?.ok());
     let table = Table { store, results: &results, outcomes: &outcomes, current, end: earliest_end };
+    let render_group = |index: usize, group| {
+        let is_first = index == 0;
+        table.group(group, is_first)
+    };
     let panel_button = |title, panel| {
         button(store, "button button-small", title, store.callback(move |store, _| store.choose_panel(Some(panel))))
     };
@@ -55,7 +62,7 @@ pub(crate) fn Outcomes() -> Html {
             <h2 class="outcomes-title">{ store.word("what-if.title") }</h2>
             <p class="note">{ earliest_end.map(|end| single_seed_note(store, &scenario, sweep_axes(&controls, &results), &outcomes, end)) }</p>
             for (index, group) in groups.iter().enumerate() {
-                { table.group(group, index == 0) }
+                { render_group(index, group) }
             }
             <div class="actions">
                 { button(store, "button button-small", "what-if.share", store.action(ViewChange::Open(Dialog::Share))) }
@@ -84,22 +91,30 @@ fn sweep_axes(controls: &[Control], results: &Results) -> Vec<String> {
     controls.iter().cloned().filter_map(axis).take(AXES_MAX).collect()
 }
 
-/// Says that each row is a single run, with a link to the sweep that measures the worst finding over many seeds.
-fn single_seed_note(store: &Store, scenario: &str, axes: Vec<String>, outcomes: &[Outcome], end: Time) -> Html {
-    // A sweep can only measure a finding that has a metric. Damage is worse than any other finding.
+/// Renders a note which warns that each row is a single run with one seed, measured at the time `earliest_end`. The
+/// note links to a sweep that measures the worst finding over many seeds.
+fn single_seed_note(
+    store: &Store,
+    scenario: &str,
+    axes: Vec<String>,
+    outcomes: &[Outcome],
+    earliest_end: Time,
+) -> Html {
+    // A sweep can only measure a finding that has a metric. Among these findings, prefer one with the highest severity,
+    // which is `Damage`.
     let measurable =
         || outcomes.iter().flat_map(|outcome| &outcome.findings).filter(|finding| finding.metric.is_some());
     let first_damage = measurable().find(|finding| finding.severity == Severity::Damage);
     let worst = first_damage.or_else(|| measurable().next());
     let address =
         Address::default().with("metric", worst.and_then(|finding| finding.metric.clone())).with("vary", axes);
-    let longest = outcomes.iter().map(|outcome| outcome.end).max().unwrap_or(end);
-    let sweep = Subject::address_of(address, scenario.to_owned(), longest).to_string();
+    let latest_end = outcomes.iter().map(|outcome| outcome.end).max().unwrap_or(earliest_end);
+    let sweep = Subject::address_of(address, scenario.to_owned(), latest_end).to_string();
     let is_current_page = false;
     let caveat = Text::key("what-if.one-seed").with("seed", plain(store.read(|session| session.seed())));
     html! {
         <>
-            { store.text(&caveat.with("time", Arg::Time(end))) }{ " " }
+            { store.text(&caveat.with("time", Arg::Time(earliest_end))) }{ " " }
             { page_link("outcomes-sweep", sweep.clone(), is_current_page, store.word("what-if.sweep").into(), store.action(Action::Open(sweep))) }
         </>
     }

@@ -1,5 +1,7 @@
 //! The table that counts, for each isolation level, the orders (interleavings) of a script in which something goes
 //! wrong. A click on a count opens the shortest such order.
+//!
+//! Each row is an isolation level. Each column is a [`Trouble`], which is one way in which an order can go wrong.
 
 use super::{close_after, show_run};
 use crate::store::Store;
@@ -17,7 +19,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The approximate number of statements that the search executes before it yields to the browser.
-const STEPS_PER_TASK: usize = 300;
+const STATEMENTS_PER_TASK: usize = 300;
 
 /// A script that is compared by pointer, which is cheap enough for a component's properties.
 #[derive(Clone)]
@@ -74,7 +76,7 @@ pub(super) fn AllOrders(props: &AllOrdersProps) -> Html {
 fn continue_search(search: &Search) {
     let mut search = search.borrow_mut();
     if let Ok(orders) = &mut *search
-        && let Err(problem) = orders.advance(STEPS_PER_TASK)
+        && let Err(problem) = orders.advance(STATEMENTS_PER_TASK)
     {
         *search = Err(problem);
     }
@@ -115,24 +117,28 @@ fn table(store: &Store, orders: &Orders, search: &Search) -> Html {
 /// Renders how many orders have one kind of trouble at the isolation level with the index `level`. `is_done` says
 /// whether all orders have been tried at that level.
 fn cell(store: &Store, search: &Search, level: usize, result: &LevelResult, trouble: Trouble, is_done: bool) -> Html {
-    let troubled_orders = result.findings[trouble as usize].count;
-    if !is_done || troubled_orders == 0 {
+    // `findings` has one entry for each kind of trouble.
+    let order_count = result.findings[trouble as usize].count;
+    if !is_done || order_count == 0 {
         return html! { <span class={is_done.then_some("tone-good")}>{ if is_done { "0" } else { "…" } }</span> };
     }
     let search = search.clone();
     let onclick = store.callback(move |store, _| {
         let shortest = search.borrow().as_ref().ok().and_then(|orders| orders.shortest(level, trouble));
-        let opened = match shortest {
+        let open_result = match shortest {
             Some((script, overrides)) => show_run(store, &script, &overrides),
             None => Ok(()),
         };
-        close_after(store, opened);
+        // Close the dialog, and show the error if the run could not be opened.
+        close_after(store, open_result);
     });
-    let label = Text::key("sql.orders.open").with("count", count(troubled_orders));
+    let label = Text::key("sql.orders.open").with("count", count(order_count));
     let label = label.with("trouble", nested(trouble_name(trouble))).with("level", nested(result.name()));
+    // The translation `plain` consists only of its argument, so this text is just the number.
+    let number = Text::key("plain").with("text", count(order_count));
     html! {
         <button type="button" class="button button-small tone-bad" aria-label={store.text(&label)} title={store.text(&label)} {onclick}>
-            { store.text(&Text::key("plain").with("text", count(troubled_orders))) }
+            { store.text(&number) }
         </button>
     }
 }

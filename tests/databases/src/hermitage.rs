@@ -13,14 +13,16 @@ use std::path::Path;
 /// Checks the scripts of one engine in a checkout of <https://github.com/ept/hermitage>.
 pub(crate) fn check(engine: Engine, server: &mut dyn Server, folder: &Path) -> Result<()> {
     let path = folder.join(engine.id()).with_extension("md");
-    // `main` treats any argument that is not a number as this folder, so the error mentions both possibilities.
+    // The program's argument is either a number or Hermitage's folder. A mistyped number is taken for a folder and ends
+    // up here, so the error message mentions both.
     let page = std::fs::read_to_string(&path)
         .with_context(|| format!("expected a number, or Hermitage's folder: could not read {}", path.display()))?;
     // The parts alternate between prose and code. An SQL block's title is the last line of the prose before it.
     let parts: Vec<&str> = page.split("```").collect();
     let mut blocks = parts.chunks_exact(2).filter_map(|pair| {
-        let title = pair[0].trim().lines().last()?;
-        let code = pair[1].strip_prefix("sql")?;
+        let [prose, code_block] = pair else { return None };
+        let title = prose.trim().lines().last()?;
+        let code = code_block.strip_prefix("sql")?;
         Some((title, code))
     });
     let (_, setup) = blocks.next().context("the page has no setup")?;
@@ -41,8 +43,8 @@ pub(crate) fn check(engine: Engine, server: &mut dyn Server, folder: &Path) -> R
             Some(line) => println!("{title}\n  differs from its comment: {line}"),
             None => matching_comments += 1,
         }
-        // `real` can be shorter than `simulated`: the server's run stops when a blocked session is next to send a
-        // statement.
+        // `real` can be shorter than `simulated`. A blocked session cannot send anything, so the server's run stops if
+        // the next statement belongs to a blocked session.
         match simulated.iter().zip(&real).find(|(ours, theirs)| ours != theirs) {
             Some((ours, theirs)) => println!("{title}\n  simulator: {ours:?}\n  server:    {theirs:?}"),
             None => matching_server += 1,
@@ -85,6 +87,7 @@ fn execute(
     server.prepare_script(setup.trim().trim_end_matches(';'))?;
     let statement = |parsed: &consistory_sql::Statement| Statement {
         client: parsed.client.index() - 1,
+        // `text` is the statement in the simulator's syntax, and `sql` is the statement for the server.
         text: parsed.operation.clone(),
         sql: parsed.text.clone(),
     };
@@ -96,10 +99,14 @@ fn execute(
 /// does not mention is a mismatch too.
 fn contradicted_line<'a>(text: &'a str, script: &Script, states: &[States]) -> Option<&'a str> {
     script.statements().iter().enumerate().find_map(|(index, statement)| {
-        let line = text.lines().nth(statement.line? as usize - 1)?;
+        // Line numbers start at 1.
+        let line_number = statement.line? as usize;
+        let line = text.lines().nth(line_number - 1)?;
         let (_, comment) = line.split_once("--")?;
         let before = if index == 0 { States::default() } else { states[index - 1].clone() };
-        (!is_comment_true(comment, statement.client.index() - 1, &before, &states[index..])).then_some(line)
+        let client = statement.client.index() - 1;
+        let later = &states[index..];
+        if is_comment_true(comment, client, &before, later) { None } else { Some(line) }
     })
 }
 
@@ -123,6 +130,7 @@ fn has_rows_as_said(comment: &str, rows: &str) -> bool {
     if comment.to_lowercase().contains("returns nothing") && rows != NO_ROWS {
         return false;
     }
+    // Every row contains an `=`.
     let has_some_row = rows.contains('=');
     if comment.contains("newly inserted row") && !has_some_row {
         return false;
@@ -135,10 +143,12 @@ fn has_rows_as_said(comment: &str, rows: &str) -> bool {
 
 /// Returns whether a client gets a new error exactly when the comment says that it does.
 fn has_error_as_said(comment: &str, client: usize, before: &State, after: &State) -> bool {
-    // A comment can name several sessions, such as `T1` and `T2`. An error in the comment belongs to the last one
-    // named.
-    let is_named_last = comment.rsplit_once(" T").is_some_and(|(_, rest)| rest.starts_with(&(client + 1).to_string()));
-    let is_victim = comment.contains(&format!("T{} to abort with deadlock", client + 1));
+    // Client 0 is the session `T1`.
+    let session_number = (client + 1).to_string();
+    // A comment can name several sessions, such as `T1` and `T2`. An error that the comment mentions belongs to the
+    // session that is named last. The number of that session follows the comment's last " T".
+    let is_named_last = comment.rsplit_once(" T").is_some_and(|(_, after_t)| after_t.starts_with(&session_number));
+    let is_victim = comment.contains(&format!("T{session_number} to abort with deadlock"));
     if let State::Error(message) = after {
         let is_earlier_error = after == before;
         is_earlier_error || (is_named_last && comment.contains(message)) || (is_victim && message.contains("Deadlock"))

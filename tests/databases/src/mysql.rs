@@ -10,16 +10,20 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-/// The server's options. They turn off the network listener, access to files, and waiting for the disk. They also turn
+/// The server's options. They turn off the network listener, access to files, and syncing to disk. They also turn
 /// off the background thread that updates statistics, which could change a query's plan after its `EXPLAIN`.
 const SETTINGS: &str = "--skip-networking --mysqlx=OFF --secure-file-priv=NULL --sync-binlog=0 \
     --innodb-flush-log-at-trx-commit=0 --innodb-flush-method=nosync --innodb-doublewrite=OFF --innodb-use-native-aio=OFF \
     --innodb-redo-log-capacity=8M --innodb-lock-wait-timeout=600 --innodb-stats-auto-recalc=OFF";
 
-/// A shell script that runs `mysqld` and makes sure that it does not outlive this program. `mysqld` itself ignores
-/// Ctrl+C. The script starts the command in its arguments, waits until its own input is closed, and then kills the
-/// command. The input is closed even if this program is killed. The script also closes its own stderr, so that the log
-/// ends when the server exits.
+/// A shell script that runs `mysqld`, and kills it when this program ends. The script is needed because `mysqld`
+/// ignores Ctrl+C. Its commands are:
+///
+/// 1. `trap '' INT` makes the script itself survive Ctrl+C.
+/// 2. `"$@" &` starts the server in the background.
+/// 3. `exec 2>&-` closes the script's stderr, so that the log ends when the server exits.
+/// 4. `read -r _` waits until the script's input is closed. That happens even if this program is killed.
+/// 5. `kill -KILL $!; wait` kills the server, and waits until it is gone.
 const SUPERVISOR: &str = r#"trap '' INT; "$@" & exec 2>&-; read -r _; kill -KILL $!; wait"#;
 
 /// Returns the triggers that collect a table's changed rows in a session variable, because `MySQL` has no `returning`.
@@ -32,9 +36,10 @@ fn triggers(table: &str) -> [String; 3] {
     })
 }
 
-/// Lists the waits for locks. A row has the waiting thread, the waiting transaction and the blocking transaction. The
-/// query takes the thread from the waiting transaction's table lock, because the thread that is recorded with a lock
-/// request can belong to another transaction.
+/// Lists the waits for locks. A row has the waiting thread, the waiting transaction and the blocking transaction.
+///
+/// The server records a thread with each lock request, but that thread can belong to another transaction. The query
+/// therefore finds the waiting transaction's table lock, and takes the thread from there.
 const WAITS: &str = "select distinct thread_id, requesting_engine_transaction_id, blocking_engine_transaction_id \
     from performance_schema.data_lock_waits join performance_schema.data_locks \
     on engine_transaction_id = requesting_engine_transaction_id and lock_type = 'TABLE'";
@@ -80,6 +85,7 @@ impl Daemon {
         let output = output.with_context(|| format!("could not start {}", mysqld.display()))?;
         ensure!(output.status.success(), "mysqld failed: {}", String::from_utf8_lossy(&output.stderr));
         let mut command = Command::new("sh");
+        // The second "sh" becomes the script's `$0`. The arguments after it become `$@`.
         command.args(["-c", SUPERVISOR, "sh"]).arg(mysqld).args(&options).stdin(Stdio::piped()).stderr(Stdio::piped());
         let mut daemon = Self { supervisor: command.spawn()?, programs: programs.to_owned(), folder };
         daemon.wait_until_ready()?;
@@ -113,8 +119,8 @@ impl Daemon {
 
 impl Drop for Daemon {
     fn drop(&mut self) {
-        // `wait` closes the supervisor's input, and the supervisor then kills the server. Only a second call of `wait`
-        // could fail.
+        // `wait` closes the supervisor's input, and the supervisor then kills the server. An error is ignored, because
+        // `drop` cannot return it.
         let _ = self.supervisor.wait();
     }
 }
@@ -169,7 +175,8 @@ impl MySql {
         let mut observer = Session::connect(&daemon)?;
         observer.query("create database db; use db; create table t (k varbinary(8) primary key, v bigint)")?;
         observer.query(predicates::SERVER_TABLE)?;
-        observer.query(&["t", "numbers"].map(triggers).concat().join("; "))?;
+        let create_triggers = [triggers("t"), triggers("numbers")].concat();
+        observer.query(&create_triggers.join("; "))?;
         Ok(Self { clients, observer, settings, has_cycle: false, _daemon: daemon })
     }
 }
@@ -194,6 +201,7 @@ impl Server for MySql {
     }
 
     fn prepare_tables(&mut self, setup: &str, level: &str) -> Result<()> {
+        // The random tables are called `p` and `q`.
         self.observer
             .query(&format!("drop table if exists p, q;\n{setup}start transaction with consistent snapshot"))?;
         self.clients.iter_mut().try_for_each(|client| {
@@ -201,6 +209,7 @@ impl Server for MySql {
         })
     }
 
+    /// Returns whether the server's plan for `sql` matches `access`, which is the simulator's plan.
     fn has_plan(&mut self, sql: &str, access: &Access) -> Result<bool> {
         // Remove `FOR UPDATE` or `FOR SHARE`. If a unique key selects the row, `EXPLAIN` reads that row and would lock
         // it.
@@ -211,15 +220,16 @@ impl Server for MySql {
         let [_id, _select_type, _table, _partitions, join_type, _possible_keys, key, .., extra] = fields[..] else {
             return Ok(true);
         };
-        // The join type `NULL` means that no rows are scanned, as when a minimum or maximum is read from the end of an
-        // index.
+        // The join type `NULL` means that no rows are scanned. One such plan reads a minimum or maximum directly from
+        // the end of an index. `access.is_extreme` says whether the simulator does that.
         if join_type == "NULL" && (extra.contains("min/max") || extra.contains("optimized away")) {
             return Ok(access.is_extreme);
         }
         if join_type == "NULL" {
             return Ok(true);
         }
-        // `ALL` scans the whole table, and `index` a whole index.
+        // The join type `ALL` scans the whole table, and `index` scans a whole index. Any other type is a search, which
+        // reads only part of an index.
         let is_search = !matches!(join_type, "ALL" | "index");
         let is_same_index = match access.index.as_deref() {
             Some(index) => index == key,
@@ -243,17 +253,21 @@ impl Server for MySql {
             let count = end_words.next().unwrap_or_default();
             let changed_rows = end_words;
             let verb = self.clients[client].sql.split(' ').next();
+            // The result's format depends on the settings.
             return Some(match (self.settings, verb) {
+                // Both selected and changed rows are listed, as in `1=10 2=20`.
                 (Settings::Simplified | Settings::Hermitage, _) => {
                     State::rows(selected.iter().map(String::as_str).chain(changed_rows))
                 }
+                // For the random tables, a write reports only the number of changed rows.
                 (Settings::Defaults, Some("INSERT" | "REPLACE" | "UPDATE" | "DELETE")) => State::Rows(count.to_owned()),
                 (Settings::Defaults, _) => State::Rows(selected.join(";")),
             });
         };
         // Remove " at line N", which the client adds only in batch mode.
-        let (code, rest) = error.split_once(" at line ")?;
-        Some(State::Error(format!("ERROR {code}{}", rest.trim_start_matches(char::is_numeric))))
+        let (code, line_number_and_message) = error.split_once(" at line ")?;
+        let message = line_number_and_message.trim_start_matches(char::is_numeric);
+        Some(State::Error(format!("ERROR {code}{message}")))
     }
 
     fn are_blocked(&mut self, clients: &[usize], elapsed: Duration) -> Result<bool> {

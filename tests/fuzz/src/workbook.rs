@@ -12,7 +12,8 @@ use zip::{CompressionMethod, ZipWriter};
 /// Reads an input as an upload to the grader. Returns whether it was accepted.
 pub(crate) fn check(input: &[u8]) -> bool {
     let Some(archive) = pack(input) else { return false };
-    match upload::read("list", &archive, Options::default()) {
+    let file_name = "list";
+    match upload::read(file_name, &archive, Options::default()) {
         Ok(upload) => {
             assert!(!upload.submissions.is_empty());
             assert!(upload.notes.iter().all(|note| !english(&note.text).is_empty()));
@@ -63,6 +64,8 @@ pub(crate) fn seeds() -> Vec<Vec<u8>> {
          <table-cell formula='of:=HYPERLINK(\"#/p/abd\")'><a href='https://example.org/#/p/raft'>run</a></table-cell>\
          <covered-table-cell/></table-row></table>",
     ];
-    let files = ["s01/link.txt\n#/p/raft", "s02/a.md\n#/p/abd", "Ann_12_assignsubmission_file/run.scn\nprotocol raft"];
-    [excel.join("\0"), open_document.join("\0"), files.join("\0")].map(Vec::from).into()
+    let student_files =
+        ["s01/link.txt\n#/p/raft", "s02/a.md\n#/p/abd", "Ann_12_assignsubmission_file/run.scn\nprotocol raft"];
+    let join_files = |files: &[&str]| files.join("\0").into_bytes();
+    vec![join_files(&excel), join_files(&open_document), join_files(&student_files)]
 }

@@ -1,4 +1,5 @@
 //! Tests that the user can correct a pasted script before it runs, and that missing tables are proposed for it.
+//! `pasted.reading` is the script as the parser has understood it, in a form that the user can edit.
 
 use crate::support::{overrides, results_from};
 use consistory_session::{Session, open};
@@ -10,6 +11,7 @@ fn paste(text: &str) -> Pasted {
 }
 
 /// Runs a script. Returns the run, and the results of the statements after the setup, separated by ` | `.
+/// Statements whose result is a plain `ok`, such as `BEGIN` and `COMMIT`, are left out of the results.
 fn run(pasted: &Pasted) -> (Box<dyn Session>, String) {
     let script = pasted.script().unwrap();
     let mut session = pasted::open(&script, &pasted.overrides()).unwrap().session;
@@ -48,6 +50,7 @@ fn a_statement_moves_to_another_session_and_position() {
     assert_eq!(results_of(&pasted), "1 row | 2");
     pasted.reading.lines[1].text = "UPDATE a SET m = 2".to_owned();
     let error = pasted.script().expect_err("the column is unknown");
+    // The error points to `lines[1]`, the statement that was just changed.
     assert_eq!(pasted.reading.index_at(error.line.unwrap()), Some(1));
 }
 
@@ -59,14 +62,16 @@ fn a_script_can_be_recovered_from_its_run() {
          T1: BEGIN; SELECT t FROM a WHERE t = 'x\\\\y' FOR UPDATE\nT2: INSERT INTO a (t) VALUES ('z')",
     ));
     assert_eq!(results, "x\\y | waits");
-    let again = Pasted::of_run(&*session).unwrap();
+    let recovered = Pasted::of_run(&*session).unwrap();
     // The script's syntax has selected `MySQL`, and the recovered script keeps that engine.
-    assert!(again.overrides().settings.contains(&overrides("engine=mysql").settings[0]));
-    assert_eq!(results_of(&again), results);
+    let mysql_setting = &overrides("engine=mysql").settings[0];
+    assert!(recovered.overrides().settings.contains(mysql_setting));
+    assert_eq!(results_of(&recovered), results);
 }
 
 #[test]
 fn a_nested_begin_in_the_only_session_suggests_missing_session_names() {
+    // A "mark" is a session's name in front of a statement, such as `T1:`.
     let may_lack_marks = |text: &str| paste(&format!("CREATE TABLE a (n int);\n{text}")).reading.may_lack_marks();
     assert!(may_lack_marks("BEGIN; DELETE FROM a; BEGIN; COMMIT"));
     assert!(!may_lack_marks("BEGIN; COMMIT; BEGIN"));

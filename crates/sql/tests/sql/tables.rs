@@ -1,5 +1,8 @@
-//! Declared tables, their indexes, and the statements on them. An expected text lists the statements' results,
-//! separated by ` | `.
+//! Tests declared tables, their indexes, and the statements on them.
+//!
+//! An expected text lists the statements' results in the order in which they appear, separated by ` | `. Statements
+//! such as `BEGIN` and `COMMIT` have no entry. A statement that blocks has the entry `waits`, and gets a second entry
+//! when it finishes. Selected rows are separated by spaces, as in `2 3 9`.
 
 use crate::support::{check_script, report};
 
@@ -73,6 +76,7 @@ fn a_violated_check_constraint_fails_the_whole_statement() {
 
 #[test]
 fn innodb_locks_the_entries_and_gaps_of_the_index_that_it_uses() {
+    // T1 locks the rows that satisfy `condition`. T2 then sends `second_statement`, which either waits or does not.
     for (condition, second_statement, waits) in [
         ("aisle = 20", "INSERT INTO bins (id, aisle) VALUES (4, 15)", true),
         ("aisle = 20", "INSERT INTO bins (id, aisle) VALUES (4, 25)", true),
@@ -84,8 +88,10 @@ fn innodb_locks_the_entries_and_gaps_of_the_index_that_it_uses() {
         ("aisle = 20", "UPDATE bins SET qty = 0 WHERE id = 2", true),
         ("aisle = 20", "UPDATE bins SET qty = 0 WHERE aisle = 30", false),
         ("aisle = 20", "UPDATE bins SET aisle = 25 WHERE id = 1", true),
+        // A match in a unique index locks no gap. A search that finds nothing does lock a gap.
         ("tag = 'c'", "INSERT INTO bins (id, tag) VALUES (4, 'd')", false),
         ("tag = 'd'", "INSERT INTO bins (id, tag) VALUES (4, 'dd')", true),
+        // `qty` has no index, so the search scans and locks every row.
         ("qty = 6", "UPDATE bins SET qty = 0 WHERE id = 3", true),
     ] {
         let statements =
@@ -122,9 +128,9 @@ fn a_prefix_of_a_composite_key_locks_its_range() {
 
 #[test]
 fn an_insert_waits_for_the_transaction_that_has_its_unique_value() {
-    let script = |end| {
+    let script = |commit_or_rollback| {
         format!(
-            "T1: BEGIN; UPDATE bins SET tag = 'x' WHERE id = 1\nT2: INSERT INTO bins (id, tag) VALUES (4, 'x')\nT1: {end}"
+            "T1: BEGIN; UPDATE bins SET tag = 'x' WHERE id = 1\nT2: INSERT INTO bins (id, tag) VALUES (4, 'x')\nT1: {commit_or_rollback}"
         )
     };
     check(POSTGRES, &script("ROLLBACK"), "1 row | waits | 1 row");
@@ -138,14 +144,15 @@ fn an_insert_waits_for_the_transaction_that_has_its_unique_value() {
 
 #[test]
 fn an_upsert_waits_and_then_uses_the_committed_row() {
-    for (settings, ending, expected) in [
+    // `expected` has the result of T2's upsert, and then the quantity that T2 selects.
+    for (settings, conflict_clause, expected) in [
         (POSTGRES, "ON CONFLICT (tag) DO UPDATE SET qty = bins.qty + excluded.qty RETURNING qty", "3 | 3"),
         (POSTGRES, "ON CONFLICT DO NOTHING", "0 rows | 1"),
         // MySQL counts a row that an upsert updates as two affected rows.
         (MYSQL, "ON DUPLICATE KEY UPDATE qty = qty + VALUES(qty)", "2 rows | 3"),
     ] {
         let statements = format!(
-            "T1: BEGIN; INSERT INTO bins VALUES (4, 0, 'x', 1)\nT2: INSERT INTO bins VALUES (5, 0, 'x', 2) {ending}
+            "T1: BEGIN; INSERT INTO bins VALUES (4, 0, 'x', 1)\nT2: INSERT INTO bins VALUES (5, 0, 'x', 2) {conflict_clause}
              T1: COMMIT\nT2: SELECT qty FROM bins WHERE tag = 'x'"
         );
         check(settings, &statements, &format!("1 row | waits | {expected}"));

@@ -9,9 +9,11 @@ use std::time::Duration;
 /// The number of events after which the frame rate is measured again.
 const LATE_EVENTS: u64 = 100_000;
 
-/// Crashes a running node. Returns the milliseconds until the generated caption has been painted. A timeout that is
-/// set during an animation frame fires after that frame's paint.
-const TIME_CRASH: &str = "const [done] = arguments;
+/// A script that crashes a running node, and returns the milliseconds until the generated caption has been painted.
+///
+/// The script looks for the caption in each animation frame. It then stops the clock in a `setTimeout`, because that
+/// callback runs only after the frame has been painted.
+const MEASURE_CRASH: &str = "const [done] = arguments;
     const buttons = [...document.querySelectorAll('.card-actions button')];
     const crash = buttons.find((button) => button.textContent === 'Crash');
     const caption = () => document.querySelector('.step-text').textContent;
@@ -26,7 +28,7 @@ fn time_crash(browser: &Browser) -> f64 {
     // Focusing the card of a running node shows its Crash button.
     browser.call_on(".card-up", "focus()");
     browser.settle();
-    browser.execute_async(TIME_CRASH, &[]).as_f64().expect("a time in milliseconds")
+    browser.execute_async(MEASURE_CRASH, &[]).as_f64().expect("a time in milliseconds")
 }
 
 /// Measures the time from the user's first action, a crash, until its caption appears. The crash happens late in each
@@ -60,7 +62,8 @@ pub(crate) fn playback() {
             browser.select("Speed", speed);
             page.play();
             let frames = Frames::record(&browser, Duration::from_secs(8));
-            let unit = format!("frames/s at {speed}, up to event {}", page.pause().steps);
+            let paused_at = page.pause();
+            let unit = format!("frames/s at {speed}, up to event {}", paused_at.steps);
             print(&format!("narrated_{name}_fps"), frames.rate(), &unit);
         }
     }

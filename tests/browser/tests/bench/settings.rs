@@ -6,13 +6,16 @@ use serde_json::json;
 
 /// Changes the setting with the index `arguments[0]`. Returns the milliseconds until the replay has been painted, or `null`
 /// if there is no such setting. A list or a slider moves to a neighbouring value, and other controls are clicked.
-const TIME_CHANGE: &str = "const [index, done] = arguments;
+/// The Undo button appears together with the replay, so the script waits for that button.
+const MEASURE_CHANGE: &str = "const [index, done] = arguments;
     const setting = document.querySelectorAll('.setting')[index];
     if (!setting) return done(null);
     const field = setting.querySelector('select, [type=range]');
     const start = performance.now();
     if (field) {
-        field.value = field.value === '0' ? 1 : field.value - 1;
+        const position = field.value;
+        const isAtFirstPosition = position === '0';
+        field.value = isAtFirstPosition ? 1 : position - 1;
         for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }));
     } else {
         setting.querySelector('input, [aria-pressed=false]').click();
@@ -36,11 +39,13 @@ pub(crate) fn change() {
 /// Changes each setting in turn and undoes the change. Returns the longest time, in milliseconds.
 fn slowest_change(browser: &Browser) -> f64 {
     seek_late(browser);
-    let change = |index: u32| {
+    let time_change = |index: u32| {
         browser.settle();
-        let time = browser.execute_async(TIME_CHANGE, &[json!(index)]).as_f64()?;
+        let time = browser.execute_async(MEASURE_CHANGE, &[json!(index)]).as_f64()?;
         browser.click("button", "Undo");
         Some(time)
     };
-    (0..).map_while(change).fold(0.0, f64::max)
+    // `time_change` returns `None` once the index is past the last setting.
+    let times = (0..).map_while(time_change);
+    times.fold(0.0, f64::max)
 }

@@ -1,4 +1,5 @@
-//! `fences.js` turns fenced code blocks, as static site generators mark them up, into embedded runs.
+//! Tests `fences.js`, which turns a site's code blocks into embedded runs. The page `fences.html` has code blocks in
+//! the markup of several static site generators.
 
 use crate::embed_hosts::wait_for;
 use consistory_browser_tests::{Browser, Engine, sites};
@@ -6,11 +7,12 @@ use serde_json::json;
 
 /// Returns the ids of the sections of `fences.html` that were not converted correctly. A section with a `data-run`
 /// attribute must show that run and hide its code block. Any other section must keep its code block visible.
-/// The script's last comparison parses as `isHidden !== ('run' in section.dataset)`.
 const WRONG_SECTIONS: &str = "return [...document.querySelectorAll('section')].filter((section) => {
         const runs = [...section.querySelectorAll('consistory-run')].map((run) => run.getAttribute('run') ?? run.text);
         const isHidden = section.firstElementChild.style.display === 'none';
-        return runs.join() !== (section.dataset.run ?? '') || isHidden !== 'run' in section.dataset;
+        const expectedRun = section.dataset.run ?? '';
+        const shouldBeHidden = 'run' in section.dataset;
+        return runs.join() !== expectedRun || isHidden !== shouldBeHidden;
     }).map((section) => section.id)";
 
 /// Code blocks become runs. A run survives a change of theme and a re-render of its block, and is removed with its
@@ -23,6 +25,7 @@ pub(crate) fn blocks_become_runs(engine: Engine) {
     browser.load(&host.address());
     let titles = "return [...document.querySelectorAll('main iframe')].map((frame) => frame.title)";
     wait_for(&browser, "return Boolean(customElements.get('consistory-run'))", &json!(true));
+    // The page imitates a React site. `fences.js` must not change such a page until `data-has-hydrated` is true.
     assert_eq!(browser.execute(titles, &[]), json!([]), "React has not hydrated the page yet");
     browser.execute("document.documentElement.dataset.hasHydrated = true", &[]);
     wait_for(&browser, titles, &json!(["Raft: a timeout"]));
@@ -46,7 +49,11 @@ pub(crate) fn blocks_become_runs(engine: Engine) {
     // The run ends at 100 ms, so playback from 99 ms stops there.
     call("seek(99)");
     call("play()");
-    let state = browser.wait_until("the end", || Some(call("get('state')")).filter(|state| state["playing"] == false));
+    let state = browser.wait_until("the end", || {
+        let state = call("get('state')");
+        let has_stopped = state["playing"] == false;
+        has_stopped.then_some(state)
+    });
     assert_eq!(state["time"], json!(100));
     call("seek(42)");
     wait_for_theme("light");

@@ -19,7 +19,7 @@ pub(crate) fn a_remote_crash_is_hidden_until_revealed(engine: Engine) {
     let shown = browser.execute("return document.querySelector('main').innerText.toLowerCase()", &[]);
     let shown = shown.as_str().expect("text");
     assert!(!shown.contains("crash") && !shown.contains("partition"), "{shown}");
-    assert_eq!(accessibility_violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), Vec::<String>::new());
 
     wait_for_condition(&browser, "location.hash.endsWith('as=n3')");
     let link = browser.execute("return location.hash", &[]);

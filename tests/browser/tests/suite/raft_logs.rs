@@ -11,7 +11,7 @@ pub(crate) fn a_dropped_log_is_checked_stepped_and_exported(engine: Engine) {
     let site = sites::plain();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    // One command is replaced by HTML, which must be shown as text and escaped in the export.
+    // Replace the log's command `x = 2` by HTML. The page must show the HTML as text, and the export must escape it.
     drop_file(&browser, "#stage", "test.log", &EXAMPLE.replace("x = 2", "<b>2"));
     wait_for_text(&browser, ".log-verdict", "without the committed entry 2 of term 1 (<b>2)");
     wait_for_text(&browser, ".step-text", "Leader Completeness");
@@ -21,7 +21,7 @@ pub(crate) fn a_dropped_log_is_checked_stepped_and_exported(engine: Engine) {
     assert!(String::from_utf8(downloads.wait_for("consistory-stage.svg")).unwrap().contains("&lt;b"));
     browser.call_on("dialog[open]", "close()");
 
-    // Go to the event at 590 ms. The next step is at 600 ms.
+    // Go to the event at 590 ms. From there, Next leads to the caption at 600 ms.
     browser.call_on(".log-verdict button[aria-label*='590.0']", "click()");
     browser.click("button", "Next");
     wait_for_text(&browser, ".step-text", "n1 votes for n2");
@@ -34,7 +34,7 @@ pub(crate) fn a_dropped_log_is_checked_stepped_and_exported(engine: Engine) {
     browser.settle();
     assert_eq!(
         [layout_problems(&browser), untranslated(&browser), accessibility_violations(&browser)].concat(),
-        [""; 0]
+        Vec::<String>::new()
     );
     page.assert_no_errors();
 

@@ -17,6 +17,8 @@ const BOOK: &str = "<script>
       source.postMessage({ subject: 'SPLICE.getState.response', message_id, state: window.kept?.state }, '*');
     });
     </script>";
+/// An assignment with three rules and three items: a quiz, a lesson and a challenge. The quiz's address,
+/// `quiz?topics=models&count=1`, is percent-encoded.
 const ASSIGNMENT: &str = "#/course/assignment?rule=first-answers&rule=new-exercises&rule=no-hints&seed=ann\
     &item=quiz%3Ftopics%3Dmodels%26count%3D1&item=lesson/raft-elections&item=challenge/elect-n3";
 
@@ -37,12 +39,15 @@ pub(crate) fn host_gets_the_score_and_restores_the_answers(engine: Engine) {
     browser.click("link", "Continue");
     // The quiz asks which consistency models a history satisfies. With this seed, selecting none is the right answer.
     browser.click("button", "Check answer");
+    // Retake the quiz. The second attempt has the seed `ann/2`.
     browser.click("button", "New exercises");
     wait_for_text(&browser, ".course-kicker", "seed ann/2");
     browser.leave_frame();
     // The three items are worth 100 points each. The learner has earned 100 for the quiz, and 14 for answering one of
-    // the lesson's seven questions. The script waits until the stored state contains `-100cr1-`, the entry of the
-    // solved quiz. It then converts the score from a fraction to points.
+    // the lesson's seven questions. The reported score is a fraction of the 300 points.
+    //
+    // The script first waits until the stored state has the quiz's entry, `100cr1`. The entry means 100 percent,
+    // complete (`c`), and one retake (`r1`).
     let points = "return window.kept?.state.includes('-100cr1-') ? Math.round(300 * kept.score) : null";
     assert_eq!(browser.wait_until("the report", || browser.execute(points, &[]).as_u64()), 114);
 
@@ -50,10 +55,12 @@ pub(crate) fn host_gets_the_score_and_restores_the_answers(engine: Engine) {
     browser.execute("const frame = document.querySelector('iframe'); frame.replaceWith(frame.cloneNode())", &[]);
     browser.enter_frame();
     wait_for_text(&browser, ".course-page", "Score: 38%");
+    // The lesson continues where the learner left it.
     browser.click("link", "Continue");
     wait_for_text(&browser, ".course-article h2", "Step 3 of");
     browser.call_on(".course-assignment a", "click()");
     browser.click("link", "Get n3 elected");
+    // The challenge has loaded once its list of actions says "None yet". The rule `no-hints` must hide its hints.
     wait_for_text(&browser, ".course-article", "None yet");
     assert_eq!(browser.execute("return document.querySelector('.course-hints') === null", &[]), json!(true));
 }

@@ -7,8 +7,9 @@ use serde_json::json;
 const ACKS: &str = "document.querySelector('[data-setting=acks] [aria-pressed=true]')?.textContent";
 /// The value of `acks` in the panel of parameters.
 const ACKS_IN_PANEL: &str = "document.getElementById('start-acks-0')?.value";
-/// The CSS classes of the first three results in the table of outcomes, once it has been computed.
-const FIRST_ROWS: &str = "[...document.querySelectorAll('[aria-busy=false] .outcome-result')].slice(0, 3)
+/// The CSS classes of the first three results in the table of outcomes, once it has been computed. Commas
+/// separate the results.
+const OUTCOME_CLASSES: &str = "[...document.querySelectorAll('[aria-busy=false] .outcome-result')].slice(0, 3)
     .map(row => row.firstChild.className).join()";
 /// The value shown beside the slider of the election timeout.
 const TIMEOUT: &str = "document.querySelector('.setting-value')?.textContent";
@@ -37,6 +38,7 @@ pub(crate) fn a_setting_replays_the_users_actions(engine: Engine) {
     browser.click("button", "Undo");
     page.wait_for_position("the edited run", |position| *position == edited);
     wait_for(&browser, ACKS_IN_PANEL, "1");
+    // The browser's Back button reverts the Undo, and so returns to the replay.
     browser.execute("history.back()", &[]);
     page.wait_for_position("the replay again", |position| *position == replayed);
     wait_for(&browser, ACKS_IN_PANEL, "all");
@@ -45,8 +47,8 @@ pub(crate) fn a_setting_replays_the_users_actions(engine: Engine) {
     // Panel 12 is the table of outcomes. It shows a harmful outcome for `acks=0` and `acks=1`, and a good outcome for
     // `acks=all`.
     page.set_fragment("#/p/kafka/acks-one?t=0ms&panel=12");
-    wait_for(&browser, FIRST_ROWS, "outcome-damage outcome-differs,outcome-damage outcome-differs,outcome-good");
-    assert_eq!(layout_problems(&browser), [""; 0]);
+    wait_for(&browser, OUTCOME_CLASSES, "outcome-damage outcome-differs,outcome-damage outcome-differs,outcome-good");
+    assert_eq!(layout_problems(&browser), Vec::<String>::new());
     browser.click("button", "Open “all” side by side*");
     wait_for(&browser, "String(document.querySelectorAll('.versus-run').length)", "2");
     page.assert_no_errors();

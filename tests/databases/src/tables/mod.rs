@@ -1,5 +1,5 @@
-//! Draws SQL scripts on random tables, and compares the simulator's results with those of a server that has its default
-//! settings.
+//! Generates random tables and random SQL scripts. Each script runs in the simulator and on a server with default
+//! settings, and the results are compared.
 
 mod random;
 
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 /// The number of attempts to add a statement to a script.
-const DRAWS: usize = 24;
+const STATEMENT_ATTEMPTS: usize = 24;
 /// Makes a fourth simulated session hold a snapshot, so that deleted rows are never purged. On the `MySQL` server, the
 /// observing session does the same.
 const OBSERVER: &str = "T4: START TRANSACTION WITH CONSISTENT SNAPSHOT";
@@ -34,14 +34,15 @@ struct RandomScript {
 }
 
 impl RandomScript {
-    /// Draws statements for clients that are not blocked. Two transactions never wait for the same third one. At the
-    /// end, each client commits, and the tables are read.
+    /// Generates a script by giving random statements to random clients. At the end, each client commits, and the
+    /// tables are read.
     fn new(engine: Engine, seed: u64) -> Result<Self> {
         let uses_sql = true;
         let mut random = Random::new(engine, seed, uses_sql);
         let level = random.pick(&LEVELS);
         let table_count = if random.below(4) == 0 { 2 } else { 1 };
-        let tables: Vec<_> = ["p", "q"][..table_count].iter().map(|name| random.table(name)).collect();
+        let table_names = &["p", "q"][..table_count];
+        let tables: Vec<_> = table_names.iter().map(|name| random.table(name)).collect();
         let setup: String = tables.iter().map(|table| table.setup.as_str()).collect();
         let observer = if engine == Engine::MySql {
             format!("T4: SET TRANSACTION ISOLATION LEVEL REPEATABLE READ\n{OBSERVER}")
@@ -50,15 +51,18 @@ impl RandomScript {
             "T4: COMMIT".to_owned()
         };
         let mut model = Model::of_script(engine, level, &format!("{setup}{observer}"))?;
-        let mut drawn = Self { seed, level, setup, statements: Vec::new(), states: Vec::new(), accesses: Vec::new() };
-        for _ in 0..DRAWS {
+        let mut generated =
+            Self { seed, level, setup, statements: Vec::new(), states: Vec::new(), accesses: Vec::new() };
+        for _ in 0..STATEMENT_ATTEMPTS {
             let client = random.below(CLIENTS);
-            let has_failed = engine == Engine::Postgres && matches!(model.states[client], State::Error(_));
-            let is_open = model.is_in_transaction(client);
-            // A wider range makes an arm more likely.
+            // In PostgreSQL, an error aborts the whole transaction.
+            let is_aborted = engine == Engine::Postgres && matches!(model.states[client], State::Error(_));
+            let is_in_transaction = model.is_in_transaction(client);
+            // A client outside a transaction begins one in 17 of 20 cases. A client in a transaction commits in 3 of 20
+            // cases, and rolls back in 1 of 20. In the remaining cases, the client reads or writes a table.
             let sql = match random.below(20) {
-                _ if has_failed => "rollback".to_owned(),
-                0..=16 if !is_open => "begin".to_owned(),
+                _ if is_aborted => "rollback".to_owned(),
+                0..=16 if !is_in_transaction => "begin".to_owned(),
                 0..=2 => "commit".to_owned(),
                 3 => "rollback".to_owned(),
                 _ => {
@@ -66,25 +70,27 @@ impl RandomScript {
                     random.statement(table)
                 }
             };
-            drawn.add(&mut model, engine, client, sql)?;
+            generated.add(&mut model, engine, client, sql)?;
         }
         // A blocked client can commit only after its blocker has committed. So go through all clients `CLIENTS` times.
         for client in (0..CLIENTS).cycle().take(CLIENTS * CLIENTS) {
             if model.is_in_transaction(client) || matches!(model.states[client], State::Error(_)) {
-                drawn.add(&mut model, engine, client, "commit".to_owned())?;
+                generated.add(&mut model, engine, client, "commit".to_owned())?;
             }
         }
         tables
             .iter()
-            .try_for_each(|table| drawn.add(&mut model, engine, 0, format!("SELECT * FROM {}", table.name)))?;
-        Ok(drawn)
+            .try_for_each(|table| generated.add(&mut model, engine, 0, format!("SELECT * FROM {}", table.name)))?;
+        Ok(generated)
     }
 
-    /// Appends a statement, unless its client is blocked or it would make two transactions wait for the same one.
+    /// Appends a statement. The statement is skipped if its client is blocked. It is also skipped if two transactions
+    /// would then be waiting for the same blocker.
     fn add(&mut self, model: &mut Model, engine: Engine, client: usize, sql: String) -> Result<()> {
         if model.states[client] == State::Blocked {
             return Ok(());
         }
+        // Translate the SQL into the simulator's syntax. The parser needs a whole script, and any session name will do.
         let script = Script::read(&format!("{}T1: {sql}", self.setup), engine.to_parser_engine());
         let script = script.map_err(|error| anyhow::anyhow!("{sql}: {error:?}"))?;
         let statement = Statement { client, text: script.statements()[0].operation.clone(), sql };
@@ -132,8 +138,9 @@ impl RandomScript {
         states
     }
 
-    /// Runs the script on a server, and stops at the first difference. Returns the verdict and a flag. The flag is
-    /// `true` if the server has used another query plan than the simulator for any statement up to that point.
+    /// Runs the script on a server, and stops at the first difference. Returns `(verdict, has_other_plan)`.
+    /// `has_other_plan` is true if the server and the simulator have used different query plans for any statement so
+    /// far.
     fn compare(&self, server: &mut dyn Server) -> Result<(&'static str, bool)> {
         server.prepare_tables(&self.setup, &self.level.replace('-', " "))?;
         let mut states = States::default();
@@ -141,6 +148,8 @@ impl RandomScript {
         let mut has_other_plan = false;
         let mut verdict = IDENTICAL;
         for (index, statement) in self.statements.iter().enumerate() {
+            // A plain read takes no locks with `FOR UPDATE` or `FOR SHARE`, and has no `LIMIT`. With a `LIMIT`, the
+            // plan could decide which rows are returned.
             let is_plain_read = statement.sql.starts_with("SELECT")
                 && !statement.sql.contains(" FOR ")
                 && !statement.sql.contains("LIMIT");
@@ -155,22 +164,26 @@ impl RandomScript {
             if self.normalised(index, &states) == self.normalised(index, &self.states[index]) {
                 continue;
             }
-            let our_victims = new_victims(&self.statements, &self.states, index);
-            let their_victims = new_victims(&self.statements, &real, index);
+            let simulator_victims = new_victims(&self.statements, &self.states, index);
+            let server_victims = new_victims(&self.statements, &real, index);
             // Whether a waiting client has continued, on the server or in the simulator.
             let has_resumed =
                 |client: &usize| states[*client] != State::Blocked || self.states[index][*client] != State::Blocked;
-            // Count the clients whose statements can now continue: those that were waiting, except the deadlock
-            // victims. After a deadlock, the current statement can continue too, because it was waiting when it closed
-            // the cycle.
-            let deadlocked_sender = if their_victims.is_empty() { None } else { Some(&statement.client) };
+            // Find the clients that may have continued during this statement. The candidates are the clients that were
+            // already waiting. If the statement has caused a deadlock, its sender had to wait too, and is a further
+            // candidate. A deadlock victim does not continue.
+            let deadlocked_sender = if server_victims.is_empty() { None } else { Some(&statement.client) };
             let continuing_clients =
-                waiters.iter().chain(deadlocked_sender).filter(|client| !their_victims.contains(client));
+                waiters.iter().chain(deadlocked_sender).filter(|client| !server_victims.contains(client));
             // If several statements could continue, the server may have run them in another order than the simulator.
             let is_race = continuing_clients.count() > 1 && waiters.iter().any(has_resumed);
-            verdict = if !our_victims.is_empty() && !their_victims.is_empty() && our_victims != their_victims {
+            verdict = if !simulator_victims.is_empty()
+                && !server_victims.is_empty()
+                && simulator_victims != server_victims
+            {
                 "another deadlock victim"
-            } else if !our_victims.is_empty() && server.has_missed_deadlock() && states.contains(&State::Blocked) {
+            } else if !simulator_victims.is_empty() && server.has_missed_deadlock() && states.contains(&State::Blocked)
+            {
                 "a deadlock that the server has not found yet"
             } else if is_race {
                 "two waiting statements continue in another order"
@@ -198,14 +211,17 @@ pub(crate) fn check(engine: Engine, server: &mut dyn Server, seeds: std::ops::Ra
     let mut scripts_with_wait = 0_u32;
     let mut scripts_with_deadlock = 0_u32;
     for seed in seeds {
-        let drawn = RandomScript::new(engine, seed)?;
-        let (verdict, has_other_plan) = drawn.compare(server).with_context(|| drawn.script(drawn.statements.len()))?;
+        let generated = RandomScript::new(engine, seed)?;
+        let (verdict, has_other_plan) =
+            generated.compare(server).with_context(|| generated.script(generated.statements.len()))?;
         let verdicts = if has_other_plan { &mut other_plan_verdicts } else { &mut same_plan_verdicts };
         *verdicts.entry(verdict).or_default() += 1;
-        if drawn.states.iter().any(|states| states.contains(&State::Blocked)) {
+        if generated.states.iter().any(|states| states.contains(&State::Blocked)) {
             scripts_with_wait += 1;
         }
-        if (0..drawn.states.len()).any(|index| !new_victims(&drawn.statements, &drawn.states, index).is_empty()) {
+        if (0..generated.states.len())
+            .any(|index| !new_victims(&generated.statements, &generated.states, index).is_empty())
+        {
             scripts_with_deadlock += 1;
         }
     }

@@ -23,18 +23,18 @@ const SCALE: f64 = 1.5;
 /// WebP's quality, from 0 to 100.
 const QUALITY: u32 = 85;
 
-/// Returns whether the page has finished loading. It checks the timeline's status text, which is among the last
-/// components to load, and also returns `true` on a page without a timeline.
+/// A script that returns whether the page has finished loading. The timeline's status text is among the last things to
+/// load, so the script tests that this text is not empty. A page without a timeline counts as loaded.
 const IS_LOADED: &str = "return document.querySelector('.timeline-status')?.textContent !== ''";
 
-/// Returns the rectangle around all matches of a selector, with a margin, or `null` unless they are all in the window.
+/// A script that returns the rectangle around all elements that match a selector, including a margin. It returns `null`
+/// if nothing matches, or if the rectangle is not entirely inside the window.
 const BOUNDS: &str = "const [selector, margin] = arguments;
-    const boxes = [...document.querySelectorAll(selector)].map((one) => one.getBoundingClientRect());
-    const edge = (outermost, side) => Math.round(outermost(...boxes.map((box) => box[side])));
-    const x = edge(Math.min, 'left') - margin;
-    const y = edge(Math.min, 'top') - margin;
-    const width = edge(Math.max, 'right') + margin - x;
-    const height = edge(Math.max, 'bottom') + margin - y;
+    const boxes = [...document.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
+    const x = Math.round(Math.min(...boxes.map((box) => box.left))) - margin;
+    const y = Math.round(Math.min(...boxes.map((box) => box.top))) - margin;
+    const width = Math.round(Math.max(...boxes.map((box) => box.right))) + margin - x;
+    const height = Math.round(Math.max(...boxes.map((box) => box.bottom))) + margin - y;
     const isInside = boxes.length > 0 && x >= 0 && y >= 0 && x + width <= innerWidth && y + height <= innerHeight;
     return isInside ? { x: x + scrollX, y: y + scrollY, width, height, scale: 1 } : null;";
 
@@ -51,7 +51,7 @@ impl Camera {
         Self { browser: browser.with_deadline(Duration::from_mins(15)), site }
     }
 
-    /// Opens a paused page. `address` is a fragment, optionally after more URL parameters: `&embed=1#/p/raft`.
+    /// Opens a paused page. `address` is appended to the URL. Examples are `#/p/raft` and `&embed=1#/p/raft`.
     pub(super) fn open(&self, address: &str, window: [u32; 2]) -> Page<'_> {
         self.resize(window);
         Page::open(&self.browser, &format!("{}?lang=en&theme=light&autoplay=0{address}", self.site.address()))
@@ -84,8 +84,10 @@ impl Camera {
         let mut previous = None;
         let screenshot = browser.wait_until(format!("{selector} to be in the window and to stop changing"), || {
             browser.settle();
-            let clip = browser.execute(BOUNDS, &[json!(selector), json!(margin_px)]);
-            let options = json!({ "format": "webp", "quality": QUALITY, "clip": clip.as_object()? });
+            let bounds = browser.execute(BOUNDS, &[json!(selector), json!(margin_px)]);
+            // If the bounds are `null`, keep waiting.
+            let clip = bounds.as_object()?;
+            let options = json!({ "format": "webp", "quality": QUALITY, "clip": clip });
             let current = browser.cdp("Page.captureScreenshot", options);
             let is_stable = previous.as_ref() == Some(&current);
             previous = Some(current.clone());

@@ -24,7 +24,8 @@ fn tutorial() {
     tutorial.click("button", "Show an example");
     tutorial.see_quotation();
     camera.take("own-raft-violation", ".app");
-    // The tutorial's next label is a time in the verdict. Click the button that has this time.
+    // The tutorial tells the reader to click a time in the verdict. `label` only checks the tutorial's text, so the
+    // click is a separate call.
     tutorial.label("600.0 ms");
     browser.call_on(".log-verdict button[aria-label*='600.0']", "click()");
     tutorial.see_quotation();

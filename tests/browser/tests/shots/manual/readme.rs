@@ -31,6 +31,7 @@ fn animation() {
     browser.hover_within("button", "Counterexample", RULE);
     recording.add_frame(BEFORE_CLICK_DELAY);
     browser.click_within("button", "Counterexample", RULE);
+    // Wait until the counterexample has opened.
     camera.wait_for_text("the search violated");
     let is_violated = "return document.querySelector('.step').innerText.includes('violated at')";
     while browser.execute(is_violated, &[]) == false {
@@ -47,10 +48,12 @@ fn animation() {
 #[ignore = "rewrites docs/images"]
 fn comparison_and_lesson() {
     let camera = Camera::start(sites::plain());
-    let page = camera.open("#/vs/partition?t=1500ms", [1160, 900]);
+    let comparison_window = [1160, 900];
+    let page = camera.open("#/vs/partition?t=1500ms", comparison_window);
     page.wait_until_paused();
     camera.browser.wait_for_element(".results[aria-busy=false]");
-    camera.take_with_margin("comparison", ".versus-stages, .results", 4);
+    let margin_px = 4;
+    camera.take_with_margin("comparison", ".versus-stages, .results", margin_px);
 
     camera.open("#/course/lesson/raft-elections/two-votes", WINDOW);
     camera.browser.wait_for_element(".course-option");

@@ -1,7 +1,7 @@
 //! Checks that a tutorial's text matches the page.
 //!
 //! A tutorial writes the labels of controls in **bold**, and puts the page's messages in “quotation marks”. The
-//! tutorial's test must use all these labels and quotations, in the order of the text.
+//! tutorial's test must find each of these labels and quotations on the page, in the order of the text.
 
 use std::collections::VecDeque;
 
@@ -9,6 +9,8 @@ use consistory_browser_tests::Page;
 use consistory_site::repository;
 
 use super::camera::Camera;
+
+const NOTHING: [&str; 0] = [];
 
 /// A tutorial that is being followed.
 pub(super) struct Tutorial<'camera> {
@@ -50,8 +52,8 @@ impl<'camera> Tutorial<'camera> {
         self.camera.wait_for_text(&self.quotations.pop_front().expect("the tutorial has another quotation"));
     }
 
-    /// Returns the content of the first code block that starts with the line `opening`, which consists of backticks and
-    /// a language.
+    /// Returns the content of the first code block whose opening line is `opening`. An opening line is a fence of
+    /// backticks followed by the name of a language. The block ends at the same fence without the language.
     pub(super) fn block(&self, opening: &str) -> String {
         let fence = opening.trim_end_matches(char::is_alphabetic);
         let (_, rest) = self.text.split_once(&format!("{opening}\n")).expect("the tutorial has this block");
@@ -61,8 +63,8 @@ impl<'camera> Tutorial<'camera> {
 
     /// Asserts that no step was left out.
     pub(super) fn finish(self) {
-        assert_eq!(self.labels, [""; 0], "labels that were not used");
-        assert_eq!(self.quotations, [""; 0], "quotations that were not seen");
+        assert_eq!(self.labels, NOTHING, "labels that were not used");
+        assert_eq!(self.quotations, NOTHING, "quotations that were not seen");
     }
 }
 

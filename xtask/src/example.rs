@@ -11,7 +11,7 @@ use crate::{native_tests, page, process, repository, tidy, totals};
 /// The folder of the example.
 pub(crate) const FOLDER: &str = "examples/mutex";
 
-/// The prefix of the names of the browser tests that need the page built from the example.
+/// Some browser tests need a page that was built from the example. Their names start with this prefix.
 pub(crate) const BROWSER_TESTS: &str = "outside_workspace::";
 
 /// The sections that are appended to the copy's `Cargo.toml`. The original cannot have them, since it is a member of
@@ -38,6 +38,7 @@ pub(crate) fn test() -> Result<()> {
     let folder = repository::root().join("target/example");
     repository::empty(&folder)?;
     copy(&folder)?;
+    // `UNSAMPLED` makes the tests cover all their cases, instead of a sample.
     totals::run_tests(process::cargo(["test"]).current_dir(&folder).envs([native_tests::UNSAMPLED]))?;
     let page = page::build_package(&folder)?;
     if Chromium::obtain()?.is_none() {
@@ -60,7 +61,7 @@ fn copy(to: &Path) -> Result<()> {
         let text = if path == "Cargo.toml" { standalone_manifest(&text, root) } else { text };
         repository::write(&file, text.as_bytes())?;
     }
-    // The copy starts with the tested versions of the dependencies.
+    // The copy gets the workspace's tested versions of the dependencies, and its formatting rules.
     for name in ["Cargo.lock", "rustfmt.toml"] {
         repository::write(&to.join(name), repository::read_text(&root.join(name))?.as_bytes())?;
     }
@@ -69,6 +70,7 @@ fn copy(to: &Path) -> Result<()> {
 
 /// Makes the manifest's dependencies refer to the checkout by its absolute path.
 fn standalone_manifest(manifest: &str, checkout: &Path) -> String {
+    // Backslashes and quotes must be escaped in a TOML string.
     let escaped = checkout.display().to_string().replace('\\', r"\\").replace('"', r#"\""#);
     manifest.replace("path = \"../..", &format!("path = \"{escaped}")) + STANDALONE_SECTIONS
 }

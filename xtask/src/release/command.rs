@@ -34,7 +34,9 @@ fn pack(program: &Path, archive: &Path) -> Result<()> {
     let mut add = |path: &Path, permissions: u32| -> Result<()> {
         let options = SimpleFileOptions::default().compression_method(CompressionMethod::Deflated);
         zip.start_file(path.file_name().unwrap_or_default().to_string_lossy(), options.unix_permissions(permissions))?;
-        Ok(zip.write_all(&fs::read(path).with_context(|| format!("could not read {}", path.display()))?)?)
+        let content = fs::read(path).with_context(|| format!("could not read {}", path.display()))?;
+        zip.write_all(&content)?;
+        Ok(())
     };
     add(program, 0o755)?;
     for licence in LICENCES {

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 
 /// The files that may compare keys.
 const EXEMPT: [&str; 11] = [
-    // These files compare keys that they define themselves. Their types are released API, and so cannot get a new field
-    // that would tell the cases apart.
+    // These files compare keys that they define themselves. A new field could replace the comparison, but the types in
+    // these files are released API and cannot get new fields.
     "crates/course/src/exercise/wording.rs",
     "crates/histories/src/error.rs",
     "crates/session/parts/resources/src/error/kind.rs",
@@ -24,7 +24,7 @@ const EXEMPT: [&str; 11] = [
     "crates/protocols/api/src/operations.rs",
     // This file compares two warnings' keys only to avoid showing the same warning twice.
     "src/app/autosave/mod.rs",
-    // This file selects events by the ids of their notes, as `expect event` does.
+    // This file selects events by their notes' keys, which serve as ids. The statement `expect event` does the same.
     "crates/course/src/exercise/script.rs",
     // The released JSON names of a node's fields are derived from their keys.
     "crates/cli/src/commands/run.rs",
@@ -44,9 +44,9 @@ const METHODS: [&str; 7] = [
     ".strip_suffix(",
     ".trim_start_matches(",
 ];
-/// The code that can precede a compared value, apart from [`METHODS`].
+/// A value counts as compared if one of these snippets comes directly before it, as in `== "a.b"`.
 const BEFORE_COMPARED: [&str; 6] = ["==", "!=", "== Some(", "!= Some(", " match", "matches!("];
-/// The code that can follow a compared value or a pattern, apart from [`METHODS`].
+/// A value counts as compared if one of these snippets comes directly after it, as in the pattern `"a.b" =>`.
 const AFTER_COMPARED: [&str; 6] = ["==", "!=", "=>", ") =>", "| ", "if "];
 
 /// Returns the keys that a `words.yml` defines.
@@ -61,13 +61,13 @@ pub(super) fn check(path: &str, text: &str, keys: &BTreeSet<String>) -> Vec<Viol
     if is_test_file || EXEMPT.contains(&path) {
         return Vec::new();
     }
-    // `code` is the text with its comments and string literals blanked out. `source`, below, is the original line.
+    // `code` is the text with its comments and string literals blanked out.
     let code = lexer::classify(text).code;
     // By convention, tests come last in a file.
     let lines = numbered(&code).take_while(|(_, code)| *code != "mod tests {");
     let mut violations = Vec::new();
-    for ((number, code), source) in lines.zip(text.lines()) {
-        if !code.trim().is_empty() && (compares_field(code) || compares_literal(source, keys)) {
+    for ((number, code), original_line) in lines.zip(text.lines()) {
+        if !code.trim().is_empty() && (compares_field(code) || compares_literal(original_line, keys)) {
             let message = "a translation key is compared: use an error kind, an id, or the constant of a note";
             violations.push(Violation::new(path, number, message));
         }
@@ -93,18 +93,18 @@ fn compares_field(code: &str) -> bool {
 
 /// Returns whether a line compares a string literal that is a dotted key, or the beginning of one.
 fn compares_literal(source: &str, keys: &BTreeSet<String>) -> bool {
-    // Splitting at quotes makes every second part a string literal. Each window is one literal with the code on both
-    // sides of it.
+    // Splitting `a == "x" || b == "y"` at the quotes gives parts that alternate between code and literals. A window of
+    // three parts that starts at an even index is therefore a literal with the code before and after it.
     let parts: Vec<&str> = source.split('"').collect();
     parts.array_windows().step_by(2).any(|[before, literal, after]| {
-        let is_pattern = before.contains("matches!(") && before.ends_with(", ");
-        literal.contains('.')
-            && (is_pattern || is_compared(before, after))
-            && keys.iter().any(|key| key.starts_with(literal))
+        // An example is `matches!(key, "a.b")`.
+        let is_macro_pattern = before.contains("matches!(") && before.ends_with(", ");
+        let is_key_or_prefix = || keys.iter().any(|key| key.starts_with(literal));
+        literal.contains('.') && (is_macro_pattern || is_compared(before, after)) && is_key_or_prefix()
     })
 }
 
-/// Returns whether the value between two pieces of a line is compared or matched.
+/// Returns whether a value is compared or matched. `before` and `after` are the code to its left and to its right.
 fn is_compared(before: &str, after: &str) -> bool {
     let before = before.trim_end_matches([' ', '&']);
     let after = after.trim_start();
@@ -159,7 +159,8 @@ mod tests {
 
     #[test]
     fn tests_may_compare_keys() {
-        let text = "#[cfg(test)]\nmod tests;\ntext.key == A\n#[cfg(test)]\nmod tests {\ntext.key == A";
+        let text =
+            &["#[cfg(test)]", "mod tests;", "text.key == A", "#[cfg(test)]", "mod tests {", "text.key == A"].join("\n");
         // Line 3 is ordinary code, because `mod tests;` only declares a module. The last line is inside the tests.
         assert_eq!(reported("src/a.rs", text), [3]);
         assert_eq!(reported("crates/a/tests/a.rs", text), NO_LINES);

@@ -1,5 +1,7 @@
 //! [`Isolation`]: the isolation models of Elle, Jepsen's checker of transactions. Each is defined by the anomalies that
 //! it forbids.
+//!
+//! A version order is the order in which the writes to a key took effect. A history often allows several such orders.
 
 use crate::dependencies::first_violation;
 use crate::{Anomaly, Budget, Case, Model, Phenomenon, Reason, TransactionId};
@@ -67,7 +69,8 @@ pub struct Violation {
     pub name: &'static str,
     /// The anomaly.
     pub anomaly: Anomaly,
-    /// The transactions of the anomaly, and those that rule out the other version orders.
+    /// The transactions that prove the violation. They include the transactions of the anomaly. If several version
+    /// orders are possible, they also include the transactions that show an anomaly in each of the other orders.
     pub transactions: Vec<TransactionId>,
     /// The transaction whose end made the anomaly certain.
     pub last: TransactionId,
@@ -138,8 +141,8 @@ impl Isolation {
 
     /// Returns the violation in the shortest prefix of a history that has one.
     ///
-    /// Version orders are searched only if the known dependencies of the whole history have no anomaly. `budget`
-    /// limits each such search.
+    /// The check first looks for an anomaly among the dependencies that are certain. If the whole history has no such
+    /// anomaly, the check searches through the possible version orders. `budget` limits each search.
     ///
     /// # Errors
     ///
@@ -154,7 +157,8 @@ impl Isolation {
         self.check(case, budget).ok()?
     }
 
-    /// Returns the model with the same level but no session or real-time order, or `None` if this is that model.
+    /// Returns the model with the same level, but without session order or real-time order. Returns `None` if `self`
+    /// already has neither order.
     pub fn unordered(self) -> Option<Self> {
         let is_base = |other: &Self| other.level == self.level && other.order == Order::None;
         Self::ALL.iter().copied().find(is_base).filter(|base| *base != self)
@@ -180,7 +184,7 @@ impl Isolation {
 }
 
 impl Level {
-    /// Returns the strongest [`Model`] that this level implies.
+    /// Returns the strongest [`Model`] that this level implies. The enum `Model` has only some of the levels.
     pub(crate) fn implied_model(self) -> Model {
         match self {
             Self::ReadUncommitted => Model::ReadUncommitted,
@@ -194,7 +198,7 @@ impl Level {
         }
     }
 
-    /// Returns whether this level always forbids a phenomenon, rather than never or only in some cases.
+    /// Returns whether this level forbids every occurrence of a phenomenon.
     pub(crate) fn forbids(self, phenomenon: Phenomenon) -> bool {
         self.implied_model().is_at_least(phenomenon.forbidden_by())
             || matches!(

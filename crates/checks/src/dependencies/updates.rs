@@ -1,8 +1,7 @@
 //! When one transaction has read from another (a write–read edge), their other reads and writes can reveal the order of
 //! versions, a fractured read or a lost update. This module draws those conclusions.
 //!
-//! An edge leads from a source transaction to a target transaction. `edge.first` is the value that the source wrote or
-//! read, and `edge.second` is the value that the target wrote.
+//! A write–read edge leads from the writer (`edge.from`) to the reader (`edge.to`).
 
 use super::cycles::{CYCLE_SEARCH_EDGES, classify};
 use super::graph::{Edge, Edges, Graph, Kind, Shape};
@@ -20,7 +19,9 @@ impl<'h> Dependencies<'h> {
         let write_write_edge = |edge: &Edge<'h>| {
             let reader = self.txns[edge.to as usize].operation;
             let Action::Write(key, written) = last_update(reader, edge.key?)? else { return None };
-            let overwrites_what_it_read = first_read(reader, key) == edge.first;
+            // An edge stores a value for each of its two transactions: `first` for `from`, and `second` for `to`.
+            let writers_value = edge.first;
+            let overwrites_what_it_read = first_read(reader, key) == writers_value;
             overwrites_what_it_read.then_some(Edge { kind: Kind::WriteWrite, second: Some(written), ..*edge })
         };
         let mut edges = self.write_read_edges().filter_map(write_write_edge).collect();
@@ -33,8 +34,9 @@ impl<'h> Dependencies<'h> {
     pub(super) fn fractured_read(&self, level: Level, initial: &Value) -> Option<Anomaly> {
         self.write_read_edges().find_map(|edge| {
             let key = edge.key?;
-            let value = edge.first?;
-            let contains_written_value = |seen: &Value| seen == value || seen.members().any(|element| element == value);
+            let written = edge.first?;
+            let contains_written_value =
+                |seen: &Value| seen == written || seen.members().any(|element| element == written);
             let reader_operation = self.txns[edge.to as usize].operation;
             let writer_operation = self.txns[edge.from as usize].operation;
             // Under monotonic atomic view, reads may be stale until the reader has first seen the written value.
@@ -47,8 +49,10 @@ impl<'h> Dependencies<'h> {
                 .find_map(|(read_key, seen)| missed_write(writer_operation, read_key, seen, initial))?;
             let writer = self.found.txn_id(edge.from);
             let reader = self.found.txn_id(edge.to);
+            // The two steps form a cycle: the reader saw one write of the writer, but missed another. A step's `tie` is
+            // the evidence for that step.
             let steps = vec![
-                Step { from: writer, to: reader, tie: Evidence::Read { key: key.clone(), value: value.clone() } },
+                Step { from: writer, to: reader, tie: Evidence::Read { key: key.clone(), value: written.clone() } },
                 Step { from: reader, to: writer, tie: missed },
             ];
             Some(Anomaly { phenomenon: Phenomenon::ReadSkew, in_real_time: false, steps })
@@ -58,8 +62,9 @@ impl<'h> Dependencies<'h> {
     /// Finds a lost update, which Adya calls G-cursor. For example, T1 reads x, T2 overwrites x, and then T1 overwrites
     /// T2's version. In the graph, this is a cycle of write–write and read–write edges that all concern one key.
     pub(super) fn lost_update(&self) -> Option<Anomaly> {
-        // The graph numbers the transactions first. The nodes after them are auxiliary.
-        let is_transaction = |node: u32| node < self.found.edges.txns;
+        // The graph has a node for each transaction. It also has helper nodes, which have higher numbers.
+        let transaction_count = self.found.edges.txns;
+        let is_transaction = |node: u32| node < transaction_count;
         let is_about_versions = |edge: &&Edge<'h>| {
             matches!(edge.kind, Kind::WriteWrite | Kind::ReadWrite)
                 && is_transaction(edge.from)
@@ -75,10 +80,14 @@ impl<'h> Dependencies<'h> {
         };
         let renumber = |edge: &Edge<'h>| Edge { from: node(edge.from, edge.key), to: node(edge.to, edge.key), ..*edge };
         let renumbered = version_edges.iter().map(renumber).collect();
-        let edges = Edges { all: renumbered, ..Edges::new(u32::try_from(nodes.len()).ok()?) };
+        let node_count = u32::try_from(nodes.len()).ok()?;
+        let edges = Edges { all: renumbered, ..Edges::new(node_count) };
         let every_edge = |_: &Edge<'h>| true;
+        // `Shape::Instants` treats each transaction as atomic, instead of splitting it into a start and an end.
         let graph = Graph::new(&edges, Shape::Instants, every_edge);
-        let cycle = graph.cycle(&graph.components(), |edge| edge.kind == Kind::ReadWrite, CYCLE_SEARCH_EDGES)?;
+        // Search for a cycle that has at least one read–write edge.
+        let is_read_write = |edge: &Edge<'h>| edge.kind == Kind::ReadWrite;
+        let cycle = graph.cycle(&graph.components(), is_read_write, CYCLE_SEARCH_EDGES)?;
         // The cycle is a list of edge indices. Renumbering kept the order, so they also index the original edges.
         let cycle: Vec<Edge<'h>> = cycle.into_iter().map(|index| version_edges[index as usize]).collect();
         Some(Anomaly { phenomenon: Phenomenon::LostUpdate, ..classify(&self.found, &cycle) })
@@ -113,7 +122,8 @@ fn missed_write(writer: &Operation, key: &Value, seen: &Value, initial: &Value) 
         Some(Evidence::Missed { key: key.clone(), seen: seen.clone(), written: written.clone() })
     };
     // In a register, `seen` is older if it is the key's initial value, or if the writer read it before writing.
-    let is_older_version = || holds(initial, key, seen) || first_read(writer, key) == Some(seen);
+    let is_initial_value = || holds(initial, key, seen);
+    let is_older_version = || is_initial_value() || first_read(writer, key) == Some(seen);
     match last_update(writer, key)? {
         Action::Write(_, written) if is_older_version() => evidence(seen, written),
         // A list is older if it lacks the appended element. The evidence names the list by its last element.

@@ -1,4 +1,5 @@
-//! [`Operation`]: a client's sends to logs and polls of logs, with their outcome.
+//! [`Operation`]: what a client does with Kafka-style logs. A send appends a message to a log, and a poll reads
+//! messages from logs.
 
 use crate::Value;
 use std::collections::BTreeMap;
@@ -45,8 +46,10 @@ impl Access {
     }
 }
 
-/// One or several accesses by a client. Its invocation and its end each have an instant: a number that is used only to
-/// order these events within the history.
+/// One or more sends and polls by a client, and their common outcome.
+///
+/// An operation is invoked at one instant and ends at another. An instant is a number that only orders the events of
+/// the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
     pub(super) producer: u64,

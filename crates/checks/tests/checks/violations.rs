@@ -7,8 +7,11 @@ use crate::notation::history;
 use consistory_checks::TransactionId::{Aborted, Committed};
 use consistory_checks::{Budget, Case, ExtraCheck, Isolation, Object, Value, Violation};
 
+/// c3 reads x = 1, although c2 has already overwritten that value.
 const STALE_READ: &str = "c1 0..1 txn w:x:1; c2 2..3 txn w:x:2; c3 4..5 txn w:y:1; c3 6..7 txn r:x -> [1]";
+/// c2 sees c1's write to x, but not c1's write to y.
 const FRACTURED_READ: &str = "c1 0..9 txn w:x:1 w:y:1; c2 0..9 txn r:x r:y -> [1,nil]";
+/// c2 reads x twice, and gets different values.
 const CHANGED_READ: &str = "c1 0..9 txn w:x:1; c2 0..9 txn r:x r:x -> [nil,1]";
 
 fn violation(text: &str, model: &str) -> Option<Violation> {
@@ -17,7 +20,8 @@ fn violation(text: &str, model: &str) -> Option<Violation> {
     Isolation::from_name(model).unwrap().first_violation(case, &Budget::default())
 }
 
-/// Checks which models reject a history. The first model that rejects it must report the anomaly `name`.
+/// Checks which models reject a history. The first model that rejects it must report the anomaly `name`. If no
+/// model rejects the history, `name` is empty.
 ///
 /// `forbidden` has a character for each model of [`Isolation::ALL`]: `x` if the model rejects the history, and `.` if
 /// not. Spaces divide the characters into three groups:
@@ -28,10 +32,11 @@ fn violation(text: &str, model: &str) -> Option<Violation> {
 /// 3. The same four levels with real-time order.
 #[track_caller]
 fn check(forbidden: &str, name: &str, text: &str) {
-    let found: Vec<_> = Isolation::ALL.iter().map(|model| violation(text, model.id())).collect();
-    let marks: String = found.iter().map(|found| if found.is_some() { 'x' } else { '.' }).collect();
+    let violations: Vec<_> = Isolation::ALL.iter().map(|model| violation(text, model.id())).collect();
+    let marks: String = violations.iter().map(|violation| if violation.is_some() { 'x' } else { '.' }).collect();
     assert_eq!(marks, forbidden.replace(' ', ""), "{text}");
-    assert_eq!(found.iter().flatten().next().map_or("", |found| found.name), name, "{text}");
+    let first_violation = violations.iter().flatten().next();
+    assert_eq!(first_violation.map_or("", |violation| violation.name), name, "{text}");
 }
 
 #[test]
@@ -67,6 +72,8 @@ fn session_order_and_real_time_order_forbid_more_histories() {
 #[test]
 fn the_earliest_anomaly_is_reported() {
     let text = "c1 0..5 txn w:x:1 -> aborted; c2 1..2 txn r:x -> [1]; c3 3..7 txn w:y:1 w:y:2; c2 8..9 txn r:y -> [1]";
+    // Aborted and committed transactions are numbered separately, each from 0. c2's read of x becomes an anomaly when
+    // c1 aborts at time 5.
     let first = violation(text, "PL-2").unwrap();
     assert_eq!((first.name, first.last), ("G1a", Aborted(0)));
     // Now c1 aborts only at time 15. The intermediate read of y is certain before that, so it is reported instead.
@@ -104,5 +111,6 @@ fn a_search_that_runs_out_of_budget_is_undecided() {
     let history = crate::notation::history(text, Object::Transactions);
     let case = Case { history: &history, object: Object::Transactions, initial: &Object::Transactions.initial() };
     let check = |budget| Isolation::STRICT_SERIALIZABLE.check(case, &budget);
-    assert_eq!([Budget::default(), Budget::new(0)].map(check), [Ok(None), Err(consistory_checks::Reason::Budget)]);
+    assert_eq!(check(Budget::default()), Ok(None));
+    assert_eq!(check(Budget::new(0)), Err(consistory_checks::Reason::Budget));
 }

@@ -20,11 +20,11 @@ fn steps_are_printed_as_text_and_json_in_both_languages() {
 fn slides_have_generated_steps_only_on_request() {
     let file = temp_file("explained-slides.scn", SCENARIO);
     let folder = format!("{file}.slides");
-    for option in [None, Some("--explain")] {
+    for explain_flag in [None, Some("--explain")] {
         let output =
-            consistory(["export", &file, "--format", "walkthrough", "--dir", &folder].into_iter().chain(option));
+            consistory(["export", &file, "--format", "walkthrough", "--dir", &folder].into_iter().chain(explain_flag));
         // The command prints the path of each slide.
         let last_slide = std::fs::read_to_string(output.out.lines().last().expect("a slide")).expect("it was written");
-        assert_eq!(last_slide.contains("can reach each other"), option.is_some());
+        assert_eq!(last_slide.contains("can reach each other"), explain_flag.is_some());
     }
 }

@@ -36,6 +36,7 @@ fn a_hand_in_is_graded_with_its_challenges_and_programs() {
     // replayed both solutions.
     assert_eq!(rows[0]["reported"], json!(0.0));
     assert_eq!(rows[1]["credit"], json!(0.0));
+    // The first row also carries the wrong answers of the whole class. The one wrong answer here is from s2.
     assert_eq!(rows[0]["wrong_answers"][0]["count"], json!(1));
 
     let output =
@@ -44,6 +45,7 @@ fn a_hand_in_is_graded_with_its_challenges_and_programs() {
     assert!(output.out.contains("\ns1,,10,") && output.out.contains("\ns2,,0,"), "{}", output.out);
     assert!(output.err.contains("wrong for 1 of 2 in item 1"), "{}", output.err);
 
+    // A hand-in for a whole assignment cannot be graded against the link of a single item.
     for single_item in ["#/course/challenge/elect-n3", "#/code/challenge/echo"] {
         assert!(
             consistory(["grade", &list, "--from", single_item]).out.contains("grade it against that assignment's link")
@@ -54,10 +56,11 @@ fn a_hand_in_is_graded_with_its_challenges_and_programs() {
 #[test]
 fn a_question_bank_is_random_unless_it_has_a_seed() {
     let bank = |options: &str| run_cli(&format!("question-bank --topics fingers --variants 2 {options}")).out;
-    assert!(bank("--seed a") == bank("--seed a") && bank("") != bank(""));
+    assert_eq!(bank("--seed a"), bank("--seed a"), "the same seed gives the same bank");
+    assert_ne!(bank(""), bank(""), "without a seed, each bank is different");
     // Each of the two questions has the Chinese title "Chord: finger tables", followed by a zero-padded number.
     assert_eq!(bank("--lang zh").matches("<text>Chord：指针表 00").count(), 2);
-    // An unknown topic and a count of zero are errors, and the message names the option at fault.
+    // An unknown topic (`cut`) and a count of zero are errors, and the message names the option at fault.
     for (options, start) in [("--topics cut", "consistory: --topics: "), ("--variants 0", "consistory: --variants: ")] {
         let output = run_cli(&format!("question-bank {options}"));
         assert!(output.status == 2 && output.err.starts_with(start), "{}", output.err);

@@ -1,4 +1,4 @@
-//! Reports the verdict on a history of Kafka's sends and polls.
+//! Reports the verdict on a Kafka-style history, in which clients send messages to logs and poll the logs.
 
 use super::input;
 use super::report::{counted, format_value, status};
@@ -46,9 +46,12 @@ fn format_text(history: &LogHistory, result: &LogVerdict, conflict: &[usize]) ->
         format!("  process {process:<4} {function} {}{outcome}", format_value(value))
     }));
     let lines: Vec<String> = lines.iter().map(|line| escape_line(line).into_owned() + "\n").collect();
-    lines.concat() + &input::format_notes(&history.notes, &history.passed_over)
+    let skipped_records = &history.passed_over;
+    lines.concat() + &input::format_notes(&history.notes, skipped_records)
 }
 
+/// Formats the verdict with the same fields as for other kinds of history. The fields that do not apply to logs stay
+/// empty: `witness`, `edges` and each operation's `key`.
 fn format_json(history: &LogHistory, result: &LogVerdict, conflict: &[usize]) -> String {
     let conflict: Vec<Json> =
         conflict.iter().map(|index| operation_json(*index, &history.operations[*index])).collect();
@@ -65,7 +68,8 @@ fn format_json(history: &LogHistory, result: &LogVerdict, conflict: &[usize]) ->
     if let Verdict::Undecided { reason } = result.verdict {
         json["reason"] = json!(reason.id());
     }
-    input::add_notes(&mut json, &history.notes, &history.passed_over);
+    let skipped_records = &history.passed_over;
+    input::add_notes(&mut json, &history.notes, skipped_records);
     format!("{json}\n")
 }
 

@@ -33,13 +33,18 @@ pub(super) fn graded_source(arguments: &Grade) -> Result<Option<String>, CliErro
         return Ok(arguments.from.clone());
     };
     let advice = item_advice(&assignment);
+    // A page is the address of the part to grade.
     let page = assignment.graded_page(chosen).map_err(|problem| match chosen {
+        // `trim_end` removes the last space if `advice` is empty.
         Some(_) => CliError::new(format!("--item: {} {advice}", message(&problem)).trim_end()),
         None => CliError::new(format!("--from: {}", message(&problem))),
     })?;
-    let page = page.ok_or_else(|| CliError::new(format!("--from: the assignment has several challenges. {advice}")))?;
+    let Some(page) = page else {
+        return Err(CliError::new(format!("--from: the assignment has several challenges. {advice}")));
+    };
     // `graded_page` returns an assignment, rather than one item, if the programs are to be graded.
     let grades_programs = matches!(page, Address::Assignment(_));
+    // `advice` lists the challenges.
     let has_challenges = !advice.is_empty();
     if grades_programs && has_challenges {
         note(&format!("--from: only the assignment's programs are graded, not its challenges. {advice}"));

@@ -21,7 +21,7 @@ const CODE_DIRECTIVES: [&str; 4] = ["code", "code-block", "code-cell", "sourceco
 pub(super) struct Block<'a> {
     /// Its language.
     pub(super) label: &'a str,
-    /// The 1-based line of its opening fence.
+    /// The 1-based number of the line just above the code. That line is usually the opening fence.
     pub(super) line: u32,
     /// Its lines. Each `>` that marks a block quote is replaced by a space, so that the columns match the file.
     pub(super) code: String,
@@ -48,6 +48,7 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
             continue;
         }
         let Some(label) = fence.label() else {
+            // The fence opens a directive that contains Markdown instead of code.
             directives.push(fence);
             continue;
         };
@@ -56,7 +57,8 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
         // numbers.
         let mut is_in_options = fence.directive().is_some();
         while let Some(&(next, _)) = lines.peek() {
-            // A line outside the block's quote ends the block. Leave that line for the outer loop.
+            // If the code is inside a block quote (`> `), the code ends where the quote ends. Leave the first line
+            // after the quote for the outer loop.
             let Some(content) = fence.unquoted(next) else { break };
             lines.next();
             if fence.is_closed_by(next) {
@@ -73,7 +75,8 @@ pub(super) fn blocks(text: &str) -> Vec<Block<'_>> {
     blocks
 }
 
-/// Reads a block of Liquid, HTML or reStructuredText, if one starts on this line.
+/// Reads a code block that is written in the syntax of Liquid, HTML or reStructuredText. Returns `None` if no such
+/// block starts on this line.
 fn unfenced_block<'a>(
     line: &'a str,
     number: u32,
@@ -183,6 +186,7 @@ impl<'a> Fence<'a> {
         if let Some((name, argument)) = self.directive() {
             return CODE_DIRECTIVES.contains(&name).then_some(argument);
         }
+        // Any other block between colons, such as `::: tip`, contains Markdown.
         if self.delimiter.starts_with(':') {
             return None;
         }

@@ -48,7 +48,7 @@ pub(super) fn for_pipe(summary: &Value, run: &LiveRun) -> String {
     lines.concat() + &ending(summary)
 }
 
-/// Formats a summary as three tables: the run, its nodes and its metrics.
+/// Formats a summary as three tables (the run, its nodes and its metrics), followed by the [`ending`].
 pub(super) fn for_terminal(summary: &Value, run: &LiveRun) -> String {
     let mut header = Vec::new();
     for name in HEADER {
@@ -120,7 +120,8 @@ fn node_table(nodes: &[&Node]) -> String {
     let mut lines: Vec<Line> = vec![(String::new(), nodes.iter().map(heading).collect())];
     for (column, node) in nodes.iter().enumerate() {
         for (field, value) in node.fields.iter().flatten() {
-            // A node can have several fields of one name, and each gets its own row.
+            // A node can have several fields of one name, and each gets its own row. So look for a row with this name
+            // whose cell for this node is still empty, and add a row if there is none.
             let free_row = lines.iter().position(|(name, cells)| name == field && cells[column].is_empty());
             let index = free_row.unwrap_or_else(|| {
                 lines.push((field.clone(), vec![String::new(); nodes.len()]));
@@ -141,7 +142,8 @@ fn row(name: &str, value: String) -> Line {
     (name.to_owned(), vec![value])
 }
 
-/// Rounds a metric to one decimal, or to as many as it needs for three significant digits. Trailing zeros are dropped.
+/// Rounds a metric to three significant digits, but keeps at least one decimal: 1.256 becomes 1.26, and 258.29 becomes
+/// 258.3. Trailing zeros are dropped.
 fn rounded(value: f64) -> String {
     // Two decimals are enough for 1.256, because 1.256 × 10² has three digits before the point.
     const SMALLEST_WITH_THREE_DIGITS: f64 = 100.0;

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 /// The time between two samples.
 const INTERVAL: Duration = Duration::from_millis(500);
 /// A thread is starved if other programs keep it waiting for more than this share of the time.
-const LOST_SHARE_MAX: f64 = 0.6;
+const WAITING_SHARE_MAX: f64 = 0.6;
 
 /// What the scheduler has counted for a thread.
 #[derive(Clone, Copy, Default)]
@@ -55,8 +55,9 @@ impl Starvation {
         }
         self.sampled_at += interval;
         let earlier = std::mem::replace(&mut self.threads, threads(processes.collect()));
-        let usages: Vec<Usage> =
-            self.threads.iter().map(|(id, usage)| usage.since(earlier.get(id).copied().unwrap_or_default())).collect();
+        // A new thread has no earlier sample, so its usage counts from zero.
+        let earlier_usage = |id: &u32| earlier.get(id).copied().unwrap_or_default();
+        let usages: Vec<Usage> = self.threads.iter().map(|(id, usage)| usage.since(earlier_usage(id))).collect();
         self.length = if is_starved(&usages, interval, self.cores) { self.length + interval } else { Duration::ZERO };
         Some(self.length)
     }
@@ -69,7 +70,7 @@ impl Starvation {
 fn is_starved(threads: &[Usage], interval: Duration, cores: u32) -> bool {
     let running: Duration = threads.iter().map(|thread| thread.running).sum();
     let others_share = 1.0 - running.div_duration_f64(interval * cores);
-    threads.iter().any(|thread| thread.waiting.div_duration_f64(interval) * others_share > LOST_SHARE_MAX)
+    threads.iter().any(|thread| thread.waiting.div_duration_f64(interval) * others_share > WAITING_SHARE_MAX)
 }
 
 /// Returns the threads of processes and of their descendants, by id.

@@ -1,4 +1,7 @@
-//! Lays out a run's main view as the page does.
+//! Lays out a run's main view as the web page does. The main view is the area that contains the diagram.
+//!
+//! A diagram comes with a note, which is one explanatory sentence. In a lesson, the note is inside the main view. On
+//! the full page, the note is outside. So there are two lists of sizes: [`VIEWS`] and [`SCREENS`].
 
 use consistory_kernel::ProcessId;
 use consistory_sampling as sampling;
@@ -11,15 +14,12 @@ use consistory_session::words::{self, Language};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-/// The sizes of the main view (the area that contains the diagram) in five settings:
+/// Main views that have the note inside, in five settings:
 ///
 /// - `page`: a window of 1440 × 900
 /// - `embed`: a frame that is 760 px wide, in another site
 /// - `phone` and `small-phone`
 /// - `tablet`: a window of 1024 × 768 with a side panel open
-///
-/// These views include the note, which is the explanatory sentence that accompanies a diagram. The page draws the note
-/// inside the view when it shows a lesson.
 pub const VIEWS: [(&str, Viewport); 5] = [
     ("page", Viewport::new(1440.0, 646.0).without_buttons()),
     ("embed", Viewport::new(760.0, 430.0)),
@@ -30,7 +30,7 @@ pub const VIEWS: [(&str, Viewport); 5] = [
 /// The languages of the page.
 pub const LANGUAGES: [Language; 2] = [Language::English, Language::Chinese];
 
-/// The sizes of some browser windows, each with the size of the main view in that window.
+/// The main views of the full page and of an embed. Each view is named after the size of its browser window.
 pub const SCREENS: [(&str, Viewport); 5] = [
     ("360x640", page(360.0, 379.0)),
     PHONE_SCREEN,
@@ -57,8 +57,8 @@ pub const fn page(width: f64, height: f64) -> Viewport {
     Viewport::new(width, height).without_note().without_buttons()
 }
 
-/// Translates a text, which must have a translation and a value for each placeholder. Times and numbers are written as
-/// in the page, which takes more room than the command line's notation.
+/// Translates a text, which must have a translation and a value for each placeholder. Times and numbers use the
+/// web page's notation, such as `1,250.0 ms`. That notation is longer than the command line's.
 pub(crate) fn translate(language: Language, text: &Text, name: &dyn Fn(ProcessId) -> String) -> String {
     thread_local! {
         /// The templates by key and language. Without this cache, looking them up would take most of the tests' time.
@@ -92,6 +92,8 @@ fn grouped(value: u64) -> String {
 }
 
 /// Calls `draw` with a run's [`Wording`]: the functions that translate its texts and name its processes.
+///
+/// This also asserts that no message has an empty label.
 pub fn with_wording<T>(session: &dyn Session, language: Language, draw: impl FnOnce(&Wording<'_>) -> T) -> T {
     let scene = session.scene();
     let name = |id: ProcessId| {

@@ -96,11 +96,11 @@ impl RandomPlay {
         self.requests += 1;
         let setup = self.session.setup();
         let spec = setup.spec;
-        // `orders` has an example of each scenario statement that the protocol defines.
-        let protocol_statements =
-            spec.orders.iter().map(|(form, _)| *form).chain(spec.random_commands().iter().copied());
-        // The candidates, each with one statement per line.
-        let mut forms: Vec<String> = protocol_statements.map(str::to_owned).collect();
+        // A protocol can define scenario statements of its own. `spec.orders` lists an example of each.
+        let examples = spec.orders.iter().map(|(example, _)| *example);
+        let protocol_statements = examples.chain(spec.random_commands().iter().copied());
+        // Each candidate is one request, with one statement per line.
+        let mut candidates: Vec<String> = protocol_statements.map(str::to_owned).collect();
         // If the protocol has no scripts, use the session's example of each client operation.
         let scripts = if spec.random_scripts().is_empty() { self.session.forms() } else { spec.random_scripts() };
         for client in 1..=setup.clients {
@@ -110,14 +110,15 @@ impl RandomPlay {
                 // For example, `write x 1; read x` becomes the lines `client c1 write x 1` and `client c1 read x`.
                 let script = format!("client c{client} {}", script.replace("; ", &format!("\nclient c{client} ")));
                 // Each script is offered on the key y as well as on x.
-                forms.push(script.replace(" x", " y"));
-                forms.push(script);
+                candidates.push(script.replace(" x", " y"));
+                candidates.push(script);
             }
         }
-        if forms.is_empty() {
+        // If the protocol accepts no requests, make a random node time out instead.
+        if candidates.is_empty() {
             return vec![self.statement("timeout ?")];
         }
-        pick(&mut self.rng, &forms).lines().map(|form| self.statement(form)).collect()
+        pick(&mut self.rng, &candidates).lines().map(|line| self.statement(line)).collect()
     }
 
     /// Restarts or resumes the first node that is not running. If all are running, heals the network.
@@ -176,6 +177,7 @@ impl RandomPlay {
 }
 
 fn pick<'a, T>(rng: &mut Chooser, items: &'a [T]) -> &'a T {
+    // `range` includes both bounds.
     let index = rng.range(Purpose::Faults, 1, items.len() as u64) - 1;
     &items[usize::try_from(index).expect("it is small")]
 }

@@ -1,4 +1,6 @@
-//! Checks that the label of each message shows its content, and is short. `LABELS=1` prints all labels.
+//! Checks that the label of each message shows its content, and is short.
+//!
+//! Set the environment variable `LABELS=1` to print all labels.
 
 use crate::figures::{LANGUAGES, translate};
 use consistory_kernel::{Body, MessageId};
@@ -38,8 +40,8 @@ impl Labels {
     pub(super) fn record(&mut self, session: &LiveRun) {
         let names = session.names();
         let translate = |language, text: &Text| translate(language, text, &|id| names.name(id));
-        let with_ended = false;
-        for message in &session.messages(with_ended) {
+        let includes_arrived_and_lost = false;
+        for message in &session.messages(includes_arrived_and_lost) {
             let kind = self.0.entry(translate(Language::English, &message.flight.name)).or_default();
             let sign = match message.flight.sign {
                 Sign::None => "",

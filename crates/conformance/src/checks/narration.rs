@@ -64,6 +64,7 @@ pub fn generated_steps_agree_with_random_play(suite: &Suite) -> Vec<String> {
 
 /// Checks the steps of a mutant's counterexample, given its scenario. Returns the first defect, if there is one.
 pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &str) -> Option<String> {
+    // Only a strict suite requires the narration of a counterexample to agree with the run.
     if !suite.is_strict {
         return None;
     }
@@ -72,7 +73,7 @@ pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &
     let names_rule = steps.iter().any(|step| step.reason == Some(Reason::RuleSkipped(mutant.id)));
     // The narration must name the disabled rule if that rule causes the violation, and must not name it otherwise.
     // To find out, replay the scenario with the rule enabled (the setting `mutant=-ID`). If the same violations still
-    // occur, the rule is not their cause. This happens with one mutant of PBFT, which merely allows more faults.
+    // occur, the rule is not their cause. This happens with one mutant of PBFT.
     let with_rule =
         Overrides { settings: vec![("mutant".to_owned(), format!("-{}", mutant.id))], ..Overrides::default() };
     let violation_steps =
@@ -80,11 +81,12 @@ pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &
     let is_same_with_rule = open_run(Source::Text(text), &with_rule)
         .is_ok_and(|opened| violation_steps(&opened.session) == violation_steps(run));
     let is_cause = !is_same_with_rule;
+    let is_naming_correct = names_rule == is_cause;
     let result = steps
         .iter()
         .try_for_each(|step| check(run, step))
         .and(require(steps.iter().any(Step::is_violation), "no step is the violation"))
-        .and(require(names_rule == is_cause, "the disabled rule is not named exactly if it is the cause"));
+        .and(require(is_naming_correct, "the disabled rule is not named exactly if it is the cause"));
     let sentences: Vec<String> = steps.iter().map(|step| english(run, step)).collect();
     result.err().map(|defect| format!("in the counterexample of `{}`, {defect}: {sentences:?}", mutant.id))
 }
@@ -99,6 +101,7 @@ fn require(holds: bool, defect: &'static str) -> Result<(), &'static str> {
 
 /// Returns the first defect of a step as an error.
 fn check(run: &LiveRun, step: &Step) -> Result<(), &'static str> {
+    // A step describes the state right after the event `step.after`.
     let world = &run.timeline().world_after(step.after).ok_or("a step is not part of the run")?;
     require(world.time() == step.time, "a step has another time than its event")?;
     require(is_translatable(&step.text()), "a step lacks a translation or an argument")?;
@@ -107,6 +110,7 @@ fn check(run: &LiveRun, step: &Step) -> Result<(), &'static str> {
     require(has_happened(run, world, step), "a step's change is not in the journal")?;
     let Some(reason) = &step.reason else { return Ok(()) };
     require(reason_holds(run, world, step, reason), "a step's reason does not hold")?;
+    // If the reason blames some faults, repairing those faults must make the nodes reachable again.
     let (Reason::Unreachable(obstacles) | Reason::LacksQuorum(obstacles, _)) = reason else { return Ok(()) };
     require(are_the_only_faults(world, obstacles), "removing the blamed faults leaves the obstacle")
 }
@@ -158,6 +162,7 @@ fn has_happened(run: &LiveRun, world: &AnyWorld, step: &Step) -> bool {
             })
         }
         ChangeKind::Retried => record.kind == StepKind::Client && record.actor == process,
+        // In the record of a loss, `peer` is the sender.
         ChangeKind::Lost => record.kind == StepKind::Lose && record.peer == process,
         ChangeKind::Situation(id) => {
             run.setup().spec.inspector().situation(world).is_some_and(|situation| situation.id == id)
@@ -263,7 +268,7 @@ fn reason_holds(run: &LiveRun, world: &AnyWorld, step: &Step, reason: &Reason) -
         Reason::Held(from, to) => world
             .flights()
             .any(|flight| flight.from == *from && flight.to == *to && matches!(flight.fate, Fate::Held { .. })),
-        // The node `id` has received a request from the step's process.
+        // In the next two cases, the node `id` must have received a request from the step's process.
         Reason::Forgotten(id) => has_message(StepKind::Deliver, process, *id) && has_crashed(*id),
         Reason::Unanswered(id) => has_message(StepKind::Deliver, process, *id),
         // The step's process has received a response from the node `id`.

@@ -44,8 +44,10 @@ pub fn scenarios_match_their_expectations_and_transcripts(suite: &Suite) -> Vec<
     defects
 }
 
-/// Checks that each marked repair is really needed. The scenario is run without that statement, up to the next caption
-/// and the `expect` statements after it. Some `await` or `expect` must then fail.
+/// Checks that each repair marked with `# repair` really causes the outcome that the next caption claims.
+///
+/// The scenario is run without the repair. It stops after the next caption and the `expect` statements that follow the
+/// caption. Some `await` or `expect` must then fail.
 pub fn a_repair_that_a_caption_credits_is_needed(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
     for item in scenarios_of(suite.spec.id) {
@@ -62,6 +64,8 @@ pub fn a_repair_that_a_caption_credits_is_needed(suite: &Suite) -> Vec<String> {
             let after_repair = &lines[repair + 1..=last_line];
             let without_repair = [before_repair, after_repair].concat().join("\n");
             let unmet_expectations = open_scenario(&without_repair).expect(&without_repair).unmet;
+            // If nothing fails, the scenario does not show that the repair matters. The author should add an `expect`
+            // statement that holds only with the repair.
             if unmet_expectations.is_empty() {
                 defects.push(format!("{place}: the next step also holds without this repair; `expect` its outcome"));
             }
@@ -94,8 +98,9 @@ fn compare(path: &Path, item: &GalleryItem, transcript: &str) -> Result<(), Stri
 fn unknown_event_defects(run: &LiveRun) -> Vec<String> {
     let path = run.timeline().path();
     let keys: BTreeSet<_> = path.iter().flat_map(|segment| segment.journal.notes()).map(|note| note.key).collect();
-    let new_recording = run.setup().record().expect("it has run before");
-    let unknown = keys.into_iter().filter(|key| scenario::expect(&new_recording, &format!("event {key}")).is_err());
+    // `expect` needs a run of the protocol, but any run will do. So start a new run with the same setup.
+    let new_run = run.setup().record().expect("it has run before");
+    let unknown = keys.into_iter().filter(|key| scenario::expect(&new_run, &format!("event {key}")).is_err());
     unknown.map(|key| format!("the event `{key}` is unknown to `expect event`; add it to words.yml")).collect()
 }
 
@@ -107,20 +112,21 @@ fn captioned_transcript(item: &GalleryItem, run: &mut LiveRun) -> String {
     let mut text = format!("{:>12} > {}\n", "summary", english(&item.summary));
     let mut copied_edits = 0;
     let story = run.story();
-    let steps = if story.is_narrated { story.lines } else { Vec::new() };
-    for step in &steps {
-        run.seek_to_step(step.time).expect("a time of the run");
-        let edits_before_step = run.timeline().world().edits();
+    let captions = if story.is_narrated { story.lines } else { Vec::new() };
+    for caption in &captions {
+        run.seek_to_step(caption.time).expect("a time of the run");
+        let edits_before_caption = run.timeline().world().edits();
         while let Some(line) = lines.peek() {
             let mut words = line.split_whitespace();
             let time = words.next().and_then(parse_duration).expect("a line starts with its time");
             let actor = words.next().expect("a line has an actor");
-            // An edit (a scripted fault or request) has `--` as its actor. An edit may have the same time as the step
-            // and still come after the step. So stop copying edits once all edits before the step have been copied.
+            // An edit (a scripted fault or request) has `--` as its actor.
             let is_edit = actor == "--";
-            let is_later_edit = is_edit && copied_edits == edits_before_step;
+            // An edit can have the same time as the caption and still come after the caption. Only counting the edits
+            // reveals that.
+            let is_later_edit = is_edit && copied_edits == edits_before_caption;
             let is_end_of_run = actor == "end";
-            if time > step.time || is_end_of_run || is_later_edit {
+            if time > caption.time || is_end_of_run || is_later_edit {
                 break;
             }
             if is_edit {
@@ -128,7 +134,7 @@ fn captioned_transcript(item: &GalleryItem, run: &mut LiveRun) -> String {
             }
             text.extend(lines.next());
         }
-        writeln!(text, "{:>12} > {}", duration_text(step.time), english(&step.text)).expect("a string");
+        writeln!(text, "{:>12} > {}", duration_text(caption.time), english(&caption.text)).expect("a string");
     }
     text.extend(lines);
     text

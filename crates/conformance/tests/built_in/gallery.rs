@@ -39,16 +39,18 @@ fn some_scenario_marks_a_repair() {
 fn assert_needs_no_translations_of_another_protocol(item: &GalleryItem, session: &mut dyn Session) {
     let spec = spec_of(item.protocol).unwrap();
     session.apply(Command::Seek { to: session.timeline().until }).unwrap();
-    let with_details = false;
+    let feed_lines_max = 200;
+    let includes_deliveries_and_timers = false;
+    let feed = session.feed(feed_lines_max, includes_deliveries_and_timers);
     // To find the translation keys, format everything that the page shows with `Debug`. Any quoted string that contains
     // a dot may be a key.
-    let shown = format!("{:?}", (session.scene(), session.feed(200, with_details), session.board()));
+    let shown = format!("{:?}", (session.scene(), feed, session.board()));
     let keys: BTreeSet<&str> = shown.split('"').filter(|text| text.contains('.')).collect();
     // The page loads the tables that all protocols share, and the tables of this protocol.
     let tables = [words::WORDS].iter().chain(spec.words).chain(spec.inspector().words);
     for key in keys {
         let is_loaded = tables.clone().any(|table| table.template("en", key).is_some());
-        // This function searches the tables of all protocols.
+        // `words::template` searches the tables of all protocols.
         let is_translation_key = words::template("en", key).is_some();
         assert!(is_loaded || !is_translation_key, "{} shows {key}", item.id);
     }

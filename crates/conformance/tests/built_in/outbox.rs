@@ -4,8 +4,11 @@
 use consistory_session::Session;
 use consistory_session_testing::{check_scenario, open_address};
 
-/// The strategies that write to the database and the broker separately. Each comes with the node that it writes to
-/// second, and the property that is violated if the service crashes between the two writes.
+/// The strategies that write to the database and the broker separately. Each tuple has:
+///
+/// 1. the strategy
+/// 2. the node that receives the second write
+/// 3. the property that is violated if the service crashes between the two writes
 const DUAL_WRITES: [(&str, &str, &str); 2] =
     [("commit-publish", "broker", "no-lost-event"), ("publish-commit", "db", "no-phantom-event")];
 
@@ -42,6 +45,8 @@ fn a_lost_disk_breaks_even_an_outbox() {
 
 #[test]
 fn events_are_out_of_order_once_their_transactions_commit_in_the_opposite_order() {
+    // c1's event is published first, but its commit is delayed. So c2's transaction commits before c1's. The violation
+    // appears only when the delayed commit arrives.
     let race = "delay service -> db Commit 100ms; at 10ms client c2 write x 2; run 140ms; expect applied 2";
     check("publish-commit", &format!("{race}; expect order-per-key holds; run 50ms; expect order-per-key violated"));
 }
@@ -60,7 +65,8 @@ fn each_strategy_has_its_own_outcome_in_the_introductory_scenario() {
     }
 }
 
-/// The second write is the event's last copy. It is lost at 80 ms, when it reaches a crashed node.
+/// After the service has crashed, only the second write, which is in flight, can still complete the dual write. That
+/// message is lost at 80 ms, when it reaches a crashed node.
 #[test]
 fn the_loss_of_the_last_copy_is_reported_although_no_node_takes_a_step() {
     for (strategy, second, property) in DUAL_WRITES {
@@ -85,7 +91,8 @@ fn two_transactions_in_place_of_one_lose_an_event_only_in_a_crash() {
     for (mutant, crash) in
         [("id-first", "at 110ms crash consumer; restart consumer"), ("insert-late", "at 50ms crash service")]
     {
-        // `check` pastes the strategy into its script before the client's write, so further setup can be appended.
+        // The mutant must be set up before the client's write. `check` inserts its first argument at that point of the
+        // script, so the extra statements are appended to the strategy's name.
         let strategy = format!("outbox-idempotent; mutant {mutant}; set retry=10ms");
         check(&strategy, "run 1s; expect applied 1; expect lost 0");
         check(&strategy, &format!("{crash}; run 1s; expect applied 0; expect lost 1"));

@@ -43,8 +43,10 @@ fn an_adjusted_parameter_causes_the_same_traffic_as_the_value_that_its_note_name
             [written, effective].map(|value| configured(id, &format!("{other_settings} {parameter}={value}")));
         assert_adjusted(&written_setup, parameter);
         for seed in 1..=sampling::count(SEEDS_FOR_ADJUSTMENT) {
-            let [mut one, other] = [&written_setup, &effective_setup].map(|setup| RandomRun::new(setup, seed, None));
-            assert!(!one.differs_in_traffic(other), "{id}: {parameter}={written}, seed {seed}");
+            let extra_statement = None;
+            let mut written_run = RandomRun::new(&written_setup, seed, extra_statement);
+            let effective_run = RandomRun::new(&effective_setup, seed, extra_statement);
+            assert!(!written_run.differs_in_traffic(effective_run), "{id}: {parameter}={written}, seed {seed}");
         }
     }
 }
@@ -62,9 +64,9 @@ fn a_clock_jump_that_only_changes_timestamps_does_not_change_the_traffic() {
         for seed in 1..=sampling::count(SEEDS_FOR_ADJUSTMENT) {
             // Both runs repeatedly make the clock of a random node (`?`) jump. The run with jumps of 0 ms is the
             // baseline.
-            let [mut one, other] =
+            let [mut with_jumps, baseline] =
                 ["jump ? +700ms", "jump ? +0ms"].map(|jump| RandomRun::new(&setup, seed, Some(jump)));
-            assert!(!one.differs_in_traffic(other), "{id}, seed {seed}");
+            assert!(!with_jumps.differs_in_traffic(baseline), "{id}, seed {seed}");
         }
     }
 }

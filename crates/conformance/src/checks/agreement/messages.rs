@@ -14,7 +14,7 @@ use consistory_session::export::Wording;
 
 /// A cross is on a partition's line if it is within this many CSS pixels of one of the line's points.
 const ON_LINE: f64 = 8.0;
-/// The description must list every message only if at most this many are in flight.
+/// If more messages than this are in flight, the description need not list them all.
 const LISTED_MAX: usize = 24;
 
 pub(super) fn defects(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> Defects {
@@ -29,7 +29,7 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> De
         let flight = &track.message.flight;
         let endpoints = format!("{} → {}", (wording.name)(flight.from), (wording.name)(flight.to));
         let is_separated = separates(&sides, flight.from, flight.to);
-        let Some(in_world) = world.flights().find(|in_world| in_world.id == flight.id) else {
+        let Some(simulated) = world.flights().find(|simulated| simulated.id == flight.id) else {
             // The message is still drawn, but is no longer in flight.
             if is_separated && track.message.delivery == Delivery::Arrived {
                 defects.insert("a delivered message passes the partition", endpoints);
@@ -44,11 +44,12 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> De
         // A diagram with a time axis draws processes as lanes, and omits the messages of any process without a lane.
         // Other diagrams have no lanes, and draw every message.
         let is_in_diagram = lanes.is_empty() || (lanes.contains(&flight.from) && lanes.contains(&flight.to));
-        // A doomed message will be lost, and `wall` says whether a cut link is the cause.
-        let is_held_or_randomly_lost = matches!(in_world.fate, Fate::Held { .. } | Fate::Doomed { wall: false, .. });
+        // A doomed message will be lost. `wall: false` means that the loss is random, and not caused by a partition or
+        // a cut link.
+        let is_held_or_randomly_lost = matches!(simulated.fate, Fate::Held { .. } | Fate::Doomed { wall: false, .. });
         // Any other message between two sides is stopped by the partition, so its cross belongs on the line.
         let must_end_on_line = is_separated && !is_held_or_randomly_lost && is_in_diagram && !line_points.is_empty();
-        let defect = match (in_world.fate, track.cross()) {
+        let defect = match (simulated.fate, track.cross()) {
             (Fate::Doomed { .. }, None) => "a message that will be lost has no cross",
             (Fate::Travelling, None) if is_separated => "a message passes the partition",
             (_, Some(cross)) if must_end_on_line && !is_on_line(cross) => "a stopped message misses the line",

@@ -17,7 +17,7 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>) ->
     let past = frame.figure.drawing.past();
     let mut defects = Defects::new();
     for trail in &past.trails {
-        // A message must not cross a partition that separates its sender from its receiver.
+        // A message must not cross a partition that separates the message's two ends: its sender and its receiver.
         if separating_bands(past, trail).any(|band| crosses(trail, band)) {
             defects.insert("a trail passes a partition of its ends", format!("{trail:?}"));
             continue;
@@ -27,6 +27,7 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>) ->
             Some(drawn_loss) if loss_in_run() != Some(drawn_loss) => {
                 "a lost message does not end at its recorded cause"
             }
+            // If a partition has stopped the message, the trail must end on that partition's band.
             Some(Loss::Partition) if !is_on_partition(past, trail) => "a stopped message does not end at its partition",
             Some(_) | None => continue,
         };
@@ -102,7 +103,9 @@ fn crosses(trail: &DrawnTrail, band: &DrawnPartition) -> bool {
     };
     let are_on_opposite_sides = origin_offset * tip_offset < 0.0;
     let ends_beyond_line = are_on_opposite_sides && tip_offset.abs() > TOLERANCE;
-    ends_beyond_line && shortened_line.distance(crossing) < TOLERANCE / 2.0
+    // This tolerance must be less than the length that was cut off each end, or the shortening would have no effect.
+    let crosses_between_ends = shortened_line.distance(crossing) < TOLERANCE / 2.0;
+    ends_beyond_line && crosses_between_ends
 }
 
 /// Returns why the run has lost a message, or `None` if it has not. The cause is a partition if one separated the two
@@ -110,6 +113,7 @@ fn crosses(trail: &DrawnTrail, band: &DrawnPartition) -> bool {
 fn recorded_loss(run: &LiveRun, id: MessageId) -> Option<Loss> {
     let timeline = run.timeline();
     let mut steps = (0..timeline.world().steps().0).rev().map(StepId);
+    // Find the step in which the message was lost. In the record of a loss, `item` is the message's id.
     let (step, record) = steps.find_map(|step| {
         let record = timeline.record(step).filter(|record| record.kind == StepKind::Lose && record.item == id.0)?;
         Some((step, record))
@@ -117,9 +121,11 @@ fn recorded_loss(run: &LiveRun, id: MessageId) -> Option<Loss> {
     // In the record of a loss, `peer` is the sender and `actor` is the receiver.
     let is_separated_after =
         |step| timeline.world_after(step).is_some_and(|world| separates(&sides(&world), record.peer, record.actor));
-    // `record.cause` is the step that sent the message.
-    Some(match timeline.journal_of(step).notes_of(step).first()?.key {
-        notes::LOST_UNREACHABLE if is_separated_after(record.cause) || is_separated_after(step) => Loss::Partition,
+    let sending_step = record.cause;
+    // The first note of the step says why the message was lost.
+    let reason = timeline.journal_of(step).notes_of(step).first()?.key;
+    Some(match reason {
+        notes::LOST_UNREACHABLE if is_separated_after(sending_step) || is_separated_after(step) => Loss::Partition,
         notes::LOST_DOWN | notes::LOST_ABSENT => Loss::Receiver,
         _ => Loss::Network,
     })

@@ -25,6 +25,7 @@ fn fill(figure: &Figure, key: &str) -> Ink {
 #[test]
 fn the_arrows_of_a_dependency_cycle_connect_the_statements_that_cause_it() {
     let (figure, _) = step("isolation/two-deposits", 5, PHONE);
+    // A statement shows its text, its number and its result. Keys count from 0, but the shown numbers count from 1.
     assert_eq!(texts(&figure, "statement/3"), ["read x", "4", "100"]);
     assert_eq!(texts(&figure, "link/3/4"), ["T2 misses a write (rw)"]);
     assert_eq!(texts(&figure, "link/4/7"), ["T2 overwrites it (ww)"]);
@@ -33,13 +34,17 @@ fn the_arrows_of_a_dependency_cycle_connect_the_statements_that_cause_it() {
 }
 
 #[test]
-fn an_abort_points_at_the_unseen_write_and_fits_a_narrow_pane() {
+fn an_abort_points_at_the_unseen_write() {
     let address = "#/p/isolation/two-deposits?level=repeatable-read";
     let mut session = consistory_session::open(address).expect(address).session;
     super::seek(&mut *session, 127_000);
     let figure = figure(&*session, None, PHONE, Language::English);
     assert_eq!(texts(&figure, "link/4/7"), ["not in T2's snapshot"]);
     assert!(texts(&figure, "statement/7")[0].starts_with("ERROR: could not serialize access"));
+}
+
+#[test]
+fn a_statement_is_abbreviated_in_a_narrow_pane() {
     // A shared viewport is one of several panes side by side, as in a comparison.
     let (narrow, _) = step("isolation/two-deposits", 4, Viewport::new(229.0, 420.0).shared());
     assert_eq!(texts(&narrow, "statement/5"), ["update x 120", "waited"]);
@@ -50,7 +55,8 @@ fn requests_queue_at_a_paused_server() {
     let text = "protocol load-balancing\nset servers=2 utilisation=1%\npause n1\nburst 6\nrun 50ms\n";
     let mut session = consistory_session::open_scenario(text).expect("a scenario").session;
     super::seek(&mut *session, 50_000);
-    // Process 2 is n1, which gets half of the six requests.
+    // Processes 0 and 1 are the users and the balancer. So process 2 is the server n1, which gets half of the six
+    // requests.
     assert_eq!(texts(&figure(&*session, None, PHONE, Language::English), "load/2"), ["3"]);
 }
 
@@ -97,6 +103,7 @@ fn the_copy_of_a_chunk_travels_along_the_column_of_that_chunk() {
 #[test]
 fn a_phone_shows_the_input_of_a_map_task_that_is_repeated_after_a_crash() {
     let (figure, _) = step("map-reduce/count-and-recover", 7, PHONE);
+    // Worker 3 has lost the task M3, whose input is “to be”. Worker 1 repeats the task, and counts each word once.
     assert_eq!(texts(&figure, "task/3/2").join(" "), "M3 “to be” lost");
     assert_eq!(texts(&figure, "task/1/2").join(" "), "M3 “to be” again be: 1 to: 1");
     // M3's output for R1 (`task/1/2/3`) has the same colour as the first line of R1 (`task/1/3/0`).

@@ -1,7 +1,7 @@
 //! What the figure of a database index shows: its entries, the locks on them, and who waits for whom.
 //!
-//! `step(scenario, n, viewport)` lays out step n of a scenario's walkthrough. The keys that start with `index/0/1/`
-//! belong to the index that the scenario searches.
+//! `step(scenario, n, viewport)` lays out step n of a scenario's walkthrough. The keys of an index's items start with
+//! `index/{table}/{index}/`. The scenario searches index 1 of table 0.
 
 use super::{bounds, described, page, step, texts};
 use consistory_kernel::MS;

@@ -32,12 +32,15 @@ fn desktop(session: &dyn Session) -> Figure {
 
 /// Returns the highest index of an entry that a figure shows.
 fn last_index(figure: &Figure) -> Option<u32> {
+    // An item's `subject` is what a click on the item selects. Only the items that can be selected count as entries.
     let entries = figure.items().filter(|item| item.key.starts_with("log/") && item.subject.is_some());
     entries.filter_map(|item| item.key.rsplit('/').next()?.parse().ok()).max()
 }
 
 #[test]
-fn one_to_nine_long_logs_are_legible_in_both_arrangements() {
+fn long_logs_on_up_to_nine_replicas_are_legible_in_both_arrangements() {
+    // The workload must produce a log with more entries than this, or the test would not cover long logs.
+    const SHORT_LOG_MAX: u32 = 14;
     let mut failures = Vec::new();
     for spec in selected_specs() {
         for replicas in sampling::of((1..=9).rev()) {
@@ -53,7 +56,7 @@ fn one_to_nine_long_logs_are_legible_in_both_arrangements() {
             let longest = last_index(&desktop(&*session));
             // Kafka refuses writes while it has too few replicas.
             let is_refused = replicas == 1 && longest.is_none();
-            let is_long = longest.is_some_and(|index| index > 14);
+            let is_long = longest.is_some_and(|index| index > SHORT_LOG_MAX);
             assert!(is_refused || is_long, "{script}: {longest:?}");
             for (view, viewport) in VIEWS {
                 for (arrangement, language) in [Arrangement::Rows, Arrangement::Ring]
@@ -105,15 +108,19 @@ fn transitions(id: &str, key: &str) -> Vec<Transition> {
     transitions
 }
 
-/// Describes how the sprites of the item `key` move, as in "lands, falls". Each sprite is compared at the start of the
-/// transition (phase 0) and just before its end (phase 0.99).
+/// Describes the animation of the log entry `key`, with one word for each of its sprites:
+///
+/// - "lands": a new entry shrinks into its place.
+/// - "falls": a removed entry drops and fades.
+/// - "commits": a picture of the uncommitted entry is wiped away, which reveals the committed entry.
+///
+/// Each sprite is compared at the start of the transition (phase 0) and just before its end (phase 0.99).
 fn motions(transition: &Transition, key: &str) -> String {
     let sprites_at =
         |phase| -> Vec<Sprite<'_>> { transition.sprites(phase).filter(|sprite| sprite.item.key == key).collect() };
     assert_eq!(sprites_at(1.0), [], "a finished transition draws nothing");
     let mut names = Vec::new();
     for (early, late) in sprites_at(0.0).into_iter().zip(sprites_at(0.99)) {
-        // A removed entry drops and fades, a new one shrinks into place, and a commit wipes away the uncommitted look.
         names.push(if late.origin.y > early.origin.y && late.opacity < early.opacity {
             "falls"
         } else if late.scale < early.scale {
@@ -129,12 +136,13 @@ fn motions(transition: &Transition, key: &str) -> String {
 
 #[test]
 fn appending_committing_and_replacing_an_entry_are_animated() {
-    // The old leader's write is replaced by the new leader's first entry.
+    // Index 3 has two transitions. First the old leader's write lands. Later the new leader's first entry lands in the
+    // same place, while the old write falls.
     let key = Entry::key(ProcessId(0), 3);
     let kinds: Vec<String> =
         transitions("raft/stale-leader", &key).iter().map(|transition| motions(transition, &key)).collect();
     assert_eq!(kinds, ["lands", "lands, falls"]);
-    // The entry before it is appended and then committed.
+    // The entry at index 2 is appended and then committed.
     let key = Entry::key(ProcessId(0), 2);
     let kinds: Vec<String> =
         transitions("raft/stale-leader", &key).iter().map(|transition| motions(transition, &key)).collect();
@@ -165,9 +173,12 @@ fn the_length_of_a_transition_depends_on_playback_time_and_not_on_simulated_time
                 .count()
         })
     };
-    // A single node appends and commits at once, so there is one transition. It takes 11 frames of 40 ms at either
-    // simulation speed, and is skipped if a frame lasts longer than the transition.
-    assert_eq!([count(1_000, 40.0), count(4_000, 40.0), count(4_000, 500.0)], [11, 11, 0]);
+    // A single node appends and commits at once, so there is one transition. It takes 11 frames of 40 ms, however
+    // much simulated time passes in each frame.
+    assert_eq!(count(1_000, 40.0), 11);
+    assert_eq!(count(4_000, 40.0), 11);
+    // The transition is skipped if a single frame lasts longer than the transition.
+    assert_eq!(count(4_000, 500.0), 0);
 }
 
 #[test]
@@ -253,6 +264,7 @@ fn a_figure_without_verdicts_does_not_say_which_side_is_the_majority() {
 #[test]
 fn a_partition_is_one_straight_line_at_which_messages_end() {
     let mut session = paused_at("raft/stale-leader", 0);
+    // Go to step 3 of the walkthrough, which has the index 2.
     let time = session.story().lines[2].time;
     session.seek_to_step(time).expect("a step");
     for viewport in [DESKTOP, PHONE, DESKTOP.arranged(Some(Arrangement::Rows))] {
@@ -266,7 +278,8 @@ fn a_partition_is_one_straight_line_at_which_messages_end() {
         titles.sort();
         assert_eq!(titles, ["2 of 5: no majority", "3 of 5: a majority"]);
 
-        // Route the messages again with the partition line. A message that the partition dooms must end at the line.
+        // Route the messages again with the partition line. A message that the partition stops must end within 6 px of
+        // the line.
         let translate = |_: &Text| "label".to_owned();
         let mut context = MessageContext::new(&figure.layout, &figure.drawing, &translate);
         context.partition = &lines;
@@ -279,10 +292,11 @@ fn a_partition_is_one_straight_line_at_which_messages_end() {
 }
 
 #[test]
-fn a_quorum_has_seats_and_a_set_of_replicas_a_bracket() {
+fn a_quorum_is_drawn_as_seats_and_the_in_sync_replicas_are_bracketed() {
     let (figure, _) = step("raft/stale-leader", 3, DESKTOP);
     // `seats/2/` selects the seats on the card of process 2, the new leader n3.
     assert_eq!(texts(&figure, "seats/2/")[..3], ["n3", "n4", "n5"]);
+    // `find` returns the default scenario of a protocol.
     let (figure, _) = step(consistory_session::find("kafka").expect("a protocol").id, 1, DESKTOP);
     let bracket = figure.items().find(|item| item.key.starts_with("bracket/")).expect("a bracket");
     assert_eq!(texts(&figure, "bracket/"), ["in-sync replicas"]);
@@ -336,8 +350,9 @@ fn a_follower_shows_the_committed_entry_that_it_lacks_or_that_conflicts_with_its
         let (figure, _) = step(id, 1, DESKTOP);
         texts(&figure, &Entry::key(ProcessId(2), index))
     };
-    // "1.3" is the id (zxid) of the follower's own entry.
+    // In Zab, n3's own entry has the id (zxid) 1.3 and the write x = 9. It conflicts with the committed entry.
     assert_eq!(slot("zab/sync-and-broadcast", 3), ["1.3", "x = 9 · conflicts"]);
+    // In Raft, n3 lacks the committed write y = 4.
     assert_eq!(slot("raft/log-replication", 3), ["lacks", "y = 4"]);
     assert!(slot("raft/log-replication", 4).is_empty(), "entry 4 is not committed");
 }
@@ -372,6 +387,7 @@ fn zab_shows_which_server_has_committed() {
     let (truncating, _) = step("zab/sync-and-broadcast", 2, DESKTOP);
     assert!(texts(&truncating, "boundary/").contains(&"← committed on n2".to_owned()));
     let (committing, _) = step("zab/sync-and-broadcast", 6, DESKTOP);
+    // Returns the colours of entry 4 on a node. The leader n2 has committed this entry, but n1 has not.
     let fill = |node| {
         committing
             .items()

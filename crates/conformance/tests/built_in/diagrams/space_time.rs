@@ -19,6 +19,7 @@ fn the_causal_past_leaves_out_concurrent_events() {
     let (figure, _) = step("clocks/happened-before", 4, DESKTOP);
     // `lanes/cut` is the shaded area that contains the causal past of the event f.
     let past = item(&figure, "lanes/cut").bounds;
+    // n1's first event is inside that area. n3's second event, which is called e, is outside.
     assert!(past.encloses(item(&figure, "event/0/1").bounds));
     assert!(past.gap(item(&figure, "event/2/2").bounds) > 0.0);
     // The event e shows its Lamport time and its vector clock.
@@ -65,6 +66,7 @@ fn a_snapshot_shows_the_payment_that_crosses_its_cut_and_whether_its_total_is_ri
     ] {
         let (figure, _) = step(id, number, PHONE);
         assert!(texts(&figure, "lanes/message/").contains(&payment.to_owned()), "{id}");
+        // The colour of the total says whether the snapshot is right.
         assert_eq!(texts(&figure, "total"), ["150"]);
         // `Ink::Upon(tone)` is the colour of a text on a background of that tone.
         assert_eq!(item(&figure, "total").texts[0].ink, Ink::Upon(tone));
@@ -75,14 +77,17 @@ fn a_snapshot_shows_the_payment_that_crosses_its_cut_and_whether_its_total_is_ri
 fn only_matching_prepares_fill_the_seats_of_a_replica() {
     let (figure, _) = step("pbft/byzantine-agreement", 4, PHONE);
     // `seats/Prepare/N` shows the Prepare messages that process N has collected: a status, and then their senders.
+    // Process 1 (n2) has matching Prepares from itself and from n4, so it is prepared.
     assert_eq!(texts(&figure, "seats/Prepare/1"), ["prepared", "n2", "n4"]);
+    // The faulty primary has sent a different request to process 2 (n3). So n3 has only its own Prepare, and the other
+    // replicas' Prepares do not match.
     assert_eq!(texts(&figure, "seats/Prepare/2"), ["1 of 2", "n3", "no match"]);
-    // The two replicas have prepared different requests, which have different colours.
+    // The Prepares of n2 and n3 are for different requests, so they have different colours.
     assert_ne!(item(&figure, "seats/Prepare/1/0").texts[0].ink, item(&figure, "seats/Prepare/2/0").texts[0].ink);
 }
 
 #[test]
-fn a_view_change_takes_the_place_of_the_first_two_phases() {
+fn a_view_change_replaces_the_request_and_pre_prepare_phases() {
     let (figure, _) = step("pbft/view-change", 3, PHONE);
     assert_eq!(texts(&figure, "lanes/phase/"), ["view change", "new view 1", "prepare", "commit", "reply"]);
     assert_eq!(texts(&figure, "seats/ViewChange/1"), ["3 of 3", "n2", "n3", "n4"]);

@@ -8,14 +8,21 @@ use super::texts;
 use consistory_lab::{DiskFaults, Search, SearchTarget};
 use consistory_protocols::SPECS;
 
-/// Returns the scenario of the first counterexample that a search for a mutant's violation finds, starting at `seed`.
+/// Searches for a run in which a mutant violates the property that it is known to break. Returns that run as a
+/// scenario. The search begins with `seed`.
 fn counterexample(protocol: &str, mutant: &str, seed: u32) -> String {
+    const RUNS_MAX: u64 = 2_000;
     let spec = SPECS.iter().find(|spec| spec.id == protocol).expect(protocol);
-    let number = spec.mutants.iter().position(|info| info.id == mutant).expect(mutant);
-    let broken = spec.mutants[number].breaks;
-    let property_index = (0..).zip(spec.properties).find(|(_, property)| property.id == broken).map(|(index, _)| index);
-    let target = SearchTarget { mutants: 1 << number, property: property_index, disks: DiskFaults::Kept };
-    let outcome = Search::new(spec, target).starting_at(seed).run(|runs| runs < 2_000);
+    let mutant_index = spec.mutants.iter().position(|info| info.id == mutant).expect(mutant);
+    let broken_property = spec.mutants[mutant_index].breaks;
+    let property_index = spec.properties.iter().position(|property| property.id == broken_property);
+    let target = SearchTarget {
+        // This is a bit mask, with one bit for each mutant.
+        mutants: 1 << mutant_index,
+        property: property_index.map(|index| u8::try_from(index).expect("there are few properties")),
+        disks: DiskFaults::Kept,
+    };
+    let outcome = Search::new(spec, target).starting_at(seed).run(|runs| runs < RUNS_MAX);
     outcome.catch.expect("the mutant is caught").text()
 }
 
@@ -24,7 +31,9 @@ fn counterexample(protocol: &str, mutant: &str, seed: u32) -> String {
 #[test]
 fn a_counterexample_opens_exactly_at_its_violation() {
     for mutant in ["vote-twice", "add-up", "decide-early"] {
-        let picture = Picture::at_cursor(&counterexample("majority-vote", mutant, 77), DESKTOP);
+        let seed = 77;
+        let picture = Picture::at_cursor(&counterexample("majority-vote", mutant, seed), DESKTOP);
+        // The sign ≠ stands between the two contradictory facts.
         assert!(picture.says("≠") && !picture.says("Earlier"), "{mutant}");
     }
 }
@@ -38,9 +47,11 @@ fn each_fact_has_a_line_to_the_card_that_shows_it() {
         at 2.201ms client c2 via n3 propose 2
         run 29.451ms";
     let picture = Picture::after(text, DESKTOP);
+    // Fact 0 is about node 2 (n3), and fact 1 is about node 1 (n2).
     for (fact, node) in [(0, 2), (1, 1)] {
         assert_eq!(texts(&picture.figure, &format!("conflict/{fact}"))[0], format!("n{} decided", node + 1));
         let line = picture.item(&format!("evidence/{fact}"));
+        // The line touches the fact, and ends within 8 px of the card.
         assert!(line.gap(picture.item(&format!("conflict/{fact}"))) < 1.0);
         assert!(line.gap(picture.card(node)) < 8.0);
     }

@@ -28,7 +28,7 @@ pub struct Bank {
 pub type Translate<'a> = &'a dyn Fn(Option<&dyn Session>, &Text) -> String;
 
 impl Bank {
-    /// The number of variants of each topic, unless another is chosen.
+    /// The default number of variants of each topic.
     pub const VARIANTS_DEFAULT: usize = 20;
     /// The maximum number of variants of each topic.
     pub const VARIANTS_MAX: usize = 100;
@@ -119,7 +119,7 @@ fn question(name: &str, exercise: &Exercise, translate: &dyn Fn(&Text) -> String
     markup.into_string()
 }
 
-/// A table in the style of Moodle's themes, which give plain cells no padding.
+/// The opening tag of a table, with the CSS classes of Moodle's themes. Without these classes, cells have no padding.
 const TABLE: &str = "<table class=\"table table-sm table-bordered w-auto\">";
 
 fn field_count(part: &Part) -> usize {
@@ -150,6 +150,7 @@ fn fields(part: &Part, weight: usize, translate: &dyn Fn(&Text) -> String) -> St
         },
         Input::Several(choices) => {
             // Moodle needs a right option, and gives no points for an empty answer, so "none of these" is added.
+            // That option is the right one (`=`) if no other option is right.
             let mark = if choices.iter().any(|choice| choice.is_correct) { "" } else { "=" };
             options.push(format!("{mark}{}", escape_option(&translate(&Text::key("course.bank.none")))));
             html! { div { "{" (weight) ":MULTIRESPONSE:" (options.join("~")) "}" } }

@@ -39,9 +39,9 @@ pub enum Column {
 pub enum Part {
     /// The only figure of a step that has no prediction.
     Whole,
-    /// The run up to a question that asks for a prediction. It stands above the question.
+    /// The run up to the point at which the reader is asked to predict what happens. This figure is above the question.
     Situation,
-    /// The part of the run that the question asks to predict. It stands between the question and the conclusion.
+    /// The rest of the run, which shows what really happens. This figure is between the question and the conclusion.
     Outcome,
 }
 
@@ -61,7 +61,8 @@ impl Part {
         (Self::in_first_figure(step) == Some(Self::Situation)).then_some(Self::Outcome)
     }
 
-    /// Returns the clip that the figure plays. For an outcome, the final caption is the question and its answer.
+    /// Returns the clip that the figure plays. The clip of a [`Self::Outcome`] ends with a caption that repeats the
+    /// question and gives the answer.
     pub fn clip(self, step: &Step) -> Clip {
         if self != Self::Outcome {
             return step.clip.clone();
@@ -110,7 +111,8 @@ impl Column {
 
     /// Returns the viewport in which a step's run fits, both before and after its question. This simulates the step.
     pub fn viewport_of(self, step: &Step) -> Viewport {
-        let runs = [&step.clip].into_iter().chain(step.outcome()).filter_map(|clip| clip.open_at_end().ok());
+        let clips = [&step.clip].into_iter().chain(step.outcome());
+        let runs = clips.filter_map(|clip| clip.open_at_end().ok());
         let mut viewport = self.viewport();
         let heights = runs.map(|(run, _)| self.height_of(step, run));
         viewport.height = heights.fold(viewport.height, f64::max).ceil();

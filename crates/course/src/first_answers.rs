@@ -9,8 +9,8 @@ impl Progress {
     /// [Adds](Self::merge) the records of an earlier visit. Where both visits have answered a question, the earlier
     /// visit's answer counts as the first, and this visit's stays current.
     pub(crate) fn merge_earlier(&mut self, earlier: Self) {
-        // `a.merge(b)` prefers the answers of `a`. So merging into the earlier records gives the first answers, and
-        // merging into this visit's records gives the current ones.
+        // `a.merge(b)` prefers the answers of `a`. So the records are merged in both directions. `earlier_preferred`
+        // supplies the first answers, and `self` supplies the current answers.
         let mut earlier_preferred = earlier.clone();
         earlier_preferred.merge(self.clone());
         self.merge(earlier);
@@ -89,8 +89,8 @@ impl QuizRecord {
     /// Adds another record. Where both have answered a part, the current response comes from the record with more
     /// responses, and the first response comes from this record.
     pub(crate) fn merge(&mut self, mut other: Self) {
-        let mut first = self.first_answers();
-        add_missing(&mut first.responses, &other.first_answers().responses);
+        let mut first_attempt = self.first_answers();
+        add_missing(&mut first_attempt.responses, &other.first_answers().responses);
         let answered = |record: &Self| record.responses.iter().map(Vec::len).sum::<usize>();
         if answered(&other) > answered(self) {
             std::mem::swap(self, &mut other);
@@ -98,12 +98,13 @@ impl QuizRecord {
         add_missing(&mut self.responses, &other.responses);
         other.solved.retain(|topic| !self.solved.contains(topic));
         self.solved.append(&mut other.solved);
-        self.set_first(&first);
+        self.set_first(&first_attempt);
     }
 
     /// Adopts the first answers of `source`, and keeps the current answers.
     fn set_first(&mut self, source: &Self) {
         let first = source.first_answers().responses;
+        // Store nothing if this record already yields the same first answers.
         if self.first_answers().responses != first {
             self.first = first;
         }

@@ -35,6 +35,7 @@ impl Address {
     pub fn programs(&self) -> Vec<&'static Challenge> {
         match self {
             Self::Program(challenge) => vec![challenge],
+            // `Assigning` is the form in which a teacher edits an assignment.
             Self::Assignment(assignment) | Self::Assigning(assignment) => assignment.programs().collect(),
             _ => Vec::new(),
         }
@@ -57,6 +58,7 @@ impl Progress {
 
     /// Returns whether a program has passed the test of a challenge.
     pub fn has_passed(&self, challenge: &Challenge) -> bool {
+        // A record has a best result only after the challenge has been solved.
         self.challenges.get(&program_key(challenge)).is_some_and(|record| record.best.is_some())
     }
 }

@@ -62,11 +62,12 @@ struct QuestionId {
 /// Returns the wrong answers of the class, the most common first. If a student has several hand-ins, only the last
 /// one counts.
 pub fn common_wrong_answers(hand_ins: &[GradedHandIn]) -> Vec<WrongAnswer> {
-    let mut authors = BTreeSet::new();
+    let mut seen_authors = BTreeSet::new();
     let mut asked: BTreeMap<&QuestionId, usize> = BTreeMap::new();
     let mut wrong: BTreeMap<(&QuestionId, &str), WrongAnswer> = BTreeMap::new();
+    // Go backwards, so that a student's last hand-in is seen first. `insert` then returns false for the earlier ones.
     for hand_in in hand_ins.iter().rev().filter(|hand_in| !hand_in.responses.is_empty()) {
-        let is_superseded = hand_in.row.submission.author().is_some_and(|author| !authors.insert(author));
+        let is_superseded = hand_in.row.submission.author().is_some_and(|author| !seen_authors.insert(author));
         if is_superseded {
             continue;
         }
@@ -95,14 +96,15 @@ pub fn common_wrong_answers(hand_ins: &[GradedHandIn]) -> Vec<WrongAnswer> {
 }
 
 impl WrongAnswer {
-    fn new(index: usize, title: &Text, question: Text, given: Text) -> Self {
+    /// Creates a wrong answer whose counts are still zero. [`common_wrong_answers`] fills them in.
+    fn new(item_index: usize, title: &Text, question: Text, given: Text) -> Self {
         let title = title.clone();
-        Self { item: index + 1, title, question, given, expected: None, is_example: false, count: 0, asked: 0 }
+        Self { item: item_index + 1, title, question, given, expected: None, is_example: false, count: 0, asked: 0 }
     }
 }
 
 /// Returns the first answers in a lesson.
-pub(super) fn in_lesson(index: usize, title: &Text, lesson: &Lesson, record: &LessonRecord) -> Vec<Response> {
+pub(super) fn in_lesson(item_index: usize, title: &Text, lesson: &Lesson, record: &LessonRecord) -> Vec<Response> {
     let first = record.first_answers();
     let response = |step_index: usize| {
         let step = &lesson.steps[step_index];
@@ -111,21 +113,22 @@ pub(super) fn in_lesson(index: usize, title: &Text, lesson: &Lesson, record: &Le
         let right = question.answers.iter().find(|answer| answer.is_correct)?;
         let wrong = (!question.answers[chosen].is_correct).then(|| {
             let given = Text::plain(question.answers[chosen].label.to_plain());
-            let answer = WrongAnswer::new(index, title, Text::plain(question.prompt.to_plain()), given);
+            let answer = WrongAnswer::new(item_index, title, Text::plain(question.prompt.to_plain()), given);
             let expected = Some(Text::plain(right.label.to_plain()));
             KeyedAnswer { key: chosen.to_string(), answer: WrongAnswer { expected, ..answer } }
         });
-        Some(Response { question: QuestionId { item: index, name: step.id.clone() }, wrong })
+        Some(Response { question: QuestionId { item: item_index, name: step.id.clone() }, wrong })
     };
     (0..lesson.steps.len()).filter_map(response).collect()
 }
 
 /// Returns a response for each goal of a challenge. A goal that the attempt has missed counts as a wrong answer.
-pub(super) fn in_challenge(index: usize, title: &Text, challenge: &Challenge, outcome: &Outcome) -> Vec<Response> {
+pub(super) fn in_challenge(item_index: usize, title: &Text, challenge: &Challenge, outcome: &Outcome) -> Vec<Response> {
     let goals = challenge.goals.iter().zip(&outcome.goals).map(|(goal, result)| {
         let sentence = if goal.label.is_empty() { goal.expectation.clone() } else { goal.label.to_plain() };
-        let missed = WrongAnswer::new(index, title, Text::plain(sentence), Text::key("course.hand-in.goal-missed"));
-        let question = QuestionId { item: index, name: goal.expectation.clone() };
+        let missed =
+            WrongAnswer::new(item_index, title, Text::plain(sentence), Text::key("course.hand-in.goal-missed"));
+        let question = QuestionId { item: item_index, name: goal.expectation.clone() };
         Response { question, wrong: (!result.is_met).then(|| KeyedAnswer { key: String::new(), answer: missed }) }
     });
     goals.collect()
@@ -135,7 +138,7 @@ pub(super) fn in_challenge(index: usize, title: &Text, challenge: &Challenge, ou
 /// differed, all questions of the same [kind](kind_of) count as one question. All wrong answers to that question then
 /// count as the same mistake.
 pub(super) fn in_quiz(
-    index: usize,
+    item_index: usize,
     title: &Text,
     exercises: &[Exercise],
     record: &QuizRecord,
@@ -160,12 +163,12 @@ pub(super) fn in_quiz(
             let right = part.input.answer();
             let wrong = (given != right).then(|| {
                 let answer =
-                    WrongAnswer::new(index, title, resolve(&part.question), resolve(&part.input.describe(&given)));
+                    WrongAnswer::new(item_index, title, resolve(&part.question), resolve(&part.input.describe(&given)));
                 let expected = Some(resolve(&part.input.describe(&right)));
                 let key = if is_shared { format!("{given:?}") } else { String::new() };
                 KeyedAnswer { key, answer: WrongAnswer { expected, is_example: !is_shared, ..answer } }
             });
-            responses.push(Response { question: QuestionId { item: index, name }, wrong });
+            responses.push(Response { question: QuestionId { item: item_index, name }, wrong });
         }
     }
     responses
@@ -175,6 +178,7 @@ pub(super) fn in_quiz(
 /// game, where all questions have the same wording, it names the rule or the branch of pseudocode that is asked about.
 fn kind_of(part: &Part) -> String {
     let choices = part.input.choices();
+    // A mutant is the index of a disabled rule. If the options break several rules, use the rule with the lowest index.
     let mutant = choices.iter().filter_map(|choice| choice.mistake.as_ref()).map(Mistake::mutant).min();
     match mutant {
         Some(mutant) => format!("rule {mutant}"),

@@ -109,11 +109,13 @@ mod tests {
         let path = adversary_path();
         let end = path.last().unwrap().after();
         let cycle = path.iter().skip_while(|step| step.before != end);
+        // Proposer 1 prepares, and proposer 0's Accept is rejected. Then proposer 0 prepares, and proposer 1's Accept
+        // is rejected.
         assert_eq!(cycle.map(|step| step.proposer).collect::<Vec<_>>(), [1, 0, 0, 1]);
     }
 
-    /// The figure draws only the adversary's path and the single steps that leave it. An undecided configuration off
-    /// the path would not be drawn with its steps.
+    /// The figure draws only the adversary's path and the single steps that leave it. The figure is complete only if
+    /// every undecided configuration lies on that path.
     #[test]
     fn the_path_visits_every_undecided_configuration() {
         let path = adversary_path();

@@ -122,10 +122,11 @@ impl Tree<'_> {
         if leads_back_up {
             return self.draw_back_edge(parent, child, delivery);
         }
-        let ends = [parent.bottom(), child.top()].map(|y| Point { y, ..parent.centre });
+        let x = parent.centre.x;
+        let ends = [Point { x, y: parent.bottom() }, Point { x, y: child.top() }];
         self.schematic.arrow(&ends, Tone::Bad, PATH_THICKNESS);
         let label = self.label(&message_with_result(delivery), EDGE_FONT, Style::Bare(Tone::Bad));
-        self.schematic.label(Point { y: parent.centre.y + LABEL_DROP, ..parent.centre }, label);
+        self.schematic.label(Point { x, y: parent.centre.y + LABEL_DROP }, label);
     }
 
     /// Draws the adversary's last step, which returns to an earlier configuration and so forms a cycle. The arrow goes
@@ -133,14 +134,16 @@ impl Tree<'_> {
     fn draw_back_edge(&mut self, parent: Rect, child: Rect, delivery: Delivery) {
         let start = Point { x: parent.left(), ..parent.centre };
         let end = Point { x: child.left(), ..child.centre };
-        let corner = Point { x: MARGIN, ..start };
-        self.schematic.arrow(&[start, corner, Point { x: MARGIN, ..end }, end], Tone::Bad, PATH_THICKNESS);
-        let middle = start.toward(corner, 0.5);
+        let lower_corner = Point { x: MARGIN, y: start.y };
+        let upper_corner = Point { x: MARGIN, y: end.y };
+        self.schematic.arrow(&[start, lower_corner, upper_corner, end], Tone::Bad, PATH_THICKNESS);
+        let middle = start.toward(lower_corner, 0.5);
         let result = if delivery.is_rejected() { self.translate_key("course.valence.rejected") } else { String::new() };
         let label = self.label(&message(delivery), EDGE_FONT, Style::Bare(Tone::Bad));
         self.schematic.label(middle, label.with_note(result));
         let title = self.label(&Text::key("course.valence.adversary"), NODE_FONT, Style::Bare(Tone::Bad));
         let title = title.with_note(self.translate_key("course.valence.forever"));
+        // The title goes above the arrow's upper segment.
         self.schematic.label(Point { y: end.y - NODE_HEIGHT / 2.0 - MARGIN, ..middle }, title);
     }
 
@@ -150,6 +153,7 @@ impl Tree<'_> {
         let side = if delivery.proposer == 0 { -1.0 } else { 1.0 };
         let offset = Point { x: side * LEAF_OFFSET * self.schematic.width, y: LEVEL_HEIGHT };
         let leaf = Rect { width: LEAF_WIDTH, ..parent.translated(offset) };
+        // The arrow starts near a bottom corner of the parent. It bends above the leaf, and then points straight down.
         let start = Point { x: parent.centre.x + side * (NODE_WIDTH / 2.0 - 2.0 * MARGIN), y: parent.bottom() };
         let bend = Point { y: parent.centre.y + LABEL_DROP, ..leaf.centre };
         let tone = after.decided.map_or(Tone::Neutral, |value| VALUE_TONES[value]);

@@ -26,6 +26,7 @@ pub(super) fn convert<'a>(mut events: impl Iterator<Item = Located<'a>>) -> Vec<
                     _ => None,
                 });
                 let formula: String = lines.collect();
+                // The author may also have written `$$` around the formula inside the block.
                 let inner = formula.trim().strip_prefix("$$").and_then(|rest| rest.strip_suffix("$$"));
                 let formula = Event::DisplayMath(inner.unwrap_or(&formula).to_owned().into());
                 let paragraph = [Event::Start(Tag::Paragraph), formula, Event::End(TagEnd::Paragraph)];

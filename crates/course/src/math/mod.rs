@@ -53,6 +53,7 @@ pub fn typeset(markup: &str) -> String {
 pub(crate) fn check(formula: &str) -> Option<Text> {
     match convert(formula, MathDisplay::Block) {
         Err(problem) => Some(problem),
+        // The conversion is incomplete if it has dropped a style, such as a colour.
         Ok(converted) if !converted.is_complete => Some(Text::key("course.problem.formula-style")),
         Ok(_) => ignored_part(formula),
     }
@@ -94,7 +95,7 @@ fn ignored_part(formula: &str) -> Option<Text> {
     if formula.match_indices("\\\\").any(|(offset, _)| is_outside(&formula[..offset])) {
         return Some(quoting("course.problem.formula-place", "\\\\"));
     }
-    // Remove line breaks and escaped percent signs, so that any remaining `%` starts a comment.
+    // Remove TeX's line breaks (`\\`) and escaped percent signs, so that any remaining `%` starts a comment.
     let last_line = formula.rsplit('\n').next()?.replace("\\\\", "").replace("\\%", "");
     last_line.contains('%').then(|| Text::key("course.problem.formula-percent"))
 }

@@ -19,7 +19,7 @@ const STEPS_MAX: u32 = 400_000;
 /// A wrong answer that can be executed: one step of the node without one rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// The step as the protocol executes it.
+    /// A clip of the correct step, which the mistake replaces.
     step: Clip,
     /// The index of the mutant.
     mutant: u8,
@@ -43,7 +43,7 @@ struct RunWithMistake {
     past: Run,
     /// The game's whole run, with the wrong step in place of the right one.
     whole: Run,
-    /// Where the wrong step begins.
+    /// The point at which the wrong step begins. An [`End`] is either end of a clip: a time and a number of steps.
     start: End,
 }
 
@@ -63,8 +63,8 @@ impl Mistake {
     ///
     /// If the protocol is not loaded.
     pub fn harm(&self) -> Result<Harm, SessionError> {
-        let (opened, _) = self.step.open()?;
-        let RunWithMistake { past, whole, start } = self.execute_in(&opened);
+        let (run_before_step, _) = self.step.open()?;
+        let RunWithMistake { past, whole, start } = self.execute_in(&run_before_step);
         let end = (past.until + HORIZON).min(TIME_MAX);
         let continuations = Continuations::of(&past);
         // The game's own run counts as the first try.
@@ -105,7 +105,8 @@ impl Mistake {
         let applied_edit_count = world.edits() as usize;
         let later_edits = edits.split_off(applied_edit_count);
         // Advance the clock to the time of the step.
-        world.idle_until(timeline.record(world.steps()).map_or(world.time(), |record| record.time));
+        let next_step = timeline.record(world.steps());
+        world.idle_until(next_step.map_or(world.time(), |record| record.time));
         // Disabling the rule takes a step of its own, after which the wrong step begins.
         let start = End { time: world.time(), steps: StepId(world.steps().0 + 1) };
         let mut journal = Journal::disabled();
@@ -135,6 +136,7 @@ fn violating_prefix(run: &Run) -> Option<Run> {
     let is_mistake_to_blame = || {
         let mut without_mistake = executed.clone();
         without_mistake.edits.retain(|(_, edit)| !matches!(edit, Edit::Rule(..)));
+        // Run for longer, so that a violation that merely comes later without the mistake is noticed too.
         without_mistake.until = (without_mistake.until + HORIZON).min(TIME_MAX);
         let (correct_world, _) = without_mistake.execute(is_violated);
         !is_violated(&correct_world)

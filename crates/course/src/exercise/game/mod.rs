@@ -1,7 +1,8 @@
 //! "Play as n2": a game is an exercise that pauses a run at each of one node's decisions, and asks what the node does.
 //!
-//! No question is written by hand. The right answer is the protocol's own step. The wrong ones are the same step with a
-//! rule disabled, or else the other branches of the pseudocode's condition.
+//! No question is written by hand. The right answer is the protocol's own step. A wrong answer is the same step with
+//! a rule disabled, that is, the step of a mutant. Other questions are about an `if` in the pseudocode. Their wrong
+//! answers are the branches that the node does not take.
 
 mod decision;
 mod list;
@@ -37,19 +38,20 @@ const ROUND: Time = 3_000 * MS;
 const ROUNDS_MAX: u32 = 6;
 /// No further round is added once a run has this many steps.
 const STEPS_WANTED: StepId = StepId(400);
-/// A generated game prefers the nodes of one random group, so that the played node varies. A node's group is
-/// `index % NODE_GROUPS`.
+/// The number of groups into which the nodes are divided, by `index % NODE_GROUPS`.
+///
+/// The learner plays a node that makes enough decisions, and that would nearly always be the busiest node. For variety,
+/// [`generate`] picks a random group, and at first considers only the nodes of that group.
 const NODE_GROUPS: usize = 3;
 /// The number of runs in which only the nodes of the preferred group are tried. Later runs accept any node.
 const PREFERRED_TRIES: u32 = 12;
-/// The number of continuations that are tried when the user supplies the run and chooses the node.
+/// How many random extensions of the user's own run are tried, in order to give the chosen node enough decisions.
 const OWN_RUN_TRIES: u32 = 40;
 
 /// Generates a game. It picks one of the protocol's scenarios, extends the scenario with random requests and faults,
 /// and picks a node that makes enough decisions in that run.
 pub(super) fn generate(game: &'static Game, random: &mut Rng) -> Option<Exercise> {
     let pseudocode = Pseudocode::of(game.topic)?;
-    // Without a preference, the node with the most decisions would nearly always be played.
     let preferred_group = random.count(0, NODE_GROUPS - 1);
     let mut tries = 0;
     random.retry(|random| {
@@ -63,6 +65,7 @@ pub(super) fn generate(game: &'static Game, random: &mut Rng) -> Option<Exercise
         nodes.retain(|node| tries > PREFERRED_TRIES || node.index() % NODE_GROUPS == preferred_group);
         let (node, decisions) = nodes.into_iter().find_map(|node| {
             let decisions = decision::find(game, &pseudocode, &run.setup, &timeline, node);
+            // At least one question must have wrong answers that come from mutants.
             let has_mutant_options = decisions.iter().any(Decision::has_mutant_options);
             (decisions.len() >= DECISIONS_MIN && has_mutant_options).then_some((node, decisions))
         })?;
@@ -95,8 +98,10 @@ impl Exercise {
     }
 }
 
-/// Returns a copy of `run` with every rule enabled throughout. Suppose that `run` violates a property because a rule is
-/// disabled. The copy then leads to the same situation, and the learner must apply the rule there.
+/// Returns a copy of `run` with every rule enabled throughout.
+///
+/// If a disabled rule causes a violation in `run`, the copy leads to the situation in which that rule matters. The
+/// learner must then apply the rule.
 fn with_all_rules(run: &LiveRun) -> Run {
     let timeline = run.timeline();
     let performed = timeline.edits().map(|(_, moment, edit)| (moment, edit));
@@ -108,8 +113,9 @@ fn with_all_rules(run: &LiveRun) -> Run {
     // `mutants` is a bit mask of the disabled rules.
     setup.mutants = 0;
     let whole = Run { setup, edits, until: timeline.tip().time().max(last_edit) };
-    let (_, bounded) = whole.execute(|world| world.steps() >= decision::STEPS_MAX);
-    bounded
+    // Cut the run off if it has too many steps.
+    let (_, truncated) = whole.execute(|world| world.steps() >= decision::STEPS_MAX);
+    truncated
 }
 
 /// Extends `run` with random requests and faults drawn from `seed`. A protocol that is idle between requests needs

@@ -14,9 +14,10 @@ use std::rc::Rc;
 
 /// Returns a part for each of the `decisions`. `script` is the scenario of the run in which they are made.
 pub(super) fn parts(game: &Game, script: &Rc<str>, decisions: &[Decision], random: &mut Rng) -> Vec<Part> {
-    // The nodes boot at time 0. `StepId::NONE` means that the number of steps is unlimited, so this point comes after
-    // every event at time 0.
-    let after_boots = End { time: 0, steps: StepId::NONE };
+    // An `End` is a point at which a clip starts or stops: a time, and a limit on the number of steps. The nodes boot
+    // at time 0. Without a limit, the point comes after all their boots.
+    let no_limit = StepId::NONE;
+    let after_boots = End { time: 0, steps: no_limit };
     // The first clip normally skips the boots. If the first decision is at time 0, the clip starts at that decision.
     let mut start = match decisions.first() {
         Some(first) if first.before.time == 0 => first.before,
@@ -33,7 +34,9 @@ pub(super) fn parts(game: &Game, script: &Rc<str>, decisions: &[Decision], rando
 /// Returns the part that asks about one decision. The clip that leads up to the decision begins at `start`.
 fn part(game: &Game, script: &Rc<str>, start: End, decision: &Decision, random: &mut Rng) -> Part {
     let solution = Clip::between(script.clone(), decision.before, decision.after);
-    let mut notes: Vec<Text> = decision.input.contents.iter().cloned().collect();
+    // If the node is handling a message, the first note lists the message's fields.
+    let message_fields = &decision.input.contents;
+    let mut notes: Vec<Text> = message_fields.iter().cloned().collect();
     if decision.has_restarted {
         notes.push(Text::key("game.restarted"));
     }
@@ -44,19 +47,25 @@ fn part(game: &Game, script: &Rc<str>, start: End, decision: &Decision, random: 
         notes.push(Text::key(legend));
     }
     let (choices, explanation) = match &decision.options {
-        Options::Outcomes { line, wrong, labels } => {
-            let reason =
-                |alternative: &Alternative| paragraph([line.clone(), text!("game.rule", rule = &alternative.rule)]);
-            if let Some(shared) = &labels.shared {
-                notes.push(text!("game.shared", actions = shared));
+        // Each option is a possible outcome of the step. A wrong option is the outcome with one rule disabled.
+        Options::Outcomes { line: pseudocode_line, wrong: alternatives, labels } => {
+            // An explanation quotes the pseudocode, and states the rule that a wrong option breaks.
+            let explain = |alternative: &Alternative| {
+                paragraph([pseudocode_line.clone(), text!("game.rule", rule = &alternative.rule)])
+            };
+            // The actions that all options have in common are stated once, in a note.
+            if let Some(common_actions) = &labels.shared {
+                notes.push(text!("game.shared", actions = common_actions));
             }
-            // The right answer gets the same explanation as the first wrong answer, which states the rule to follow.
-            let explanation = paragraph(wrong.iter().take(1).map(reason));
-            // The first label is that of the real step, and the others are those of the wrong alternatives.
-            let right = correct_choice(labels.own[0].clone(), explanation.clone());
-            let wrong = labels.own[1..].iter().zip(wrong).map(|(label, alternative)| Choice {
+            // `labels.own` has the remaining actions of each option. The right option comes first.
+            let right_label = &labels.own[0];
+            let wrong_labels = &labels.own[1..];
+            // The right option reuses the explanation of the first wrong option, which states the rule to follow.
+            let explanation = paragraph(alternatives.first().map(explain));
+            let right = correct_choice(right_label.clone(), explanation.clone());
+            let wrong = wrong_labels.iter().zip(alternatives).map(|(label, alternative)| Choice {
                 mistake: Some(Mistake::new(solution.clone(), alternative.mutant)),
-                ..wrong_choice(label.clone(), reason(alternative))
+                ..wrong_choice(label.clone(), explain(alternative))
             });
             (random.shuffled([right].into_iter().chain(wrong)), explanation)
         }
@@ -79,7 +88,8 @@ fn wrong_choice(label: Text, explanation: Text) -> Choice {
     choice(label, is_correct, explanation)
 }
 
-/// Returns an option for each action, followed by "none of these" if the step may perform none.
+/// Returns the options of a question about an `if` in the pseudocode. There is one option for the action of each
+/// branch. If it is possible that no action is performed, the last option is "none of these".
 fn branch_choices(actions: &Actions, evaluation: &Text) -> Vec<Choice> {
     let none = Text::key(if actions.all.len() == 1 { "game.not-this" } else { "game.none-of-these" });
     let labels = actions.all.iter().cloned().chain(actions.is_optional.then_some(none));

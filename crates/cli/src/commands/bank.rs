@@ -14,7 +14,7 @@ use std::hash::{BuildHasher, RandomState};
 
 #[derive(Args)]
 pub(crate) struct QuestionBank {
-    /// Kinds of exercise, as in a quiz's link, for example cuts,play-raft [default: all but the games]
+    /// The kinds of exercise, named as in a quiz's link, for example cuts,play-raft [default: every kind except the games]
     #[arg(long, value_name = "TOPIC", value_delimiter = ',')]
     topics: Vec<String>,
     /// Number of questions of each kind

@@ -14,7 +14,7 @@ pub fn message_styles_are_unique(suite: &Suite) -> Vec<String> {
         if let Some(other) = entries[..position].iter().find(|other| style(other) == style(entry)) {
             // `says.key` is the translation key of an entry's description.
             defects.push(format!(
-                "the messages of `{}` and `{}` look the same; give one another letter or shape",
+                "the messages of `{}` and `{}` look the same; change the letter or shape of one of them",
                 other.says.key, entry.says.key
             ));
         }

@@ -52,9 +52,8 @@ pub fn the_oracle_rejects_a_mutant_without_the_monitor(suite: &Suite) -> Vec<Str
             }
         }
     }
-    // The oracle is too weak. It must check at least one result that some mutant changes.
     vec![format!(
-        "the oracle rejects no mutant in {ORACLE_SEEDS} runs; make `Spec::oracle` check a result that one changes"
+        "the oracle rejects no mutant in {ORACLE_SEEDS} runs; make `Spec::oracle` check a result that a mutant changes"
     )]
 }
 

@@ -30,7 +30,7 @@ pub fn generated_steps_agree_with_random_play(suite: &Suite) -> Vec<String> {
     if let Some(goal) = suite.spec.inspector().step_goal()
         && goal_property(suite.spec).is_none()
     {
-        defects.insert("the goal is no liveness property", goal.property.to_owned());
+        defects.insert("the goal is not a liveness property", goal.property.to_owned());
     }
     for (seed, mut play) in RandomPlay::series(suite.spec.id, SEEDS) {
         for _ in 0..ACTIONS {
@@ -85,8 +85,8 @@ pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &
     let result = steps
         .iter()
         .try_for_each(|step| check(run, step))
-        .and(require(steps.iter().any(Step::is_violation), "no step is the violation"))
-        .and(require(is_naming_correct, "the disabled rule is not named exactly if it is the cause"));
+        .and(require(steps.iter().any(Step::is_violation), "no step shows the violation"))
+        .and(require(is_naming_correct, "the steps must name the disabled rule if it is the cause, and only then"));
     let sentences: Vec<String> = steps.iter().map(|step| english(run, step)).collect();
     result.err().map(|defect| format!("in the counterexample of `{}`, {defect}: {sentences:?}", mutant.id))
 }
@@ -103,7 +103,7 @@ fn require(holds: bool, defect: &'static str) -> Result<(), &'static str> {
 fn check(run: &LiveRun, step: &Step) -> Result<(), &'static str> {
     // A step describes the state right after the event `step.after`.
     let world = &run.timeline().world_after(step.after).ok_or("a step is not part of the run")?;
-    require(world.time() == step.time, "a step has another time than its event")?;
+    require(world.time() == step.time, "a step's time differs from its event's time")?;
     require(is_translatable(&step.text()), "a step lacks a translation or an argument")?;
     let sentence_count = english(run, step).matches(". ").count() + 1;
     require(sentence_count <= 2, "a step has more than two sentences")?;
@@ -112,7 +112,7 @@ fn check(run: &LiveRun, step: &Step) -> Result<(), &'static str> {
     require(reason_holds(run, world, step, reason), "a step's reason does not hold")?;
     // If the reason blames some faults, repairing those faults must make the nodes reachable again.
     let (Reason::Unreachable(obstacles) | Reason::LacksQuorum(obstacles, _)) = reason else { return Ok(()) };
-    require(are_the_only_faults(world, obstacles), "removing the blamed faults leaves the obstacle")
+    require(are_the_only_faults(world, obstacles), "the obstacle remains after the blamed faults are removed")
 }
 
 /// Returns whether a text and its parts have templates, with an argument for each placeholder.

@@ -44,8 +44,7 @@ fn defect(session: &LiveRun, caption: &Text) -> Option<String> {
     // Only the step's `focus` is needed here, so nothing has to be translated.
     let step = Step::of(caption, &|_| String::new());
     let Some(subjects) = step.focus() else {
-        // Every `say` statement must end with a `focus` clause.
-        return Some("end its `say` with `focus` and what it is about, or with `focus all`".to_owned());
+        return Some("end the step's `say` with `focus` and the step's subjects, or with `focus all`".to_owned());
     };
     let snapshot = Snapshot::of(session, None);
     let [(english_figure, english_state), (_, chinese_state)] = LANGUAGES.map(|language| {

@@ -64,10 +64,11 @@ pub fn a_repair_that_a_caption_credits_is_needed(suite: &Suite) -> Vec<String> {
             let after_repair = &lines[repair + 1..=last_line];
             let without_repair = [before_repair, after_repair].concat().join("\n");
             let unmet_expectations = open_scenario(&without_repair).expect(&without_repair).unmet;
-            // If nothing fails, the scenario does not show that the repair matters. The author should add an `expect`
-            // statement that holds only with the repair.
+            // If nothing fails, the scenario does not show that the repair matters.
             if unmet_expectations.is_empty() {
-                defects.push(format!("{place}: the next step also holds without this repair; `expect` its outcome"));
+                defects.push(format!(
+                    "{place}: the next step also holds without this repair; add an `expect` for the repair's outcome"
+                ));
             }
         }
     }

@@ -17,7 +17,7 @@ use std::path::Path;
 
 #[derive(Subcommand)]
 pub(crate) enum LessonCommand {
-    /// Run lessons, challenges and the `consistory` blocks of other Markdown, and report where they are not as they say
+    /// Run lessons, challenges and the `consistory` blocks of other Markdown, and report mistakes and failed checks
     Check {
         /// Markdown files, or - for standard input
         #[arg(value_name = "FILE", required = true)]

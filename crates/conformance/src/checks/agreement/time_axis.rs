@@ -17,9 +17,8 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>) ->
     let past = frame.figure.drawing.past();
     let mut defects = Defects::new();
     for trail in &past.trails {
-        // A message must not cross a partition that separates the message's two ends: its sender and its receiver.
         if separating_bands(past, trail).any(|band| crosses(trail, band)) {
-            defects.insert("a trail passes a partition of its ends", format!("{trail:?}"));
+            defects.insert("a trail passes a partition that separates its sender and receiver", format!("{trail:?}"));
             continue;
         }
         let loss_in_run = || trail.message.and_then(|id| recorded_loss(run, id));

@@ -16,8 +16,9 @@ const COLUMN_PITCH_MAX: f64 = 230.0;
 /// The width of the column of times on the left.
 const TIMES_WIDTH: f64 = 116.0;
 /// The least width of a diagram that has the column of times.
-const WIDE_WIDTH: f64 = 500.0;
-/// The distance from an arrow to the centre of its label.
+const WIDTH_FOR_TIMES_MIN: f64 = 500.0;
+/// The distance from an arrow to the centre of its label. A label without an arrow is raised by half this distance.
+/// The margin below the last row has this height too.
 const LABEL_RISE: f64 = 12.0;
 /// The space on each side of a label's text.
 const LABEL_PADDING: f64 = 8.0;
@@ -43,11 +44,11 @@ impl Sequence {
 
     /// Returns the diagram's height, which is the same at every width.
     pub fn height(&self) -> f64 {
-        (HEADING_HEIGHT + ROW_HEIGHT_MAX * self.drawn_rows() + LABEL_RISE).min(Self::HEIGHT_MAX)
+        (HEADING_HEIGHT + ROW_HEIGHT_MAX * self.row_count() + LABEL_RISE).min(Self::HEIGHT_MAX)
     }
 
     /// Returns the number of rows for which there must be room.
-    fn drawn_rows(&self) -> f64 {
+    fn row_count(&self) -> f64 {
         // A diagram that is cut off needs an extra row, for the notice that more messages follow.
         let rows = if self.is_cut { self.rows.len() + 1 } else { self.rows.len() };
         as_f64(rows.max(1))
@@ -56,15 +57,15 @@ impl Sequence {
     /// Draws the diagram at this width.
     pub fn draw(&self, width: f64, translate: &dyn Fn(&Text) -> String) -> Schematic {
         let schematic = Schematic::new(width, self.height());
-        let mut painter = Painter { sequence: self, schematic, translate, is_wide: width >= WIDE_WIDTH };
-        let row_pitch = (self.height() - HEADING_HEIGHT - LABEL_RISE) / self.drawn_rows();
+        let mut painter = Painter { sequence: self, schematic, translate, is_wide: width >= WIDTH_FOR_TIMES_MIN };
+        let row_pitch = (self.height() - HEADING_HEIGHT - LABEL_RISE) / self.row_count();
         let row_y = |index: usize| HEADING_HEIGHT + row_pitch * as_f64(index + 1);
         painter.processes();
         for (index, row) in self.rows.iter().enumerate() {
-            let is_new_time = index == 0 || times(&self.rows[index - 1]) != times(row);
+            let is_new_time = index == 0 || time_label(&self.rows[index - 1]) != time_label(row);
             if painter.is_wide && is_new_time {
                 let centre = Point { x: TIMES_WIDTH / 2.0, y: row_y(index) - LABEL_RISE / 2.0 };
-                painter.label(centre, &times(row), Style::Bare(Tone::Muted));
+                painter.label(centre, &time_label(row), Style::Bare(Tone::Muted));
             }
             painter.row(row, row_y(index));
         }
@@ -180,7 +181,7 @@ fn group_label(group: &Group, is_late: bool) -> Text {
 }
 
 /// Returns the time of a row, or the range of its times.
-fn times(row: &Row) -> Text {
+fn time_label(row: &Row) -> Text {
     let last = milliseconds(row.last_time);
     if row.time / MS == row.last_time / MS {
         last

@@ -13,11 +13,11 @@ use consistory_session::words::{Language, sentence_with};
 use html_escape::decode_html_entities;
 
 /// A suffix for every text. It has each special character of Cloze, HTML and XML, to test the escaping.
-const AWKWARD: &str = " {1:MC:=a} #b ~c \\ 5% <i> &amp; (n) ]]> &";
+const SPECIAL_CHARACTERS: &str = " {1:MC:=a} #b ~c \\ 5% <i> &amp; (n) ]]> &";
 
 fn translate(run: Option<&dyn Session>, text: &Text) -> String {
     let name = |id| run.map(|run| run.names().name(id)).unwrap_or_default();
-    sentence_with(Language::English, &[WORDS, GAME_WORDS].concat(), text, &name) + AWKWARD
+    sentence_with(Language::English, &[WORDS, GAME_WORDS].concat(), text, &name) + SPECIAL_CHARACTERS
 }
 
 /// Returns the XML of a bank, and the exercises in it.
@@ -38,20 +38,24 @@ struct Field {
 
 /// Reads the fields of a question as Moodle does: it splits at the special characters, and then decodes the HTML twice.
 fn fields(html: &str) -> Vec<Field> {
-    let field = |rest: &str| {
-        let (code, _) = rest.split_once('}').expect("a closing brace");
-        let [weight, kind, options] = code.splitn(3, ':').collect::<Vec<_>>()[..] else { panic!("{code}") };
-        let label = |option: &str| {
-            // An option is `label#feedback`, but the label may contain `#` in character references such as `&amp;#35;`.
-            // Mask those references with NUL, cut the feedback off, and restore the references.
-            let masked = option.replace("&amp;#", "\0");
-            let encoded_label = masked.split('#').next().unwrap_or_default().replace('\0', "&amp;#");
-            decode_html_entities(&decode_html_entities(&encoded_label)).into_owned()
-        };
-        let right = options.split('~').filter_map(|option| option.strip_prefix('=')).map(label).collect();
-        Field { weight: weight.parse().expect("a whole weight"), kind: kind.to_owned(), right }
-    };
-    html.split('{').skip(1).map(field).collect()
+    html.split('{').skip(1).map(parse_field).collect()
+}
+
+/// Parses a field, given the text that follows its opening brace.
+fn parse_field(after_brace: &str) -> Field {
+    let (code, _) = after_brace.split_once('}').expect("a closing brace");
+    let [weight, kind, options] = code.splitn(3, ':').collect::<Vec<_>>()[..] else { panic!("{code}") };
+    let right = options.split('~').filter_map(|option| option.strip_prefix('=')).map(option_label).collect();
+    Field { weight: weight.parse().expect("a whole weight"), kind: kind.to_owned(), right }
+}
+
+/// Returns the decoded label of an option, which is written as `label#feedback`.
+fn option_label(option: &str) -> String {
+    // The label may contain `#` too, in character references such as `&amp;#35;`. Mask those references with NUL, cut
+    // the feedback off, and restore the references.
+    let masked = option.replace("&amp;#", "\0");
+    let encoded_label = masked.split('#').next().unwrap_or_default().replace('\0', "&amp;#");
+    decode_html_entities(&decode_html_entities(&encoded_label)).into_owned()
 }
 
 /// Returns the kind and the right answers of each field that an exercise should have, part by part.
@@ -64,7 +68,7 @@ fn expected_fields(exercise: &Exercise) -> Vec<Vec<(&'static str, Vec<String>)>>
             Input::Numbers(fields) => fields.iter().map(|field| ("NUMERICAL", vec![field.value.to_string()])).collect(),
             Input::Several(_) => {
                 if labels.is_empty() {
-                    labels.push(format!("None of these{AWKWARD}"));
+                    labels.push(format!("None of these{SPECIAL_CHARACTERS}"));
                 }
                 vec![("MULTIRESPONSE", labels)]
             }
@@ -76,10 +80,11 @@ fn expected_fields(exercise: &Exercise) -> Vec<Vec<(&'static str, Vec<String>)>>
 
 #[test]
 fn each_question_has_the_right_answers_of_its_exercise_and_parts_of_equal_weight() {
+    // `Topic::ALL` leaves out the games, so add one game.
     let topics = [Topic::ALL, &[Topic::PlayPaxos]].concat();
     let variants = sampling::count(10);
     let (xml, exercises) = write(&topics, variants, "secret-seed");
-    // Neither the seed nor a link may give the answers away.
+    // The seed or a link to a run would give the answers away. Every such link contains `#/`.
     assert!(!xml.contains("secret-seed") && !xml.contains("#/"));
     let document = roxmltree::Document::parse(&xml).expect("well-formed XML");
     let of_type = |kind| document.root_element().children().filter(move |node| node.attribute("type") == Some(kind));
@@ -88,7 +93,7 @@ fn each_question_has_the_right_answers_of_its_exercise_and_parts_of_equal_weight
         let text =
             question.children().find(|node| node.has_tag_name("questiontext")).and_then(|node| node.first_child());
         let html = text.and_then(|node| node.text()).expect("the question's text");
-        // These parts of `AWKWARD` must be escaped. Moodle would turn `(n)` into an emoticon.
+        // These parts of `SPECIAL_CHARACTERS` must be escaped. Moodle would turn `(n)` into an emoticon.
         assert!(!html.contains("<i>") && !html.contains("(n)"), "{html}");
         let mut actual_fields = fields(html).into_iter();
         let mut weights = Vec::new();
@@ -99,7 +104,8 @@ fn each_question_has_the_right_answers_of_its_exercise_and_parts_of_equal_weight
             assert_eq!(kinds_and_answers, part);
             weights.push(part_fields.iter().map(|field| field.weight).sum::<usize>());
         }
-        assert!(actual_fields.next().is_none() && weights.iter().all(|weight| *weight == weights[0]), "{weights:?}");
+        assert!(actual_fields.next().is_none(), "the question has too many fields");
+        assert!(weights.iter().all(|weight| *weight == weights[0]), "{weights:?}");
     }
 }
 
@@ -117,6 +123,7 @@ fn unknown_topics_and_too_many_variants_are_refused() {
     let problem = |id: &str, variants| Bank::new(&[id.to_owned()], variants, "").err().map(|problem| problem.text.key);
     // The topic's correct id is `cuts`.
     assert_eq!(problem("cut", 1), Some("course.problem.topic"));
+    // A bank has 1 to 100 variants of each topic.
     for variants in [0, 101] {
         assert_eq!(problem("cuts", variants), Some("course.bank.variants-range"));
     }

@@ -16,7 +16,9 @@ fn html_of(text: &str) -> String {
 fn formulas_become_mathml() {
     assert_eq!(html_of("$f<n$"), "<p><math><mi>f</mi><mo>&lt;</mo><mi>n</mi></math></p>\n");
     assert!(html_of("$$\\frac{n}{2}$$").starts_with("<p><math display=\"block\"><mfrac>"));
-    assert_eq!(summary("From $5 to $10."), ("<p>From $5 to $10.</p>\n".to_owned(), Vec::new()));
+    // Prices are not formulas.
+    let no_problems = Vec::new();
+    assert_eq!(summary("From $5 to $10."), ("<p>From $5 to $10.</p>\n".to_owned(), no_problems));
     // A formula must not be able to inject HTML.
     for text in [
         r"$\text{<img src=x>}$",
@@ -31,6 +33,7 @@ fn formulas_become_mathml() {
             "{markup}"
         );
     }
+    // A formula with 100 levels of braces is still typeset.
     let deeply_nested = format!("${}x{}$", "{".repeat(100), "}".repeat(100));
     assert!(html_of(&deeply_nested).contains("<math>"));
 }
@@ -46,7 +49,8 @@ fn text_keeps_its_font() {
         ("textrm", "<span class=\"tex-serif\">a</span>"),
     ] {
         let expected = format!("<p><math><mtext>{expected}</mtext></math></p>\n");
-        assert_eq!(summary(&format!("$\\text{{\\{command}{{a}}}}$")), (expected, Vec::new()));
+        let formula = r"$\text{\COMMAND{a}}$".replace("COMMAND", command);
+        assert_eq!(summary(&formula), (expected, Vec::new()));
     }
 }
 
@@ -83,7 +87,7 @@ fn the_spellings_of_github_give_the_same_formula() {
     for text in ["```math\na\n- b\n\n= c\n```", "```math\n$$a - b = c$$\n```"] {
         assert_eq!(summary(text), summary("$$a - b = c$$"), "{text}");
     }
-    // Removing the solutions must not remove a `math` block.
+    // Removing the solutions must not remove a `math` block. The parser rewrites the block as a `$$` formula.
     let public = Document::without_solutions(&LESSON.replace("A summary.", "```math\nn\n```"));
     assert!(lesson(&public).summary.as_str().contains("$$n"));
 }

@@ -38,14 +38,18 @@ fn work_on(progress: &mut Progress, item: &Address) {
     match item {
         Address::Document(Origin::Lesson(entry), _) => {
             let record = progress.lessons.entry(item.key()).or_default();
-            for (index, step) in lesson(entry.text(Language::English)).steps.iter().rev().skip(1).enumerate() {
+            let mut steps = lesson(entry.text(Language::English)).steps;
+            steps.pop();
+            for (index, step) in steps.iter().rev().enumerate() {
                 record.seen.insert(step.id.clone());
                 if step.question.is_some() {
+                    // Vary the answers between the options 0 and 1.
                     record.answers.insert(step.id.clone(), index % 2);
                 }
             }
         }
         Address::Quiz(quiz) => {
+            // If the quiz has no seed, the learner enters one: "student number 1024" in Chinese.
             let quiz = quiz.with_seed(quiz.seed.as_deref().unwrap_or("学号 1024"));
             // The factors are arbitrary. They only scatter the numbers.
             let numbers = |part: u64| vec![part * part * 7919 % 61, part * 31 % 17, part % 5];
@@ -61,7 +65,8 @@ fn work_on(progress: &mut Progress, item: &Address) {
 /// Opens an assignment with a stored state in its link, and returns the restored grades and answers.
 fn resume(assigned: &Assignment, state: &str) -> (AssignmentRecord, Progress) {
     assert!(state.len() <= LENGTH_MAX && state.bytes().all(|byte| byte.is_ascii_graphic()), "{state}");
-    let link = format!("{}&state={state}", assigned.at(None));
+    let overview_page = assigned.at(None);
+    let link = format!("{overview_page}&state={state}");
     let mut record = AssignmentRecord::default();
     record.resume(&assignment(&link));
     (record, host_state::answers(&host_state::in_address(&link).unwrap()))
@@ -70,20 +75,20 @@ fn resume(assigned: &Assignment, state: &str) -> (AssignmentRecord, Progress) {
 #[test]
 fn the_state_of_a_page_is_empty_without_answers_and_has_only_its_own_answers() {
     let items = assignment(LINK).items;
-    let mut all = Progress::default();
+    let mut progress = Progress::default();
     // The learner has seen a step of the lesson and opened the challenge, but has answered nothing.
-    all.lessons.entry(items[0].key()).or_default().seen.insert("first".to_owned());
-    all.challenges.entry(items[1].key()).or_default();
-    assert!(items.iter().all(|item| host_state::of_page(&all, item).is_empty()));
+    progress.lessons.entry(items[0].key()).or_default().seen.insert("first".to_owned());
+    progress.challenges.entry(items[1].key()).or_default();
+    assert!(items.iter().all(|item| host_state::of_page(&progress, item).is_empty()));
 
-    let mut all = Progress::default();
+    let mut progress = Progress::default();
     for item in &items {
-        work_on(&mut all, item);
+        work_on(&mut progress, item);
     }
     for item in &items {
         let mut expected = Progress::default();
         work_on(&mut expected, item);
-        assert_eq!(host_state::answers(&host_state::of_page(&all, item)), expected, "{item}");
+        assert_eq!(host_state::answers(&host_state::of_page(&progress, item)), expected, "{item}");
     }
 }
 
@@ -94,7 +99,7 @@ fn an_assignment_keeps_the_grades_and_answers_of_its_items() {
     let mut record = AssignmentRecord::default();
     for (index, item) in assigned.items.iter().enumerate() {
         work_on(&mut progress, item);
-        let is_complete = index == 2;
+        let is_complete = matches!(item, Address::Quiz(_));
         record.improve(index, grade(40 + index, is_complete));
     }
     let expected = (record.clone(), progress.clone());
@@ -104,7 +109,8 @@ fn an_assignment_keeps_the_grades_and_answers_of_its_items() {
     let state = host_state::of_assignment(&progress, &assigned, &record, current_item);
     assert_eq!(resume(&assigned, &state), expected);
     // The grades come first in the state. If a platform truncates the state, only the answers are lost.
-    assert_eq!(resume(&assigned, &state[..100]), (record, Progress::default()));
+    let truncated = &state[..100];
+    assert_eq!(resume(&assigned, truncated), (record, Progress::default()));
 }
 
 #[test]
@@ -116,6 +122,7 @@ fn the_largest_assignment_keeps_every_grade_and_the_answers_that_are_needed_most
     assigned.items = lessons.chain(challenges).chain(quizzes).take(Assignment::ITEMS_MAX).collect();
     let mut progress = Progress::default();
     let mut record = AssignmentRecord::default();
+    // The indices of three arbitrary items that the learner has not finished.
     let unfinished = [3, 20, 60];
     for (index, item) in assigned.items.iter().enumerate() {
         work_on(&mut progress, item);
@@ -149,6 +156,7 @@ fn stored_states_are_restored_completely() {
     // A visit that changes nothing reports the same state.
     assert_eq!(host_state::of_assignment(&answers, &assigned, &record, 0), "fb232879f67b6766-57-100c-0");
 
+    // This state has the compressed answers to one challenge.
     let answers = host_state::answers(
         ".eNodzDEOgCAMheGrkM6YqGycxQVJoyRQNC0LhLsLbt8b3t8gInMmBtu6Bn-7GJEunBswopeFzPSJLGA3DU4E0zM8pNbESkLCXESROQg03IFkvPc-cm8Jtf6t3j-TMSQ_",
     );

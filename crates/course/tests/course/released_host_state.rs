@@ -32,16 +32,23 @@ fn restored(page: &Address, state: &str) -> Progress {
     progress
 }
 
+/// Returns the address of the assignment's overview, where no item is open.
+fn overview_page() -> Address {
+    let open_item = None;
+    assignment(ASSIGNMENT_WITH_RULES).at(open_item)
+}
+
 fn scorm_progress() -> Progress {
     // The page's state follows the score and the status.
     let state = SUSPEND_DATA.split_whitespace().nth(2).expect("three words");
-    restored(&assignment(ASSIGNMENT_WITH_RULES).at(None), state)
+    restored(&overview_page(), state)
 }
 
 #[track_caller]
 fn assert_has_both_attempts_at_the_lesson(progress: &Progress) {
     let record = &progress.lessons["unreliable-networks"];
     assert_eq!(record.first_answers().answers, browser_progress().lessons["unreliable-networks"].answers);
+    // In the retake, the learner has only chosen option 0 in the step `late`.
     assert_eq!(record.answers, [("late".to_owned(), 0)].into());
 }
 
@@ -49,7 +56,7 @@ fn assert_has_both_attempts_at_the_lesson(progress: &Progress) {
 fn a_scorm_state_keeps_its_grades_and_answers() {
     let assigned = assignment(ASSIGNMENT_WITH_RULES);
     let progress = scorm_progress();
-    let record = &progress.assignments[&assigned.at(None).key()];
+    let record = &progress.assignments[&overview_page().key()];
     let grades = [0, 1, 2, 3].map(|item| record.grade(item)).map(|grade| (grade.percent, grade.is_complete));
     assert_eq!(grades, [(42, false), (100, true), (40, true), (50, false)]);
     let quiz_index = 2;
@@ -64,17 +71,18 @@ fn a_scorm_state_keeps_its_grades_and_answers() {
     assert_eq!(host_state::entered_seed(&progress, quiz, retakes).as_deref(), Some("ann"));
     // The second attempt has new exercises, because `/2` is appended to its seed.
     let retake = quiz.with_seed("ann/2");
-    let exercise = retake.exercise(0, retake.plan().unwrap()[0]).unwrap();
-    let score = progress.quizzes[&Address::Quiz(retake).key()].exercise_score(0, &exercise);
+    let topics = retake.plan().unwrap();
+    let first_exercise = retake.exercise(0, topics[0]).unwrap();
+    let score = progress.quizzes[&Address::Quiz(retake).key()].exercise_score(0, &first_exercise);
     assert!(score.max > 0 && score.points == score.max, "the stored responses were right: {score:?}");
 }
 
-/// A platform's report has a column for each index, so a question must keep its index.
+/// A platform's report identifies a question by its index in `cmi.interactions`, so that index must not change.
 #[test]
 fn scorm_answers_keep_their_indices_and_results() {
     let assigned = assignment(ASSIGNMENT_WITH_RULES);
     let ids: Vec<&str> = QUESTION_IDS.lines().collect();
-    assert_eq!(columns(&assigned.at(None)), ids);
+    assert_eq!(columns(&overview_page()), ids);
     let record = &scorm_progress().lessons["unreliable-networks"];
     let answers = Interaction::of_lesson(0, &assigned.items[0], &lesson(&document_text(LESSON)), record);
     // The lesson is the first item, and has seven questions.

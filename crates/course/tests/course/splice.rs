@@ -25,7 +25,7 @@ impl Visit {
     }
 
     /// Chooses `option` in each of the `steps`, and returns the report that is then due. Each letter of `steps` is the
-    /// id of one step. The steps `a` and `b` are always marked as seen.
+    /// id of one step. The learner also looks at the steps `a` and `b`, even if `steps` is empty.
     fn answer(&mut self, steps: &str, option: usize) -> Option<Report> {
         let record = self.progress.lessons.entry(self.page.key()).or_default();
         record.seen.extend(["a", "b"].map(str::to_owned));
@@ -43,7 +43,7 @@ impl Visit {
     }
 
     /// Delivers the host's response, and returns the report that is then due.
-    fn respond(&mut self, json: &str) -> Option<Report> {
+    fn receive(&mut self, json: &str) -> Option<Report> {
         let Some(state) = self.exchange.on_response(json) else { return self.exchange.take_report() };
         host_state::restore(&mut self.progress, Some(&self.page), &state);
         self.read()
@@ -55,22 +55,22 @@ fn score(report: Option<Report>) -> Option<f64> {
 }
 
 /// Returns what a host keeps after three right answers.
-fn stored() -> String {
+fn stored_state() -> String {
     let mut visit = Visit::new("paxos");
     // On the first visit, the host responds without a state.
-    visit.respond("");
+    visit.receive("");
     visit.answer("abc", RIGHT).unwrap().state
 }
 
 #[test]
 fn a_resumed_lesson_reports_only_changes_and_keeps_its_best_score() {
     let mut visit = Visit::new("paxos");
-    assert_eq!(visit.respond(&stored()), None);
+    assert_eq!(visit.receive(&stored_state()), None);
     // A second response is ignored.
-    assert_eq!(visit.exchange.on_response(&stored()), None);
+    assert_eq!(visit.exchange.on_response(&stored_state()), None);
     let retaken = visit.answer("abc", WRONG).unwrap();
     let mut visit = Visit::new("paxos");
-    visit.respond(&retaken.state);
+    visit.receive(&retaken.state);
     // Only one of the current answers is right, but the best score is still 3 of 4.
     assert_eq!(score(visit.answer("a", RIGHT)), Some(0.75));
     assert_eq!(score(visit.answer("bcd", RIGHT)), Some(1.0));
@@ -80,7 +80,8 @@ fn a_resumed_lesson_reports_only_changes_and_keeps_its_best_score() {
 fn a_silent_host_gets_the_score_after_the_wait() {
     let mut visit = Visit::new("paxos");
     assert_eq!(visit.answer("abc", RIGHT), None);
-    assert!(visit.exchange.on_timeout());
+    let was_host_silent = visit.exchange.on_timeout();
+    assert!(was_host_silent);
     assert_eq!(score(visit.exchange.take_report()), Some(0.75));
 }
 
@@ -92,17 +93,17 @@ fn a_late_response_is_added_to_the_answers_of_this_visit() {
         let mut visit = Visit::new("paxos");
         visit.exchange.on_timeout();
         assert_eq!(score(visit.answer(step, RIGHT)), Some(0.25));
-        assert_eq!(score(visit.respond(&stored())), Some(expected));
+        assert_eq!(score(visit.receive(&stored_state())), Some(expected));
     }
 }
 
 #[test]
 fn reading_never_replaces_a_state_that_has_not_been_restored() {
     // The host returns nothing, invalid states, or the state of another lesson.
-    for response in ["", "null", "{}", "[1", &stored()] {
+    for response in ["", "null", "{}", "[1", &stored_state()] {
         let mut visit = Visit::new("cap");
         visit.exchange.on_timeout();
-        assert_eq!([visit.read(), visit.respond(response), visit.read()], [None, None, None]);
+        assert_eq!([visit.read(), visit.receive(response), visit.read()], [None, None, None]);
         assert_eq!(score(visit.answer("a", WRONG)), Some(0.0), "{response}");
     }
 }

@@ -7,8 +7,8 @@ use crate::student_titles;
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-/// The header is normally sought above the first link. Searches that cannot rely on that link look only at this number
-/// of rows from the top.
+/// The number of rows at the top of a list that are searched for a header. [`find`] does not need this limit, because
+/// it stops at the first link.
 pub(crate) const TOP_ROWS: usize = 20;
 /// The known column titles, in lower case. [`student_titles`] knows more.
 const TITLES: [&str; 19] = [
@@ -58,28 +58,33 @@ pub(crate) fn find(rows: &[Row], first_link: usize, column: usize, chosen_column
     // Find the row above the first link that looks most like a header.
     let mut best: Option<(usize, Likeness)> = None;
     for (index, row) in rows[..first_link].iter().enumerate() {
-        let titles = title_count(row);
-        // A single cell that merely contains a title is no evidence: a student may write "no link".
-        let has_titles = titles > 0 || row.cells.iter().filter(|cell| has_title_word(cell)).count() > 1;
+        let exact_titles = title_count(row);
+        // A cell such as "Your link" is not a known title, but contains a title as a word. Two such cells are required,
+        // because a single one may be a student's answer, such as "no link".
+        let seems_titled = exact_titles > 0 || row.cells.iter().filter(|cell| has_title_word(cell)).count() > 1;
         let has_text_in_link_column =
             row.cells.get(column).is_some_and(|cell| !cell.is_empty() && !cell.contains("://"));
-        let likeness =
-            Likeness { has_chosen_title: row.cells.iter().any(is_chosen), has_titles, filled: filled(row), titles };
-        if (has_titles || has_text_in_link_column) && best.is_none_or(|(_, so_far)| likeness > so_far) {
+        let likeness = Likeness {
+            has_chosen_title: row.cells.iter().any(is_chosen),
+            seems_titled,
+            filled: filled(row),
+            exact_titles,
+        };
+        if (seems_titled || has_text_in_link_column) && best.is_none_or(|(_, so_far)| likeness > so_far) {
             best = Some((index, likeness));
         }
     }
     if let Some((index, likeness)) = best
-        && likeness.titles > 0
+        && likeness.exact_titles > 0
     {
         // The rows above are a preamble if they have fewer cells than the header.
         let is_certain = rows[..index].iter().all(|row| filled(row) < likeness.filled);
         return Some(HeaderRow { index, is_certain });
     }
-    // That row has no known title, so the header may instead be the row with the first link. The row with the link is
-    // considered only if it has more filled cells.
+    // No convincing header was found above the first link. The header may then be the row that has the first link, but
+    // only if that row has more filled cells than the best row above it.
     let link_row_has_more_cells = best.is_none_or(|(_, likeness)| likeness.filled < filled(&rows[first_link]));
-    if link_row_has_more_cells && is_question_with_link(&rows[first_link], &rows[first_link + 1..], &is_title) {
+    if link_row_has_more_cells && is_form_header(&rows[first_link], &rows[first_link + 1..], &is_title) {
         return Some(HeaderRow { index: first_link, is_certain: false });
     }
     best.map(|(index, _)| HeaderRow { index, is_certain: false })
@@ -90,16 +95,17 @@ pub(crate) fn find(rows: &[Row], first_link: usize, column: usize, chosen_column
 struct Likeness {
     /// Whether the row has the title that the user has given for the link column.
     has_chosen_title: bool,
-    /// Whether the row has a known title, or several cells that contain one.
-    has_titles: bool,
+    /// Whether the row has a known title, or several cells that contain a known title as a word.
+    seems_titled: bool,
     /// The number of cells that are not empty.
     filled: usize,
     /// The number of cells that are known titles.
-    titles: usize,
+    exact_titles: usize,
 }
 
 /// Returns whether a row with a link is the header of a form: it has a title, and its links stand within sentences.
-fn is_question_with_link(row: &Row, below: &[Row], is_title: &dyn Fn(&str) -> bool) -> bool {
+fn is_form_header(row: &Row, below: &[Row], is_title: &dyn Fn(&str) -> bool) -> bool {
+    // A sentence has spaces, unless it is in a language such as Chinese.
     let is_prose = |cell: &str| cell.contains(' ') || !cell.is_ascii();
     // A value such as "student" in a column of roles recurs in the rows below, unlike a title.
     let recurs = |column: usize, cell: &str| below.iter().any(|other| other.cells.get(column) == Some(cell));
@@ -162,6 +168,7 @@ pub(crate) fn reordered<'a>(header: &Row, rows: &'a [Row]) -> Option<&'a Row> {
 /// considered, and the earliest row wins a tie.
 fn most_titled(rows: &[Row]) -> Option<usize> {
     let candidates = (0..rows.len().min(TOP_ROWS)).filter(|index| !rows[*index].has_link());
+    // `max_by_key` would let the last row win a tie.
     candidates.min_by_key(|index| Reverse(known_title_count(&rows[*index])))
 }
 

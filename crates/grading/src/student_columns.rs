@@ -19,7 +19,7 @@ use std::collections::{BTreeSet, HashSet};
 /// What Moodle writes before the number of a participant, in English and Chinese.
 const PARTICIPANT_PREFIXES: [&str; 3] = ["Participant ", "参与者", "参与人"];
 /// A counter has gaps where responses were deleted. Its highest number may be twice the number of rows, plus this much.
-const DELETED_MAX: usize = 10;
+const COUNTER_SLACK: usize = 10;
 /// The most characters of a cell that a note quotes.
 const QUOTED_CHARS_MAX: usize = 80;
 
@@ -34,8 +34,8 @@ pub(crate) struct Students {
     pub(crate) notes: Vec<Note>,
     /// The columns that number the rows.
     pub(crate) counters: Vec<usize>,
-    /// The columns that were used.
-    columns: BTreeSet<usize>,
+    /// The columns from which students were read.
+    used_columns: BTreeSet<usize>,
 }
 
 /// A list, and what each of its columns [asks for](subject).
@@ -69,8 +69,8 @@ impl Students {
             Some(column) => students.read_chosen(&columns, &titled, column),
             None => students.read_detected(&columns, &titled),
         }
-        if !students.columns.is_empty() {
-            let used: Vec<usize> = students.columns.iter().copied().collect();
+        if !students.used_columns.is_empty() {
+            let used: Vec<usize> = students.used_columns.iter().copied().collect();
             students.origin = Some(Note::new(sheet.describe(&used), Remedy::StudentColumn));
         }
         students
@@ -79,23 +79,33 @@ impl Students {
     /// Reads each row's student from the columns that were recognised by their titles or their values.
     fn read_detected(&mut self, columns: &Columns<'_>, titled: &[Source<'_>]) {
         let sheet = columns.sheet;
-        // Only the first column with each title is read. A later one may describe another member of a group.
-        let mut seen = HashSet::new();
-        let filled = titled.iter().filter(|source| source.has_values());
-        let (mut sources, repeated): (Vec<Source<'_>>, Vec<Source<'_>>) =
-            filled.partition(|source| seen.insert(&columns.subjects[source.column]));
-        let name_parts = NAME_PARTS
-            .map(|titles| columns.titled(titles).next().map(|column| Source::new(sheet, Field::Name, column)));
+        // Only the first column with each title is read. A later column may describe another member of a group.
+        let mut seen_subjects = HashSet::new();
+        let mut sources = Vec::new();
+        let mut repeated = Vec::new();
+        for source in titled.iter().copied().filter(|source| source.has_values()) {
+            if seen_subjects.insert(&columns.subjects[source.column]) {
+                sources.push(source);
+            } else {
+                repeated.push(source);
+            }
+        }
+        // The columns of the first and the last name, if the list has them.
+        let name_parts = NAME_PARTS.map(|titles| {
+            let column = columns.titled(titles).next()?;
+            Some(Source::new(sheet, Field::Name, column))
+        });
         let addresses = columns.addresses_by_value();
         // If no title names an identifier, but exactly one column holds email addresses, that column is the identifier.
         if let [only] = addresses[..]
             && sources.iter().all(|source| source.field == Field::Name)
         {
-            // A title such as “Partner email” suggests that the addresses are other people's. Such a column is used
-            // only if the students have no names.
+            // A title such as “Partner email” suggests that the addresses are other people's. Such a column is skipped
+            // if the students can be identified by their names instead.
             let may_be_other_people = ["email", "邮箱"].iter().any(|word| columns.subjects[only.column].contains(word));
             let has_name = !sources.is_empty() || name_parts.iter().all(Option::is_some);
-            if !may_be_other_people || !has_name {
+            let is_skipped = may_be_other_people && has_name;
+            if !is_skipped {
                 sources.push(only);
             }
         }
@@ -117,7 +127,7 @@ impl Students {
             }
             self.all.push(student);
         }
-        let has_used_titled_column = self.columns.iter().any(|column| sheet.title(*column).is_some());
+        let has_used_titled_column = self.used_columns.iter().any(|column| sheet.title(*column).is_some());
         if !has_used_titled_column {
             self.name_by_all_cells(sheet, titled);
         }
@@ -130,7 +140,7 @@ impl Students {
             let differs = |(row, student): (&Row, &Student)| {
                 source.value(row).is_some_and(|value| !value.eq_ignore_ascii_case(student.field(source.field)))
             };
-            !self.columns.contains(&source.column) && sheet.rows.iter().zip(&self.all).any(differs)
+            !self.used_columns.contains(&source.column) && sheet.rows.iter().zip(&self.all).any(differs)
         };
         let others =
             repeated.into_iter().chain(addresses).filter(lists_other_people).map(|source| source.column).collect();
@@ -139,11 +149,9 @@ impl Students {
 
     /// Joins a row's first and last name. The result is empty if both are missing or placeholders.
     fn read_name_parts(&mut self, row: &Row, parts: [Source<'_>; 2]) -> String {
-        let mut has_real_name = false;
-        for part in parts {
-            has_real_name |= self.read(row, part).is_some();
-        }
-        if !has_real_name {
+        // Read both parts, because `read` also records that a part's column is used.
+        let values = parts.map(|part| self.read(row, part));
+        if values.iter().all(Option::is_none) {
             return String::new();
         }
         // One part is a real name, so keep the other part even if it looks like a placeholder. “Null” is a surname.
@@ -161,7 +169,8 @@ impl Students {
         // “Name” column, and so on. `member` counts from 0.
         let member = columns.subjects[..column].iter().filter(|title| **title == columns.subjects[column]).count();
         let mut names: Vec<&Source<'_>> = titled.iter().filter(|source| source.field == Field::Name).collect();
-        if member > 0 && !columns.subjects[column].is_empty() {
+        let has_repeated_title = member > 0 && !columns.subjects[column].is_empty();
+        if has_repeated_title {
             names = match names.get(member) {
                 Some(&member_name) => vec![member_name],
                 None => Vec::new(),
@@ -183,7 +192,7 @@ impl Students {
     /// Returns a row's value of a field, and records that its column is used.
     fn read<'a>(&mut self, row: &'a Row, source: Source<'_>) -> Option<Cow<'a, str>> {
         let value = source.value(row)?;
-        self.columns.insert(source.column);
+        self.used_columns.insert(source.column);
         Some(value)
     }
 
@@ -199,7 +208,7 @@ impl Students {
                 row.plain_cells(sheet).filter(may_be_name).partition(|(column, _)| self.counters.contains(column));
             // The number of the row serves as a name only if there is nothing else.
             let parts = if others.is_empty() { counters } else { others };
-            self.columns.extend(parts.iter().map(|(column, _)| column));
+            self.used_columns.extend(parts.iter().map(|(column, _)| column));
             student.name = parts.iter().map(|(_, cell)| *cell).collect::<Vec<_>>().join(", ");
         }
     }
@@ -210,8 +219,12 @@ impl Students {
         for source in sources {
             let cells = source.sheet.rows.iter().filter_map(|row| source.cell(row));
             for cell in cells.filter(|cell| source.ignores(cell)) {
-                let values = if is_shortened(&cell) || is_number(&cell) { &mut rounded } else { &mut placeholders };
-                values.insert(format!("{cell:.QUOTED_CHARS_MAX$}"));
+                let quoted: String = cell.chars().take(QUOTED_CHARS_MAX).collect();
+                if is_shortened(&cell) || is_number(&cell) {
+                    rounded.insert(quoted);
+                } else {
+                    placeholders.insert(quoted);
+                }
             }
         }
         self.notes.extend(Note::naming("grading.sheet.rounded", &Vec::from_iter(rounded)));
@@ -252,7 +265,7 @@ impl<'a> Columns<'a> {
             let ids = self.titled(&[ID]).filter(|column| !counters.contains(column));
             sources.extend(ids.map(|column| Source::new(self.sheet, field, column)));
         }
-        // Visible columns come first.
+        // Move the hidden columns to the end.
         sources.sort_by_key(|source| self.sheet.hidden_columns.contains(&source.column));
         sources
     }
@@ -287,8 +300,9 @@ impl<'a> Columns<'a> {
 
     /// Returns whether a column has the numbers 1, 2, 3 and so on, in any order and with some gaps.
     fn has_serial_numbers(&self, column: usize) -> bool {
-        let serial_max = 2 * self.sheet.rows.len() + DELETED_MAX;
+        let serial_max = 2 * self.sheet.rows.len() + COUNTER_SLACK;
         let mut seen = HashSet::new();
+        // A number with a leading zero, such as `007`, is not a serial number.
         let is_new_serial_number = |cell: &str| {
             !cell.starts_with('0')
                 && cell.parse().is_ok_and(|number: usize| number <= serial_max && seen.insert(number))
@@ -304,7 +318,9 @@ impl<'a> Source<'a> {
             return source;
         }
         let cells = sheet.rows.iter().filter_map(|row| source.cell(row)).filter(|cell| !is_placeholder(cell));
-        let (words, ids): (HashSet<_>, HashSet<_>) = cells.partition(|cell| numbers(cell).next().is_none());
+        // A cell with digits is taken for an id, and any other cell for a word such as `pending`.
+        let has_digits = |cell: &str| numbers(cell).next().is_some();
+        let (ids, words): (HashSet<_>, HashSet<_>) = cells.partition(|cell| has_digits(cell));
         // For each long id, the last digits, which a spreadsheet would have replaced with zeros.
         let mut endings = ids.iter().filter_map(|id| dropped_digits(id)).peekable();
         let has_long_ids = endings.peek().is_some();

@@ -1,4 +1,4 @@
-//! The format of Canvas's `lib/gradebook_importer.rb`.
+//! Writes a gradebook for Canvas. The format follows the importer in Canvas's source, `lib/gradebook_importer.rb`.
 
 use super::{Entry, Table, line};
 use crate::note::{Note, Remedy};
@@ -22,9 +22,9 @@ const TOTALS: [&str; 8] = [
 
 /// Writes a gradebook with one assignment. Fails if Canvas would misread a column with this title.
 pub(super) fn gradebook(title: &str, points: f64, entries: &[Entry<'_>]) -> Result<Table, Note> {
-    let contained_total = TOTALS.into_iter().find(|total| title.contains(total));
-    let equal_column = || STUDENT_COLUMNS.into_iter().find(|column| *column == title);
-    if let Some(reserved) = contained_total.or_else(equal_column) {
+    let total_in_title = TOTALS.into_iter().find(|total| title.contains(total));
+    let clashing_column = || STUDENT_COLUMNS.into_iter().find(|column| *column == title);
+    if let Some(reserved) = total_in_title.or_else(clashing_column) {
         return Err(Note::new(Text::key("grading.gradebook.reserved").with("words", plain(reserved)), Remedy::Title));
     }
     let mut lines = vec![

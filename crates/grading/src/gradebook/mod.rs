@@ -129,14 +129,18 @@ impl Export<'_> {
             return Err(doubt);
         }
         let roster = Roster::new(rows);
-        // `identifier` is the one column by which Moodle will look students up. It is `None` for Canvas.
-        let identifier = (self.platform == Platform::Moodle).then(|| moodle::identifier(rows));
-        // Says for each row whether to report it as omitted. The loop clears the flags of the students who get a grade.
+        // Moodle looks students up by a single column, such as the email address. Canvas needs no such choice.
+        let moodle_identifier = match self.platform {
+            Platform::Moodle => Some(moodle::identifier(rows)),
+            Platform::Canvas => None,
+        };
+        // The user is told which rows are omitted from the gradebook. Every row starts as omitted, and the loop below
+        // clears the flag of each row that needs no such report.
         let mut is_omitted = vec![true; rows.len()];
         let mut entries = Vec::new();
         for group in &roster.groups {
-            // Moodle would give the grade of a row without an identifier to the student above it.
-            if identifier.is_some_and(|identifier| group.student.field(identifier.field).is_empty()) {
+            // Skip a student who lacks the identifier. Moodle would give their grade to the student in the line above.
+            if moodle_identifier.is_some_and(|identifier| group.student.field(identifier.field).is_empty()) {
                 continue;
             }
             let student_rows = group.rows.iter().map(|index| &rows[*index]).collect();
@@ -159,15 +163,15 @@ impl Export<'_> {
         let omitted: Vec<&Row> =
             rows.iter().zip(is_omitted).filter_map(|(row, is_omitted)| is_omitted.then_some(row)).collect();
         if entries.is_empty() {
-            let is_ungraded = omitted.iter().all(|row| row.outcome.is_err());
-            return Err(if is_ungraded { ungraded(omitted.into_iter()) } else { unidentified(rows) });
+            let are_all_ungraded = omitted.iter().all(|row| row.outcome.is_err());
+            return Err(if are_all_ungraded { ungraded(omitted.into_iter()) } else { unidentified(rows) });
         }
-        entries.sort_by_cached_key(|entry| match identifier {
+        entries.sort_by_cached_key(|entry| match moodle_identifier {
             Some(identifier) => entry.student.comparable(identifier.field),
             None => entry.student.key(),
         });
         let points = self.points.map(f64::from).or_else(|| worksheet_maximum(rows)).unwrap_or(POINTS_DEFAULT.into());
-        let Table { lines, advice, warnings } = match identifier {
+        let Table { lines, advice, warnings } = match moodle_identifier {
             None => canvas::gradebook(self.title, points, &entries)?,
             Some(identifier) if identifier.field == Field::Participant => {
                 moodle::worksheet(self, points, &entries, render)?
@@ -243,10 +247,11 @@ fn ungraded<'a>(rows: impl ExactSizeIterator<Item = &'a Row>) -> Note {
 
 /// Returns the error for rows in which the platform would find no student.
 fn unidentified(rows: &[Row]) -> Note {
-    // `origin` says where a student's name came from. If the names came from file names, suggest a pattern that
-    // extracts ids from the file names. Otherwise suggest choosing a column.
+    // An origin is a note that says where a student's name was found. If that was a file name, the note's remedy is a
+    // file name pattern.
     let mut origins = rows.iter().filter_map(|row| row.submission.student.origin.as_ref());
-    if origins.any(|origin| origin.remedy == Some(Remedy::StudentPattern)) {
+    let has_names_from_files = origins.any(|origin| origin.remedy == Some(Remedy::StudentPattern));
+    if has_names_from_files {
         return Note::new(Text::key("grading.gradebook.no-ids"), Remedy::StudentPattern);
     }
     Note::new(Text::key("grading.gradebook.nobody"), Remedy::StudentColumn)

@@ -28,6 +28,7 @@ fn strip(source: &str) -> String {
     let mut characters = source.chars();
     while let Some(character) = characters.next() {
         let rest = characters.as_str();
+        // If a comment starts here, find out how it will end. Any other character is copied, except white space.
         let comment_end = match (character, rest.chars().next()) {
             ('/', Some('/')) => "\n",
             ('/', Some('*')) => "*/",
@@ -40,6 +41,7 @@ fn strip(source: &str) -> String {
         };
         let after_comment = rest.split_once(comment_end).map_or("", |(_, after)| after);
         characters = after_comment.chars();
+        // Replace the comment with a line break.
         stripped.push('\n');
     }
     stripped

@@ -74,9 +74,11 @@ pub(super) fn sources(
     let mut sources = Vec::new();
     for challenge in challenges.iter().copied() {
         let has_own_program = candidates.iter().any(|candidate| candidate.challenge == Some(challenge));
-        // If no program names this challenge, fall back to the programs that name no challenge at all.
-        let named_challenge = if has_own_program { Some(challenge) } else { None };
-        let matching = candidates.iter().filter(|candidate| candidate.challenge == named_challenge);
+        // Take the programs that name this challenge. If there are none, take the programs that name no challenge.
+        let matching = candidates.iter().filter(|candidate| match candidate.challenge {
+            Some(named) => named == challenge,
+            None => !has_own_program,
+        });
         let mut matching = matching.map(|candidate| candidate.source.clone()).collect::<Result<Vec<_>, _>>()?;
         matching.dedup();
         let is_challenge_unclear = !matching.is_empty() && !has_own_program && challenges.len() > 1;
@@ -106,8 +108,8 @@ pub(super) fn sources(
 
 /// Says why a submission has no program to grade.
 fn why_no_program(candidates: &[Candidate]) -> Text {
-    let other_titles: Vec<Text> =
-        candidates.iter().filter_map(|candidate| Some(Text::key(candidate.challenge?.title))).collect();
+    let other_challenges = candidates.iter().filter_map(|candidate| candidate.challenge);
+    let other_titles: Vec<Text> = other_challenges.map(|challenge| Text::key(challenge.title)).collect();
     if other_titles.is_empty() {
         return Text::key("grading.program.none");
     }
@@ -137,12 +139,16 @@ fn named_in(name: &str) -> Option<&'static Challenge> {
 /// If two ids end at the same offset, the longer id wins. So `efficient-broadcast` is not mistaken for `broadcast`.
 fn find_id(name: &str) -> Option<(&'static Challenge, usize)> {
     // Replace everything but letters with hyphens, and add a hyphen at each end: `Ann_Echo` becomes `-ann-echo-`. A
-    // search for `-echo-` then finds only whole words. The match starts at the same offset as `Echo` does in `name`.
+    // search for `-echo-` then finds only whole words.
     let letter_or_hyphen =
         |byte: u8| if byte.is_ascii_alphabetic() { char::from(byte.to_ascii_lowercase()) } else { '-' };
     let words = format!("-{}-", name.bytes().map(letter_or_hyphen).collect::<String>());
-    let matches =
-        CHALLENGES.iter().filter_map(|challenge| Some((challenge, words.rfind(&format!("-{}-", challenge.id))?)));
+    let matches = CHALLENGES.iter().filter_map(|challenge| {
+        // This is the offset of the hyphen before the id. It equals the id's offset in `name`, because `words` has one
+        // extra character at the front.
+        let start = words.rfind(&format!("-{}-", challenge.id))?;
+        Some((challenge, start))
+    });
     matches.max_by_key(|(challenge, start)| {
         let length = challenge.id.len();
         let end = start + length;
@@ -157,7 +163,8 @@ pub(crate) fn is_program_file(path: &str) -> bool {
 
 /// Removes a challenge's id and a version from a file's name, so that `s01_echo` and `s01_Raft (1)` both become `s01`.
 pub(crate) fn without_challenge(stem: &str) -> String {
-    let (folder, name) = stem.split_at(stem.rfind('/').map_or(0, |slash| slash + 1));
+    let name_start = stem.rfind('/').map_or(0, |slash| slash + 1);
+    let (folder, name) = stem.split_at(name_start);
     let Some((challenge, start)) = find_id(name) else { return stem.to_owned() };
     let is_version = |word: &str| {
         // A version number is written as `v2` or `(2)`.

@@ -46,8 +46,8 @@ pub(super) fn groups<'a>(entries: &[&'a Entry<'a>]) -> (Vec<Group<'a>>, Vec<&'a 
         let is_folder = entries.iter().any(|entry| is_in_folder(entry, depth));
         let origin = Text::key(if is_folder { "grading.origin.folder" } else { "grading.origin.file" });
         let origin = Some(Note::new(origin, Remedy::StudentPattern));
-        // The student's name is the last part of the owner. For `ann/echo.js`, that part is empty, because the
-        // challenge's id `echo` was removed from it. The folder `ann` is used instead.
+        // The student's name is the last part of the owner that is not empty. An owner can end with an empty part,
+        // because a challenge's id is removed from a file's name: the owner of `ann/echo.js` can be `ann/`.
         let name = owner.rsplit('/').find(|part| !part.is_empty()).unwrap_or(entries[0].path);
         let student = Student { name: name.to_owned(), origin, doubt: doubt.clone(), ..Student::default() };
         Group { student, entries }.split()
@@ -67,18 +67,16 @@ fn level<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Level {
     // The files and subfolders that are directly inside those folders.
     let children = owners(&in_folders, depth + 1);
     let answer_counts: Vec<usize> = folders.values().map(|entries| answers(entries).len()).collect();
-    // Whether some folder has different answers in files with different names.
-    let has_several_answers = folders.values().any(|entries| {
-        let stems: HashSet<&str> = first_stems(entries).into_values().collect();
-        stems.len() > 1
-    });
+    let has_several_answers = folders.values().any(|entries| distinct_answer_count(entries) > 1);
     let has_several_children = folders.values().any(|entries| owners(entries, depth + 1).len() > 1);
     // If a name such as `run.txt` occurs in several folders, the children are not students, and so the folders are not
     // sections.
     let mut names = HashSet::new();
     let are_child_names_unique = children.keys().all(|path| names.insert(file_name(path)));
+    // Folders may be sections if they could hold several students, and are not named like students' ids themselves.
     let may_be_sections = has_several_children && are_child_names_unique && !are_ids(&folders);
     let has_many_answers = answer_counts.iter().sum::<usize>() >= SECTION_MIN * folders.len();
+    // They are taken to be sections if their children are named like ids, or if they hold many answers.
     if may_be_sections && (are_ids(&children) || has_many_answers) {
         return Level::Sections;
     }
@@ -89,24 +87,36 @@ fn level<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Level {
     if !is_unclear {
         return Level::Students;
     }
-    // Propose one pattern for the case that the folders are students, and one for the case that they are sections.
+    Level::Unclear(propose_patterns(&in_folders, depth, &folders, &children))
+}
+
+/// Returns the number of different answers among some files. Files with the same links count as one answer.
+fn distinct_answer_count<'a>(entries: &[&'a Entry<'a>]) -> usize {
+    let representatives: HashSet<&str> = first_stems(entries).into_values().collect();
+    representatives.len()
+}
+
+/// Returns a note with two file name patterns. The first is right if the folders at this depth are students, and the
+/// second is right if they are sections. `in_folders` are the files inside these folders.
+fn propose_patterns(in_folders: &[&Entry<'_>], depth: usize, folders: &Owners<'_>, children: &Owners<'_>) -> Note {
     let above = "*/".repeat(depth);
+    // If the folders are sections, the students are their children. A pattern such as `{id}` finds a student in a
+    // file's name at any depth. To find a student in a subfolder's name, it needs a `*/` for each folder above.
     let has_subfolders = in_folders.iter().any(|entry| is_in_folder(entry, depth + 1));
-    // A pattern without slashes matches the file's name at any depth. So only subfolders need a prefix.
     let section_prefix = if has_subfolders { format!("{above}*/") } else { String::new() };
     let example = in_folders.iter().find(|entry| !is_skipped(entry, depth + 1)).unwrap_or(&in_folders[0]);
     let text = Text::key("grading.files.unclear")
         .with("path", plain(example.path))
-        .with("students", plain(format!("{above}{}/", pattern_field(&folders))))
-        .with("sections", plain(section_prefix + pattern_field(&children)));
-    Level::Unclear(Note::new(text, Remedy::StudentPattern))
+        .with("students", plain(format!("{above}{}/", pattern_field(folders))))
+        .with("sections", plain(section_prefix + pattern_field(children)));
+    Note::new(text, Remedy::StudentPattern)
 }
 
 /// Returns whether all the owners' names look like distinct ids. An id is an email address, or a name that contains
 /// exactly one number of at least two digits, such as `s01`. A date or a time has several numbers, so it is not an id.
 fn are_ids(owners: &Owners<'_>) -> bool {
     let mut seen = HashSet::new();
-    let is_id = |name| {
+    let is_new_id = |name| {
         if is_email(name) {
             return seen.insert(name);
         }
@@ -115,7 +125,7 @@ fn are_ids(owners: &Owners<'_>) -> bool {
             _ => false,
         }
     };
-    !owners.is_empty() && owners.keys().map(|path| file_name(path)).all(is_id)
+    !owners.is_empty() && owners.keys().map(|path| file_name(path)).all(is_new_id)
 }
 
 /// Returns the placeholder that best describes the owners' names in a file name pattern.
@@ -141,9 +151,10 @@ fn owners<'a>(entries: &[&'a Entry<'a>], depth: usize) -> Owners<'a> {
 
 /// Returns whether a file is inside a folder at this depth. `A/s01.txt` is inside a folder at depth 0, but not at 1.
 fn is_in_folder(entry: &Entry<'_>, depth: usize) -> bool {
-    entry.path.matches('/').nth(depth).is_some()
+    entry.path.matches('/').count() > depth
 }
 
+/// Returns whether a file is a README that is outside all folders at this depth, and so belongs to no student.
 fn is_skipped(entry: &Entry<'_>, depth: usize) -> bool {
     entry.is_readme && !is_in_folder(entry, depth)
 }

@@ -89,6 +89,7 @@ struct Attempt {
 }
 
 fn class() -> impl Strategy<Value = Vec<Person>> {
+    // `2.026E+15` is a long id that a spreadsheet has shortened.
     let wrong_id = prop::option::weighted(0.15, select(&["", "-", "#N/A", "2.026E+15", PLAUSIBLE_ID][..]));
     let attempts = prop_oneof![3 => vec(any::<bool>(), 1), 1 => vec(any::<bool>(), 2)];
     let person = (attempts, wrong_id, prop::bool::weighted(0.15));
@@ -118,12 +119,14 @@ fn check(lines: &[String], class: &[Person], identifying_text: impl Fn(usize) ->
     prop_assert_eq!(lines.len(), class.len(), "{:?}", lines);
     let mut unclaimed: BTreeSet<usize> = (0..lines.len()).collect();
     for (student, person) in class.iter().enumerate() {
+        // The grade is the last cell of a line.
         let grade = if person.attempts.contains(&true) { ",100" } else { ",0" };
         let student_line = unclaimed
             .iter()
             .copied()
             .find(|at| lines[*at].contains(&identifying_text(student)) && lines[*at].ends_with(grade));
-        prop_assert!(student_line.is_some_and(|line| unclaimed.remove(&line)), "student {} in {:?}", student, lines);
+        prop_assert!(student_line.is_some(), "student {} in {:?}", student, lines);
+        unclaimed.remove(&student_line.unwrap());
     }
     Ok(())
 }
@@ -131,6 +134,12 @@ fn check(lines: &[String], class: &[Person], identifying_text: impl Fn(usize) ->
 /// Returns a name without digits for a number: `xa` for 0, `xb` for 1, and so on.
 fn word(number: usize) -> String {
     format!("x{}", char::from(b'a' + u8::try_from(number).unwrap()))
+}
+
+/// Returns the parts of a text that are in quotation marks.
+fn quotations(text: &str) -> Vec<&str> {
+    // The pieces are alternately outside and inside the marks.
+    text.split(['“', '”']).skip(1).step_by(2).collect()
 }
 
 fn is_ambiguity(error: &str) -> bool {
@@ -182,12 +191,18 @@ proptest! {
         let bytes = pack(container, &lists);
         // One CSV file with two different headers is refused.
         let has_two_headers = matches!(container, Container::Csv) && orders.first() != orders.last();
+        // A line of the gradebook starts with the name, an empty Canvas id and the student's id.
+        let line_start = |student: usize| {
+            let exported_id = match class[student].wrong_id {
+                None => format!("s{student:02}"),
+                Some(PLAUSIBLE_ID) => PLAUSIBLE_ID.to_owned(),
+                // The grader ignores an id that is obviously wrong.
+                Some(_) => String::new(),
+            };
+            format!("{},,{exported_id},", name(student))
+        };
         match gradebook(&bytes, Options::default()) {
-            Ok(lines) => check(&lines, &class, |student| match class[student].wrong_id {
-                None => format!("{},,s{student:02},", name(student)),
-                Some(PLAUSIBLE_ID) => format!("{},,12345,", name(student)),
-                Some(_) => format!("{},,,", name(student)),
-            })?,
+            Ok(lines) => check(&lines, &class, line_start)?,
             Err(error) if has_two_headers => prop_assert!(error.contains("second header"), "{}", error),
             Err(error) => prop_assert!(is_ambiguity(&error) && class.iter().any(|person| person.wrong_id.is_some()), "{}", error),
         }
@@ -215,13 +230,14 @@ proptest! {
         let name = |student: usize| format!("Name {student}.");
         let id = |student: usize| match (id_title, class[student].wrong_id) {
             ("Courriel", _) => format!("s{student}@x"),
-            // Without a name, a row with a placeholder would be left out.
+            // Enter a placeholder only if the grader can use the name instead. It would otherwise leave the row out.
             (_, Some(_)) if is_name_known => "pending".to_owned(),
+            // Students are dealt to the sections in turn, and each section numbers its students from 1.
             _ if is_numbered_by_section => (1 + student / sections).to_string(),
             _ => (7_000 + student).to_string(),
         };
         // The extra columns say nothing about the student, and must not confuse the grader.
-        let header = [&extras[..], &[name_title, id_title, "Link\n"]].concat().join(",");
+        let header = [&extras[..], &[name_title, id_title, "Link"]].concat().join(",") + "\n";
         let list_count = if matches!(container, Container::Csv) { 1 } else { sections };
         let mut lists = vec![header; list_count];
         for (index, Attempt { student, link, .. }) in attempts(&class).enumerate() {
@@ -235,7 +251,7 @@ proptest! {
                 "Question" => format!("Start at {OTHER}"),
                 _ => format!("See {OTHER} ({index})"),
             });
-            let line = cells.chain([name(student), id(student), format!("{link}\n")]).collect::<Vec<_>>().join(",");
+            let line = cells.chain([name(student), id(student), link.to_owned()]).collect::<Vec<_>>().join(",") + "\n";
             lists[list] += &line;
         }
         let bytes = pack(container, &lists);
@@ -279,12 +295,11 @@ proptest! {
         let bytes = zip(&files.collect::<Vec<_>>());
         let identifying_text = |student| if path.contains("ID") { format!("s{student:02}") } else { word(student) };
         let lines = gradebook(&bytes, Options::default()).or_else(|error| {
-            // The error quotes a path, then a pattern for folders of students, then a pattern for folders of sections.
-            // Retry with the pattern that is right here. Every second piece of the split is a quotation.
-            let quoted: Vec<&str> = error.split(['“', '”']).skip(1).step_by(2).collect();
-            let pattern_for_students = quoted[1];
-            let pattern_for_sections = quoted[2];
-            // The first pattern ends at the folder that the grader is unsure about: `{id}/` at depth 0, `*/{id}/` at 1.
+            // The grader cannot tell whether some folders are students or sections. Its error proposes a pattern for
+            // each case, so retry with the pattern that is right here.
+            let quoted = quotations(&error);
+            let [_example_path, pattern_for_students, pattern_for_sections, ..] = quoted[..] else { panic!("{error}") };
+            // The pattern for students tells the depth of these folders: it is `{id}/` at depth 0, and `*/{id}/` at 1.
             let unclear_depth = pattern_for_students.matches('/').count() - 1;
             let is_section = path.split('/').nth(unclear_depth) == Some("SEC");
             let pattern = if is_section { pattern_for_sections } else { pattern_for_students };
@@ -301,13 +316,15 @@ proptest! {
         extras in prop::sample::subsequence(&["README.txt", "__MACOSX/._a.txt"][..], 0..=2),
     ) {
         // To see that several files are attempts of one student, the grader needs a pattern or Blackboard's file names.
-        let allows_several_attempts = path.contains("TRY") && (student_pattern.is_some() || path.contains("attempt"));
+        let is_from_blackboard = path.contains("attempt");
+        let allows_several_attempts = path.contains("TRY") && (student_pattern.is_some() || is_from_blackboard);
         let archive = |class: &[Person]| {
             // The files are numbered from 10, because `TRY` may be a day or a second, which needs two digits.
             let files = attempts(class).zip(10..).map(|(Attempt { student, id, link }, number)| {
                 let path = path.replace("ID", &id).replace("NUM", &(700 + student).to_string());
                 let path = path.replace("SEC", &format!("group {}", student / 2)).replace("TRY", &number.to_string());
-                // Canvas puts the student's name into the title of the pages that it generates.
+                // Canvas puts the student's name into the title of the pages that it generates. Imitate that by
+                // replacing the word `Raft` in the template's title.
                 let content = if path.ends_with("link.html") { content.replace("Raft", &id) } else { content.to_owned() };
                 (path, content.replace("LINK", link))
             });

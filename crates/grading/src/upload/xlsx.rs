@@ -52,8 +52,9 @@ struct SheetReader<'a> {
     tables: &'a Tables,
     /// The targets of the sheet's hyperlinks, by id.
     urls: HashMap<String, String>,
-    /// The targets of formulas that several cells share, by id.
-    shared: HashMap<usize, Target>,
+    /// Several cells can share one formula, which then has an id. If such a formula makes a hyperlink, this map has the
+    /// link under that id.
+    shared_links: HashMap<usize, Target>,
     /// The position of the current cell. After a cell, it moves one column right, because a cell may omit its position.
     at: Position,
     is_row_hidden: bool,
@@ -96,6 +97,7 @@ pub(super) fn read(archive: &mut Archive<'_>, budget: &mut Budget) -> Result<Vec
         }
         Ok(())
     })?;
+    // A ZIP archive without a workbook is reported like any other binary file.
     require(is_workbook, SheetError::Binary)?;
     let mut relationships = package.relationships(&workbook, budget)?;
     let tables = Tables::read(&mut package, &relationships, epoch, budget)?;
@@ -107,7 +109,7 @@ pub(super) fn read(archive: &mut Archive<'_>, budget: &mut Budget) -> Result<Vec
             grid,
             tables: &tables,
             urls: package.relationships(&path, budget)?.by_id,
-            shared: HashMap::new(),
+            shared_links: HashMap::new(),
             at: Position::default(),
             is_row_hidden: false,
             cell: Cell::default(),
@@ -128,7 +130,8 @@ impl Package<'_, '_> {
 
     /// Returns the relationships of the part at `path`. An empty `path` gives the relationships of the package itself.
     fn relationships(&mut self, path: &str, budget: &mut Budget) -> Result<Relationships, SheetError> {
-        let (folder, file) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
+        let file_start = path.rfind('/').map_or(0, |slash| slash + 1);
+        let (folder, file) = path.split_at(file_start);
         let mut relationships =
             Relationships { folder: folder.to_owned(), by_id: HashMap::new(), by_type: HashMap::new() };
         self.walk(&format!("{folder}_rels/{file}.rels"), |node| {
@@ -210,7 +213,8 @@ impl Tables {
                 (_, Node::End("numFmts" | "cellXfs")) => section = "",
                 ("numFmts", Node::Start("numFmt", tag)) => {
                     let code = tag.get("formatCode").unwrap_or_default();
-                    // The format is one item, and each character of its code may become another.
+                    // Charge the budget for the format itself, and for the most parts that parsing its code can give:
+                    // one for each character.
                     budget.add_items(1 + code.len())?;
                     if let Some(id) = tag.number("numFmtId") {
                         tables.formats.insert(id, Format::parse(&code));
@@ -228,10 +232,13 @@ impl Tables {
     }
 
     /// Returns the text of a cell. Its kind is `s` for a shared string, `b` for a boolean, and `n` or none for a
-    /// number.
+    /// number. With any other kind, the value is the text itself.
     fn text_of<'a>(&'a self, cell: &'a Cell) -> Result<Cow<'a, str>, SheetError> {
-        if !cell.inline.is_empty() || cell.value.is_empty() {
+        if !cell.inline.is_empty() {
             return Ok(unescaped(&cell.inline));
+        }
+        if cell.value.is_empty() {
+            return Ok("".into());
         }
         Ok(match cell.kind.as_deref() {
             Some("s") => {
@@ -292,7 +299,11 @@ impl SheetReader<'_> {
                 let url = tag.get("id").and_then(|id| self.urls.get(&id)).map(String::as_str);
                 // Excel stores a URL's fragment separately, as the `location`. Either piece may be missing.
                 let location = tag.get("location");
-                let url = url.into_iter().chain(location.as_deref()).collect::<Vec<_>>().join("#");
+                let url = match (url, location) {
+                    (Some(url), Some(location)) => format!("{url}#{location}"),
+                    (Some(url), None) => url.to_owned(),
+                    (None, location) => location.unwrap_or_default(),
+                };
                 self.grid.add_links(&area(tag).ok_or(SheetError::Damaged)?, &Target::Url(url), budget)?;
             }
             Node::Start(..) | Node::End(_) => {}
@@ -303,12 +314,13 @@ impl SheetReader<'_> {
     fn end_cell(&mut self, budget: &mut Budget) -> Result<(), SheetError> {
         let cell = std::mem::take(&mut self.cell);
         self.grid.add(self.at, &self.tables.text_of(&cell)?, budget)?;
-        // If several cells share a formula, only the first cell contains it. Remember its target for the later cells.
+        // If several cells share a formula, only the first cell contains it. Remember its link for the later cells.
         let own_target = Target::of_formula(&cell.formula);
         if let Some((id, target)) = cell.shared_formula.zip(own_target.as_ref()) {
-            self.shared.insert(id, target.clone());
+            self.shared_links.insert(id, target.clone());
         }
-        if let Some(target) = own_target.as_ref().or_else(|| self.shared.get(&cell.shared_formula?)) {
+        let shared_target = || cell.shared_formula.and_then(|id| self.shared_links.get(&id));
+        if let Some(target) = own_target.as_ref().or_else(shared_target) {
             self.grid.add_link(self.at, target, budget)?;
         }
         self.at.column = self.at.column.saturating_add(1);

@@ -47,11 +47,13 @@ proptest! {
 
     #[test]
     fn a_schedule_without_a_note_satisfies_the_model(steps in prop::collection::vec(("[rwc]", 1..4_usize, "[xy]"), 0..9)) {
+        // Start with a read, so that the schedule always has an access.
         let mut text = "r1[x]".to_owned();
         for (kind, txn, item) in steps {
             // A transaction has no steps after its commit.
             if !text.contains(&format!("c{txn}")) {
-                text = if kind == "c" { format!("{text} c{txn}") } else { format!("{text} {kind}{txn}[{item}]") };
+                let step = if kind == "c" { format!(" c{txn}") } else { format!(" {kind}{txn}[{item}]") };
+                text.push_str(&step);
             }
         }
         prop_assert!(objection(&text).is_some() || holds(&parsed(&text), Model::SnapshotIsolation) == Some(true), "{}", text);

@@ -13,6 +13,9 @@ const LETTERS: &str = "acqw7值";
 /// Words of other notations, and of prose.
 const WORDS: [&str; 8] = ["then", "not", "42", "q2", "lock1[x]", "rc1[x]", "R()", "in P"];
 
+/// The number of characters in a column, when a history is written as rows.
+const COLUMN_WIDTH: usize = 12;
+
 /// A transaction's number, `R` or `W`, and an item.
 type Access = (usize, String, String);
 
@@ -29,7 +32,7 @@ fn rows(accesses: &[Access], label: char, cell: fn(&Access) -> String) -> String
         for access in accesses {
             let (number, ..) = access;
             let cell_or_gap = if *number == row { cell(access) } else { String::new() };
-            let _ = write!(text, " {cell_or_gap:12}");
+            let _ = write!(text, " {cell_or_gap:COLUMN_WIDTH$}");
         }
         text = text.trim_end().to_owned() + "\n";
     }
@@ -50,7 +53,7 @@ fn layouts(accesses: &[Access]) -> [String; 5] {
 
 /// Splits a text into strings of one character.
 fn characters(text: &str) -> impl Iterator<Item = &str> {
-    text.matches(|_: char| true)
+    text.char_indices().map(|(start, character)| &text[start..start + character.len_utf8()])
 }
 
 /// Inserts a string into a text, and parses the result. Returns `None` if the parser refuses it.
@@ -71,8 +74,9 @@ proptest! {
     fn an_insertion_is_never_dropped(mut accesses in prop::collection::vec((1..=2_usize, "[RW]", "[xy]"), 2..4)) {
         // Each row needs a step, so the first two accesses belong to different transactions.
         let (first_txn, ..) = accesses[0];
-        let (second_txn, ..) = &mut accesses[1];
-        *second_txn = if first_txn == 1 { 2 } else { 1 };
+        let other_txn = if first_txn == 1 { 2 } else { 1 };
+        let (_, action, item) = accesses[1].clone();
+        accesses[1] = (other_txn, action, item);
         for text in layouts(&accesses) {
             let original = crate::parsed(&text);
             for offset in 0..=text.len() {
@@ -87,8 +91,8 @@ proptest! {
                     let is_reported = is_quoted(&changed, inserted.trim()) || is_predicate;
                     prop_assert!(is_reported, "{inserted:?} at {offset} in\n{text}");
                 }
-                // After a bracket, a digit is the step's value. That changes the history only if another step has a
-                // value too.
+                // Skip a digit after a bracket. The parser reads that digit as the step's value, as in `R(x)7`. If no
+                // other step has a value, the history does not change.
                 let is_value = |inserted: &str| inserted == "7" && text[..offset].ends_with([')', ']']);
                 for inserted in characters(LETTERS).filter(|inserted| !is_value(inserted)) {
                     let changed = with_insertion(&text, offset, inserted);

@@ -31,6 +31,7 @@ pub(super) fn resolve<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Resu
             members.entry(predicate).or_default().insert(operand.item);
         }
     }
+    // Names such as `x1` are read as versions only if the schedule has no predicates, and every operand is a version.
     let has_versions =
         members.is_empty() && steps.iter().zip(&operands).all(|(step, operands)| names_only_versions(step, operands));
     let mut accesses = Vec::new();
@@ -39,6 +40,7 @@ pub(super) fn resolve<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Resu
         let mut step_accesses = Vec::new();
         for operand in operands {
             if let Some(items) = members.get(operand.item) {
+                // The operand is a predicate. A predicate can only be read, and has no value.
                 if step.action == Action::Write || operand.value.is_some() {
                     return Err(step.error_with(step.message("textbook.predicate").with("name", operand.item)));
                 }
@@ -46,7 +48,8 @@ pub(super) fn resolve<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Resu
             } else {
                 let version = if has_versions { Version::parse(operand.item) } else { None };
                 let item = version.map_or(operand.item, |version| version.item);
-                step_accesses.push(Access { item: item.to_owned(), value: operand.value.map(form), version });
+                let parsed_value = operand.value.map(form);
+                step_accesses.push(Access { item: item.to_owned(), value: parsed_value, version });
                 if let Some(predicate) = operand.predicate {
                     step_accesses.push(Access::membership(item, predicate));
                 }
@@ -59,7 +62,8 @@ pub(super) fn resolve<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Resu
         accesses.push(step_accesses);
     }
     check_names(steps, &operands, has_versions, notes)?;
-    let names = || all_operands().flat_map(|operand| [Some(operand.item), operand.predicate]).flatten();
+    // The names of all items and predicates.
+    let names = || all_operands().flat_map(|operand| std::iter::once(operand.item).chain(operand.predicate));
     notes.extend(members.keys().map(|name| Message::new("note.predicate").with("name", name)));
     if has_versions {
         notes.push(Message::new("note.versions"));
@@ -112,8 +116,8 @@ fn resolve_values<'s>(steps: &[&Step<'s>], notes: &mut Vec<Message>) -> Result<V
     // A step's value, if it is a name such as `y` and not a literal.
     let named_value = |step: &Step<'s>| step.operands.first()?.value.filter(|value| !is_literal(value));
     let lacks_values = steps.iter().any(|step| step.lacks_value());
-    // If other steps have no values, the `a` in `r1(x)a` is probably a mistyped step.
-    if let Some(step) = steps_spelt(Spelling::Suffix).find(|step| lacks_values && named_value(step).is_some()) {
+    // `r1(x)a` reads the value `a`. But if other steps have no values, the `a` is probably a mistyped step.
+    if lacks_values && let Some(step) = steps_spelt(Spelling::Suffix).find(|step| named_value(step).is_some()) {
         return Err(step.error("textbook.suffix"));
     }
     // `[x,y]` is either item `x` with value `y`, or a set of two items. All such pairs are read as sets if some step

@@ -36,9 +36,13 @@ impl<'t> Row<'t> {
     /// the user wrote it, which determines the columns of the steps.
     pub(super) fn parse(mut scanner: Scanner<'t>, original: &str) -> Result<Self, ParseError> {
         let columns = columns::of_characters(original);
-        // The cursor counts characters from 1.
-        let column = |scanner: &Scanner<'_>| columns[scanner.cursor().position().column - 1];
-        let line = scanner;
+        let column = |scanner: &Scanner<'_>| {
+            // The cursor counts characters from 1.
+            let character_index = scanner.cursor().position().column - 1;
+            columns[character_index]
+        };
+        // A scanner is `Copy`, so a copy serves as a bookmark.
+        let line_start = scanner;
         let mut row = Self {
             label: label(&mut scanner),
             steps: Vec::new(),
@@ -50,15 +54,16 @@ impl<'t> Row<'t> {
             if separators(&mut scanner).contains("--") && matches!(row.decoration, Decoration::None) {
                 row.decoration = Decoration::Dashes;
             }
-            let before = scanner.since(line);
-            let is_word_start = before.chars().next_back().is_none_or(char::is_whitespace);
+            let consumed = scanner.since(line_start);
+            let is_word_start = consumed.chars().next_back().is_none_or(char::is_whitespace);
             if is_word_start && scanner.rest().starts_with('#') {
                 row.comment = step::mentions_access(scanner).then(|| note("note.comment", scanner));
-                // The comment takes the rest of the line.
+                // Skip the comment, which extends to the end of the line.
                 scanner.take(|_| true);
             }
             if scanner.rest().is_empty() {
-                row.has_tabs = !row.steps.is_empty() && before.trim_end().contains('\t');
+                // Tabs at the end of the line do not matter.
+                row.has_tabs = !row.steps.is_empty() && consumed.trim_end().contains('\t');
                 return Ok(row);
             }
             let start = scanner;

@@ -20,16 +20,12 @@ impl<'s> Version<'s> {
     /// Splits a name such as `x2`, `x2.1` or `xinit`. Returns `None` if it does not end like a version.
     pub(super) fn parse(name: &'s str) -> Option<Self> {
         let (before_number, last_number) = split_number(name);
-        // `x2.1` has the item and the writer before a dot, and the ordinal after it.
-        let before_dot = before_number.strip_suffix('.').map(split_number).filter(|(_, writer)| !writer.is_empty());
-        let has_ordinal = before_dot.is_some();
-        let (item, writer) = if let Some(item) = name.strip_suffix(INITIAL) {
-            (item, INITIAL)
-        } else if let Some(item_and_writer) = before_dot {
-            item_and_writer
-        } else {
-            // In `x2` the last number is the writer.
-            (before_number, last_number)
+        let item_and_writer = split_before_ordinal(before_number);
+        let has_ordinal = item_and_writer.is_some();
+        let (item, writer) = match name.strip_suffix(INITIAL) {
+            Some(item) => (item, INITIAL),
+            // In a name without an ordinal, such as `x2`, the last number is the writer.
+            None => item_and_writer.unwrap_or((before_number, last_number)),
         };
         let item = item.trim_end_matches('_');
         if item.is_empty() || writer.is_empty() {
@@ -49,6 +45,13 @@ impl<'s> Version<'s> {
     pub(super) fn can_be_initial(self) -> bool {
         ["0", INITIAL].contains(&self.writer) && self.ordinal.is_none()
     }
+}
+
+/// Splits the text before an ordinal into the item and the writer: `x2.` gives `x` and `2`. Returns `None` if the text
+/// does not end with a number and a dot.
+fn split_before_ordinal(text: &str) -> Option<(&str, &str)> {
+    let (item, writer) = split_number(text.strip_suffix('.')?);
+    (!writer.is_empty()).then_some((item, writer))
 }
 
 /// Returns a name without any ending that looks like a version.

@@ -20,7 +20,8 @@ const EARLIER_MAX: usize = 12;
 /// Formats a text in a language.
 pub type TranslateTo<'a> = &'a dyn Fn(Language, &Text) -> String;
 
-/// A run that a report has picked to represent a value, with the reason for picking it.
+/// A run that a report has picked, with the reason for picking it. For example, a report picks a run to illustrate a
+/// median.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pick {
     pub(crate) run: RunId,
@@ -71,8 +72,9 @@ impl Explanation<'_> {
         let decided_at = ending.time.max(opens_at.time);
         let steps = steps_until(run, decided_at);
         let mut lines: Vec<_> = steps.iter().filter(|step| step.time < opens_at.time).map(Step::line).collect();
-        // Keep only the latest of these captions.
-        lines.drain(..lines.len().saturating_sub(EARLIER_MAX));
+        // If there are too many captions, drop the oldest.
+        let excess = lines.len().saturating_sub(EARLIER_MAX);
+        lines.drain(..excess);
         let opening_line = |text| WalkthroughLine { time: opens_at.time, text };
         lines.push(opening_line(reason));
         lines.extend(settings(run, &varied).map(opening_line));
@@ -104,7 +106,11 @@ impl Ending {
     pub(crate) fn at_step(run: &mut LiveRun, step: StepId) -> Self {
         seek_step(run, step);
         let line = feed::summary_line(feed::of_step(run.timeline(), step));
-        Self { time: run.now(), sentences: Vec::from_iter(line.map(|line| event(line.time, line.text))) }
+        let sentences = match line {
+            Some(line) => vec![event_sentence(line.time, line.text)],
+            None => Vec::new(),
+        };
+        Self { time: run.now(), sentences }
     }
 
     /// Describes the end of a run whose result was not decided by a single event.
@@ -136,13 +142,15 @@ impl Ending {
 
     /// Returns the last moment before the time of the deciding event.
     pub(crate) fn just_before(&self) -> Moment {
-        Moment::after(self.time.saturating_sub(1))
+        let previous_microsecond = self.time.saturating_sub(1);
+        Moment::after(previous_microsecond)
     }
 }
 
 /// Moves the cursor to the last step of a run, and returns that step.
 pub(crate) fn seek_last_step(run: &mut LiveRun) -> StepId {
-    let last = StepId(run.timeline().tip().steps().0.saturating_sub(1));
+    let StepId(step_count) = run.timeline().tip().steps();
+    let last = StepId(step_count.saturating_sub(1));
     seek_step(run, last);
     last
 }
@@ -156,19 +164,24 @@ pub(crate) fn property_name(run: &LiveRun, violation: &Violation) -> Arg {
     Arg::Word(property.map_or(violation.property, |property| property.name))
 }
 
-fn event(time: Time, text: Text) -> Text {
+fn event_sentence(time: Time, text: Text) -> Text {
     Text::key("lab.why.event").with("time", Arg::Time(time)).with("event", nested(text))
 }
 
-/// Lists the varied parameters, those that differ from the protocol's defaults, and the seed.
+/// Lists the varied parameters, the parameters that differ from the protocol's defaults, and the seed. Returns `None`
+/// if the list is empty.
 fn settings(run: &LiveRun, varied: &[&str]) -> Option<Text> {
     let changed = differences(run.setup());
     let mut parameters = run.parameters();
     parameters.retain(|parameter| {
         varied.contains(&parameter.name) || changed.iter().any(|(name, _)| *name == parameter.name)
     });
-    // The varied parameters come first, and the seed comes last.
-    parameters.sort_by_key(|parameter| (!varied.contains(&parameter.name), parameter.name == "seed"));
+    // The varied parameters come first, and the seed comes last. (`false` sorts before `true`.)
+    parameters.sort_by_key(|parameter| {
+        let is_fixed = !varied.contains(&parameter.name);
+        let is_seed = parameter.name == "seed";
+        (is_fixed, is_seed)
+    });
     // A parameter can change during the run. The caption gives the value with which the run started.
     let at_start = parameters
         .into_iter()

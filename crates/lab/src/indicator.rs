@@ -51,8 +51,8 @@ impl<'a> Indicator<'a> {
     pub(crate) fn evaluate(self, timeline: &Recording) -> Option<bool> {
         let world = timeline.tip();
         let index_of = |id| {
-            let (index, _) = (0_u8..).zip(timeline.spec.properties).find(|(_, property)| property.id == id)?;
-            Some(index)
+            let index = timeline.spec.properties.iter().position(|property| property.id == id)?;
+            u8::try_from(index).ok()
         };
         Some(match self {
             Self::AnyViolated => first_violated(timeline.spec, world).is_some(),

@@ -15,9 +15,9 @@ const ELECTIONS: &str = "sweep?metric=time_to_first_leader_ms&seeds=8";
 struct Explained {
     /// The caption where the run opens.
     opening: String,
-    /// The caption of the last step.
+    /// The last caption of the walkthrough.
     ending: String,
-    /// The run, at that step.
+    /// The run, with its cursor at the last caption.
     run: LiveRun,
 }
 
@@ -68,7 +68,7 @@ fn a_sweep_replaces_the_scenarios_narration_and_leads_to_the_measured_event() {
         let settings = "Message loss = 0%, Election timeout = 75ms..150ms";
         assert_says(&opening, &["of 8 runs", reason, &row[column].text, settings, &format!("Seed = {}", run.seed())]);
         assert_says(&ending, &["leader of term"]);
-        // The walkthrough has only the opening and the ending.
+        // The walkthrough has only two steps: the opening and the ending.
         assert_eq!(run.step_count(), 2);
         // The walkthrough ends at the measured time, so the CSV has a line that ends with this seed and this time.
         let milliseconds = f64::from(u32::try_from(run.now()).expect("a short run")) / 1e3;
@@ -80,7 +80,8 @@ fn a_sweep_replaces_the_scenarios_narration_and_leads_to_the_measured_event() {
 fn every_protocols_sweep_explains_the_run_that_it_measured() {
     for id in IDS {
         let link = address("sweep?seeds=1&until=300ms", &format!("#/p/{id}"));
-        let mut sweep = finished(&Subject::open(&link).expect("a valid run").complete(link));
+        let link_with_defaults = Subject::open(&link).expect("a valid run").complete(link);
+        let mut sweep = finished(&link_with_defaults);
         let row = report(sweep.as_mut(), "").tables.remove(0).rows.remove(0);
         let Explained { opening, run, .. } = explain(sweep.as_ref(), row.iter().find_map(|cell| cell.pick).expect(id));
         assert_says(&opening, &["Seed = 1"]);
@@ -91,7 +92,7 @@ fn every_protocols_sweep_explains_the_run_that_it_measured() {
 
 #[test]
 fn each_kind_of_measure_has_its_deciding_event() {
-    for (fields, scenario, said) in [
+    for (fields, scenario, expected_phrase) in [
         (
             "metric=violated",
             "mutant vote-twice\nset latency=const:10ms\ntimeout n1\ntimeout n2",
@@ -106,7 +107,7 @@ fn each_kind_of_measure_has_its_deciding_event() {
         let mut sweep =
             finished(&address(&format!("sweep?seeds=2&until=600ms&{fields}"), &format!("protocol raft\n{scenario}")));
         let pick = report(sweep.as_mut(), "").tables[0].rows[0].iter().find_map(|cell| cell.pick);
-        assert_says(&explain(sweep.as_ref(), pick.expect(fields)).ending, &[said]);
+        assert_says(&explain(sweep.as_ref(), pick.expect(fields)).ending, &[expected_phrase]);
     }
 }
 
@@ -116,7 +117,7 @@ fn two_leaders_are_named_and_called_legal() {
         let Explained { opening, ending, .. } =
             explain_found(&Work::at(&address("find?goal=leaders+2", &format!("protocol {id}"))));
         assert_says(&opening, &["Two leaders at once", "Seed = "]);
-        // `), n` is the boundary between two leaders in the list.
+        // The caption lists the leaders as `n1 (…), n2 (…)`. So it contains `), n` only if it names at least two.
         assert_says(&ending, &["Leaders: n", "), n", "This is legal"]);
     }
 }
@@ -137,12 +138,12 @@ fn futures_and_published_runs_say_why_they_were_picked() {
     let scenario = "protocol raft\nmutant vote-twice\nat 5ms timeout n1\ntimeout n2\nrun 60ms";
     let mut causes = finished(&address("causes?futures=20", scenario));
     let row = report(causes.as_mut(), "").tables.remove(0).rows.remove(0);
-    // Column 1 opens a future that has the violation, and column 2 opens a future that does not. Both openings quote
-    // the text of column 1.
-    for (column, said) in [(1, "violated at"), (2, "still holds")] {
+    // Column 1 opens a future that has the violation, and column 2 opens a future that does not. Column 1 also says how
+    // many futures have the violation, and the opening captions of both futures quote that text.
+    for (column, expected_phrase) in [(1, "violated at"), (2, "still holds")] {
         let Explained { opening, ending, .. } = explain(causes.as_ref(), row[column].pick.expect("such a future"));
         assert_says(&opening, &["Of 20 random futures", &row[1].text]);
-        assert_says(&ending, &[said]);
+        assert_says(&ending, &[expected_phrase]);
     }
     let published = plan(&address("published?id=raft-election-time", ""));
     let Explained { opening, ending, .. } = explain(published.as_ref(), published.run(0).into());
@@ -176,11 +177,12 @@ fn the_time_to_the_first_leader_does_not_depend_on_the_runs_length() {
 
 #[test]
 fn the_default_metric_is_the_time_to_the_first_leader_except_in_old_links() {
-    let released = address("sweep", "#/p/raft/start");
-    let subject = Subject::open(&released).expect("a valid run");
-    assert_eq!(subject.complete(released).get("metric"), "time_to_leader_ms");
+    // An old link names no metric, and must keep the default that it had when it was made.
+    let old_link = address("sweep", "#/p/raft/start");
+    let subject = Subject::open(&old_link).expect("a valid run");
+    assert_eq!(subject.complete(old_link).get("metric"), "time_to_leader_ms");
     let simulated_until = 0;
-    let fresh = subject.complete(Subject::address_of(Address::default(), "#/p/raft/start".into(), simulated_until));
-    assert_eq!(fresh.get("metric"), "time_to_first_leader_ms");
+    let new_link = Subject::address_of(Address::default(), "#/p/raft/start".into(), simulated_until);
+    assert_eq!(subject.complete(new_link).get("metric"), "time_to_first_leader_ms");
     assert_eq!(subject.quantities()[0].id, "time_to_first_leader_ms");
 }

@@ -19,11 +19,11 @@ pub struct Distinction {
 impl Distinction {
     /// Compares the histories of a node in two runs whose cursors are at the same time. `names` are the runs' names.
     pub fn of(runs: [(&History, &LiveRun); 2], names: [&Text; 2]) -> Self {
-        let [(one, one_run), (other, other_run)] = runs;
-        let node = Arg::Process(one.node);
-        let has_same_inputs = one.input_digest(one_run) == other.input_digest(other_run);
+        let [(first, first_run), (second, second_run)] = runs;
+        let node = Arg::Process(first.node);
+        let has_same_inputs = first.input_digest(first_run) == second.input_digest(second_run);
         // Equal inputs are not enough, because runs with different parameters can still give different views.
-        if has_same_inputs && one.view(one_run) == other.view(other_run) {
+        if has_same_inputs && first.view(first_run) == second.view(second_run) {
             return Self { is_possible: false, sentence: Text::key("node-view.same").with("node", node) };
         }
         let sentence = match first_difference(runs) {

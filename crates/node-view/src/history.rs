@@ -2,7 +2,10 @@
 //! traffic, such as heartbeats.
 //!
 //! The cursor is the moment that the user sees, and the tip is the end of what has been simulated. An edit forks a run
-//! into branches. A history observes a step by executing it again, to find out whether the node has an input in it.
+//! into branches.
+//!
+//! An event is a step in which the node gets an input, such as a message or a timeout. To find the events, a history
+//! executes each step of the run again. This is called observing the step.
 
 use crate::event::{Event, Input, Observer};
 use consistory_kernel::{AnyWorld, BranchId, Flight, MS, Map, ProcessId, ProcessStatus, StepId, Time};
@@ -73,6 +76,7 @@ impl Event {
 /// Identifies the first steps of a run, by their number and their digest.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct Prefix {
+    /// The number of steps, which is also the id of the next step.
     steps: StepId,
     digest: u64,
 }
@@ -111,6 +115,7 @@ impl History {
     }
 
     fn at_start(run: &LiveRun, node: ProcessId) -> Option<Self> {
+        // A rerun never starts earlier than the end of the initial boots.
         let initial = run.timeline().rerun_from(StepId(0))?.world().clone();
         if node.0 >= initial.node_count() {
             return None;
@@ -135,18 +140,18 @@ impl History {
         let timeline = run.timeline();
         let tip = timeline.tip();
         let current_tip = Some((timeline.current(), Prefix::of(tip)));
-        // The cursor may have moved back among the dropped events.
-        let covers_cursor = self.dropped == 0 || self.count_before_cursor(run) > 0;
+        // If the cursor has moved back before the oldest kept event, the history must be rebuilt from the start.
+        let needs_dropped_events = self.dropped > 0 && self.count_before_cursor(run) == 0;
         // More steps are observed only when at least half of the window after the cursor has been used up.
         let events_ahead = self.events.len() - self.count_before_cursor(run);
         let has_enough_ahead = self.observed.steps == tip.steps() || events_ahead > WINDOW / 2;
-        if self.last_tip == current_tip && covers_cursor && has_enough_ahead {
+        if self.last_tip == current_tip && !needs_dropped_events && has_enough_ahead {
             return;
         }
         let mut rerun = timeline.rerun_from(self.observed.steps);
         // After an edit or a switch of branches, the observed steps may no longer be part of the run.
         let can_continue =
-            covers_cursor && rerun.as_ref().is_some_and(|rerun| Prefix::of(rerun.world()) == self.observed);
+            !needs_dropped_events && rerun.as_ref().is_some_and(|rerun| Prefix::of(rerun.world()) == self.observed);
         if !can_continue {
             let Some(start) = Self::at_start(run, self.node) else { return };
             *self = start;
@@ -154,8 +159,12 @@ impl History {
         }
         let Some(mut rerun) = rerun else { return };
         while rerun.world().steps() < tip.steps() {
-            let Ok(event) = self.observer.step(timeline, &mut rerun) else { break };
-            let Some(event) = event else { continue };
+            let event = match self.observer.step(timeline, &mut rerun) {
+                Ok(Some(event)) => event,
+                // The node has no input in this step.
+                Ok(None) => continue,
+                Err(_ended) => break,
+            };
             self.events.push(event);
             let events_behind = self.count_before_cursor(run);
             if events_behind > 2 * WINDOW {
@@ -208,8 +217,9 @@ impl History {
 
     /// Returns the last notable event before the cursor. An event that has just happened is skipped.
     pub fn previous(&self, run: &LiveRun) -> Option<Position> {
-        let is_current = |event: &Event| event.time == run.now() && event.step.0 + 1 == run.step().0;
-        self.past(run).iter().rfind(|event| event.is_notable && !is_current(event)).map(Event::position)
+        let StepId(next_step) = run.step();
+        let has_just_happened = |event: &Event| event.time == run.now() && event.step.0 + 1 == next_step;
+        self.past(run).iter().rfind(|event| event.is_notable && !has_just_happened(event)).map(Event::position)
     }
 
     /// Returns the first notable event after the cursor. It may be past the simulated part of the run.
@@ -249,6 +259,7 @@ impl History {
             kind: MarkKind::Fault,
             label: Text::plain(run.names().name(self.node)),
             says: self.input_text(run, event),
+            // No other marks are merged into this mark.
             more: 0,
         };
         TimelineView {

@@ -13,8 +13,9 @@ use consistory_session::{LiveRun, Session, message_label};
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeView {
     pub(crate) now: Time,
+    /// The protocol's drawing of the node.
     pub(crate) card: Card,
-    /// The card's cells, if they are a log.
+    /// The entries of the node's log. It is empty if the card shows no log.
     pub(crate) entries: Vec<Entry>,
     pub(crate) fields: Vec<Field>,
     /// The armed timers, in the order in which they will fire.
@@ -57,7 +58,7 @@ impl History {
 
     /// Builds the view. `imminent` is an event whose input is shown as having arrived, although it is not yet handled.
     fn view_with(&self, run: &LiveRun, imminent: Option<&Event>) -> NodeView {
-        let world = self.own_world(run.timeline().world());
+        let own_world = self.own_world(run.timeline().world());
         let NodeState { card, fields, timers, entries } = self.own_state(run, run.timeline().world());
         // Leave out the timers that are set to `never`, whose duration exceeds that of any run.
         let timers = timers.into_iter().map(|timer| timer.arc).filter(|arc| arc.fires_at - arc.armed_at <= TIME_MAX);
@@ -67,14 +68,15 @@ impl History {
         }
         let latest = imminent.or(self.past(run).last()).map(|event| event.step);
         let now = imminent.map_or(run.now(), |event| event.time);
-        let describe = |contact| last_message(run, &world, contact, latest);
+        let describe = |contact| last_message(run, &own_world, contact, latest);
         let peer = |id: ProcessId| Peer {
             name: run.names().name(id),
-            is_client: id.0 >= world.node_count(),
+            is_client: id.0 >= own_world.node_count(),
             received: contacts.received.get(&id).map(describe),
             sent: contacts.sent.get(&id).map(describe),
         };
-        let peers = world.process_ids().filter(|id| *id != self.node).map(peer);
+        let peers = own_world.process_ids().filter(|id| *id != self.node).map(peer);
+        // List a client only if the node has had contact with it.
         let peers = peers.filter(|peer| !peer.is_client || peer.received.is_some() || peer.sent.is_some());
         NodeView { now, card, entries, fields, timers: timers.collect(), peers: peers.collect() }
     }

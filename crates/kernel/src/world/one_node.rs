@@ -5,8 +5,8 @@ use crate::flight::Slab;
 use crate::{ProcessId, ProcessStatus};
 
 impl AnyWorld {
-    /// Returns a copy of the run's `initial` world in which only node `id` is up to date. The time, the parameters and
-    /// the rules are the present ones too.
+    /// Returns a copy of the run's `initial` world in which only node `id` is up to date. The copy also has the current
+    /// time, parameters and mutants.
     ///
     /// Any scene that a protocol draws from the result depends only on that node. The result has no messages, and must
     /// not be executed.
@@ -18,6 +18,7 @@ impl AnyWorld {
         world.is_node_view = true;
         world.core.time = self.core.time;
         world.core.mutants = self.core.mutants;
+        // This copies the parameters, and the node's state, disk and timers.
         world.machines.copy_node(&*self.machines, id);
         // The world counts its absent processes (non-members). Correct that count if the node has joined or left
         // since the start.

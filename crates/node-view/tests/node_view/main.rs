@@ -22,7 +22,8 @@ fn seek(run: &mut LiveRun, to: Time) {
 }
 
 fn history(run: &LiveRun, name: &str) -> History {
-    History::of(run, run.scene().viewer_named(name).expect("the node exists")).expect("it is a node")
+    let node = run.scene().viewer_named(name).expect("the node exists");
+    History::of(run, node).expect("it is a node")
 }
 
 fn translate(run: &LiveRun, language: Language, text: &Text) -> String {
@@ -47,6 +48,7 @@ fn screen(history: &History, run: &LiveRun, language: Language) -> String {
 /// Returns the texts between the figure's HTML tags, in English, separated by ` | `.
 fn figure_text(history: &History, run: &LiveRun) -> String {
     let figure = history.view(run).html(FIGURE_WIDTH, &|text| translate(run, Language::English, text));
+    // Splitting at `<` gives pieces of the form `tag>text`.
     let texts = figure.split('<').filter_map(|part| part.split_once('>')).map(|(_tag, text)| text.trim());
     texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" | ")
 }

@@ -21,7 +21,8 @@ impl Assets {
         let files_of_type = |extension: &'static str| {
             file_names(index, "href").into_iter().filter(move |name| name.ends_with(extension))
         };
-        // Other elements may use the same attributes, such as `src`, but the simulator's script comes last.
+        // Reads an attribute of the simulator's script. Other elements may have the same attribute, so take the last
+        // match: the script comes after those elements.
         let script_file = |attribute| file_names(index, attribute).pop().context("index.html is not a built page");
         let head = html! {
             @for font in files_of_type(".woff2") {
@@ -31,9 +32,12 @@ impl Assets {
                 link rel="stylesheet" href={ (ROOT) (sheet) };
             }
         };
+        let loader = script_file("src")?;
+        let js = script_file("data-js")?;
+        let wasm = script_file("data-wasm")?;
         // `data-js` and `data-wasm` need no `ROOT`, because the script resolves them against its own URL.
         let script = html! {
-            script src={ (ROOT) (script_file("src")?) } data-js=(script_file("data-js")?) data-wasm=(script_file("data-wasm")?) defer {}
+            script src={ (ROOT) (loader) } data-js=(js) data-wasm=(wasm) defer {}
         };
         Ok(Self { head, script })
     }

@@ -20,15 +20,15 @@ impl Chart {
         let mut experiment = Work::at(sweep).plan().map_err(failed)?;
         complete(experiment.as_mut()).map_err(failed)?;
         let no_process_name = |_| String::new();
-        let report =
-            experiment.report(sweep.get("chart"), &|text| sentence_with(language, &[WORDS], text, &no_process_name));
+        let chosen_chart = sweep.get("chart");
+        let report = experiment.report(chosen_chart, &|text| sentence_with(language, &[WORDS], text, &no_process_name));
         Ok(Self {
             figure: report.figure.with_context(|| format!("{sweep} has no chart"))?,
             sentences: report.sentences,
         })
     }
 
-    /// Draws the chart for use inside HTML.
+    /// Draws the chart for use inside HTML, as wide as the essay's column of text.
     #[expect(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,

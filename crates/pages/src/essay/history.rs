@@ -13,6 +13,8 @@ const HEIGHT: f64 = 120.0;
 const LANE_HEIGHT_MAX: f64 = 44.0;
 /// The width of the column with the clients' names.
 const NAMES_WIDTH: f64 = 64.0;
+/// The x coordinate of the centre of a client's name.
+const NAME_X: f64 = NAMES_WIDTH / 4.0;
 const RIGHT_MARGIN: f64 = 32.0;
 /// The distance from the bottom of a lane to its bars.
 const BAR_RISE: f64 = 5.0;
@@ -29,6 +31,7 @@ pub(super) fn draw(run: &LiveRun, width: f64, translate: &dyn Fn(&Text) -> Strin
     let start = operations.iter().map(|operation| operation.invoked_at).min()?;
     let end = operations.iter().map(|operation| operation.ended_at.unwrap_or(run.now())).max()?;
     let axis_width = width - NAMES_WIDTH - RIGHT_MARGIN;
+    // The lower bound prevents a division by zero.
     let duration = to_f64(end - start).max(1.0);
     let x = |time: Time| NAMES_WIDTH + axis_width * to_f64(time - start) / duration;
     let mut clients: Vec<ProcessId> = operations.iter().map(|operation| operation.client).collect();
@@ -36,10 +39,11 @@ pub(super) fn draw(run: &LiveRun, width: f64, translate: &dyn Fn(&Text) -> Strin
     clients.dedup();
     let lane_height = (HEIGHT / to_f64(clients.len() as u64)).min(LANE_HEIGHT_MAX);
     let mut schematic = Schematic::new(width, HEIGHT);
-    for (client, number) in clients.into_iter().zip(1..) {
-        let y = lane_height * f64::from(number) - BAR_RISE;
+    for (client, lane_number) in clients.into_iter().zip(1..) {
+        let lane_bottom = lane_height * f64::from(lane_number);
+        let y = lane_bottom - BAR_RISE;
         let name = Label::new(run.names().name(client), TEXT_SIZE, Style::Bare(Tone::Neutral));
-        schematic.label(Point { x: NAMES_WIDTH / 4.0, y: y - LABEL_RISE / 2.0 }, name);
+        schematic.label(Point { x: NAME_X, y: y - LABEL_RISE / 2.0 }, name);
         for operation in operations.iter().filter(|operation| operation.client == client) {
             let from = Point { x: x(operation.invoked_at), y };
             let to = Point { x: x(operation.ended_at.unwrap_or(end)), y };
@@ -59,7 +63,8 @@ pub(super) fn draw(run: &LiveRun, width: f64, translate: &dyn Fn(&Text) -> Strin
             }
         }
     }
-    schematic.defects().is_empty().then_some(schematic)
+    let is_legible = schematic.defects().is_empty();
+    is_legible.then_some(schematic)
 }
 
 fn to_f64(count: u64) -> f64 {

@@ -40,6 +40,8 @@ pub(crate) fn files(frame: &Frame<'_>, entry: &'static Entry, assets: &Assets, p
     let edition = frame.edition;
     let lesson = lesson(frame, entry)?;
     let stepwise_address = Address::Document(Origin::Lesson(entry), Some(lesson.steps[0].id.clone()));
+    // The script builds the live essay from `data-source`, and keeps the reader's progress under the key `data-lesson`.
+    let source = Document::without_solutions(entry.text(edition.language));
     let body = html! {
         p.essay-byline {
             (edition.translate(&reading_time(&lesson))) " · "
@@ -47,12 +49,13 @@ pub(crate) fn files(frame: &Frame<'_>, entry: &'static Entry, assets: &Assets, p
         }
         .essay-bodies {
             article.essay-still { (body::render(frame, &lesson).context(entry.id)?) }
-            article.essay-live id="app" data-lesson=(stepwise_address.key()) data-source=(Document::without_solutions(entry.text(edition.language))) {}
+            article.essay-live id="app" data-lesson=(stepwise_address.key()) data-source=(source) {}
         }
         (ending(frame, entry)?)
         (assets.script)
     };
     let still = Still::for_preview(&lesson, edition.language)?;
+    // This is `None` if the build makes no preview images.
     let image = painter.preview(|viewport, colours| still.svg(viewport, colours))?;
     let preview = format!("{}.png", entry.id);
     let description = description(&lesson)?;
@@ -63,7 +66,7 @@ pub(crate) fn files(frame: &Frame<'_>, entry: &'static Entry, assets: &Assets, p
         preview: Some((&preview, still.title())),
         body,
     };
-    let mut files = vec![document(frame, assets, &page)];
+    let mut files = vec![html_file(frame, assets, &page)];
     if let Some(png) = image {
         files.push((frame.path(&preview), png));
     }
@@ -91,10 +94,11 @@ pub(crate) fn index(frame: &Frame<'_>, assets: &Assets) -> Result<File> {
     };
     let page =
         Page { name: "index", title: edition.lessons, description: edition.lessons_summary, preview: None, body };
-    Ok(document(frame, assets, &page))
+    Ok(html_file(frame, assets, &page))
 }
 
-fn document(frame: &Frame<'_>, assets: &Assets, page: &Page<'_>) -> File {
+/// Puts a page below the site's header, and returns it as a file.
+fn html_file(frame: &Frame<'_>, assets: &Assets, page: &Page<'_>) -> File {
     let links = html! { a href="index.html" { (frame.edition.lessons) } };
     // The header links to only one section of the site: the catalog of protocols.
     let [catalog, ..] = &frame.edition.sections;

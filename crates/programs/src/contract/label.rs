@@ -21,21 +21,23 @@ impl Message {
             return label(&name, &[("size", format!("{} kB", self.text.len() / 1_000))]);
         }
         let mut fields = Vec::from_iter(self.fields());
-        fields.retain(|(name, _)| !HEADER.contains(&name.as_str()));
-        // The values are slices of the message's text, so their addresses give the order in which they were written.
+        fields.retain(|(field, _)| !HEADER.contains(&field.as_str()));
+        // Restore the order in which the program wrote the fields. Each value is a slice of the message's text, so a
+        // value that was written earlier has a lower address.
         fields.sort_by_key(|(_, json)| json.get().as_ptr());
-        let fields: Vec<_> = fields.iter().map(|(name, json)| (name.as_str(), json.get())).collect();
+        let fields: Vec<_> = fields.iter().map(|(field, json)| (field.as_str(), json.get())).collect();
         label(&name, &fields)
     }
 }
 
-/// Returns `name value` for a single field, and otherwise `name a=1, b=2, …`.
+/// Returns a label such as `write key=1, value=2`. If there is only one field, the field's name is left out: `read 1`.
 pub(super) fn label(name: &str, fields: &[(&str, impl Display)]) -> Text {
     let mut label = name.to_owned();
     for (index, (field, value)) in fields.iter().enumerate() {
         let separator = if index == 0 { " " } else { ", " };
         let part = if fields.len() == 1 { prefix(value) } else { prefix(format_args!("{field}={value}")) };
         let longer = format!("{label}{separator}{part}");
+        // The first field is kept even if it is too long. The label is then cut off below.
         if index > 0 && longer.chars().count() > LENGTH_MAX {
             label.push_str(", …");
             break;
@@ -45,8 +47,8 @@ pub(super) fn label(name: &str, fields: &[(&str, impl Display)]) -> Text {
     Text::plain(abridged(&label, LENGTH_MAX).replace(is_control, " "))
 }
 
-/// Formats only the beginning of a value. The result may be one character longer than a label, so that the caller
-/// notices that the value does not fit.
+/// Formats only the beginning of a value. The formatting stops after `LENGTH_MAX + 1` characters. The extra character
+/// lets the caller see that the value is too long for a label.
 fn prefix(value: impl Display) -> String {
     struct Prefix(String);
 

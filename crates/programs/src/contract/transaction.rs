@@ -1,7 +1,7 @@
 //! The transactions of Maelstrom's workloads `txn-rw-register` and `txn-list-append`.
 
 use super::json::AsJson;
-use super::message::{Message, value};
+use super::message::{Message, value as parse_value};
 use super::workload::Workload;
 use consistory_checks::{Action, Call, Value};
 use consistory_scene::Text;
@@ -102,7 +102,7 @@ impl Transaction {
     /// Reads a response, which must repeat the request with the values of the reads filled in.
     pub(super) fn result(&self, workload: Workload, response: &Message) -> Result<Value, Text> {
         let mismatch = || response.error("program.error.txn").with("request", plain(self.json()));
-        let completed = match response.fields().get("txn").copied().and_then(value) {
+        let completed = match response.fields().get("txn").copied().and_then(parse_value) {
             Some(Value::List(completed)) if completed.len() == self.accesses.len() => completed,
             _ => return Err(mismatch()),
         };
@@ -111,10 +111,10 @@ impl Transaction {
             let (function, key, written) = access.parts();
             let Value::List(parts) = completed else { return Err(mismatch()) };
             // A completed access is `[function, key, value]`. The function and the key must equal the request's.
-            let expected_start = [Value::text(function), number(key)];
-            let Some([returned]) = parts.strip_prefix(&expected_start) else {
+            let [returned_function, returned_key, returned] = &parts[..] else { return Err(mismatch()) };
+            if *returned_function != Value::text(function) || *returned_key != number(key) {
                 return Err(mismatch());
-            };
+            }
             match written {
                 Some(written) if *returned == number(written) => {}
                 Some(_) => return Err(mismatch()),
@@ -137,6 +137,7 @@ impl Transaction {
         format!("txn({})", self.accesses.iter().map(completed).collect::<Vec<_>>().join(", "))
     }
 
+    /// Converts the transaction into the form that the history checker takes.
     pub(super) fn call(&self) -> Call {
         let action = |access: &Access| match *access {
             Access::Read { key } => Action::Read(number(key)),

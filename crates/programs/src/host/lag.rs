@@ -8,8 +8,9 @@ use std::ops::Range;
 
 /// Shorter lags are ignored, since they occur on any machine.
 const LAG_MIN: Time = 5 * MS;
-/// When the lags within a period are summed, a lag counts only if it lasts at least 1/100 of the period. A request
-/// meets only a few lags on its way, so shorter lags cannot have delayed it much.
+/// [`Lags::within`] sums the lags in a period, such as the time for which a request has waited. It ignores any lag
+/// shorter than the period divided by this number. A request meets only a few lags, so short lags cannot have delayed
+/// the request much.
 const PERIOD_DIVISOR: Time = 100;
 
 /// Each lag lasts from when something was due until it was done. The list is sorted by start, and also by end.
@@ -23,6 +24,7 @@ impl Lags {
     pub(crate) fn add(&mut self, now: Time, length: Time) {
         let lag = now.saturating_sub(length)..now;
         let is_nearly_covered_by = |previous: &Range<Time>| {
+            // Never add a lag that ends before the previous lag, because the list must stay sorted by end.
             if lag.end < previous.end {
                 return true;
             }
@@ -33,8 +35,9 @@ impl Lags {
         if length < LAG_MIN || self.lags.last().is_some_and(is_nearly_covered_by) {
             return;
         }
-        // Remove the earlier lags that the new one contains.
-        self.lags.truncate(self.lags.partition_point(|earlier| earlier.start < lag.start));
+        // Remove the earlier lags that the new lag contains.
+        let first_contained = self.lags.partition_point(|earlier| earlier.start < lag.start);
+        self.lags.truncate(first_contained);
         self.lags.push(lag);
     }
 

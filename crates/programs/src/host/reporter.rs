@@ -35,6 +35,7 @@ pub(super) struct Issued {
 
 #[derive(Clone, Default)]
 pub(super) struct Reporter {
+    /// The node's Raft state, as reconstructed from its records.
     pub(super) replica: Replica,
     has_restarted: bool,
     /// The sequence number of a process's last record.
@@ -68,6 +69,7 @@ impl Reporter {
             Event::Message { from, message } => Trigger::Message(*from, message.clone()),
             Event::Client(request) => Trigger::Request(request.client),
             Event::Timer(super::Timer::Script(_)) => Trigger::Timer,
+            // The other timers belong to the simulator, not to the program.
             Event::Timer(_) => Trigger::Unknown,
         };
     }
@@ -76,15 +78,25 @@ impl Reporter {
     /// `node.show`, which may show anything.
     pub(super) fn take_report(&mut self, cx: &mut Cx<'_, Host>, report: &Rc<RaftReport>) -> Result<(), Fault> {
         let config = cx.config();
-        let source = if report.origin == Origin::Declared { Source::Script } else { Source::Shown };
-        // An error holds the name of the invalid field. If the report cannot be parsed at all, `log` is blamed.
+        let source = match report.origin {
+            // The script has called `node.reportRaft`.
+            Origin::Declared => Source::Script,
+            // The script has called `node.show`.
+            Origin::Shown | Origin::Outdated | Origin::Partial => Source::Shown,
+        };
+        // Parse the report. An error holds the name of the invalid field. If the JSON is invalid, `log` is blamed.
         let record = match report.printed() {
-            Some(printed) => printed.record(source, |id| find_server(config, id)),
+            Some(parsed) => parsed.record(source, |id| find_server(config, id)),
             None => Err("log"),
         };
         if source == Source::Shown {
-            self.is_unintelligible |=
-                record.is_err() || report.origin == Origin::Partial || config.options.workload != Workload::LinKv;
+            // A shown value is read as a Raft state only in the workload `lin-kv`, and only if it has the whole log.
+            let has_whole_log = report.origin != Origin::Partial;
+            let is_raft_state = record.is_ok() && has_whole_log && config.options.workload == Workload::LinKv;
+            if !is_raft_state {
+                self.is_unintelligible = true;
+            }
+            // After one unusable value, all later values from `node.show` are ignored too.
             if self.is_unintelligible {
                 return Ok(());
             }
@@ -99,12 +111,15 @@ impl Reporter {
             Fault::new(Text::key("reported.invalid").with("field", plain(field)).with("example", plain(EXAMPLE)), None)
         })?;
         record.continuity = if self.replica.is_reported { Continuity::Next } else { Continuity::Start };
-        // The first state from `node.show` does not count as current, because the program may not have read its storage
-        // yet.
-        let is_current = source == Source::Script || (report.origin == Origin::Shown && self.replica.is_reported);
-        // The monitor assumes that the node has reported all that it did in the terms below `settled_below`. A current
-        // state covers every term, and any other state covers none.
-        record.settled_below = if is_current { u32::MAX } else { 0 };
+        let is_up_to_date = match report.origin {
+            Origin::Declared => true,
+            // When a program shows its first state, it may not have read its storage yet.
+            Origin::Shown => self.replica.is_reported,
+            Origin::Outdated | Origin::Partial => false,
+        };
+        // The monitor assumes that the node has reported all that it did in the terms below `settled_below`. An
+        // up-to-date state covers every term, and any other state covers no term.
+        record.settled_below = if is_up_to_date { u32::MAX } else { 0 };
         self.issue(cx, record, Some(report.clone()));
         Ok(())
     }
@@ -124,10 +139,13 @@ impl Reporter {
     }
 
     fn issue(&mut self, cx: &mut Cx<'_, Host>, mut record: Record, report: Option<Rc<RaftReport>>) {
+        // If the record does not say who the members are, all nodes are members.
         record.members.get_or_insert(Members::counted(cx.config().options.nodes));
-        // A restart creates a new reporter with an empty replica. Mark that replica as having reported before, so that
-        // it treats the record as a restart rather than as the node's first start.
-        self.replica.is_reported |= self.has_restarted;
+        // The replica recognises a restart only if it knows that the node has reported before. A restart has replaced
+        // the replica with an empty one, so that flag must be set again.
+        if self.has_restarted {
+            self.replica.is_reported = true;
+        }
         self.replica.play(cx, &record);
         self.issued.push(Issued { record: Rc::new(record), report });
     }

@@ -2,8 +2,9 @@
 //!
 //! A record is a line in which a node prints its Raft state, in the format that [`Printed`] reads.
 //!
-//! `records` and `etcd` read lines into a [`Draft`](draft::Draft) for each test or cluster. `order` merges the nodes'
-//! records while the monitor checks them, and `playback` is the protocol that shows the result.
+//! The modules `records` and `etcd` read lines into a [`Draft`](draft::Draft) for each test or cluster. The module
+//! `order` merges the records of all nodes into one sequence, and passes each record to the Raft monitor. The module
+//! `playback` is the protocol that shows the result.
 
 mod draft;
 mod etcd;
@@ -39,6 +40,7 @@ const RUNS_MAX: usize = 10_000;
 const NODES_MAX: u16 = 25;
 /// A test's name or a node's id is cut to this many characters.
 const NAME_MAX: usize = 80;
+const MEBIBYTE: usize = 1_024 * 1_024;
 
 /// The runs in some log files.
 #[non_exhaustive]
@@ -76,11 +78,11 @@ fn exceeded(key: &'static str, max: usize) -> SessionError {
 
 impl RaftLogs {
     /// The greatest size of all files together, in bytes.
-    pub const BYTES_MAX: usize = 256 << 20;
+    pub const BYTES_MAX: usize = 256 * MEBIBYTE;
 
     /// Returns the error for files that exceed [`Self::BYTES_MAX`].
     pub fn too_large() -> SessionError {
-        let mebibytes = Self::BYTES_MAX >> 20;
+        let mebibytes = Self::BYTES_MAX / MEBIBYTE;
         exceeded("imported.too_large", mebibytes)
     }
 
@@ -105,6 +107,7 @@ impl RaftLogs {
             records.end_file();
             etcd.end_file();
         }
+        // Some lines of etcd were counted as understood, but later turned out to be cut off. Count them as damaged.
         logs.lines.understood -= etcd.cut_off;
         logs.lines.damaged += etcd.cut_off;
         let files: Rc<[LogFile]> = files.into();
@@ -124,8 +127,9 @@ impl RaftLogs {
             Reading::Damaged(reason) => {
                 self.lines.damaged += 1;
                 if self.first_damaged.is_none() {
-                    let line = place.line(files);
-                    self.first_damaged = Some(reason.with("place", plain(line.place())));
+                    let source_line = place.line(files);
+                    let file_and_line_number = source_line.place();
+                    self.first_damaged = Some(reason.with("place", plain(file_and_line_number)));
                 }
             }
         }

@@ -53,29 +53,35 @@ pub(super) fn parse(line: &str) -> Option<(Option<Member>, Message)> {
 
 /// Parses a message of the Raft library, and returns it with the member that has logged it.
 pub(super) fn raft_message(line: &str) -> Option<(Member, Message)> {
+    // Every message below contains one of these two phrases, so other lines can be rejected early.
     if !line.contains(" term") && !line.contains("MsgTimeoutNow") {
         return None;
     }
+    // The term `u32::MAX` is refused. The Raft monitor uses that number for "any term, however late".
     let term_after = |phrase| word_after(line, &[phrase])?.parse().ok().filter(|term| *term < u32::MAX);
     let member_after = |phrases: &[&str]| member(word_after(line, phrases)?);
     let member_before = |phrase: &str| {
         let (before, _) = line.split_once(phrase)?;
         member(before.rsplit(is_separator).next()?)
     };
+    // `newRaft A [peers: […], term: 2, …]`
     if let Some(starting) = member_after(&["newRaft "]) {
         return Some((starting, Message::Starts { term: term_after("], term: ")? }));
     }
+    // `A [term 2] received MsgTimeoutNow …`
     if line.contains("received MsgTimeoutNow") {
         return Some((member_before(" [term ")?, Message::TakesOver));
     }
     let term = term_after(" at term ")?;
+    // `A became leader at term 2`
     if let Some(role) = word_after(line, &[" became "]).and_then(Role::parse) {
         return Some((member_before(" became ")?, Message::Becomes { role, term }));
     }
-    // In these two pairs of phrases, the second is the wording of etcd 3.0 and earlier.
+    // `A [logterm: …] cast MsgVote for B … at term 2`. Up to version 3.0, etcd wrote `voted for`.
     if let Some(candidate) = member_after(&["] cast MsgVote for ", "] voted for "]) {
         return Some((member_before(" [logterm")?, Message::Votes { candidate, term }));
     }
+    // `A received MsgVoteResp from B at term 2`. Up to version 3.0, etcd wrote `received vote from`.
     if let Some(voter) = member_after(&[" received MsgVoteResp from ", " received vote from "]) {
         return Some((member_before(" received ")?, Message::GetsVote { voter, term }));
     }
@@ -107,6 +113,7 @@ fn server_message(line: &str) -> Option<Message> {
     (election.is_some() || heartbeat.is_some()).then_some(Message::Timing { election, heartbeat })
 }
 
+/// Returns whether a character ends a word. A word may contain hyphens and dots, as `1.5s` does.
 fn is_separator(character: char) -> bool {
     !character.is_ascii_alphanumeric() && !['-', '.'].contains(&character)
 }

@@ -1,7 +1,8 @@
 //! Raft's diagram: the aligned logs of the paper's Figure 6, the labels of messages, and the evidence of violations.
 //!
 //! [`Seats`] draw a quorum as a row of places that fill as nodes respond. A node's `facts` are the short remarks on its
-//! card. An alert describes a violation as a sentence and two statements that contradict each other.
+//! card. An alert describes a violation as a sentence and two statements that contradict each other. Each statement
+//! has a heading and a value; `worded` builds a statement from their two translation keys.
 
 use super::log::Command;
 use super::message::{Message, Outcome};
@@ -9,6 +10,7 @@ use super::node::{Progress, Role};
 use super::view::TERM;
 use super::{Raft, properties};
 use consistory_kernel::{ProcessId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, detail};
 use consistory_protocol_api::blocks::log_evidence;
@@ -26,7 +28,10 @@ pub(super) const LOG: &str = "log";
 const SOURCE: LogSource<Raft> = LogSource {
     index_word: "diagram.log.index",
     epoch_word: "diagram.log.term",
-    indices: |world, id| 1..1 + world.disk(id).map_or(0, |disk| disk.log.last_index()),
+    indices: |world, id| {
+        let last_index = world.disk(id).map_or(0, |disk| disk.log.last_index());
+        1..last_index + 1
+    },
     entry: |world, id, index| {
         let log = &world.disk(id)?.log;
         if index <= log.base {
@@ -44,7 +49,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let world = cx.world;
     let mut logs = SOURCE.logs(cx, nodes(world));
     logs.voters = nodes(world).collect();
-    log_diagram::place_clients(&mut logs, leader(cx.end()).map(|(id, _)| id));
+    let leader_at_end_of_run = leader(cx.end()).map(|(id, _)| id);
+    log_diagram::place_clients(&mut logs, leader_at_end_of_run);
     if cx.hides(LOG) {
         return elections(world, logs);
     }
@@ -52,7 +58,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Raft>) -> Diagram {
     let mut leaders: Vec<_> = alive(world).filter(|(_, node)| matches!(node.role, Role::Leader { .. })).collect();
     leaders.sort_by_key(|(_, node)| core::cmp::Reverse(node.term()));
     logs.boundaries = leaders.into_iter().map(|(id, node)| log_diagram::commit_boundary(id, node.commit)).collect();
-    // `elected` arranges the logs of a protocol that has an elected leader.
+    // `elected` arranges the nodes in rows, or in a ring if their logs stay almost empty.
     log_diagram::elected(cx, logs).note(note(world))
 }
 
@@ -68,11 +74,13 @@ fn elections(world: &World<Raft>, mut logs: Logs) -> Diagram {
     Diagram::new(logs).arranged(Arrangement::Ring).note(note)
 }
 
+/// Returns the sentence below the diagram. It describes the leader's commit index, or says that there is no leader.
 pub(super) fn note(world: &World<Raft>) -> Text {
     let quorum = quorum(world);
     let note = leader(world).and_then(|(id, node)| {
-        let matrix = Raft::matrix(world)?;
-        log_diagram::commit_note(&matrix, &matrix.rows[id.index()], node.commit, quorum)
+        let all_logs = Raft::matrix(world)?;
+        let leader_log = &all_logs.rows[id.index()];
+        log_diagram::commit_note(&all_logs, leader_log, node.commit, quorum)
     });
     note.unwrap_or_else(|| Text::key("raft.diagram.no_leader").with("quorum", number(quorum)))
 }
@@ -85,8 +93,8 @@ pub(crate) fn entry(index: u32, term: u32, command: Command) -> Entry {
     log_diagram::entry(index, operation, term, TERM)
 }
 
-/// Returns the quorum on a node's card. A candidate or new leader shows its [`votes`]. An established leader
-/// [waits for an entry](log_diagram::awaited) to commit, and shows the nodes that have confirmed that entry.
+/// Returns the seats on a node's card. A candidate or new leader shows its [`votes`]. An established leader shows which
+/// nodes have confirmed [the entry that it is trying to commit](log_diagram::awaited).
 fn seats(world: &World<Raft>, logs: &Logs, log: &Log) -> Option<Seats> {
     let id = log.id;
     let node = world.node(id)?;
@@ -144,13 +152,15 @@ fn is_vote_in_flight(world: &World<Raft>, from: ProcessId, to: ProcessId) -> boo
 /// remark says whom the node has voted for.
 fn facts(world: &World<Raft>, id: ProcessId) -> Vec<Remark> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
-    match leader(world).map(|(leader, node)| (leader, &node.role, node.term())) {
-        Some((leader, Role::Leader { progress }, term)) if leader != id && disk.term <= term => {
-            let Progress { next, matched, .. } = progress[id.index()];
-            vec![progress_fact(matched, next)]
-        }
-        _ => disk.vote.filter(|vote| *vote != id).map(vote_fact).into_iter().collect(),
+    if let Some((leader_id, leader_node)) = leader(world)
+        && let Role::Leader { progress } = &leader_node.role
+        && leader_id != id
+        && disk.term <= leader_node.term()
+    {
+        let Progress { next, matched, .. } = progress[id.index()];
+        return vec![progress_fact(matched, next)];
     }
+    disk.vote.filter(|vote| *vote != id).map(vote_fact).into_iter().collect()
 }
 
 /// Returns a remark with a follower's match index. While the leader is still probing for the last index at which the
@@ -236,8 +246,8 @@ pub(crate) fn outcome_content(outcome: &Outcome) -> Option<LogContent> {
 pub(super) fn earlier_fact(cx: &DiagramContext<'_, Raft>, violation: &Violation) -> Option<ConflictFact> {
     match (violation.property, &violation.nodes[..]) {
         (properties::LEADER_APPEND_ONLY, &[leader]) => {
-            let deleted_index = cx.world.monitor().deleted.0?;
-            SOURCE.entry_before(cx, violation, "raft.conflict.had", (leader, deleted_index))
+            let Unhashed(deleted_index) = cx.world.monitor().deleted;
+            SOURCE.entry_before(cx, violation, "raft.conflict.had", (leader, deleted_index?))
         }
         (properties::INTEGRITY, _) => SOURCE.first_applied(cx, violation, |world| &world.monitor().applied),
         _ => None,
@@ -252,7 +262,7 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
             two_leaders([one, other], world.disk(one)?.term.min(world.disk(other)?.term))
         }
         (properties::LEADER_APPEND_ONLY, &[leader]) => {
-            let index = monitor.deleted.0?;
+            let Unhashed(Some(index)) = monitor.deleted else { return None };
             SOURCE.alert(Text::key("raft.diagram.deleted"), leader, index).between(
                 "raft.conflict.deleted",
                 worded("raft.conflict.had", "diagram.log.entry"),
@@ -289,7 +299,7 @@ pub(super) fn violation(world: &World<Raft>, violation: &Violation) -> Option<Al
             SOURCE.reapplied(world, "raft.diagram.applied_twice", id, index)
         }
         (properties::VALIDITY, &[id]) => {
-            let index = monitor.unrequested.0?;
+            let Unhashed(Some(index)) = monitor.unrequested else { return None };
             let Command::Client { client, serial, .. } = log(id)?.entry(index)?.command else { return None };
             SOURCE.unrequested(world, "raft.diagram.unrequested", (client, serial), (id, index))
         }

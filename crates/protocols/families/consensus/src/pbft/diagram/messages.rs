@@ -54,6 +54,8 @@ impl Column {
 }
 
 impl Focus<'_> {
+    /// Returns an arrow that crosses one column, from the sender's lane to the receiver's lane. Returns `None` if the
+    /// column or a lane is not shown.
     fn arrow(&self, column: Column, from: ProcessId, to: ProcessId, stroke: Stroke) -> Option<LaneMessage> {
         let position = self.position(column)?;
         Some(LaneMessage::new((self.lane(from)?, position), (self.lane(to)?, position + 1), stroke))
@@ -76,8 +78,10 @@ impl Focus<'_> {
         proposal.view == self.view && Some(proposal.sequence) == self.sequence()
     }
 
-    /// Adds an arrow for each message in flight. Returns the ids of the receding messages. A receding message does not
-    /// contribute to what the figure shows, and is drawn only as a small dot.
+    /// Adds an arrow for each message in flight.
+    ///
+    /// Returns the ids of the messages that do not contribute to the certificates shown. The diagram draws these
+    /// messages only as small dots.
     pub(super) fn add_flights(&self, lanes: &mut SpaceTime) -> Vec<MessageId> {
         for flight in self.world.flights() {
             let arrow = |column| self.arrow(column, flight.from, flight.to, Stroke::FAINT);
@@ -87,22 +91,25 @@ impl Focus<'_> {
         }
         let is_early_commit =
             |flight| Column::of_flight(flight) == Some(Column::Commit) && self.commits_early(flight.from);
+        // Normally only the new primary's view-change messages are drawn as seats. The backups get seats too if
+        // the primary is down or the network is partitioned. `view_change_senders` is `None` otherwise.
         let is_view_change_without_seat = |flight: &Flight| {
             Column::of_flight(flight) == Some(Column::ViewChange)
                 && flight.to != self.primary()
                 && self.view_change_senders(flight.to).is_none()
         };
-        let receding = self
+        let minor_flights = self
             .world
             .flights()
             .filter(|flight| !self.is_shown(flight) || is_early_commit(flight) || is_view_change_without_seat(flight));
-        receding.map(|flight| flight.id).collect()
+        minor_flights.map(|flight| flight.id).collect()
     }
 
     /// Returns whether a replica is Byzantine and the figure is in the prepare phase. A Byzantine replica sends its
     /// commits while the other replicas still prepare.
     pub(super) fn commits_early(&self, id: ProcessId) -> bool {
-        self.world.behaviour(id).is_some() && self.position(Column::Prepare) == Some(self.present())
+        let is_byzantine = self.world.behaviour(id).is_some();
+        is_byzantine && self.position(Column::Prepare) == Some(self.present())
     }
 
     /// Returns the trails of all messages since the shown round began.
@@ -139,14 +146,17 @@ impl Focus<'_> {
         loss: Option<Loss>,
     ) -> Option<LaneMessage> {
         let record = step.record;
-        let column = Column::of_kind(record.detail)?;
-        let arrow = |stroke| self.arrow(column, record.peer, record.actor, stroke);
+        let message_kind = record.detail;
+        let sender = record.peer;
+        let receiver = record.actor;
+        let column = Column::of_kind(message_kind)?;
+        let arrow = |stroke| self.arrow(column, sender, receiver, stroke);
         if let Some(loss) = loss {
             // The step does not say which round the lost message belonged to, so we rely on two clues. The first is
             // that the sender's vote for this phase has reached another replica. The second is that the sending step
             // has a note with the round's sequence number.
             let mut votes = self.round?.delivered.iter();
-            let has_sender_voted = votes.any(|vote| vote.from == record.peer && Column::of_phase(vote.phase) == column);
+            let has_sender_voted = votes.any(|vote| vote.from == sender && Column::of_phase(vote.phase) == column);
             let sequence = self.sequence().map(i64::from);
             let names_sequence = cx.step(record.cause)?.notes().any(|note| note.number("sequence") == sequence);
             let is_in_round = has_sender_voted || names_sequence;
@@ -190,7 +200,8 @@ impl Focus<'_> {
         let Some(client) = self.client else { return };
         let Some(state) = self.world.client(client) else { return };
         let stroke = Stroke::thin(Tone::Client);
-        trails.extend(self.reached().nodes().filter_map(|id| self.arrow(Column::Request, client, id, stroke)));
+        let request_receivers = self.reached();
+        trails.extend(request_receivers.nodes().filter_map(|id| self.arrow(Column::Request, client, id, stroke)));
         for (id, reply) in state.replies() {
             // After a view change, a reply from a replica that has not entered the new view still counts for the
             // client. It gets no trail, because it did not result from the phases shown.

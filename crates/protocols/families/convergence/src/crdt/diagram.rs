@@ -29,7 +29,7 @@ const WIDTH_MIN: u16 = 40;
 const LINES: u16 = 3;
 /// The least width of an editor beside a replica's name, in digits.
 const EDITOR_WIDTH: u16 = 24;
-/// A [`tile_list`] has at most this many rows, and this many columns. On a phone, it has one row and one column less.
+/// The greatest number of rows and of columns in a [`tile_list`]. On a phone, the limit is `LIST_SIDE - 1`.
 const LIST_SIDE: usize = 3;
 /// If a message has more new operations than this, it shows their number instead of their tiles.
 const OPERATIONS_MAX: usize = 4;
@@ -44,8 +44,8 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
     let world = cx.world;
     let has_metadata = !has_mutant(world, Mutant::Naive);
     let notation = Notation { kind: world.config().kind, nodes: world.node_count(), has_metadata };
-    // All cards are drawn to the same scale, so that a counter's stacks, for example, can be compared. The scale must
-    // fit every replica's state, both now and at the end of the run.
+    // All cards are drawn to the same scale, so that the replicas can be compared by eye. The scale must fit
+    // every replica's state, both now and at the end of the run.
     let states_of = |id| [Crdt::data(world, id), Crdt::data(cx.end(), id)];
     let states_to_fit: Vec<&D> = nodes(world).flat_map(states_of).flatten().collect();
     // A message is prominent if it brings its receiver a new update. Two kinds of message are always prominent:
@@ -65,6 +65,7 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
         .receding(routine.into_iter().map(|(flight, _)| flight.id))
         .callouts(nodes(world).filter_map(|id| buffered(world, id)))
         .note(note(world));
+    // A key-value store can also be drawn as rows. Those rows replace the cards in a comparison with replicated logs.
     match D::rows(cx) {
         Some(rows) => diagram.compared_as(rows),
         None => diagram,
@@ -114,18 +115,20 @@ pub(super) fn typist<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Op
 fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, states_to_fit: &[&D], notation: &Notation<D>) -> Frame {
     let empty = State::default();
     let state = world.disk(id).map_or(&empty, |disk| &*disk.state);
+    // The card previews the state that the replica will have after the next few messages to it.
     let next = preview::next_state(world, id);
     let next = next.as_deref().unwrap_or(state);
+    // Returns the effect of the last update that a state has from each source.
     let latest_effects = |state: &State<D>| {
         let updates = state.clock.counts().filter_map(|(source, count)| world.monitor().updates.get(source, count));
         updates.map(|update| &update.effect).collect()
     };
-    let whole = preview::whole_state(world, id, next);
+    let with_missing_updates = preview::whole_state(world, id, next);
     let view = ReplicaView {
         key: format!("state/{}", id.0),
         now: &state.data,
         next: &next.data,
-        whole: whole.as_ref().unwrap_or(&next.data),
+        whole: with_missing_updates.as_ref().unwrap_or(&next.data),
         scale: states_to_fit,
         latest: latest_effects(state),
         next_latest: latest_effects(next),
@@ -136,7 +139,7 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, states_to_fit: &[
             .any(|(flight, message)| flight.to == id && preview::will_join(world, flight, message));
     let withheld_updates = withheld(world, id);
     let caption = if is_merging {
-        let [merge_rule, _] = D::rules(notation.kind);
+        let [merge_rule, _explanation] = D::rules(notation.kind);
         Label::heading(Text::key(merge_rule))
     } else if let Some(text) = withheld_updates {
         Label::heading(text).tone(Tone::Bad)
@@ -144,7 +147,8 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, states_to_fit: &[
         // An empty caption keeps the card's height constant.
         Label::heading(Text::plain(""))
     };
-    let sends_states = world.config().ship != ReplicationMode::Operations;
+    let replication_mode = world.config().ship;
+    let sends_states = replication_mode != ReplicationMode::Operations;
     let has_caption = notation.nodes == 2 && sends_states;
     let content = if has_caption {
         Block::column([content.clone(), caption.key("rule").into()]).or_abridged(content)
@@ -216,8 +220,9 @@ fn withheld<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Text> 
     let updates = &world.monitor().updates;
     // Each lacking update is identified by its source and its number.
     let lacking_from = |(source, count)| (known_count(source) + 1..=count).map(move |number| (source, number));
-    let clock_of_all_updates = updates.counts();
-    let mut lacking = clock_of_all_updates.counts().flat_map(lacking_from);
+    // This vector clock has the number of updates that each source has made.
+    let global_clock = updates.counts();
+    let mut lacking = global_clock.counts().flat_map(lacking_from);
     let (source, first) = lacking.next()?;
     let text = Text::key("crdt.diagram.lacks_one")
         .with("update", operation(&updates.get(source, first)?.op, QUOTE_LENGTH_MAX));
@@ -241,7 +246,7 @@ fn note<D: Datatype>(world: &World<Crdt<D>>) -> Text {
         1 => "crdt.diagram.one_behind",
         _ => "crdt.diagram.many_behind",
     };
-    let [_, explanation] = D::rules(world.config().kind);
+    let [_merge_rule, explanation] = D::rules(world.config().kind);
     let rule = if has_mutant(world, Mutant::Naive) { "crdt.diagram.naive" } else { explanation };
     Text::key(key)
         .with("nodes", names(world, &behind))
@@ -249,11 +254,12 @@ fn note<D: Datatype>(world: &World<Crdt<D>>) -> Text {
         .with("rule", Arg::Word(rule))
 }
 
-/// Returns an operation's caption, or the first `length` characters of its statement if the statement is longer.
-fn operation(op: &impl ClientOp, length: usize) -> Arg {
+/// Quotes an operation in a sentence, normally by its caption. If the operation's statement has more than `length_max`
+/// characters, the start of the statement is quoted instead.
+fn operation(op: &impl ClientOp, length_max: usize) -> Arg {
     let statement = op.text();
-    if statement.chars().count() > length {
-        Arg::Plain(shortened(&statement, length))
+    if statement.chars().count() > length_max {
+        Arg::Plain(shortened(&statement, length_max))
     } else {
         Arg::Text(Box::new(op.caption()))
     }
@@ -273,7 +279,8 @@ pub(super) fn message_label<D: Datatype>(message: &Message<D>, nodes: u16) -> Te
 
 pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violation) -> Option<Alert> {
     let value = |id: ProcessId| world.disk(id).map(|disk| disk.state.data.value());
-    // The alert's sentence has the arguments "value" and "second". `stated` makes a fact from such an argument.
+    // The alert's sentence quotes two values, in its arguments "value" and "second". Each of the alert's two facts
+    // repeats one of these arguments under a heading.
     let reads = |argument, id| stated("crdt.conflict.reads", argument).at(id).shown_by(value_key(id));
     let alert = |sentence: Text, first: &str, second: &str| {
         let [first, second] = [first, second].map(|value| Arg::Plain(shortened(value, QUOTE_LENGTH_MAX)));

@@ -7,7 +7,7 @@ mod tables;
 
 use super::node::{HEADER_BYTES, Message, MonitorEvent, Selection};
 use super::table::{Entry, Table};
-use super::view::short;
+use super::view::short as short_hash;
 use super::{DataSync, Direction, Method, properties, wire};
 use crate::crdt::NARROW_CARD;
 use consistory_kernel::{Flight, ProcessId, Violation, World};
@@ -22,7 +22,7 @@ use merkle::Comparison;
 
 /// The colour of what differs between replicas.
 const DIFFERS: Tone = Tone::Warning;
-/// The colour of what is sent. It is borrowed from the palette for epochs, and stands for no epoch here.
+/// The colour of what is sent. This protocol has no epochs; `Tone::Epoch` only selects a colour.
 const SENT: Tone = Tone::Epoch(1);
 /// The number of characters that the narrowest tile has room for.
 const SHORT_LENGTH: usize = 4;
@@ -39,12 +39,15 @@ const LINES_MIN: u16 = 4;
 const MANY_TABLES_LINES_MIN: u16 = LINES_MIN - 1;
 /// A message larger than this many bytes shows only the number of its hashes or entries.
 const PAYLOAD_BYTES_MAX: u32 = 220;
-/// The length of the longer of the two cost bars, in units. With so many units, a bar is drawn as continuous.
+/// The length of the longer cost bar. An [`Amount`] is drawn as a row of units. This number is high enough that the row
+/// looks like a continuous bar.
 const BAR_UNITS: u32 = 10_000;
 /// The width of a cost bar's label, in digits.
 const BAR_LABEL_WIDTH: u16 = 24;
 /// The least width of a cost bar, in digits.
 const BAR_WIDTH_MIN: u16 = 5;
+/// The weight of a block that takes none of the spare space in its row or column.
+const NO_SPARE_SPACE: u16 = 0;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, DataSync>) -> Diagram {
     let world = cx.world;
@@ -89,41 +92,56 @@ fn messages(world: &World<DataSync>) -> impl Iterator<Item = (&Flight, &Message)
 fn carried(message: &Message) -> Vec<Chip> {
     match message {
         Message::Hashes(hashes, _) => {
-            hashes.iter().map(|(_, hash)| merkle::hash_chip(*hash, "", SENT).solid()).collect()
+            let no_prefix = "";
+            hashes.iter().map(|(_, hash)| merkle::hash_chip(*hash, no_prefix, SENT).solid()).collect()
         }
         Message::Entries(batch, _) => batch.entries().iter().map(|entry| content_tile(entry, SENT).solid()).collect(),
         Message::Request(_) | Message::Ack(_) => Vec::new(),
     }
 }
 
-/// Draws two bars: the bytes that have been sent, and the bytes that an uncompressed transfer of the largest table
-/// would take.
-fn cost(world: &World<DataSync>, sent: u64) -> Block {
+/// Returns the number of bytes that an uncompressed transfer of the largest table would take. If the replicas
+/// synchronise in both directions, the table counts twice.
+fn full_transfer_bytes(world: &World<DataSync>) -> u64 {
     let config = world.config();
     let empty_entry_bytes = wire::size(&Versions::default());
     let content_bytes =
         |table: &Table| table.non_empty().map(|entry| wire::size(&entry.versions) - empty_entry_bytes).sum::<usize>();
     let largest = nodes(world).filter_map(|id| world.disk(id)).max_by_key(|table| table.non_empty().count());
-    let headers = HEADER_BYTES * config.entries.div_ceil(config.batch) as usize;
+    let header_bytes = HEADER_BYTES * config.entries.div_ceil(config.batch) as usize;
     let copies = if config.direction == Direction::Both { 2 } else { 1 };
-    let table_bytes = headers + empty_entry_bytes * config.entries as usize + largest.map_or(0, content_bytes);
-    let full = copies * table_bytes as u64;
-    let bar = |key: &str, name, bytes: u64, tone, fill: fn(Amount, u32, Tone) -> Amount| {
-        let text = Text::key(name).with("count", number(bytes));
-        let longest_bar_bytes = full.max(sent);
-        let units = u32::try_from((bytes * u64::from(BAR_UNITS)).div_ceil(longest_bar_bytes)).unwrap_or(BAR_UNITS);
-        let label = Block::of(Label::heading(text.clone()).tone(tone)).width(BAR_LABEL_WIDTH).weight(0);
-        let filled = fill(Amount::new(key, text, BAR_UNITS), units, tone);
-        let parts = [label, Block::of(filled).width(BAR_WIDTH_MIN)];
-        let side_by_side = Block::row(parts.clone());
-        let stacked = Block::list(parts);
-        // In the abridged diagram, the bar goes below its label and gets the full width. The slim diagram, which is the
-        // last resort before scrolling, puts them side by side again.
-        side_by_side.clone().or_abridged(stacked).or_slim(side_by_side)
-    };
-    let name = if config.method == Method::Tree { "data-sync.diagram.sent" } else { "data-sync.diagram.total_sent" };
-    let full_transfer_bar = bar("cost/copy", "data-sync.diagram.full_transfer", full, Tone::Muted, Amount::pending);
-    Block::list([bar("cost/sent", name, sent, SENT, Amount::solid), full_transfer_bar]).weight(0)
+    let table_bytes = header_bytes + empty_entry_bytes * config.entries as usize + largest.map_or(0, content_bytes);
+    copies * table_bytes as u64
+}
+
+/// Draws two bars: the `sent` bytes, and the bytes that a full transfer would take.
+fn cost(world: &World<DataSync>, sent: u64) -> Block {
+    let full = full_transfer_bytes(world);
+    let longer_bar_bytes = full.max(sent);
+    let units =
+        |bytes: u64| u32::try_from((bytes * u64::from(BAR_UNITS)).div_ceil(longer_bar_bytes)).unwrap_or(BAR_UNITS);
+
+    let is_tree = world.config().method == Method::Tree;
+    let sent_key = if is_tree { "data-sync.diagram.sent" } else { "data-sync.diagram.total_sent" };
+    let sent_text = Text::key(sent_key).with("count", number(sent));
+    let sent_bar = Amount::new("cost/sent", sent_text.clone(), BAR_UNITS).solid(units(sent), SENT);
+
+    let full_text = Text::key("data-sync.diagram.full_transfer").with("count", number(full));
+    let full_bar = Amount::new("cost/copy", full_text.clone(), BAR_UNITS).pending(units(full), Tone::Muted);
+
+    Block::list([labelled_bar(sent_text, SENT, sent_bar), labelled_bar(full_text, Tone::Muted, full_bar)])
+        .weight(NO_SPARE_SPACE)
+}
+
+/// Puts a label beside a bar.
+fn labelled_bar(text: Text, tone: Tone, bar: Amount) -> Block {
+    let label = Block::of(Label::heading(text).tone(tone)).width(BAR_LABEL_WIDTH).weight(NO_SPARE_SPACE);
+    let parts = [label, Block::of(bar).width(BAR_WIDTH_MIN)];
+    let side_by_side = Block::row(parts.clone());
+    let stacked = Block::list(parts);
+    // When room is short, the diagram is first abridged and then made slim. In the abridged diagram, the bar goes below
+    // its label and gets the full width. In the slim diagram, the two are side by side again.
+    side_by_side.clone().or_abridged(stacked).or_slim(side_by_side)
 }
 
 /// Returns the key of the tile that shows a replica's entry.
@@ -133,10 +151,11 @@ fn entry_key(id: ProcessId, index: u32) -> String {
 
 /// Returns a table's entry, unless it is empty.
 fn stored(table: &Table, index: u32) -> Option<&Entry> {
-    table.entries.get(&index).map(|(_, entry)| &**entry).filter(|entry| !entry.versions.0.is_empty())
+    let (_last_change, entry) = table.entries.get(&index)?;
+    if entry.versions.0.is_empty() { None } else { Some(entry) }
 }
 
-/// Returns an entry's values, in red if they fail their checksum.
+/// Returns a tile with an entry's values. The tile is red if the entry fails its checksum.
 fn content_tile(entry: &Entry, tone: Tone) -> Chip {
     let text = entry.versions.text();
     // Copies of an entry differ in their latest write, so a narrow tile shows that write. The tile tries "x=1" first,
@@ -154,7 +173,7 @@ fn content_tile(entry: &Entry, tone: Tone) -> Chip {
     }
 }
 
-/// Returns a replica's entry, which is filled if it is highlighted or corrupt.
+/// Returns the tile for a replica's entry. The tile has a solid colour if the entry is highlighted or corrupt.
 fn entry_tile(id: ProcessId, table: &Table, index: u32, highlight: Option<Tone>) -> Chip {
     let tone = highlight.unwrap_or(Tone::Muted);
     let absent = |key, tone| Chip::new(Text::key(key)).tone(tone).or_shorter(Text::plain("∅"));
@@ -184,7 +203,7 @@ pub(super) fn message_label(message: &Message) -> Text {
     let request_one = |index: u32| Text::key("data-sync.diagram.request_one").with("entry", number(index));
     match message {
         Message::Hashes(hashes, _) => match hashes[..] {
-            [(_, root)] => Text::key("data-sync.diagram.root").with("hash", Arg::Plain(short(root))),
+            [(_, root)] => Text::key("data-sync.diagram.root").with("hash", Arg::Plain(short_hash(root))),
             _ => counted("data-sync.diagram.hashes", hashes.len()),
         },
         Message::Request(Selection::All) => Text::key("data-sync.diagram.request_all"),
@@ -215,7 +234,11 @@ pub(super) fn violation(world: &World<DataSync>, violation: &Violation) -> Optio
         properties::NO_CORRUPTION => world.node(id)?.monitor_events.0.iter().find_map(|event| {
             let (MonitorEvent::Merged(entry) | MonitorEvent::Served(entry)) = event else { return None };
             entry.versions.0.iter().find_map(|version| {
-                let written = monitor.written.get(version.writer, version.number).filter(|other| *other != version)?;
+                // A version is corrupt if it differs from what its writer wrote.
+                let written = monitor.written.get(version.writer, version.number)?;
+                if written == version {
+                    return None;
+                }
                 let sentence = node_text("data-sync.diagram.never_written", id).with("stored", write(version));
                 Some(alert(sentence.with("written", write(written)), entry.index).between(
                     "data-sync.conflict.corrupt",

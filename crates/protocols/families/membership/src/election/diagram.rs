@@ -1,4 +1,6 @@
-//! The diagram of an election. It shows each node's rank and outcome. A trail is the arrow of a past message.
+//! The diagram of an election. It shows each node's rank and outcome.
+//!
+//! A [`Tie`] is a line between two nodes. It is either a link of the ring or a trail, the arrow of a past message.
 //!
 //! A [`Campaign`] is one node's attempt to win. A node's rank is the number by which the election compares nodes. The
 //! configuration and the texts call the rank an "id". In this file, `id` is a [`ProcessId`].
@@ -79,12 +81,14 @@ impl View<'_> {
     }
 
     fn peer(&self, id: ProcessId) -> Peer {
+        // A caption may call the node by its rank, as in "node 7".
         let name = self.rank_text("election.diagram.words", id);
         let peer = Peer::new(id).number(self.rank(id)).named(name);
         let beaten_by = self.campaign(id).and_then(|campaign| campaign.answered_by.iter().next().copied());
         let is_dropped = self.campaign(id).is_some_and(|campaign| campaign.is_dropped);
         let tone = if self.is_ring { tone_of(id) } else { CANDIDATE };
         if self.leads(id) {
+            // `angular` draws the leader as a square instead of a disc.
             return peer.filled(LEADER).angular().state(Text::key("election.diagram.leads"));
         }
         if let Some(leader) = self.world.node(id).and_then(|node| node.leader) {
@@ -107,8 +111,8 @@ impl View<'_> {
         // Candidates are visited from the lowest rank up, so a higher candidate's trail replaces a lower candidate's.
         for id in self.by_rank() {
             let Some(campaign) = self.campaign(id) else { continue };
-            // The candidate's token went from the candidate to the first node of its route, and on from each to the
-            // next.
+            // The route lists the nodes that the candidate's token has reached. For candidate A and the route [B, C],
+            // the hops are A → B and B → C.
             let senders = [&id].into_iter().chain(&campaign.route);
             for (from, to) in senders.zip(&campaign.route) {
                 let tie = if campaign.is_dropped && campaign.route.last() == Some(to) {
@@ -127,8 +131,8 @@ impl View<'_> {
         links.values().cloned().collect()
     }
 
-    /// Returns the trails of the bully algorithm: a leader has a trail to each of its followers. It also has a lost
-    /// call to each higher node that has crashed.
+    /// Returns the trails of the bully algorithm. A leader has a trail to each of its followers. The leader's calls to
+    /// crashed nodes of higher rank are drawn as lost messages.
     fn bully_trails(&self) -> Vec<Tie> {
         let mut trails = Vec::new();
         for (id, node) in alive(self.world) {
@@ -192,11 +196,12 @@ pub(super) fn violation(world: &World<Election>, violation: &Violation) -> Optio
         }
         None => Alert::new(pair_text("election.diagram.lower_won", winner, higher)),
     };
-    let highest = alive(world).map(|(id, _)| id).max_by_key(|id| world.config().id(*id));
+    let top_running_node = alive(world).map(|(id, _)| id).max_by_key(|id| world.config().id(*id));
+    let rightful_winner = rival.or(top_running_node).unwrap_or(higher);
     let rank_fact = |heading, node| fact(heading, number(world.config().id(node))).at(node);
     Some(alert.marking([winner]).between(
         "election.conflict.lower_won",
-        rank_fact("election.conflict.running", rival.or(highest).unwrap_or(higher)),
+        rank_fact("election.conflict.running", rightful_winner),
         rank_fact("election.conflict.winner", winner),
     ))
 }

@@ -7,6 +7,7 @@ use super::notes;
 use super::{Leases, Mutant, properties, view};
 use consistory_kernel::notes::is_crash;
 use consistory_kernel::{Payload, ProcessId, StepKind, Time, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::blocks::labels::named;
@@ -30,10 +31,11 @@ const HEADING_WIDTH: u16 = 8;
 /// The index of the lock service's lane, which is at the top.
 const LOCK_LANE: usize = 0;
 
-/// A lease as the lock service or a worker sees it. While it is valid, `during` ends in the future.
+/// A lease as the lock service or a worker sees it.
 struct Lease {
     holder: Option<ProcessId>,
     token: u32,
+    /// From the lease's start to its end. The end is in the future if the lease is still valid.
     during: Range<Time>,
 }
 
@@ -75,7 +77,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Leases>) -> Diagram {
     let history = History::new(cx);
     let has_tokens = !cx.hides(TOKENS);
     let mut timeline = Timeline { world, granted: granted(world, &history), history, requests: Vec::new(), has_tokens };
-    timeline.requests = timeline.read_requests();
+    timeline.requests = timeline.reconstruct_requests();
     let (note, tone) = timeline.note();
     // Minor messages are drawn as small dots: requests for a lock that is held, messages with a token that the store
     // already knows, and the store's responses.
@@ -88,8 +90,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Leases>) -> Diagram {
         Message::Write(..) => false,
     };
     // The time axis has room for a little more than three leases.
-    let visible_time = 10 * world.config().lease / 3;
-    timeline_diagram(visible_time, &|visible_time| timeline.lanes(visible_time).into())
+    let visible_time_max = 10 * world.config().lease / 3;
+    // The lanes are drawn twice: for wide screens, and with a shorter visible time for phones.
+    timeline_diagram(visible_time_max, &|visible_time| timeline.lanes(visible_time).into())
         .receding(minor_messages(cx, &is_minor))
         .toned_note(note, tone)
 }
@@ -148,7 +151,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// Returns the text for `token_key`, which names the token. If tokens are hidden, returns the text for `plain_key`.
-    fn worded(&self, token_key: &'static str, plain_key: &'static str, token: u32) -> Text {
+    fn lease_text(&self, token_key: &'static str, plain_key: &'static str, token: u32) -> Text {
         if self.has_tokens { with_token(token_key, token) } else { Text::key(plain_key) }
     }
 
@@ -162,7 +165,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// Reconstructs the requests that have reached the store, the oldest first.
-    fn read_requests(&self) -> Vec<Request<'a>> {
+    fn reconstruct_requests(&self) -> Vec<Request<'a>> {
         // The message's fields are placeholders; only its kind is needed.
         let write_kind = Message::Write((0, 0), 0).kind();
         let reads_raise_highest = !has_mutant(self.world, Mutant::UnfencedReads);
@@ -196,7 +199,8 @@ impl<'a> Timeline<'a> {
             Some(process) => process.local_time(now + lease).saturating_sub(process.local_time(now)).max(1),
             None => lease,
         };
-        // The real time in which the worker's clock advances by one lease.
+        // The real time in which the worker's clock advances by one lease. For example, a clock that runs twice as
+        // fast needs half a lease.
         let real_duration = round_to_u64(to_f64(lease) * to_f64(lease) / to_f64(local_advance));
         let rejection_kind = Some(Message::Rejected(0).kind());
         let mut leases: Vec<Lease> = Vec::new();
@@ -258,7 +262,8 @@ impl<'a> Timeline<'a> {
         let outages = self.history.outages(self.world, id);
         for lease in leases {
             let Range { mut start, end } = lease.during;
-            let name = self.worded("leases.token", "leases.plain.lease", lease.token);
+            let name = self.lease_text("leases.token", "leases.plain.lease", lease.token);
+            // `aged` makes the chip pale if the lease has ended. Captions can refer to a valid lease by its name.
             let chip = aged(self.chip(name.clone(), lease.token), end, now);
             let chip = if end > now { chip.named(name) } else { chip };
             for outage in outages.iter().filter(|outage| lease.during.contains(&outage.during.start)) {
@@ -271,7 +276,7 @@ impl<'a> Timeline<'a> {
             let is_new = id == LOCK && lease.during.start == now;
             let remaining = match lease.holder {
                 Some(holder) if is_new => {
-                    let name = self.worded("leases.diagram.new", "leases.plain.new", lease.token);
+                    let name = self.lease_text("leases.diagram.new", "leases.plain.new", lease.token);
                     self.chip(name.with("node", Arg::Process(holder)), lease.token)
                 }
                 _ => remaining,
@@ -287,9 +292,9 @@ impl<'a> Timeline<'a> {
         // A lease that ended because the lock service stopped has not expired.
         let is_shown =
             |end: Time| axis.window.contains(&end) && outages.iter().all(|outage| outage.during.start != end);
-        let visible = self.granted.iter().rev().filter(|lease| is_shown(lease.during.end));
-        // `false` sorts first, so this prefers the latest lease that has already ended.
-        let Some(lease) = visible.min_by_key(|lease| lease.during.end > self.history.now) else { return };
+        let visible = || self.granted.iter().filter(|lease| is_shown(lease.during.end));
+        let last_expired = visible().rfind(|lease| lease.during.end <= self.history.now);
+        let Some(lease) = last_expired.or_else(|| visible().next_back()) else { return };
         let holder_lane = lease.holder.and_then(|holder| axis.lanes.lane_of(holder)).unwrap_or(LOCK_LANE);
         let label = Chip::from(Text::key("leases.diagram.expires")).tone(Tone::Bad).strong();
         axis.lanes.deadline(LOCK_LANE..=holder_lane, lease.during.end, label);
@@ -361,9 +366,12 @@ impl<'a> Timeline<'a> {
         for request in self.requests.iter().rev() {
             let Some((old, new)) = request.change else { continue };
             let written = if request.is_stale() { chip(new).tone(Tone::Bad).solid() } else { chip(new) };
-            // The current value is named even if it has only just been written.
-            let draw = if end == self.history.now { Lanes::labelled_span } else { Lanes::span };
-            draw(&mut axis.lanes, lane, request.time()..end, written);
+            if end == self.history.now {
+                // The current value's span may still be too short for its text. The text then goes beside the span.
+                axis.lanes.labelled_span(lane, request.time()..end, written);
+            } else {
+                axis.lanes.span(lane, request.time()..end, written);
+            }
             value = old;
             end = request.time();
         }
@@ -442,7 +450,7 @@ pub(super) fn label_without_token(message: &Message) -> Text {
 pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<Alert> {
     if violation.property == properties::NO_LOST_UPDATE {
         let store = world.node(STORE)?;
-        let Some(MonitorEvent::Wrote { before }) = store.monitor_event.0 else { return None };
+        let Unhashed(Some(MonitorEvent::Wrote { before })) = store.monitor_event else { return None };
         let sentence = Text::key("leases.diagram.violation.lost").with("old", number(before));
         return Some(Alert::new(sentence.with("new", number(store.durable.counter))).marking([STALE]).between(
             "leases.conflict.lost",
@@ -453,24 +461,24 @@ pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<
     let lock = world.node(LOCK)?;
     let (holder, _) = lock.lease?;
     // The monitor remembers the lease that the last grant has replaced.
-    let (previous_token, time_left) = world.monitor().replaced.0;
+    let Unhashed((previous_token, time_left)) = world.monitor().replaced;
     let alert = |key| {
         Alert::new(node_text(key, holder).with("token", number(lock.durable.token)))
             .marking([holder])
             .marking([remaining_key(LOCK, lock.durable.token)])
     };
     let previous_leases = nodes(world).filter(|id| *id > STORE).map(|id| remaining_key(id, previous_token));
-    let granted = |what| worded("leases.conflict.granted", what);
+    let grant_fact = |value_key| worded("leases.conflict.granted", value_key);
     match violation.property {
         properties::TOKENS_RISE => Some(alert("leases.diagram.violation.token").not_increasing(
             "leases.conflict.token",
             worded("leases.conflict.earlier", "leases.token").with("token", number(previous_token)),
-            granted("leases.token"),
+            grant_fact("leases.token"),
         )),
         properties::ONE_LEASE => Some(alert("leases.diagram.violation.early").contrasting(previous_leases).despite(
             "leases.conflict.early",
             worded("leases.conflict.previous", "leases.conflict.left").with("time", Arg::Time(time_left)),
-            granted("leases.conflict.lease"),
+            grant_fact("leases.conflict.lease"),
         )),
         _ => None,
     }

@@ -5,6 +5,7 @@ use super::node::{Message, MonitorEvent, Timestamps};
 use super::{ClockKind, Clocks, properties};
 use crate::space_time::{Trace, TraceEvent, TraceMessage, Trail, flights_where};
 use consistory_kernel::{Observation, ProcessId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::blocks::labels::plain_label;
 use consistory_protocol_api::blocks::why::{nodes, number};
@@ -23,9 +24,10 @@ pub(super) const PAST: Tone = Tone::Epoch(1);
 /// The tone of the events that are concurrent with the event in focus.
 const CONCURRENT: Tone = Tone::Epoch(2);
 
-/// The recent events. A message is identified by its Lamport timestamp.
+/// The recent events.
 #[derive(Clone, Debug, Default)]
 pub(super) struct History {
+    /// The trace matches a send with its receive by the message's Lamport timestamp, which is the `u64`.
     trace: Trace<Stamped, u64>,
     /// The number of events so far, including those that the trace has forgotten.
     count: u64,
@@ -45,19 +47,26 @@ type Event = TraceEvent<Stamped>;
 impl History {
     pub(super) fn observe(&mut self, observation: &Observation<'_, Clocks>) {
         self.trace.begin_step(observation);
-        let me = observation.changed;
+        let acting_node = observation.changed;
         let Some(node) = observation.node() else { return };
-        let Some(kind) = &node.monitor_event.0 else { return };
+        let Unhashed(Some(kind)) = &node.monitor_event else { return };
         let event = Stamped { index: self.count, stamps: node.state.last.clone(), kind: kind.clone() };
         self.count += 1;
         match kind {
-            MonitorEvent::Received(from, stamps) => self.trace.receive(*from, me, stamps.lamport, event),
-            MonitorEvent::Local | MonitorEvent::Wrote { .. } | MonitorEvent::Sent(_) => self.trace.event(me, event),
+            MonitorEvent::Received(from, stamps) => self.trace.receive(*from, acting_node, stamps.lamport, event),
+            MonitorEvent::Local | MonitorEvent::Wrote { .. } | MonitorEvent::Sent(_) => {
+                self.trace.event(acting_node, event)
+            }
         };
         if let MonitorEvent::Sent(peer) = kind {
-            self.trace.send(me, *peer, node.state.last.lamport);
+            self.trace.send(acting_node, *peer, node.state.last.lamport);
         }
     }
+}
+
+fn trace_of(world: &World<Clocks>) -> &Trace<Stamped, u64> {
+    let Unhashed(history) = &world.monitor().history;
+    &history.trace
 }
 
 /// Returns an event's letter. The letters repeat after `t`.
@@ -67,8 +76,8 @@ fn name(event: &Event) -> String {
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Clocks>) -> Diagram {
     let world = cx.world;
-    let trace = &world.monitor().history.0.trace;
-    let final_trace = &cx.end().monitor().history.0.trace;
+    let trace = trace_of(world);
+    let final_trace = trace_of(cx.end());
     let focus = cx.selected.and_then(|id| trace.latest(id)).or(trace.events().next_back());
     let has_vectors = !cx.hides(VECTORS);
     // Without vectors there is no causal past to highlight, so all events are drawn as if they were in it.
@@ -86,8 +95,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Clocks>) -> Diagram {
         let stroke = Stroke::thin(if is_highlighted { PAST } else { Tone::Neutral });
         Trail { label, ..Trail::from(stroke) }
     };
-    let traced = flights_where(world, |message| matches!(message, Message::Sync(..)));
-    let mut lanes = trace.lanes(final_trace, cx, &traced, ["clocks.diagram.crash", "clocks.diagram.restart"], style);
+    let sync_flights = flights_where(world, |message| matches!(message, Message::Sync(..)));
+    let outage_labels = ["clocks.diagram.crash", "clocks.diagram.restart"];
+    let mut lanes = trace.lanes(final_trace, cx, &sync_flights, outage_labels, style);
     if let Some(focus) = focus {
         for event in trace.events() {
             lanes.event(lane_event(world, event, focus, has_vectors));
@@ -128,7 +138,7 @@ fn lane_event(world: &World<Clocks>, event: &Event, focus: &Event, has_vectors: 
     } else {
         CONCURRENT
     };
-    let is_latest = world.monitor().history.0.trace.latest(event.node).is_some_and(|latest| latest.row == event.row);
+    let is_latest = trace_of(world).latest(event.node).is_some_and(|latest| latest.row == event.row);
     let remark = if let MonitorEvent::Wrote { key, value, wins } = kind {
         let write = format!("{key} = {value}");
         let discarded = Text::key("clocks.diagram.discarded").with("write", Arg::Plain(write.clone()));
@@ -150,11 +160,12 @@ fn lane_event(world: &World<Clocks>, event: &Event, focus: &Event, has_vectors: 
         Text::plain(stamps.vector.text(world.node_count()))
     };
     let scalar = timestamp(world, stamps);
-    // The chip reads "a: 3", for example. `mentions` holds the phrases by which a sentence can refer to the chip.
-    let mentioned_detail = if has_vectors { detail.clone() } else { Text::plain(&scalar) };
+    // A caption is linked to the event's chip if it mentions the event, either by name ("event a") or by timestamp.
+    let mentioned_timestamp = if has_vectors { detail.clone() } else { Text::plain(&scalar) };
     let mentions = Text::key("clocks.diagram.event")
         .with("event", Arg::Plain(name(event)))
-        .with("detail", Arg::Text(Box::new(mentioned_detail)));
+        .with("detail", Arg::Text(Box::new(mentioned_timestamp)));
+    // The chip reads "a: 3", for example.
     let chip = Chip::plain(format_args!("{}: {scalar}", name(event))).tone(tone).or_shorter(Text::plain(name(event)));
     let chip = chip.named(mentions);
     let chip = if has_vectors { chip.tag(detail) } else { chip };
@@ -164,9 +175,9 @@ fn lane_event(world: &World<Clocks>, event: &Event, focus: &Event, has_vectors: 
 /// Returns the two events that the note compares: the event in focus, and the latest event at any other node. The
 /// earlier event comes first.
 fn compared_events(world: &World<Clocks>, selected: Option<ProcessId>) -> Option<[&Event; 2]> {
-    let trace = &world.monitor().history.0.trace;
+    let trace = trace_of(world);
     let mut latest: Vec<&Event> = nodes(world).filter_map(|id| trace.latest(id)).collect();
-    // The selected node's event sorts last.
+    // Sort from oldest to newest, but put the selected node's event at the end. The last two events are then the pair.
     latest.sort_by_key(|event| (Some(event.node) == selected, event.data.index));
     let mut pair = *latest.last_chunk::<2>()?;
     pair.sort_by_key(|event| event.data.index);
@@ -229,7 +240,7 @@ fn timestamps_label(world: &World<Clocks>, stamps: &Timestamps) -> Text {
 }
 
 pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<Alert> {
-    let trace = &world.monitor().history.0.trace;
+    let trace = trace_of(world);
     let event = trace.latest(*violation.nodes.first()?)?;
     let stamps = &event.data.stamps;
     let event_text = |key| Text::key(key).with("event", Arg::Plain(name(event)));

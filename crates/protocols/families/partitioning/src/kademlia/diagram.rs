@@ -7,6 +7,7 @@ use super::view::bits;
 use super::{Config, Kademlia, properties};
 use crate::dht::diagram::{ROUTE, TARGET, target_chip};
 use consistory_kernel::{Flight, ProcessId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, worded};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, named, named_list};
@@ -21,7 +22,7 @@ use consistory_scene::{Arg, Text, Tone};
 const DIGITS_MAX: u32 = 8;
 /// The most nodes that a sentence or a label names.
 const NAMES_MAX: usize = 4;
-/// A leaf draws its distance as a bar with a label. With this distance, the leaf shows only the label.
+/// A leaf draws its distance as a bar with a label. This distance draws no bar, so that only the label remains.
 const NO_DISTANCE: u32 = 0;
 
 /// A node and the lookup that the diagram explains.
@@ -74,8 +75,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", view.binary(*position))).tone(TARGET).solid()]))
     });
     let diagram = Diagram::new(root).payloads(queries).cards(CardDetail::Name).note(view.note());
-    // Both methods draw messages as small dots. `unrelated` does so even while no other message is in flight.
-    if view.is_finished { diagram.receding(traffic.receding) } else { diagram.unrelated(traffic.receding) }
+    if view.is_finished {
+        // The messages that get no arrow become small dots, but only while some other message is in flight.
+        diagram.receding(traffic.receding)
+    } else {
+        // During a lookup, the messages that get no arrow are always small dots.
+        diagram.unrelated(traffic.receding)
+    }
 }
 
 /// Returns a chip with the text that `key` translates, which includes a distance. If the text does not fit, the chip
@@ -131,7 +137,9 @@ impl<'a> View<'a> {
         if id != self.focus {
             let digits = self.config.space.shown_bits.min(DIGITS_MAX);
             // A bucket is named by the prefix that its nodes share, padded with `x`, as in `10xx`.
-            let prefix = bits(position, (self.config.bucket(self.focus, id) + 1).min(digits));
+            // The prefix ends with the first bit that differs from the identifier of the node in focus.
+            let common_bits = self.config.bucket(self.focus, id);
+            let prefix = bits(position, (common_bits + 1).min(digits));
             let prefix = format!("{prefix:x<width$}", width = digits as usize);
             let label = Chip::from(Text::key("kademlia.diagram.bucket").with("prefix", Arg::Plain(prefix.clone())));
             leaf = leaf.within(label.or_shorter(Text::plain(prefix)).tone(ROUTE));
@@ -141,6 +149,7 @@ impl<'a> View<'a> {
             return if self.contacts().contains(&id) { leaf.distance(NO_DISTANCE, label) } else { leaf };
         };
         let distance = position ^ lookup.position;
+        // The user sees only the leading bits of identifiers and distances.
         let shown_distance = self.config.space.shown(distance);
         match lookup.candidates.get(&distance) {
             Some(candidate) => leaf.distance(distance, self.distance_label(candidate, shown_distance)),
@@ -217,8 +226,8 @@ impl<'a> View<'a> {
         self.world.node(id).is_some_and(|node| node.stored(key).is_some())
     }
 
-    /// Returns a label with a candidate's distance and state. Once queried, the k closest candidates have the target's
-    /// colour.
+    /// Returns a label with a candidate's distance and state. The label has the target's colour if the candidate is
+    /// among the k closest and has been queried.
     fn distance_label(&self, candidate: &Candidate, distance: u32) -> Chip {
         let is_closest = self.closest().any(|other| other.id == candidate.id);
         let tone = if is_closest && candidate.state != QueryState::Unqueried { TARGET } else { Tone::Muted };
@@ -246,7 +255,7 @@ impl<'a> View<'a> {
             }
             // The lookup ended before all candidates had responded, because one candidate returned the value.
             Some(_) if self.is_finished => {
-                let last_result = &node.last.0;
+                let Unhashed(last_result) = &node.last;
                 ("kademlia.diagram.value", last_result.iter().filter_map(|result| result.found).collect())
             }
             Some(_) if unqueried.is_empty() => ("kademlia.diagram.awaits", awaited),
@@ -269,7 +278,9 @@ fn listed(world: &World<Kademlia>, ids: &[ProcessId]) -> Arg {
 pub(super) fn message_label(world: &World<Kademlia>, message: &Message) -> Option<Text> {
     let name = message.look().name;
     Some(match message {
-        Message::FindNode { position, shown_bits, .. } => named(name, bits(*position, shown_bits.0.min(DIGITS_MAX))),
+        Message::FindNode { position, shown_bits: Unhashed(digits), .. } => {
+            named(name, bits(*position, DIGITS_MAX.min(*digits)))
+        }
         Message::LookupId(id) => named(name, id),
         Message::FindValue { key, .. } | Message::Stored { key, .. } => named(name, key),
         Message::Nodes { nodes, .. } => Text::key("kademlia.diagram.nodes_label").with("nodes", listed(world, nodes)),
@@ -283,7 +294,7 @@ pub(super) fn message_label(world: &World<Kademlia>, message: &Message) -> Optio
 pub(super) fn violation(world: &World<Kademlia>, violation: &Violation) -> Option<Alert> {
     match (violation.property, &violation.nodes[..]) {
         (properties::FINDS_CLOSEST, &[id]) => {
-            let result = world.node(id)?.last.0.as_deref()?;
+            let Unhashed(Some(result)) = &world.node(id)?.last else { return None };
             let found = result.found?;
             let target = result.place;
             let closest = properties::closest(&world.observation(id), target)?;

@@ -13,6 +13,7 @@ use super::node::{Message, MonitorEvent, Node};
 use super::schemes::{Layout, Owners};
 use super::{Config, Placement, Scheme, properties};
 use consistory_kernel::{ChoiceEnum, MessageId, NodeSet, ProcessId, StepId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
 use consistory_protocol_api::blocks::control_nodes::servers;
@@ -28,7 +29,7 @@ use consistory_scene::{Arg, Text, Tone};
 const CARDS_MAX: u16 = 12;
 /// The width, in characters, below which the servers need slim frames to stay in one row.
 const SLIM_WIDTH: u16 = 64;
-/// With more keys than this, they are counted instead of named.
+/// If there are more keys than this, the diagram shows counts instead of the keys' names.
 const KEYS_MAX: u32 = 24;
 /// The most keys that a message names.
 const NAMED_KEYS_MAX: usize = 3;
@@ -50,7 +51,7 @@ struct KeyTraffic {
 pub(super) struct Change {
     /// The previous view's layout, or this view's own layout if it is the first.
     from: Layout,
-    /// The owners of each key in that layout.
+    /// The owners of each key before the change.
     owners: Vec<Owners>,
     /// The number of keys that have a new owner.
     moved: usize,
@@ -61,11 +62,13 @@ pub(super) struct Change {
 
 impl Change {
     fn new(config: &Config, view: &View) -> Self {
-        let from = view.previous.0.unwrap_or(view.layout);
+        let Unhashed(previous_layout) = view.previous;
+        let Unhashed(new_owners) = &view.owners;
+        let from = previous_layout.unwrap_or(view.layout);
         let owners = from.owners(config);
         let mut moved = 0;
         let mut traffic = vec![KeyTraffic::default(); NodeSet::CAPACITY.into()];
-        for (old, new) in owners.iter().zip(&view.owners.0) {
+        for (old, new) in owners.iter().zip(new_owners) {
             let gainers = new.all - old.all;
             if !gainers.is_empty() {
                 moved += 1;
@@ -146,8 +149,8 @@ impl State<'_> {
         let fullest = self.loads.iter().copied().max().unwrap_or(0);
         let config = self.world.config();
         let fair_share = config.keys * self.view.layout.replicas / u32::from(self.view.layout.members.count());
-        // A full bar stands for twice the fair share, which cannot exceed the number of keys. If a server has more
-        // keys than that, a full bar stands for that server's load.
+        // A full bar normally stands for twice the fair share, capped at the total number of keys. If the fullest
+        // server has more keys than that, a full bar stands for that server's load.
         let twice_fair_share = (2 * fair_share).min(config.keys);
         let full_bar = fullest.max(twice_fair_share.into());
         Chip::new(Text::key("plain").with("text", number(load))).tone(tone(id)).bar(load, full_bar)
@@ -205,8 +208,8 @@ impl State<'_> {
         })
     }
 
-    /// Returns a text with the most important count: the lost keys, or else the keys that the last change moves, or
-    /// else all keys.
+    /// Says how many keys are lost. If no key is lost, says how many keys the last change moves. If no key moves
+    /// either, says how many keys there are.
     fn summary(&self) -> Text {
         let keys = self.world.config().keys;
         match (0..keys).filter(|key| self.is_lost(*key)).count() {
@@ -224,23 +227,23 @@ impl State<'_> {
         if lost > 0 {
             return (count_badge("placement.diagram.lost", lost).with("keys", keys), Tone::Bad);
         }
-        // Describes a change in which one server joins or leaves, and gains or gives up `count` keys. The first
-        // sentence is used if no other keys move. The second is used if keys also move between the other servers.
-        let server_text = |[if_only_these_move, if_others_move]: [&'static str; 2], id: ProcessId, count: usize| {
+        // Describes a change in which one server joins or leaves, and that server gains or gives up `count` keys. The
+        // two sentences are translation keys. `if_others_move` is used if keys also move between the other servers.
+        let server_text = |id: ProcessId, count: usize, if_only_these_move, if_others_move| {
             let moved_here = count.min(*moved);
-            node_text(if moved_here == *moved { if_only_these_move } else { if_others_move }, id)
-                .with("own", number(moved_here))
-                .with("others", number(moved - moved_here))
+            let moved_elsewhere = moved - moved_here;
+            let sentence = if moved_elsewhere == 0 { if_only_these_move } else { if_others_move };
+            node_text(sentence, id).with("own", number(moved_here)).with("others", number(moved_elsewhere))
         };
         let joined = (layout.members - from.members).to_vec();
         let gone = (from.members - layout.members).to_vec();
         let sentence = match (&joined[..], &gone[..]) {
             _ if *from == layout => return (Text::key(explanation_key(layout.scheme)), Tone::Neutral),
             (&[id], []) => {
-                server_text(["placement.diagram.only_to", "placement.diagram.joined"], id, traffic[id.index()].gained)
+                server_text(id, traffic[id.index()].gained, "placement.diagram.only_to", "placement.diagram.joined")
             }
             ([], &[id]) => {
-                server_text(["placement.diagram.only_from", "placement.diagram.gone"], id, traffic[id.index()].given)
+                server_text(id, traffic[id.index()].given, "placement.diagram.only_from", "placement.diagram.gone")
             }
             _ => Text::key("placement.diagram.changed"),
         };
@@ -276,21 +279,22 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Placement>) -> Option<Diagram> {
     let view = latest_view(world)?;
     let load =
         |id| world.node(ProcessId(id)).and_then(Node::server).map_or(0, |server| server.store.keys().count() as u64);
-    let change = view.change.0.get_or_init(|| Change::new(world.config(), view));
+    let Unhashed(cached_change) = &view.change;
+    let change = cached_change.get_or_init(|| Change::new(world.config(), view));
     let state =
         State { world, view, change, loads: (0..world.node_count()).map(load).collect(), dropped: just_dropped(cx) };
-    let traffic = Traffic::new(cx, |_, message| {
+    let messages = Traffic::new(cx, |_, message| {
         matches!(message, Message::Keys(_) | Message::Handoff(..) | Message::Goodbye { .. })
     });
     let figure =
-        if ring::is_used_by(view.layout) { ring::figure(&state, traffic.live) } else { buckets::figure(&state) };
+        if ring::is_used_by(view.layout) { ring::figure(&state, messages.live) } else { buckets::figure(&state) };
     let (sentence, note_tone) = state.note();
     Some(
         Diagram::new(figure)
             .payloads(state.payloads())
             .cards(CardDetail::Name)
             .slim_below(SLIM_WIDTH)
-            .receding(traffic.receding)
+            .receding(messages.receding)
             .toned_note(sentence, note_tone),
     )
 }
@@ -360,5 +364,6 @@ pub(super) fn violation(world: &World<Placement>, violation: &Violation) -> Opti
 fn latest_view(world: &World<Placement>) -> Option<&View> {
     let views = alive(world).filter_map(|(_, node)| node.store().view.as_ref());
     let initial_view = world.config().first.as_ref();
-    Some(views.max_by_key(|view| view.epoch).or(initial_view)?)
+    let latest = views.max_by_key(|view| view.epoch).or(initial_view)?;
+    Some(latest.as_ref())
 }

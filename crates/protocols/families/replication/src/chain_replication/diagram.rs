@@ -3,11 +3,12 @@
 //!
 //! Servers keep their places when the master reorders the chain, so the arrows show the chain's order.
 //!
-//! A chain's `links` are its servers, from head to tail. An update's index counts from 1, and its position from 0.
+//! A chain's `links` are its servers, from head to tail. An update's index counts from 1, as in the diagram.
+//! Ranges of updates use positions, which count from 0: the range `2..5` holds the updates with indices 3 to 5.
 
 use super::node::{Chain, History, Message, Node, Update, digest};
 use super::server::Server;
-use super::spec::chain;
+use super::spec::chain as master_chain;
 use super::view::CHAIN;
 use super::{ChainReplication, properties};
 use consistory_kernel::{ProcessId, StepKind, Violation, World};
@@ -43,6 +44,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
     let chain = chain_in_use(cx.world);
     let view = View { world: cx.world, resend: find_resend(cx, &chain), chain };
     let mut logs = SOURCE.logs(cx, servers(cx.world.node_count()));
+    // The shared log diagram calls the remarks on a card "facts".
     logs.has_facts = true;
     for log in &mut logs.logs {
         log.facts = view.remarks(log.id);
@@ -53,9 +55,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
         }
     }
     logs.chain = Some(view.chain.links.clone());
-    let boundary = |tail| Boundary::new(tail, view.length(tail) + 1, Text::key("figure.committed"));
-    if let Some(tail) = joined_servers(&view.chain).last() {
-        logs.boundaries.push(boundary(*tail).mentioned_as(Text::key("diagram.log.commit_words")));
+    if let Some(&tail) = joined_servers(&view.chain).last() {
+        let first_uncommitted = view.length(tail) + 1;
+        let boundary = Boundary::new(tail, first_uncommitted, Text::key("figure.committed"));
+        logs.boundaries.push(boundary.mentioned_as(Text::key("diagram.log.commit_words")));
     }
     let (note, tone) = view.note();
     Diagram::new(logs).toned_note(note, tone)
@@ -64,11 +67,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChainReplication>) -> Diagram {
 /// Returns the master's chain. If the master can reach no running server, returns the latest chain that a server knows.
 fn chain_in_use(world: &World<ChainReplication>) -> Chain {
     let running = || servers(world.node_count()).filter_map(|id| Some((id, server(world, id)?)));
-    let is_cut_off = running().all(|(id, _)| !world.network().can_reach(MASTER, id));
+    let is_master_cut_off = running().all(|(id, _)| !world.network().can_reach(MASTER, id));
     let known = running().map(|(_, server)| &server.chain).max_by_key(|chain| chain.epoch);
     match known {
-        Some(known) if is_cut_off => known.clone(),
-        _ => chain(world),
+        Some(known) if is_master_cut_off => known.clone(),
+        _ => master_chain(world),
     }
 }
 
@@ -123,7 +126,7 @@ fn find_resend(cx: &DiagramContext<'_, ChainReplication>, chain: &Chain) -> Opti
     })
 }
 
-/// Formats a range of zero-based positions as the one-based numbers of its updates, such as "3–5".
+/// Formats a range of zero-based positions as one-based indices: `2..5` becomes "3–5".
 fn format_updates(updates: &Range<u32>) -> String {
     match updates.len() {
         0 => "–".to_owned(),
@@ -280,7 +283,7 @@ pub(super) fn message_label(world: &World<ChainReplication>, message: &Message) 
 
 pub(super) fn violation(world: &World<ChainReplication>, violation: &Violation) -> Option<Alert> {
     let history = |id: ProcessId| world.disk(id).map(|disk| &disk.history);
-    // Returns the number of the first update of `reference` that `other` does not have in the same place.
+    // Returns the index of the first update of `reference` that `other` does not have in the same place.
     let first_missing = |reference: &History, other: &History| {
         (1..=reference.len()).find(|length| digest(reference, *length) != digest(other, *length)).map(saturating_u32)
     };
@@ -290,7 +293,7 @@ pub(super) fn violation(world: &World<ChainReplication>, violation: &Violation) 
             SOURCE.differing(world, "chain-replication.diagram.diverged", [id, previous], index)
         }
         (properties::STRONG_CONSISTENCY, &[id]) => {
-            // The longest history on which a reply to a client has been based.
+            // Each reply to a client is based on a server's history. This is the longest of those histories.
             let replied_history = world.monitor().longest_reply();
             let Some(index) = first_missing(replied_history, history(id)?) else {
                 // The server now has all of that history, so there is no missing update to point to.

@@ -40,7 +40,7 @@ impl Eligibility {
     }
 }
 
-/// If KIP-966 is disabled, nothing is hashed. Released links contain digests of runs, which must not change.
+/// If KIP-966 is disabled, nothing is hashed. This keeps the digests in released links valid.
 impl Hash for Eligibility {
     fn hash<H: Hasher>(&self, state: &mut H) {
         if self.is_enabled() {

@@ -21,20 +21,23 @@ use consistory_scene::{Arg, Text, Tone};
 /// The number of siblings that a card shows side by side.
 const SIBLINGS_MAX: usize = 3;
 
-/// Returns a node's card with its hints for the key, or else its versions. If the preference list does not include all
-/// nodes, the card also shows the node's rank in the list.
+/// Returns a node's card for `shown.key`, the key that the diagram follows. The card shows the node's hint for the key
+/// if there is one, and otherwise the node's own versions. If the preference list does not include all nodes, the card
+/// also shows the node's rank in the list.
 pub(super) fn replica(world: &World<QuorumStore>, shown: &Shown<'_>, id: ProcessId) -> Replica {
     let rank = shown.owners.iter().position(|owner| *owner == id);
     let are_all_nodes_owners = shown.owners.len() >= world.node_count().into();
     let shown_rank = if are_all_nodes_owners { None } else { rank };
     let card = Replica::new(id).badge(shown_rank.map(|index| Text::plain(format!("#{}", index + 1))), Tone::Muted);
-    let Some((key, versions)) = shown.key.and_then(|key| Some((key, stored(world, id, key)?))) else {
+    let versions = shown.key.and_then(|key| stored(world, id, key));
+    let (Some(key), Some(versions)) = (shown.key, versions) else {
         let is_outside_preference_list = shown.key.is_some() && rank.is_none();
         let empty = if is_outside_preference_list {
             quorum_diagram::no_value(Text::key("quorum-store.diagram.spare"))
         } else {
             Chip::plain("∅").faint()
         };
+        // The line for the metadata stays blank.
         return card.values([empty]).line(Label::new(Text::plain("")));
     };
     let chips = chips(key, versions);
@@ -67,12 +70,13 @@ fn chips(key: Key, held: &VersionSet) -> Vec<Chip> {
     chips
 }
 
-/// Returns a node's value of a key as a cell of the table that compares stores. `slot` is the key's column. A hint is
-/// drawn as uncommitted, which makes it dashed.
+/// Returns a node's value of a key as a cell of the table that compares stores. `slot` is the key's column.
 pub(super) fn entry(world: &World<QuorumStore>, id: ProcessId, key: Key, slot: u32) -> Option<Entry> {
     let versions = stored(world, id, key)?;
     let entry = store_rows::entry(slot, key, contents(versions), tone(versions.newest()?));
-    Some(entry.committed(hints(world, id, key).next().is_none()))
+    // A hint should be dashed, so it is marked as uncommitted.
+    let is_hint = hints(world, id, key).next().is_some();
+    Some(entry.committed(!is_hint))
 }
 
 /// Returns a node's hints for a key, each with the owner that it is meant for.
@@ -112,7 +116,7 @@ fn ordering_metadata(world: &World<QuorumStore>, held: &VersionSet) -> Text {
     }
 }
 
-/// Returns the colour of the value in a note.
+/// Returns the colour of the value that a node has recorded in a note of the run's journal.
 pub(super) fn tone_in(note: &PastNote<'_>) -> Tone {
     value_in(note).map_or(Tone::Muted, value::tone)
 }

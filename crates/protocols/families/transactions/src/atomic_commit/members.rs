@@ -34,6 +34,7 @@ macro_rules! execution_members {
             }
         }
 
+        // This disk write records that a client was told of an abort.
         fn refusal(txn: $crate::atomic_commit::TxnId) -> consistory_kernel::WriteOf<Self> {
             $crate::atomic_commit::log::Write::Refused(txn)
         }
@@ -46,6 +47,7 @@ macro_rules! execution_members {
             use $crate::atomic_commit::site::ExecutionMessage;
             match message {
                 ExecutionMessage::Do(actions) => Self::Message::Work { txn, actions },
+                // `life` is the participant's boot count.
                 ExecutionMessage::Done { life, reads } => Self::Message::Worked { txn, life, reads },
                 ExecutionMessage::Undo => Self::Message::Decision { txn, outcome: Outcome::Abort },
             }
@@ -63,6 +65,7 @@ macro_rules! spec_members {
         const DIRECTIVES: &'static [&'static str] = &["vote"];
         const KEY_METRICS: &'static [&'static str] = &["blocked_ms"];
         const METRICS: &'static [consistory_protocol_api::MetricInfo] = $crate::atomic_commit::spec::METRICS;
+        // The live metrics, which the page shows above the diagram.
         const FIGURES: &'static [consistory_protocol_api::metrics::LiveMetric<Self>] =
             &[$crate::atomic_commit::spec::blocked()];
 
@@ -86,6 +89,7 @@ macro_rules! spec_members {
             $crate::atomic_commit::spec::note_unused_votes(&setup.directives, terms.placement, notes);
         }
 
+        // Says whether a liveness property holds now. Only termination is checked.
         fn eventually(world: &consistory_kernel::World<Self>, property: usize) -> bool {
             property == usize::from($termination) && $crate::atomic_commit::spec::is_quiet(world)
         }

@@ -25,8 +25,8 @@ pub(crate) const WORK_TIMEOUT: &str = "transaction.work_timeout";
 pub(crate) const WORKED: &str = "transaction.worked";
 
 /// Adapts the rules that narrate a run step by step. Notes identify a transaction by a code such as `T1.2`, which no
-/// figure shows, so the narration says "the transaction" instead. If the code is not the newest one, the narration says
-/// "an earlier transaction".
+/// figure shows, so the narration says "the transaction" instead. If a later note names a newer transaction, the
+/// narration says "an earlier transaction".
 pub(crate) const fn without_txn_codes<const N: usize>(mut rules: [StepRule; N]) -> [StepRule; N] {
     let mut index = 0;
     while index < N {

@@ -16,8 +16,9 @@ use super::properties::{CIRCULAR_FLOW, LOST_UPDATE, PREDICATE_SKEW, READ_SKEW, W
 /// Returns whether `change` loses an update: whether it overwrites a value that another transaction wrote after this
 /// transaction last read the key.
 ///
-/// Returns `None` in three cases in which no update can be lost:
+/// Returns `None` in these cases, in which no update can be lost:
 ///
+/// - The row did not exist, or the transaction itself wrote the value that it now overwrites.
 /// - The transaction has not read the value.
 /// - The statement computes the new value from the current value, as in `SET v = v + 1`.
 /// - The statement's condition detects a concurrent change, as in `SET v = 11 WHERE v = 10`.
@@ -32,14 +33,18 @@ pub(super) fn loses_update(own: &Accesses, execution: &Execution, change: &Chang
     // select the row, either in the version that the read saw or in the version that is now being replaced.
     let has_read = |read: &&Read| {
         let uses_overwritten_column = read.column_mask.is_none_or(|column_mask| column_mask & overwritten != 0);
-        read.covers(key) && uses_overwritten_column && (read.selects(key) || read.scan.filter.selects(Some(old_row)))
+        let selects_row = || read.selects(key) || read.scan.filter.selects(Some(old_row));
+        read.covers(key) && uses_overwritten_column && selects_row()
     };
     let read = own.reads.iter().rfind(has_read)?;
     let read_row = read.row(key);
-    // The statement's condition fails to detect a concurrent change in two cases. Either the condition tests only the
-    // key, or the row has changed since the read and the condition accepts the row both before and after that change.
+    // The statement's condition fails to detect a concurrent change in two cases:
+    // - The condition tests only the key, as in `WHERE id = 1`.
+    // - The row has changed since the read, but the condition accepts both versions. For example, `WHERE v > 0` does
+    //   not detect a change from 10 to 11.
     let tests_only_key = prepared.filter.always_selects(old_row);
-    let is_unprotected = tests_only_key || (read_row != Some(old_row) && prepared.filter.selects(read_row));
+    let has_row_changed = read_row != Some(old_row);
+    let is_unprotected = tests_only_key || (has_row_changed && prepared.filter.selects(read_row));
     // Nothing is lost if the overwritten columns still have the values that were read.
     let is_value_unchanged = match (read.column_mask, read_row) {
         (Some(column_mask), Some(row)) => row.agrees_with(old_row, column_mask & overwritten),
@@ -69,8 +74,10 @@ pub(super) fn has_phantom(own: &Accesses, earlier: &Read, later: &Read) -> bool 
     }
     let mut changed = repeated(own, earlier, later).filter(|(_, is_same)| !is_same);
     changed.any(|(key, _)| {
-        let changes_later_result = later.scan.filter.selects(earlier.row(key)) != later.selects(key);
-        changes_later_result && (earlier.selects(key) || earlier.scan.filter.selects(later.row(key)))
+        let old_row = earlier.row(key);
+        let new_row = later.row(key);
+        let changes_later_result = later.scan.filter.selects(old_row) != later.scan.filter.selects(new_row);
+        changes_later_result && (earlier.scan.filter.selects(old_row) || earlier.scan.filter.selects(new_row))
     })
 }
 
@@ -95,11 +102,11 @@ pub(super) fn observes(read: &Read, txn: TxnId) -> bool {
     read.selected().any(|(_, version)| version.writer == txn)
 }
 
-/// Detects that an observed transaction vanishes (OTV): the plain reads of `reader` see one write of `txn`, and then
-/// miss another. `writer` has the accesses of `txn`.
+/// Detects that an observed transaction vanishes (OTV): `reader` sees one write of `txn`, and then misses another
+/// write of `txn`. Only non-locking reads count. `writer` has the accesses of `txn`.
 pub(super) fn vanishes(reader: &Accesses, txn: TxnId, writer: &Accesses) -> bool {
-    let plain_reads = reader.reads.iter().filter(|read| read.scan.action == Action::Read);
-    let mut since_observed = plain_reads.skip_while(|read| !observes(read, txn));
+    let non_locking_reads = reader.reads.iter().filter(|read| read.scan.action == Action::Read);
+    let mut since_observed = non_locking_reads.skip_while(|read| !observes(read, txn));
     since_observed.any(|read| writer.writes.values().any(|change| read.has_missed(change)))
 }
 

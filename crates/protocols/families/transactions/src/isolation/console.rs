@@ -1,4 +1,4 @@
-//! The public view of a run for an SQL console: the tables, and the recent statements with their results.
+//! The API through which an SQL console reads a run: the tables, and the recent statements with their results.
 //!
 //! A terminal is one client's connection. A "short statement", such as `read x`, is a shorthand for SQL on a table of
 //! keys and integers.
@@ -13,9 +13,10 @@ use super::results::ResultRow;
 use super::short::{Insert, sql};
 pub use super::short::{KeyType, Schema};
 use super::store::Row;
-use super::terminals::{Line, Outcome, Status};
+use super::terminals::{Line, Outcome, Status, Terminals};
 use super::{DATABASE, Engine, Isolation, caveats};
 use consistory_kernel::{AnyWorld, ProcessId, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_scene::Text;
 
 /// The terminals of a run at one instant.
@@ -104,7 +105,7 @@ impl<'a> Console<'a> {
 
     /// Returns whether a client has a transaction that has not ended.
     pub fn is_in_transaction(self, client: ProcessId) -> bool {
-        self.0.monitor().terminals.0.clients.get(&client).is_some_and(|terminal| terminal.status == Status::Open)
+        self.terminals().clients.get(&client).is_some_and(|terminal| terminal.status == Status::Open)
     }
 
     /// Returns the table that short statements such as `read x` use. A run with `CREATE TABLE` has other tables
@@ -126,10 +127,11 @@ impl<'a> Console<'a> {
         let mut creations = Vec::new();
         let mut insertions = Vec::new();
         for table in &catalog.tables {
-            let id = table.key().id;
-            let stored = disk.rows.iter().filter(|(key, _)| key.index == id);
+            // The rows are stored in the table's primary index.
+            let primary_index = table.key().id;
+            let stored = disk.rows.iter().filter(|(key, _)| key.index == primary_index);
             let mut versions: Vec<_> = stored.map(|(_, version)| version).collect();
-            // A run with the built-in table has no other table, so this case returns the whole result.
+            // Short statements use a built-in table. That table is then the only one, so we can return at once.
             if table.is_short {
                 let rows = versions.iter().filter_map(|version| version.row.as_ref());
                 let to_insert = |row: &Row| {
@@ -145,7 +147,7 @@ impl<'a> Console<'a> {
             let rows: Vec<Vec<Expression>> =
                 versions.iter().filter_map(|version| Some(literals(version.row.as_ref()?))).collect();
             // The recreated table continues with the id that the original table would generate next.
-            let first_id = disk.ids.get(&id.table).copied().unwrap_or(table.definition.first_id);
+            let first_id = disk.ids.get(&primary_index.table).copied().unwrap_or(table.definition.first_id);
             let mut definition = TableDefinition { first_id, ..table.definition.clone() };
             // The insertions include the rows' ids, which `GENERATED ALWAYS` would refuse.
             for column in &mut definition.columns {
@@ -173,29 +175,35 @@ impl<'a> Console<'a> {
     /// effect.
     #[doc(hidden)]
     pub fn has_kept_updates(self) -> bool {
-        self.0.monitor().terminals.0.has_kept_updates()
+        self.terminals().has_kept_updates()
     }
 
     /// Returns whether this kind of trouble has occurred in the run so far.
     #[doc(hidden)]
     pub fn has_had(self, trouble: Trouble) -> bool {
-        self.0.monitor().troubles.0[trouble as usize]
+        let Unhashed(has_occurred) = self.0.monitor().troubles;
+        has_occurred[trouble as usize]
     }
 
     /// Returns the number of lines that the terminals have recorded so far, to be passed to [`Self::entries_since`]
     /// later.
     pub fn position(self) -> usize {
-        self.0.monitor().terminals.0.total
+        self.terminals().total
     }
 
-    /// Returns the entries since an earlier position. Only the last dozen are certain to be kept.
+    /// Returns the entries since an earlier position. Old entries are dropped, but at least the last dozen remain.
     pub fn entries_since(self, position: usize) -> Vec<Entry> {
-        let lines = &self.0.monitor().terminals.0.lines;
+        let lines = &self.terminals().lines;
         let schema = self.schema();
         // `position` counts all lines of the run, but the oldest lines have been dropped.
         let new_line_count = self.position().saturating_sub(position);
         let first_new = lines.len().saturating_sub(new_line_count);
         lines.iter().skip(first_new).filter_map(|line| self.entry(line, &schema)).collect()
+    }
+
+    fn terminals(self) -> &'a Terminals {
+        let Unhashed(terminals) = &self.0.monitor().terminals;
+        terminals
     }
 
     fn entry(self, line: &Line, schema: &Schema) -> Option<Entry> {
@@ -225,7 +233,8 @@ impl<'a> Console<'a> {
 fn access(prepared: &Prepared, engine: Engine) -> Option<Access> {
     let plan = &prepared.plan;
     // In `MySQL`, even a full scan counts as using an index if it reads a secondary index.
-    let uses_index = plan.uses_index(prepared) || (engine == Engine::MySql && !plan.index.holds_rows());
+    let is_secondary_index = !plan.index.holds_rows();
+    let uses_index = plan.uses_index(prepared) || (engine == Engine::MySql && is_secondary_index);
     let index = uses_index.then(|| prepared.table.indexes[plan.index.position].name.to_string());
     let searches_rows = !plan.ranges.is_empty() && !prepared.action.is_insert();
     searches_rows.then(|| Access {

@@ -73,8 +73,8 @@ impl Read {
             let returned: Set<&Key> = execution.rows.iter().map(|(key, _)| key).chain(changed).collect();
             seen.retain(|key, _| returned.contains(&key));
         }
-        // An SQL query uses only the columns that it names. A short statement such as `read x` uses the whole row,
-        // unless the scanned index has all the columns that the statement needs.
+        // An SQL query uses only the columns that it names. A short statement such as `read x` normally uses the
+        // whole row. If the scan reads only a covering index, a short statement also uses only the named columns.
         let all_columns = u128::MAX;
         let uses_named_columns = matches!(execution.statement, Statement::Query(_)) || scan.plan.is_covering;
         let used = if uses_named_columns { scan.column_mask() } else { all_columns };
@@ -145,6 +145,7 @@ pub(super) struct Accesses {
 impl Accesses {
     pub(super) fn add(&mut self, read: Option<Read>, changes: &[Change]) {
         if let Some(read) = read {
+            // If the same read has occurred before, keep only the latest occurrence.
             self.reads.retain(|earlier| *earlier != read);
             self.reads.push(read);
         }
@@ -155,8 +156,8 @@ impl Accesses {
         }
     }
 
-    /// Returns why this transaction must precede another in a serial order, and the key that causes this. Returns
-    /// `None` if it need not.
+    /// Returns the dependency that puts this transaction before `other` in a serial order, and the key involved.
+    /// Returns `None` if there is no such dependency.
     fn precedes(&self, other: &Self) -> Option<(Dependency, Key)> {
         // The dependencies that arise because `other` has read or overwritten this transaction's writes.
         let from_own_writes = self.writes.values().filter_map(|change| {

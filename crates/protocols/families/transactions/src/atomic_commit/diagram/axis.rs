@@ -10,9 +10,9 @@ use core::ops::Range;
 
 /// A period without events counts as a wait if it is longer than this many message delays.
 const WAIT_DELAYS: Time = 2;
-/// The length of one round of messages.
+/// The length of one round of messages, in the units of the axis.
 const ROUND: u64 = Lanes::ROUND as u64;
-/// The length that the name of a state or of a wait needs.
+/// The room that is needed to write the name of a state or of a wait: 1.6 rounds.
 const NAME_LENGTH: u64 = ROUND * 8 / 5;
 /// The length that is kept free after the present, so that a state which has just begun has room for its name.
 const ROOM_AFTER_NOW: u64 = ROUND * 17 / 10;
@@ -23,8 +23,9 @@ struct Span {
     min_length: u64,
 }
 
-/// The position of each moment at which something is drawn. These are called the "placed" moments.
+/// The horizontal axis. A moment is "placed" if something is drawn at that moment, such as the arrival of a message.
 pub(super) struct Axis {
+    /// The position of each placed moment.
     positions: Map<Moment, u64>,
     /// The median delay of the messages.
     delay: Time,
@@ -32,6 +33,7 @@ pub(super) struct Axis {
 
 impl Axis {
     /// Lays out the axis. Messages that were sent at or after `double_length_from` get twice the usual length.
+    /// This is for the messages of a new ballot, which need more room because they cross the acceptors' lanes.
     pub(super) fn new(past: &Past, double_length_from: Option<Moment>) -> Self {
         let message_length = |sent| if double_length_from.is_some_and(|from| from <= sent) { 2 * ROUND } else { ROUND };
         let messages = past.transfers.iter().map(|transfer| transfer.origin.at..transfer.end);
@@ -59,8 +61,10 @@ impl Axis {
         // Place each moment far enough along that everything which ends there has its minimum length.
         let mut axis = Self { positions: Map::new(), delay };
         for (moment, spans) in spans_by_end {
-            let required = spans.iter().map(|span| axis.at(span.start) + span.min_length);
-            let position = required.fold(axis.at(moment), u64::max);
+            let mut position = axis.at(moment);
+            for span in spans {
+                position = position.max(axis.at(span.start) + span.min_length);
+            }
             axis.positions.insert(moment, position);
         }
         axis
@@ -78,10 +82,11 @@ impl Axis {
         start + offset
     }
 
-    /// Returns the position up to which the axis must be in view: the last placed moment, or some room after `now`.
+    /// Returns the position at which the visible part of the axis ends. That part includes every placed moment, and
+    /// leaves some room after `now`.
     pub(super) fn end(&self, now: Moment) -> u64 {
         let last = self.positions.values().next_back().copied().unwrap_or(0);
-        // The view does not move on during a wait after the last placed moment.
+        // If `now` is after the last placed moment, nothing is happening. The end then stays where it is.
         let present = self.at(now).min(last);
         last.max(present + ROOM_AFTER_NOW)
     }

@@ -6,6 +6,7 @@ use crate::atomic_commit::site::CommitProtocol;
 use crate::atomic_commit::view::outcome_tone;
 use crate::atomic_commit::{Outcome, TxnId};
 use consistory_kernel::{NodeSet, ProcessId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::why::{names, node_text};
 use consistory_scene::diagram::Alert;
@@ -60,7 +61,7 @@ pub(crate) fn violation<P: CommitProtocol>(world: &World<P>, violation: &Violati
         }
         STABLE_DECISION => {
             // A node has decided twice on this transaction, and `later` is its second decision.
-            let (txn, later) = checker.reversal.0?;
+            let Unhashed(Some((txn, later))) = checker.reversal else { return None };
             let (sentence, earlier) = match later {
                 Outcome::Abort => ("transaction.diagram.reversed", Outcome::Commit),
                 Outcome::Commit => ("transaction.diagram.reversed_to_commit", Outcome::Abort),
@@ -84,6 +85,7 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     let store = &P::site(world.node(id)?).store;
     // Each undecided transaction, with the keys that it has accessed at this node.
     let undecided = store.works();
+    // Check every pair of transactions for a key that the first has accessed and the second has written.
     let pairs = undecided.iter().flat_map(|accessor| undecided.iter().map(move |writer| (accessor, writer)));
     let accesses = pairs.filter_map(|((txn, work), (writer, writer_work))| {
         if txn == writer {
@@ -111,7 +113,7 @@ fn dirty_access<P: CommitProtocol>(world: &World<P>, id: ProcessId) -> Option<Al
     };
     let sentence = sentence.with("txn", in_words(txn)).with("writer", writer_name);
     let chips_on_card = format!("data/{}", id.0);
-    // The two facts show the sentence's arguments `writer` and `txn`.
+    // The alert's two facts name the transactions, by repeating the sentence's arguments "writer" and "txn".
     Some(Alert::new(sentence.with("key", Arg::Plain(key.to_string()))).marking([chips_on_card]).despite(
         "transaction.conflict.dirty",
         stated("transaction.conflict.written", "writer"),

@@ -1,11 +1,10 @@
 //! The parts that the diagrams of the commit protocols share.
 //!
 //! A diagram follows one transaction at a time, which is its [`Focus`]. The module `past` reconstructs the history of
-//! that transaction, `axis` assigns positions to its events, `chart` draws them, and `note` writes the sentence
-//! that says who is blocked. [`evidence`] describes violations.
+//! that transaction, `axis` assigns positions to its events, and `chart` draws them. The module `note` writes the
+//! sentence below the diagram, which says who is blocked. [`evidence`] describes violations.
 //!
-//! A [`PastNote`], or "note", is an entry that a node has recorded in the run's journal. The manager is the node that
-//! coordinates the transaction.
+//! In the comments below, a "note" is a [`PastNote`]: an entry that a node has recorded in the run's journal.
 
 mod axis;
 mod chart;
@@ -66,7 +65,7 @@ pub(crate) trait CommitDiagram: CommitView + Render {
         Self::kind(message.kind()).map_or(Tone::Neutral, |kind| kind.phase.tone())
     }
 
-    /// Returns the participant and its vote, if the note reports that the manager has received a vote.
+    /// Returns the participant and its vote, if the note reports that the coordinator has received a vote.
     fn vote_noted(_: &World<Self>, _: &PastNote<'_>) -> Option<(ProcessId, Vote)> {
         None
     }
@@ -76,7 +75,8 @@ pub(crate) trait CommitDiagram: CommitView + Render {
         None
     }
 
-    /// Returns the chips on a node's card. `None` selects the default: a participant's value or the manager's votes.
+    /// Returns the chips on a node's card. `None` selects the default: a participant's value, or the votes that
+    /// the coordinator has received.
     fn card_chips(_: &Focus<'_, Self>, _: ProcessId) -> Option<Vec<Chip>> {
         None
     }
@@ -89,6 +89,7 @@ pub(crate) struct Focus<'a, P: CommitDiagram> {
     pub(crate) txn: Option<TxnId>,
     /// The transaction's participants, as far as they are known.
     pub(crate) members: NodeSet,
+    /// Which nodes can be participants.
     pub(crate) placement: Placement,
     /// Each node's log records of the transaction, each with whether it is on disk.
     records: Vec<Vec<(P::Record, bool)>>,
@@ -106,9 +107,11 @@ impl<'a, P: CommitDiagram> Focus<'a, P> {
     /// Collects a transaction's records and states from all nodes.
     fn on(world: &'a World<P>, txn: Option<TxnId>) -> Self {
         let records: Vec<_> = nodes(world).map(|id| records_of_txn(world, id, txn)).collect();
-        let placement = P::terms(world.config(), world.node_count()).placement;
+        let execution_config = P::terms(world.config(), world.node_count());
+        let placement = execution_config.placement;
         // The monitor's account of the transaction's costs also lists its participants.
-        let costs = txn.and_then(|txn| P::judge(world.monitor()).ledger.costs(txn)).unwrap_or_default();
+        let checker = P::judge(world.monitor());
+        let costs = txn.and_then(|txn| checker.ledger.costs(txn)).unwrap_or_default();
         let state_of = |id: ProcessId| match txn {
             Some(_) if costs.read_only.contains(id) => Some(State::ReadOnly),
             Some(txn) if placement.has(id) => state(world, id, txn, &records[id.index()]),
@@ -188,6 +191,7 @@ fn selected_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
 
 /// Returns the transaction that is mentioned in the step which violated a property.
 fn violated_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
+    // A note stores a transaction's name in its fact "txn". `TxnId::fact` gives the name in the same form.
     let txn_name = cx.step(cx.violation()?.step)?.notes().find_map(|note| note.fact("txn"))?;
     known_txns(cx.world).find(|txn| txn.fact() == txn_name)
 }
@@ -201,10 +205,12 @@ fn in_words(txn: TxnId) -> Arg {
 /// preference is a transaction that has reached the commit protocol.
 fn undecided_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
     let candidates = alive(cx.world).flat_map(|(id, node)| {
-        // The three lists have pairs `(txn, is_committing)`. The flag says whether the commit protocol has begun.
+        // List the node's transactions in its three roles: as a participant, as a coordinator, and as the node that
+        // executes them. Each transaction comes with a flag that says whether its commit protocol has begun.
         let site = P::site(node);
         let parts = site.parts.iter().map(|(txn, part)| (*txn, part.is_in_doubt()));
-        let coordinated = P::coordinated(node).into_iter().filter(|(_, is_undecided)| *is_undecided);
+        let undecided = P::coordinated(node).into_iter().filter(|(_, is_undecided)| *is_undecided);
+        let coordinated = undecided.map(|(txn, _)| (txn, true));
         let executing = site.running.keys().map(|txn| (*txn, false));
         let is_selected = cx.selected == Some(id);
         parts.chain(coordinated).chain(executing).map(move |(txn, is_committing)| (is_selected, is_committing, txn))
@@ -222,6 +228,7 @@ fn latest_txn<P: CommitDiagram>(cx: &DiagramContext<'_, P>) -> Option<TxnId> {
         log.iter_from(log.len().saturating_sub(1)).next().map(|(record, _)| record.txn())
     };
     let mut candidates: Vec<TxnId> = nodes(cx.world).filter_map(last_of).collect();
+    // If all logs end with the same transaction, a single candidate remains and the notes need not be searched.
     candidates.dedup();
     if candidates.len() < 2 {
         return candidates.pop();

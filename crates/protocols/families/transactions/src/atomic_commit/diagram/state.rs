@@ -109,7 +109,7 @@ pub(crate) enum Phase {
 impl Phase {
     /// Returns the tone of this phase's messages. The state that they lead to has the same tone.
     ///
-    /// [`Tone::Epoch`] serves only as a source of two more colours here.
+    /// Phases have no epochs. [`Tone::Epoch`] is used only to get two more colours.
     pub(crate) fn tone(self) -> Tone {
         match self {
             Self::Execution | Self::Inquiry => Tone::Muted,

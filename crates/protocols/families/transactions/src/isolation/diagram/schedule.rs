@@ -4,6 +4,8 @@
 //! A [`Line`] is a statement that the monitor has recorded. A statement that fails or waits gets a second line, with
 //! the error or the result. That second line has no `number`. An [`Edge`] is a wait or a dependency between two
 //! transactions.
+//!
+//! A [`Key`] identifies a row. A "diagram key" is a string by which an alert refers to a chip in the diagram.
 
 use super::{name, tone};
 use crate::isolation::console::{self, Schema};
@@ -17,10 +19,11 @@ use crate::isolation::prepare::Action;
 use crate::isolation::results::ResultRow;
 use crate::isolation::short::portable_sql;
 use crate::isolation::store::Row;
-use crate::isolation::terminals::{Finding, Line, Outcome, Status};
+use crate::isolation::terminals::{Finding, Line, Outcome, Status, Terminals};
 use crate::isolation::why::txn_text;
 use crate::isolation::{DATABASE, Isolation, TxnId, properties};
 use consistory_kernel::{ChoiceEnum, ProcessId, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::diagram::DiagramContext;
@@ -39,7 +42,7 @@ const PENDING_LENGTH: usize = 18;
 const LINES_MIN: usize = 8;
 
 pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
-    let terminals = &cx.world.monitor().terminals.0;
+    let terminals = terminals_of(cx.world);
     let clients: Vec<ProcessId> = cx.clients().take(COLUMNS_MAX).collect();
     let lines: Vec<&Line> = terminals.lines.iter().filter(|line| clients.contains(&line.client)).collect();
     let schema = console::schema(cx.world);
@@ -56,7 +59,7 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     }
     drawn.extend(clients.iter().flat_map(|client| connection_lines(cx, *client, &lines)));
     // The schedule has room for the most lines that the run will ever have, so that its size stays constant.
-    let most_lines = cx.end().monitor().terminals.0.longest;
+    let most_lines = terminals_of(cx.end()).longest;
     // One more line is reserved for the name of an anomaly.
     let mut schedule = Schedule::new(most_lines.max(LINES_MIN) + 1, drawn);
     for client in clients {
@@ -74,10 +77,16 @@ pub(super) fn schedule(cx: &DiagramContext<'_, Isolation>) -> Schedule {
     schedule
 }
 
+/// Returns the monitor's record of the clients' statements.
+fn terminals_of(world: &World<Isolation>) -> &Terminals {
+    let Unhashed(terminals) = &world.monitor().terminals;
+    terminals
+}
+
 /// Adds the arrows between statements. They show the current waits or conflicts or, if there are none, the last cycle.
 /// Further arrows lead from a write to a read that missed it, or to an error that it caused.
 fn add_arrows(schedule: &mut Schedule, world: &World<Isolation>, lines: &[&Line]) {
-    let terminals = &world.monitor().terminals.0;
+    let terminals = terminals_of(world);
     let current = current_edges(world);
     let edges = if current.is_empty() { &terminals.edges } else { &current };
     // The edges of a past deadlock refer to the locks at that time.
@@ -109,7 +118,7 @@ fn add_arrows(schedule: &mut Schedule, world: &World<Isolation>, lines: &[&Line]
 /// Returns the diagram key of the last result that shows the row `key` with this value. A `value` of `None` asks for a
 /// result that lacks the row.
 pub(super) fn result_key(world: &World<Isolation>, key: &Key, value: Option<&Row>) -> Option<String> {
-    world.monitor().terminals.0.lines.iter().rev().find_map(|line| {
+    terminals_of(world).lines.iter().rev().find_map(|line| {
         let rows = &line.summary()?.rows;
         let position = rows.iter().position(|(row_key, _)| row_key == key);
         let returned_row = position.map(|index| {
@@ -117,8 +126,9 @@ pub(super) fn result_key(world: &World<Isolation>, key: &Key, value: Option<&Row
             row
         });
         let shows_value = covers(line, key) && returned_row == value;
-        // If the result lacks the row, its first chip stands for it.
-        shows_value.then_some(numbered_result(line, position.unwrap_or(0))?)
+        // If the result lacks the row, refer to the result's first chip.
+        let chip_index = position.unwrap_or(0);
+        if shows_value { numbered_result(line, chip_index) } else { None }
     })
 }
 
@@ -132,12 +142,12 @@ fn numbered_result(line: &Line, index: usize) -> Option<String> {
 fn connection_lines(cx: &DiagramContext<'_, Isolation>, client: ProcessId, lines: &[&Line]) -> Vec<ScheduleLine> {
     let world = cx.world;
     let last_outcome = lines.iter().rfind(|line| line.client == client).map(|line| &line.outcome);
-    let status = world.monitor().terminals.0.clients.get(&client).map(|terminal| terminal.status.clone());
+    let status = terminals_of(world).clients.get(&client).map(|terminal| terminal.status.clone());
     let mut drawn = Vec::new();
     let is_error_shown = matches!(last_outcome, Some(Outcome::Error(_)));
     let is_disconnected = status == Some(Status::Aborted(Some(Error::Disconnected))) && !is_error_shown;
     if is_disconnected {
-        let [error_name, _] = Error::Disconnected.translation_keys();
+        let [error_name, _cause] = Error::Disconnected.translation_keys();
         drawn.push(ScheduleLine::error(Some(client), Text::key(error_name)));
     }
     let is_cut_off = world.node(DATABASE).is_none() || !world.network().can_reach(client, DATABASE);
@@ -200,14 +210,17 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     let status = |key, tone| vec![Chip::from(Text::key(key)).tone(tone).strong()];
     let results = match &line.outcome {
         Outcome::Error(error) => {
-            let [error_name, _] = error.translation_keys();
-            let error_line = ScheduleLine::error(Some(line.client), Text::key(error_name));
+            let [error_name, _cause] = error.translation_keys();
+            let mut error_line = ScheduleLine::error(Some(line.client), Text::key(error_name));
             let Some(message) = error.message(world.config().engine, &line.statement) else { return error_line };
             // The message spans all columns, so with more than two clients it must name its transaction.
-            let is_ambiguous = world.monitor().terminals.0.clients.len() > 2;
+            let is_ambiguous = terminals_of(world).clients.len() > 2;
             let message = if is_ambiguous { format!("{}: {message}", name(line.txn)) } else { message };
             // The line shows the first of these texts that fits, and otherwise only the error's name.
-            return abridgements(message).into_iter().fold(error_line, ScheduleLine::preferring);
+            for text in abridgements(message) {
+                error_line = error_line.preferring(text);
+            }
+            return error_line;
         }
         Outcome::Waits => status("isolation.diagram.waiting", tone(line.txn)),
         Outcome::Waited => status("isolation.diagram.waited", Tone::Muted),
@@ -232,7 +245,7 @@ fn draw_line(world: &World<Isolation>, line: &Line, schema: &Schema) -> Schedule
     let text = portable_sql(&line.statement, schema, has_created_rows);
     let drawn = |text| ScheduleLine::new(line.client, line.number, Text::plain(text), results);
     // A run that was written in SQL always shows SQL. Other runs show short statements, and SQL only if it fits.
-    let is_sql_run = world.monitor().terminals.0.has_sql;
+    let is_sql_run = terminals_of(world).has_sql;
     if is_sql_run {
         return drawn(text.replace("TRANSACTION ISOLATION LEVEL", "…")).small();
     }
@@ -284,8 +297,9 @@ fn current_edges(world: &World<Isolation>) -> Vec<Edge> {
     }
     if edges.is_empty() {
         let dependency = Dependency::ReadWrite;
-        for (&from, member) in conflicts.0.iter() {
-            edges.extend(member.writers.iter().map(|(&to, key)| Edge { from, to, dependency, key: key.clone() }));
+        for (&from, reader) in conflicts.0.iter() {
+            // `writers` has the transactions whose writes the reader has missed, each with the key.
+            edges.extend(reader.writers.iter().map(|(&to, key)| Edge { from, to, dependency, key: key.clone() }));
         }
     }
     edges
@@ -304,8 +318,11 @@ fn waiter_and_blocker(lines: &[&Line], edge: &Edge, locks: Option<&Locks>) -> Op
     let last_unfinished = |txn: TxnId| lines.iter().rposition(|line| line.txn == txn && is_unfinished(line));
     let waiter = last_unfinished(edge.from).filter(|waiter| matches!(lines[*waiter].statement, Statement::Query(_)))?;
     let holder = match locks.obstacles(request).into_iter().find(|held| held.lock.owner == edge.to) {
-        // A lock records the number of the statement that took it.
-        Some(held) => lines.iter().rposition(|line| line.received == held.statement.0 && line.number.is_some()),
+        Some(held) => {
+            // The database numbers the statements as it receives them. A lock records the number of its statement.
+            let Unhashed(locking_statement) = held.statement;
+            lines.iter().rposition(|line| line.received == locking_statement && line.number.is_some())
+        }
         // The blocking lock has only been requested, so its statement is waiting too.
         None => last_unfinished(edge.to),
     };
@@ -314,7 +331,9 @@ fn waiter_and_blocker(lines: &[&Line], edge: &Edge, locks: Option<&Locks>) -> Op
 
 /// Returns the indices of the two statements that cause an edge: a statement of the transaction `from`, and a statement
 /// of the transaction `to`.
-fn edge_ends(lines: &[&Line], &Edge { from, to, dependency, ref key }: &Edge) -> Option<[usize; 2]> {
+fn edge_ends(lines: &[&Line], edge: &Edge) -> Option<[usize; 2]> {
+    let Edge { from, to, dependency, .. } = *edge;
+    let key = &edge.key;
     // These find the index of a transaction's first or last line that passes a test.
     let first = |txn: TxnId, test: &dyn Fn(&Line) -> bool| lines.iter().position(|line| line.txn == txn && test(line));
     let last = |txn: TxnId, test: &dyn Fn(&Line) -> bool| lines.iter().rposition(|line| line.txn == txn && test(line));
@@ -333,9 +352,9 @@ fn edge_ends(lines: &[&Line], &Edge { from, to, dependency, ref key }: &Edge) ->
             // The next best is any read of the key. The last is any scan, since a scan also locks the gaps near its
             // keys.
             let candidates = [first(to, &locks_key), first(to, &reads_key), last(to, &scans)];
-            let mut candidates = candidates.into_iter().flatten();
-            // Take the first candidate that precedes the waiter, or else the first candidate.
-            let holder = candidates.clone().find(|holder| *holder <= waiter).or_else(|| candidates.next())?;
+            let best_guess = candidates.into_iter().flatten().next()?;
+            let best_before_waiter = candidates.into_iter().flatten().find(|holder| *holder <= waiter);
+            let holder = best_before_waiter.unwrap_or(best_guess);
             [waiter, holder]
         }
     })
@@ -355,7 +374,9 @@ fn is_about(line: &Line, key: &Key) -> bool {
     if matches!(prepared.action, Action::Insert(_)) {
         if is_sql {
             // Until an SQL insertion has a result, it may concern any row of its table.
-            return has_row.unwrap_or(prepared.table.key().id == key.index);
+            let primary_index = prepared.table.key().id;
+            let is_same_table = key.index == primary_index;
+            return has_row.unwrap_or(is_same_table);
         }
         // A short statement lists the keys that it inserts. Each of these keys consists of a single value.
         return line.statement.inserts().iter().any(|insert| *key.values == [insert.key.clone()]);

@@ -1,8 +1,10 @@
 //! Reads the records among a program's output, and sorts them into tests.
 //!
-//! The records of one test in one file form a section. An incarnation is one life of a node, from a start to the next
-//! crash. A record may name its test in the field `run`, its incarnation in `boot`, and its sequence number within that
-//! incarnation in `seq`.
+//! A record is a JSON object in which a node reports its Raft state. The records of one test in one file form a
+//! section. An incarnation is one life of a node, from a start to the next crash.
+//!
+//! A record has three optional fields that say where it belongs: `run` names the test, `boot` identifies the
+//! incarnation, and `seq` numbers the incarnation's records from 0.
 
 use super::draft::{Draft, Event, renumber};
 use super::files::{LINE_BYTES_MAX, Place};
@@ -30,8 +32,8 @@ struct Section {
     draft: Draft,
     /// The number of earlier tests in its file that have the same name.
     repetition: usize,
-    /// The `repetition` of the last test with this name in the file. Tests from two files are joined only if both files
-    /// have run the test equally often.
+    /// The highest `repetition` of this test in the file, which tells how often the file has run the test. Sections
+    /// from two files are joined only if this number is the same in both.
     last_repetition: usize,
 }
 
@@ -73,15 +75,16 @@ struct Incarnation {
 }
 
 impl Incarnation {
-    /// Advances to the node's next record, which the arguments describe. Returns how the record follows the
-    /// previous record.
+    /// Advances to the node's next record, given that record's `boot`, `seq` and test. Returns how the record follows
+    /// the previous record.
     ///
     /// Returns `None` if the line is to be ignored: it is a duplicate, or it comes from an old incarnation that the
     /// test harness has replaced but not stopped.
     fn advance(&mut self, boot: Option<u64>, sequence_number: Option<u64>, test_number: usize) -> Option<Continuity> {
         let is_new_test = test_number != self.test_number;
         // The node starts afresh in a new test, which may reuse the `boot` values of earlier tests. So forget the old
-        // values. Keep only the `boot` of the incarnation that was running until now, because it may still print lines.
+        // values. The incarnation that was running until now may still print lines, which must be ignored. So that
+        // incarnation becomes the only predecessor, unless the new incarnation has the same `boot`.
         if is_new_test && sequence_number == Some(0) {
             self.predecessors.clear();
             if let Some(last_boot) = self.boot.take()
@@ -97,21 +100,26 @@ impl Incarnation {
             return None;
         }
         let continuity = match Continuity::between(self.sequence_number, sequence_number) {
-            // The sequence numbers contradict `boot`, so they say nothing about the order.
+            // `seq` says that the node has restarted, but `boot` says that it has not.
             Continuity::Start if is_same_boot => Continuity::Unordered,
+            // `seq` continues the previous incarnation, but `boot` has changed.
             Continuity::Next | Continuity::Gap if boot != self.boot => Continuity::Unordered,
             // A test boundary lies between `seq` 0 and `seq` 1. The two lines may come from different incarnations: the
             // previous test may have printed the first line, and the new test's line with `seq` 0 may be missing.
             Continuity::Next if is_new_test && sequence_number == Some(1) => Continuity::Unordered,
             continuity => continuity,
         };
-        if boot.is_some() && !is_same_boot {
-            self.predecessors.extend(self.boot);
+        if boot.is_some()
+            && !is_same_boot
+            && let Some(previous_boot) = self.boot
+        {
+            self.predecessors.insert(previous_boot);
         }
         self.boot = boot;
         self.sequence_number = sequence_number;
         self.test_number = test_number;
-        // All records of an incarnation go to the same section. Only a new incarnation gets its section assigned anew.
+        // All records of an incarnation go to the same section. For a new incarnation, clear the section, so that
+        // `Reader::add` chooses the section of the current test.
         let is_same_incarnation = continuity == Continuity::Next || (continuity == Continuity::Gap && is_same_boot);
         if !is_same_incarnation {
             self.section = None;
@@ -176,8 +184,8 @@ impl Reader {
         }
         if index == free_index {
             let name = printed.run().or_else(|| test.clone());
-            // The first test with a name is repetition 0.
-            let repetition = *repetitions.entry(name.clone()).and_modify(|count| *count += 1).or_default();
+            let repetition = repetitions.get(&name).map_or(0, |previous| previous + 1);
+            repetitions.insert(name.clone(), repetition);
             self.sections.push(Section {
                 draft: Draft { name, ..Draft::default() },
                 repetition,
@@ -205,6 +213,7 @@ impl Reader {
                 }
                 self.file.has_title = true;
                 let section = self.file.default_section();
+                // The title names the test, unless a `Begin` marker has named it already.
                 let name = self.file.test.get_or_insert_with(|| abridged(title, NAME_MAX));
                 if let Some(index) = section {
                     self.sections[index].draft.name = Some(name.clone());
@@ -213,6 +222,7 @@ impl Reader {
         }
     }
 
+    /// Ends the current test and begins the next one, whose name may not be known yet.
     fn begin_test(&mut self, name: Option<String>) {
         self.file.test = name;
         self.file.has_title = false;
@@ -272,7 +282,8 @@ fn join(mut parts: Vec<Draft>) -> Result<Draft, SessionError> {
     let mut whole = Draft::default();
     for part in parts {
         whole.name = part.name;
-        // The id in `whole` of each of the part's nodes. `renumber` takes optional ids, but here all are `Some`.
+        // Look up the id that each of the part's nodes has in `whole`. The ids are wrapped in `Some` only because
+        // `renumber` expects options.
         let mut new_ids = Vec::with_capacity(part.nodes.len());
         for node in &part.nodes {
             new_ids.push(Some(whole.node(&node.id)?));

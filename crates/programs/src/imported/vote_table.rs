@@ -15,8 +15,8 @@ const TERMS_MAX: usize = 6;
 /// The number of lines that are left free for messages above the table, and again below it.
 const MESSAGE_LINES: u16 = 1;
 
-/// A node's part in each of its latest elections, by term. The part is the node's last action in that term:
-/// `Campaigns`, `Votes` or `Leads`.
+/// What a node did in its latest elections. Each term maps to the node's last action in that term: `Campaigns`, `Votes`
+/// or `Leads`.
 #[derive(Clone, Default)]
 pub(super) struct ElectionRoles(BTreeMap<u32, Change>);
 
@@ -39,7 +39,8 @@ impl ElectionRoles {
             // The only other change that is stored is `Campaigns`.
             _ => Chip::new(Text::key(Role::Candidate.key())).dashed(),
         };
-        Some(chip.tone(Tone::nth(term.into())))
+        let colour_of_term = Tone::nth(term.into());
+        Some(chip.tone(colour_of_term))
     }
 }
 

@@ -4,7 +4,7 @@
 
 use super::finding::{Defect, Finding};
 use super::log::Indexed;
-use super::record::{Entry as Reported, Role};
+use super::record::{Entry as ReportedEntry, Role};
 use super::replica::Replica;
 use crate::contract::abridged;
 use consistory_kernel::{ProcessId, World};
@@ -47,7 +47,7 @@ fn log_source<P: Reporting>() -> LogSource<P> {
         indices: |world, id| {
             match P::replica(world, id).map(|replica| replica.log.indices()) {
                 Some(indices) if indices.end > 0 => indices,
-                // An empty log starts at index 1.
+                // The node has no log, or its indices are `0..0`. Draw an empty log that starts at index 1.
                 _ => 1..1,
             }
         },
@@ -61,7 +61,7 @@ fn log_source<P: Reporting>() -> LogSource<P> {
     }
 }
 
-fn cell(index: u32, entry: &Reported) -> Entry {
+fn cell(index: u32, entry: &ReportedEntry) -> Entry {
     let labelled = |label| log_diagram::entry(index, label, entry.term, TERM);
     match entry.label.as_deref() {
         None => {
@@ -74,6 +74,7 @@ fn cell(index: u32, entry: &Reported) -> Entry {
         Some("") => labelled(None),
         Some(command) => {
             let mut cell = labelled(Some(Text::plain(abridged(command, LABEL_LENGTHS[0]))));
+            // For narrow cells, offer shorter labels: first drop the spaces, and then cut off more and more.
             let without_spaces = command.replace(' ', "");
             for length in LABEL_LENGTHS {
                 cell = cell.or_shorter(Text::plain(abridged(&without_spaces, length)));
@@ -98,9 +99,10 @@ pub(crate) fn logs<P: Reporting>(cx: &DiagramContext<'_, P>) -> Logs {
     let world = cx.world;
     let mut logs = log_source().logs(cx, replicas(world).map(|(id, _)| id));
     logs.focus = focus(cx);
-    if let Some(index) = logs.focus {
+    // If the figure has a focus, each row must hold the entries around that index.
+    if let Some(focus) = logs.focus {
         for log in &mut logs.logs {
-            let indices_around_focus = index.saturating_sub(Logs::WINDOW).max(logs.first_index)..index + Logs::WINDOW;
+            let indices_around_focus = focus.saturating_sub(Logs::WINDOW).max(logs.first_index)..focus + Logs::WINDOW;
             let entry_at = log_source().entry;
             log.entries = indices_around_focus.filter_map(|index| entry_at(world, log.id, index)).collect();
         }
@@ -110,8 +112,8 @@ pub(crate) fn logs<P: Reporting>(cx: &DiagramContext<'_, P>) -> Logs {
     // request.
     logs.last_request = None;
     let longest_log_end = replicas(world).map(|(_, replica)| replica.log.indices().end).max().unwrap_or(0);
-    // The index after the last one that is shown.
-    let shown_end = logs.focus.map_or(longest_log_end, |index| index + 1);
+    // The window ends at the focus, or else with the longest log. `shown_end` is the first index after the window.
+    let shown_end = logs.focus.map_or(longest_log_end, |focus| focus + 1);
     for (_, replica) in replicas(world) {
         for index in shown_end.saturating_sub(Logs::WINDOW)..shown_end {
             let Some(entry) = replica.log.reported(index) else { continue };
@@ -126,17 +128,18 @@ pub(crate) fn logs<P: Reporting>(cx: &DiagramContext<'_, P>) -> Logs {
             }
         }
     }
-    log_diagram::annotate(
-        &mut logs,
-        |_, log| vote_seats(world, log.id),
-        |id| Vec::from_iter(log_end_remark(world, id, shown_end).or_else(|| vote_remark(world, id))),
-    );
+    // Each row has at most one remark.
+    let remarks = |id| match log_end_remark(world, id, shown_end).or_else(|| vote_remark(world, id)) {
+        Some(remark) => vec![remark],
+        None => Vec::new(),
+    };
+    log_diagram::annotate(&mut logs, |_, log| vote_seats(world, log.id), remarks);
     let mut leaders: Vec<_> = leaders(world).collect();
-    // Sort the leaders by descending commit index, and only then by term. The latest leader does not always have the
-    // highest commit index: it may not have learnt of all commits yet, or a bug may have made it lose entries.
+    // Sort the leaders by descending commit index. The term only breaks ties, because the latest leader does not always
+    // have the highest commit index: it may not have learnt of all commits yet, or a bug may have made it lose entries.
     let commit_end = |id| P::replica(world, id).map(|replica| replica.state.commit_end);
     leaders.sort_by_key(|(id, term)| Reverse((commit_end(*id), *term)));
-    let boundary = |(id, _)| {
+    let boundary = |(id, _term)| {
         // A leader that has committed nothing gets no boundary.
         let commit_index = commit_end(id)?.checked_sub(1)?;
         Some(log_diagram::commit_boundary(id, commit_index))
@@ -145,7 +148,7 @@ pub(crate) fn logs<P: Reporting>(cx: &DiagramContext<'_, P>) -> Logs {
     logs
 }
 
-/// Returns the index around which the logs are shown, or `None` to show the end of the longest log.
+/// Returns the index that must stay in view, or `None` to show the end of the longest log.
 ///
 /// At the time of a violation, this is the index of the violation's entry. Otherwise, if a stale log is at least two
 /// entries longer than the latest leader's, it is the end of the leader's log.
@@ -157,8 +160,8 @@ fn focus<P: Reporting>(cx: &DiagramContext<'_, P>) -> Option<u32> {
     }
     let (leader, _) = leaders(world).max_by_key(|(_, term)| *term)?;
     let leader_log_end = P::replica(world, leader)?.log.indices().end;
-    let has_longer_log = replicas(world).any(|(_, other)| other.log.indices().end > leader_log_end + 1);
-    has_longer_log.then_some(leader_log_end)
+    let has_much_longer_log = replicas(world).any(|(_, other)| other.log.indices().end >= leader_log_end + 2);
+    has_much_longer_log.then_some(leader_log_end)
 }
 
 /// Returns a candidate's tally of votes. The tally has one placeholder (a seat) for each vote that the candidate needs.
@@ -222,10 +225,11 @@ pub(crate) fn alert<P: Reporting>(world: &World<P>, finding: &Finding) -> Alert 
     let node = finding.node;
     let Some(position) = finding.entry() else { return election_alert(finding) };
     let index = position.index;
+    // The other nodes that have the finding's entry.
     let holders = replicas(world).filter(|(id, other)| *id != node && other.log.position(index) == Some(position));
     let alert =
         log_source::<P>().alert(finding.detail(), node, index).contrasting(holders.map(|(id, _)| entry_key(id, index)));
-    let reported_fact = |heading, Indexed { index, entry }: &Indexed| entry_fact(heading, &cell(*index, entry));
+    let reported_fact = |heading, reported: &Indexed| entry_fact(heading, &cell(reported.index, &reported.entry));
     let actual = log_source().fact(world, node, index);
     match &finding.defect {
         Defect::LeaderLacks { commit, .. }
@@ -251,7 +255,8 @@ fn election_alert(finding: &Finding) -> Alert {
     let sentence = finding.detail();
     match finding.defect {
         Defect::SecondLeader { first } => {
-            // Use the built-in Raft's alert, but replace its sentence by the finding's sentence.
+            // `two_leaders` builds the built-in Raft's alert, with a sentence of its own. `reworded` replaces that
+            // sentence by the finding's sentence.
             log_evidence::two_leaders(sentence.key, [first, finding.node], TERM.of(finding.term.into()))
                 .reworded(|_| sentence)
         }

@@ -17,7 +17,8 @@ const INDEX_MAX: u32 = u32::MAX / 2;
 /// The name of the field that makes a record invalid.
 pub(crate) type InvalidField = &'static str;
 
-/// The fields of a record. They are read leniently, so that an error can name its field.
+/// The fields of a record. Each field accepts any JSON value at first. [`Self::record`] validates the values, so that
+/// an error can name the invalid field.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct Printed {
@@ -26,6 +27,7 @@ pub(crate) struct Printed {
     run: Value,
     boot: Value,
     seq: Value,
+    /// The record's time in milliseconds.
     ms: Value,
     members: Value,
     role: Value,
@@ -33,6 +35,7 @@ pub(crate) struct Printed {
     /// `None` if the field is absent. Unlike in the other fields, `null` has a meaning here: the node has not voted.
     #[serde(deserialize_with = "present")]
     vote: Option<Value>,
+    /// The log index of the first of the `entries`.
     from: Value,
     entries: Value,
     commit: Value,
@@ -108,6 +111,8 @@ impl Printed {
         find_node: impl FnOnce(&str) -> Option<ProcessId>,
     ) -> Result<Record, InvalidField> {
         let is_learner = self.role.as_str().is_some_and(|role| role.to_lowercase().ends_with("learner"));
+        // A learner does not vote. `OF_LEARNER` replaces the printed members, to tell the monitor that not all nodes
+        // vote.
         let learner_members = is_learner.then_some(Members::OF_LEARNER);
         Ok(Record {
             source,
@@ -118,7 +123,10 @@ impl Printed {
             // A snapshot of term 0 is a placeholder for no snapshot.
             snapshot: optional("snapshot", &self.snapshot, position)?.filter(|snapshot| snapshot.term > 0),
             members: learner_members.or(optional("members", &self.members, members)?),
-            vote: self.vote.as_ref().map(|value| vote(value, find_node).ok_or("vote")).transpose()?,
+            vote: match &self.vote {
+                Some(value) => Some(vote(value, find_node).ok_or("vote")?),
+                None => None,
+            },
             ..Record::default()
         })
     }
@@ -187,6 +195,7 @@ fn position(value: &Value) -> Option<Position> {
     Some(Position { index, term: term(value.get(1)?)? })
 }
 
+/// Reads a vote. A node that has not voted may print `null`, -1 or an empty string.
 fn vote(value: &Value, find_node: impl FnOnce(&str) -> Option<ProcessId>) -> Option<Vote> {
     if value.is_null() || *value == -1 || *value == "" {
         return Some(Vote::Nobody);
@@ -209,7 +218,9 @@ fn entry(value: &Value, source: Source) -> Option<Entry> {
             sorted.to_string().into()
         }
     };
-    Some(Entry { term: term(entry_term)?, label: Some(label), is_label_checked: source != Source::Shown })
+    // All copies of an entry must have the same label. This is not checked for state that comes from `node.show`.
+    let is_label_checked = source != Source::Shown;
+    Some(Entry { term: term(entry_term)?, label: Some(label), is_label_checked })
 }
 
 /// Reads the members, which are given as their number or as a list of their ids.

@@ -36,6 +36,7 @@ impl Execution {
         }
         self.plan.final_poll_rounds_left -= 1;
         let last_scans = self.plan.edits.split_off(position);
+        // Each idle client gets an extra scan, at the time and the node for which its last scan was planned.
         for (moment, edit) in &last_scans {
             if let Edit::Invoke { client, target, .. } = *edit
                 && self.is_idle(client)
@@ -55,21 +56,26 @@ impl Execution {
 fn keys_behind(calls: &[Call]) -> Vec<u32> {
     let mut acknowledged = Offsets::new();
     let mut polled = Offsets::new();
-    let raise = |offsets: &mut Offsets, key, offset: i64| {
+    let keep_highest = |offsets: &mut Offsets, key, offset: i64| {
         let highest = offsets.entry(key).or_insert(offset);
         *highest = offset.max(*highest);
     };
     for call in calls {
         match (&call.op, call.result()) {
             (Op::Log(LogOp::Send { key, .. }), Some((_, Value::Number(offset)))) => {
-                raise(&mut acknowledged, *key, *offset);
+                keep_highest(&mut acknowledged, *key, *offset);
             }
             (Op::Log(LogOp::Poll(..)), Some((_, result))) => {
-                records(result).for_each(|record| raise(&mut polled, record.key, record.offset));
+                records(result).for_each(|record| keep_highest(&mut polled, record.key, record.offset));
             }
             _ => {}
         }
     }
-    let is_behind = |(key, offset): &(&u32, &i64)| polled.get(key).is_none_or(|reached| reached < *offset);
-    acknowledged.iter().filter(is_behind).map(|(key, _)| *key).collect()
+    let mut keys = Vec::new();
+    for (key, highest_acknowledged) in &acknowledged {
+        if polled.get(key).is_none_or(|highest_polled| highest_polled < highest_acknowledged) {
+            keys.push(*key);
+        }
+    }
+    keys
 }

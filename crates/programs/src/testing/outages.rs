@@ -68,12 +68,13 @@ impl Trial {
 impl Outage<'_> {
     fn is_ended_by(&self, edit: &Edit) -> bool {
         match (self.edit, edit) {
-            // `Calm` ends all faults, and a new partition replaces the previous one.
-            (_, Edit::Calm) | (Edit::Partition(_), Edit::Partition(_) | Edit::Heal) | (Edit::Cut(..), Edit::Heal) => {
-                true
-            }
             (Edit::Cut(from, to), Edit::Mend(mended_from, mended_to)) => from == mended_from && to == mended_to,
             (Edit::Crash(node, _), Edit::Restart(restarted)) => node == restarted,
+            // A new partition replaces the previous partition.
+            (_, Edit::Partition(_)) => matches!(self.edit, Edit::Partition(_)),
+            (_, Edit::Heal) => matches!(self.edit, Edit::Partition(_) | Edit::Cut(..)),
+            // `Calm` ends all faults.
+            (_, Edit::Calm) => true,
             _ => false,
         }
     }
@@ -90,7 +91,8 @@ impl Outage<'_> {
 /// Describes the outage that an edit starts. Returns `None` if the edit starts no outage.
 fn outage_text(config: &Config, edit: &Edit) -> Option<Text> {
     let name = |id: &ProcessId| config.names().name(*id);
-    // The process of the built-in services, such as `lin-kv`, is on every side of a partition, so it is not listed.
+    // Formats one side of a partition, such as `{n0 n1}`. The process of the built-in services, such as `lin-kv`, is on
+    // every side, so it is not listed.
     let side = |group: &Vec<ProcessId>| {
         let nodes: Vec<_> = group.iter().filter(|id| Some(**id) != config.services()).map(name).collect();
         format!("{{{}}}", nodes.join(" "))

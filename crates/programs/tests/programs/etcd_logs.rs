@@ -5,6 +5,7 @@
 
 use crate::english;
 use crate::raft_logs::{notes, read};
+use consistory_kernel::MS;
 use consistory_programs::RaftLogs;
 use serde_json::json;
 
@@ -42,9 +43,18 @@ fn zap(second: &str, message: &str) -> String {
     format!("{{\"level\":\"info\",\"ts\":\"2026-03-04T18:00:{second}+0800\",\"msg\":\"{message}\"}}\n")
 }
 
-/// The plain format of older etcd versions.
-fn text(second: &str, message: &str) -> String {
+/// The plain format of older etcd versions. Its times have microseconds, hence the three extra zeros.
+fn plain(second: &str, message: &str) -> String {
     format!("2026-03-04 10:00:{second}000 I | raft: {message}\n")
+}
+
+/// journalctl's JSON format, whose times are microseconds since 1970.
+fn journal_json(second: &str, message: &str) -> String {
+    // 2026-03-04 10:00:00 UTC, in seconds since 1970.
+    const TEN_O_CLOCK: u64 = 1_772_618_400;
+    let milliseconds: u64 = second.replace('.', "").parse().unwrap();
+    let time = TEN_O_CLOCK * 1_000_000 + milliseconds * 1_000;
+    json!({ "__REALTIME_TIMESTAMP": time.to_string(), "MESSAGE": message }).to_string() + "\n"
 }
 
 fn log(lines: &[(&str, &str)], format: Format) -> String {
@@ -62,7 +72,7 @@ fn leaders(logs: &RaftLogs) -> Vec<String> {
 fn every_format_gives_the_same_leaders() {
     let formats: [Format; 7] = [
         zap,
-        text,
+        plain,
         // All entries pasted into one line.
         |second, message| zap(second, message).replace('\n', " "),
         // journalctl's prefix before zap's JSON.
@@ -71,12 +81,7 @@ fn every_format_gives_the_same_leaders() {
         |second, message| format!("Mar  4 10:00:{second}000 host etcd[71]: {message}\r\n"),
         // Docker's JSON log.
         |second, message| json!({ "log": zap(second, message), "stream": "stderr" }).to_string() + "\n",
-        |second, message| {
-            // journalctl's JSON, whose times are microseconds since 1970. 10:00:00 UTC is second 1772618400, so the
-            // time "06.250" becomes 17726184 06250 000.
-            let time = format!("17726184{}000", second.replace('.', ""));
-            json!({ "__REALTIME_TIMESTAMP": time, "MESSAGE": message }).to_string() + "\n"
-        },
+        journal_json,
     ];
     for format in formats {
         let logs = read(&[&log(VOTER, format), &log(SUCCESSOR, format)]);
@@ -92,7 +97,8 @@ fn one_members_log_also_reveals_what_the_other_members_did() {
     assert!(notes(&logs.runs[0]).contains("no lines from n1, n3"));
     consistory_programs::register();
     let mut session = logs.runs[0].open().unwrap().session;
-    crate::seek(session.as_mut(), 9_000);
+    let after_last_line_ms = 9_000;
+    crate::seek(session.as_mut(), after_last_line_ms);
     let walkthrough = crate::raft_state::walkthrough(session.as_ref());
     assert!(walkthrough.contains("n2 loses its connection to the leader n1"), "{walkthrough}");
 }
@@ -102,7 +108,7 @@ fn rotated_overlapping_and_reversed_files_are_put_in_order() {
     let earlier_file = log(&SUCCESSOR[..7], zap);
     let overlapping_later_file = log(&SUCCESSOR[4..], zap);
     assert_eq!(leaders(&read(&[&overlapping_later_file, &earlier_file])), LEADERS);
-    let reversed_file: String = log(SUCCESSOR, text).split_inclusive('\n').rev().collect();
+    let reversed_file: String = log(SUCCESSOR, plain).split_inclusive('\n').rev().collect();
     assert_eq!(leaders(&read(&[&reversed_file])), LEADERS);
 }
 
@@ -111,7 +117,8 @@ fn a_vote_precedes_its_receipt_within_a_millisecond() {
     // c3 votes at the same logged time at which b2 receives the vote and wins. Nine unrelated lines are put before c3's
     // log, so that sorting by line number would put the vote last.
     let padded_voter_log = "other\n".repeat(9) + &log(VOTER, zap);
-    let logs = read(&[&log(&SUCCESSOR[6..], zap), &padded_voter_log]);
+    let second_election = &SUCCESSOR[6..];
+    let logs = read(&[&log(second_election, zap), &padded_voter_log]);
     let run = &logs.runs[0];
     let elected_at = run.tenures()[0].time;
     let line_before_election = run.lines_at(elected_at - 1).next().unwrap();
@@ -121,17 +128,17 @@ fn a_vote_precedes_its_receipt_within_a_millisecond() {
 #[test]
 fn two_leaders_are_reported_unless_a_line_is_truncated_or_a_new_cluster_starts() {
     let read_with_appended = |messages: &[&str]| {
-        let appended: String = messages.iter().map(|message| text("09.000", message)).collect();
-        read(&[&(log(SUCCESSOR, text) + &appended)])
+        let appended: String = messages.iter().map(|message| plain("09.000", message)).collect();
+        read(&[&(log(SUCCESSOR, plain) + &appended)])
     };
     assert_eq!(
         read_with_appended(&["c3 became leader at term 13"]).runs[0].violation().unwrap().rule,
         "election-safety"
     );
-    // The last line has lost its final digit: its term is really 120.
+    // The second appended line has lost its final digit: its term is really 120.
     let cut = read_with_appended(&["b2 became candidate at term 120", "b2 became leader at term 12"]);
     assert!(cut.runs[0].violation().is_none() && cut.lines.damaged == 1);
-    // The first line has lost its final digit. The second line reveals that the term is really 131.
+    // The first appended line has lost its final digit. The second line reveals that the term is really 131.
     let first_cut = read_with_appended(&["c3 became leader at term 13", "c3 became follower at term 131"]);
     assert!(first_cut.runs[0].violation().is_none());
     // Term 0 marks the start of a new cluster, which is a run of its own.
@@ -142,7 +149,7 @@ fn two_leaders_are_reported_unless_a_line_is_truncated_or_a_new_cluster_starts()
 #[test]
 fn logs_of_several_days_fit_a_run() {
     // The first three lines are three days older than the others. The run must still last less than 20 seconds.
-    let logs = read(&[&(log(&SUCCESSOR[..3], text).replace("03-04", "03-01") + &log(&SUCCESSOR[3..], text))]);
+    let logs = read(&[&(log(&SUCCESSOR[..3], plain).replace("03-04", "03-01") + &log(&SUCCESSOR[3..], plain))]);
     assert_eq!(leaders(&logs), LEADERS);
-    assert!(logs.runs[0].tenures()[1].time < 20_000_000 && notes(&logs.runs[0]).contains("shortens each pause"));
+    assert!(logs.runs[0].tenures()[1].time < 20_000 * MS && notes(&logs.runs[0]).contains("shortens each pause"));
 }

@@ -26,8 +26,8 @@ fn run(mut bridge: Bridge, mut serve: impl FnMut(Time, &Value) -> Option<Value>)
     bridge.judge()
 }
 
-/// Prepares a run in which the machine lags throughout `period`, as a series of lags that each last `length`. Both
-/// arguments are in milliseconds.
+/// Prepares a run in which the machine lags throughout `period`, as a series of lags that each last `length`. `period`
+/// and `length` are in milliseconds.
 fn lagging(settings: &str, period: Range<Time>, length: Time) -> Bridge {
     let mut bridge = Bridge::new(&options(settings));
     for start in period.step_by(length.try_into().unwrap()) {
@@ -56,7 +56,7 @@ fn echo() -> impl FnMut(Time, &Value) -> Option<Value> {
 }
 
 /// Returns a server for `broadcast` whose reads lack each message for `delay` milliseconds.
-fn late_set(delay: Time) -> impl FnMut(Time, &Value) -> Option<Value> {
+fn slow_broadcast(delay: Time) -> impl FnMut(Time, &Value) -> Option<Value> {
     let mut added = Vec::new();
     move |now, body| {
         if let Some(message) = body["message"].as_u64() {
@@ -72,11 +72,11 @@ fn lag_must_explain_every_timeout() {
     for availability in ["total", "0.99"] {
         let settings = format!("time-limit=8 client-timeout=1 availability={availability}");
         // The nodes are silent from 2 s to 5 s, so the requests of that time run into timeouts.
-        let check = |period, length| verdict(&run(lagging(&settings, period, length), echo_except(2_000..5_000)));
-        assert_eq!(check(2_000..6_000, 500), "undecided");
-        let lag_ends_too_early = check(2_000..3_500, 500);
-        let lag_begins_too_late = check(6_000..8_000, 2_000);
-        let lags_are_too_short = check(0..8_000, 8);
+        let with_lags = |period, length| verdict(&run(lagging(&settings, period, length), echo_except(2_000..5_000)));
+        assert_eq!(with_lags(2_000..6_000, 500), "undecided");
+        let lag_ends_too_early = with_lags(2_000..3_500, 500);
+        let lag_begins_too_late = with_lags(6_000..8_000, 2_000);
+        let lags_are_too_short = with_lags(0..8_000, 8);
         assert_eq!([lag_ends_too_early, lag_begins_too_late, lags_are_too_short], ["failed"; 3]);
     }
 }
@@ -95,7 +95,7 @@ fn lag_explains_a_missed_deadline_if_it_takes_most_of_the_time() {
         let bridge = |settings| lagging(settings, period.clone(), length);
         // The nodes never respond, not even to `init`.
         assert_eq!(verdict(&run(bridge(""), |_, _| None)), expected, "init");
-        assert_eq!(verdict(&run(bridge("workload=broadcast"), late_set(60_000))), expected, "broadcast");
+        assert_eq!(verdict(&run(bridge("workload=broadcast"), slow_broadcast(60_000))), expected, "broadcast");
         // This `kafka` server acknowledges every send, but its polls never return a message.
         let empty_log = |_, body: &Value| Some(json!({ "offset": body["msg"], "msgs": {}, "offsets": {} }));
         // The repeated final polls double the time that a node has, so the lags are doubled too.
@@ -109,7 +109,7 @@ fn lag_is_subtracted_from_stable_latencies() {
     for name in ["max-stable-latency", "max-median-stable-latency"] {
         let check = |budget, period| {
             let settings = format!("workload=broadcast rate=100 {name}={budget}");
-            verdict(&run(lagging(&settings, period, 20), late_set(300)))
+            verdict(&run(lagging(&settings, period, 20), slow_broadcast(300)))
         };
         // Each message takes 300 ms to appear. The budget is in milliseconds too.
         let within_budget = check(300, 0..0);
@@ -124,6 +124,7 @@ fn lag_is_subtracted_from_stable_latencies() {
 
 #[test]
 fn lag_never_explains_a_wrong_or_malformed_response() {
+    // The nodes answer every request with the same fields, which is wrong in each of these workloads.
     for (workload, body) in [
         ("echo", json!({})),
         ("unique-ids", json!({ "id": 1 })),
@@ -148,11 +149,12 @@ fn transactions_are_replayed() {
 
 #[test]
 fn requests_wait_for_a_client_and_a_low_rate_is_reported() {
-    // At 500 requests per second, the only client is busy half of the time. Most of the 1,000 planned requests are
-    // still sent, because a request waits until the client is free.
     let figures = |silence| run(Bridge::new(&options("node-count=1 rate=500")), echo_except(silence)).figures;
+    // At 500 requests per second, a request is often due while the only client is still busy. The request then waits
+    // for the client instead of being skipped. So more than 880 of the 1,000 planned requests are sent.
     let fast = figures(0..0);
     assert!(fast.requests() > 880 && fast.low_rate().is_none(), "{}", fast.requests());
+    // If the node stops responding, the client is blocked and the actual rate falls.
     assert!(english(&figures(1_000..2_000).low_rate().unwrap()).contains("instead of 500.0"));
 }
 
@@ -167,7 +169,8 @@ fn flooded(output: &Output, copies: usize) -> Bridge {
 
 #[test]
 fn a_run_continues_after_its_recording_has_grown_too_large() {
-    // 161 ignored responses of 1 MiB each exceed the size limit of a recording.
+    // The client ignores these responses, but they are recorded. At 1 MiB each, 161 copies make the recording too
+    // large.
     let late_response = json!({ "src": "n0", "dest": "c1", "body": { "in_reply_to": 0, "text": "x".repeat(1 << 20) } });
     let trial = run(flooded(&Output::Stdout(late_response.to_string()), 161), echo());
     assert!(trial.failure.is_none() && trial.figures.ok > 10 && trial.recording().is_none());
@@ -180,7 +183,7 @@ fn the_last_logs_before_an_exit_survive_the_limit() {
     bridge.receive(0, ProcessId(0), Output::Stderr("Traceback".to_owned()));
     bridge.receive(0, ProcessId(0), Output::Exit("exit status: 1".to_owned()));
     let trial = bridge.judge();
-    // The dropped lines cause no simulated events.
+    // A dropped line causes no simulated event, so the run has fewer than two events per written line.
     assert!(trial.figures.events < 2 * 9_000);
     assert_eq!(&*trial.failure.unwrap().logs.last().unwrap().text, "Traceback");
 }

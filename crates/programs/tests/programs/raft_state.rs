@@ -17,14 +17,14 @@ pub(crate) fn walkthrough(session: &dyn Session) -> String {
     steps_until(run, run.now()).iter().map(|step| sentence(step.text()) + "\n").collect()
 }
 
-/// Returns the Raft solution with the JavaScript `call` appended. The solution's own call of `node.reportRaft` is
-/// disabled, by turning it into `void (…)`.
+/// Returns the Raft solution with the JavaScript `call` appended. The solution's own call `node.reportRaft(…)` is
+/// replaced by `void (…)`, which does nothing.
 fn reporting(call: &str) -> String {
     solution("raft").replace("node.reportRaft(", "void (") + call
 }
 
 #[test]
-fn a_violation_names_its_handler_and_its_steps() {
+fn a_violation_names_the_faulty_handler_and_the_steps_that_led_to_it() {
     // The faulty leader takes any acknowledgement to mean that the follower has its whole log.
     let source = solution("raft").replace("Math.max(matchIndex[src], index)", "log.length");
     let test = complete(&source, &[options(&format!("{CLUSTER} rate=100 time-limit=1"))]);
@@ -102,6 +102,7 @@ fn a_placeholder_and_copied_entries_are_understood() {
 
 #[test]
 fn a_wrong_or_partial_state_in_node_show_does_not_fail_a_correct_program() {
+    // Returns a correct Raft that passes `fields` to `node.show` every 20 ms.
     let showing =
         |fields: &str| reporting(&format!("setInterval(() => node.show({{ {fields}, committed: commitIndex }}), 20);"));
     assert_verdict(&showing("role: 'leader', term: 1, log"), CLUSTER, "passed");
@@ -109,10 +110,10 @@ fn a_wrong_or_partial_state_in_node_show_does_not_fail_a_correct_program() {
         let session = run(&showing(&format!("role, term: currentTerm, log: {log}")), CLUSTER, 2_000);
         Inspection::of(session.as_ref()).unwrap().is_raft()
     };
+    assert!(is_shown_as_raft("log"));
     // A program that shows only the end of its log is not drawn as Raft.
-    assert!(
-        is_shown_as_raft("log") && !is_shown_as_raft("log.slice(-3)") && !is_shown_as_raft("log.slice(commitIndex)")
-    );
+    assert!(!is_shown_as_raft("log.slice(-3)"));
+    assert!(!is_shown_as_raft("log.slice(commitIndex)"));
 }
 
 #[test]
@@ -120,11 +121,12 @@ fn the_records_of_processes_are_checked_and_recorded() {
     let mut bridge = Bridge::new(&options(CLUSTER));
     bridge.advance(0);
     // Both nodes claim to lead term 1. Their lines are long, to test that records are not cut off like ordinary logs.
-    // `entries` ends with a comma, so one more entry, `1`, follows it below.
-    let entries = "[1,\"a long command\"],".repeat(200);
+    let entries_with_commands = r#"[1,"a long command"],"#.repeat(200);
+    let entry_with_only_a_term = "1";
+    let entries = entries_with_commands + entry_with_only_a_term;
     for node in 0..2 {
         let line =
-            format!(r#"INFO {{"raft":"n{node}","seq":0,"from":1,"entries":[{entries}1],"role":"leader","term":1}}"#);
+            format!(r#"INFO {{"raft":"n{node}","seq":0,"from":1,"entries":[{entries}],"role":"leader","term":1}}"#);
         bridge.receive(10, ProcessId(node), Output::Stderr(line));
     }
     let (trial, recording) = bridge.finish();

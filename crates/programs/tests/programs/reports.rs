@@ -13,10 +13,16 @@ const CRASHES: &str = "nemesis=kill nemesis-interval=0.3 client-timeout=0.1";
 fn report(trial: &Trial) -> String {
     let failure = trial.failure.as_ref().expect("the run fails");
     let explanation = trial.explanation();
-    let texts = [&failure.text].into_iter().chain(&failure.details).chain(&explanation.findings);
-    let texts = texts.chain(explanation.clues.iter().map(|clue| &clue.text)).chain(&explanation.faults);
-    let logs = explanation.logs.iter().map(|log| format!("log: {}", log.text));
-    texts.chain(&failure.strictness()).map(english).chain(logs).collect::<Vec<_>>().join("\n")
+    let mut lines = vec![english(&failure.text)];
+    lines.extend(failure.details.iter().map(english));
+    lines.extend(explanation.findings.iter().map(english));
+    lines.extend(explanation.clues.iter().map(|clue| english(&clue.text)));
+    lines.extend(explanation.faults.iter().map(english));
+    if let Some(strictness) = failure.strictness() {
+        lines.push(english(&strictness));
+    }
+    lines.extend(explanation.logs.iter().map(|log| format!("log: {}", log.text)));
+    lines.join("\n")
 }
 
 /// Asserts that a report contains all parts, and that it mentions Maelstrom only if one of the parts does.
@@ -54,8 +60,8 @@ fn gossiping(send: &str, receive: &str) -> String {
     )
 }
 
-/// Runs processes that log each message they get, and answer it with the lines that `handle` returns. Returns the trial
-/// and its recording.
+/// Runs processes that answer each message with the lines that `handle` returns. They also log the message's field
+/// `message`, as in "got 12.". Returns the trial and its recording.
 fn processes(settings: &str, mut handle: impl FnMut(&Value) -> Vec<String>) -> (Trial, String) {
     let mut bridge = Bridge::new(&options(settings));
     while let Some(now) = bridge.next_time() {
@@ -108,6 +114,7 @@ fn a_failed_request_has_its_reason_and_logs() {
         // A long error text is shortened, but keeps its end.
         ("node.reply(request, { type: 'error', code: 13, text: '栈'.repeat(999) + 'End' })", "栈End\""),
         ("", "no response came within 200ms"),
+        // The reported time includes the network's latency.
         ("setTimeout(() => node.reply(request, ok), 300)", "after 305ms, but a client waits only 200ms"),
         ("node.send(request.src, ok)", "ignored what n0 sent in line 1"),
         ("node.send(request.src, { type: 'other' })", "ignored what n0 sent in line 1"),
@@ -153,13 +160,18 @@ fn a_lost_element_is_recognised_in_usual_formats() {
         ("tell({ message })", "seen.add(body.message)"),
         ("tell({ all: { [message]: true } })", "for (const key in body.all) seen.add(+key)"),
         ("tell({ pairs: [[-1, String(message)]] })", "seen.add(+body.pairs[0][1])"),
-        // The periodic messages do arrive. They contain the element's number by coincidence, in `round` and `msg_id`,
-        // and must not be taken for copies of the element.
+        // This program also sends unrelated messages every 400 ms, which arrive once the partition heals. Their fields
+        // `round` and `msg_id` can equal the element by coincidence. The trace must not take them for copies of the
+        // element.
         (
-            "tell({ message }); setInterval(() => [message, -1].forEach((round) => tell({ round, msg_id: message })), 400)",
+            "tell({ message }); setInterval(() => { \
+                tell({ round: message, msg_id: message }); \
+                tell({ round: -1, msg_id: message }); \
+            }, 400)",
             "if ('message' in body) seen.add(body.message)",
         ),
     ] {
+        // Line 2 of the program is `tell`. The sides of the partition are listed as in "{n0 n1}".
         let parts = ["in one message to", "A partition drops", "in line 2", "was partitioned: {n", "log: sending"];
         check(&gossiping(send, receive), &format!("workload=broadcast {PARTITIONS}"), &parts);
     }
@@ -168,11 +180,12 @@ fn a_lost_element_is_recognised_in_usual_formats() {
 #[test]
 fn a_trace_says_where_an_element_stopped() {
     let store = "seen.add(body.message)";
+    let single_crashing_node = format!("node-count=1 {CRASHES}");
     // The first two columns are the arguments of `gossiping`. Where one is empty, the nodes do nothing at that point.
     for (send, receive, settings, expected) in [
         ("", "", "", "sent no message to any node"),
         ("tell({ message })", "", "", "which did not crash afterwards"),
-        ("tell({ message })", store, &*format!("node-count=1 {CRASHES}"), "n0 then crashed"),
+        ("tell({ message })", store, single_crashing_node.as_str(), "n0 then crashed"),
         ("tell({ message }, [node.peers[0]])", store, "node-count=3", "in no message to n1"),
         ("tell({ message }); tell({ message })", store, PARTITIONS, "in 2 messages"),
         ("tell({ message })", store, "latency=5000", "still on its way"),
@@ -194,7 +207,8 @@ fn a_constant_field_is_not_mistaken_for_a_copy_of_the_element() {
             first = message.cloned();
         }
         let mut lines = copy_once(&mut seen, request, &json!(first));
-        if message == first.as_ref() {
+        let is_first_element = message == first.as_ref();
+        if is_first_element {
             lines.retain(|line| !line.contains("copy"));
         }
         lines
@@ -269,12 +283,13 @@ fn a_failure_that_maelstrom_would_accept_says_so() {
     for (workload, read, expected) in [
         ("g-set", "value: [...all, ...all]", "overlooks duplicates"),
         ("g-set", "value: ['1']", "ignores elements"),
-        // Responds with an error after 2.5 s, which affects only the final read.
+        // After 2.5 s, the spread turns the response into an error. This affects only the final read.
         ("g-set", "value: all, ...(performance.now() > 2500 && { type: 'error', code: 11 })", "skips a final read"),
         ("g-set", "", "logs a malformed response"),
         ("g-counter", "value: performance.now() < 1000 ? -1 : 0", "checks only the final reads"),
         ("lin-kv", "type: 'error', code: 20", "does not check whether errors 20"),
     ] {
+        // The program acknowledges `add` and `write`, and refuses `cas` with error 11.
         let source = format!(
             "const all = [];
             for (const type of ['add', 'write', 'cas']) node.on(type, (request) => {{

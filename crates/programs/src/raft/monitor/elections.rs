@@ -26,7 +26,8 @@ struct Ballot {
 impl NodeKnowledge {
     /// Returns whether the records show everything that the node did in a term, including its vote.
     fn has_fully_reported(&self, term: u32) -> bool {
-        let is_vote_known = self.unknown_votes_through < term;
+        // In the terms up to `unknown_votes_through`, the node may have cast a vote that no record shows.
+        let is_vote_known = term > self.unknown_votes_through;
         // A term is settled once the node has finished with it and has reported all its actions.
         let is_term_settled = term < self.settled_below;
         is_vote_known && is_term_settled
@@ -34,8 +35,8 @@ impl NodeKnowledge {
 }
 
 pub(super) fn check_term(report: &Report<'_>) -> Check {
-    match report.update.before.term.zip(report.state.term) {
-        Some((before, term)) if term < before => report.blame(Defect::LowerTerm { before }),
+    match (report.update.before.term, report.state.term) {
+        (Some(before), Some(term)) if term < before => report.blame(Defect::LowerTerm { before }),
         _ => Ok(()),
     }
 }
@@ -76,19 +77,23 @@ impl Monitor {
 
     pub(super) fn count_vote(&mut self, report: &Report<'_>) {
         let Some((term, candidate)) = self.new_vote(report) else { return };
+        // Only the node's first firm vote in a term counts.
+        if self.firm_vote(term, report.node).is_some() {
+            return;
+        }
         // A program may print a line after it has raised its term but before it has reset its vote. An unchanged
-        // vote in a printed line may therefore be left over from the previous term. The vote counts as firm only if its
-        // candidate is known to campaign in the new term.
+        // vote in a printed line may therefore be left over from the previous term.
         let may_be_from_previous_term =
             report.record.source == Source::Printed && report.update.before.vote == report.state.vote;
+        // A vote that may be left over is still firm if its candidate is known to campaign in the new term.
         let is_candidate_campaigning = match report.state.role {
+            // The voter is campaigning itself, so only a vote for itself fits the new term.
             Some(Role::Candidate) => candidate == report.node,
+            // Any other node is known to campaign once it has firmly voted for itself.
             _ => self.firm_vote(term, candidate) == Some(candidate),
         };
         let is_firm = is_candidate_campaigning || !may_be_from_previous_term;
-        if self.firm_vote(term, report.node).is_none() {
-            self.election_mut(term).ballots.push(Ballot { voter: report.node, candidate, is_firm });
-        }
+        self.election_mut(term).ballots.push(Ballot { voter: report.node, candidate, is_firm });
     }
 
     /// Notes that a node may have crashed before it could persist and send its vote.
@@ -110,16 +115,17 @@ impl Monitor {
         }
         let candidate_replica = &self.nodes[candidate.index()].replica;
         // The voter has judged the candidate's log as it was when the candidate asked for votes. That log cannot change
-        // until the term has a leader, so until then the candidate's current log can be compared instead.
+        // until the term has a leader, so until then the candidate's current log can be compared instead. The
+        // current log is known only with `Source::Script`, which reports every node's state after every event.
         let is_comparable = report.record.source == Source::Script
             && self.leader(term).is_none()
             && candidate_replica.state.role == Some(Role::Candidate)
             && candidate_replica.state.term == Some(term);
         let voter_log = &self.nodes[report.node.index()].replica.log;
-        match voter_log.last().zip(candidate_replica.log.last()) {
+        match (voter_log.last(), candidate_replica.log.last()) {
             // A smaller last position means that the candidate's log is less up to date.
-            Some((own, theirs)) if is_comparable && theirs < own => {
-                report.blame(Defect::VoteForStaleLog { candidate, own, theirs })
+            (Some(voter_last), Some(candidate_last)) if is_comparable && candidate_last < voter_last => {
+                report.blame(Defect::VoteForStaleLog { candidate, own: voter_last, theirs: candidate_last })
             }
             _ => Ok(()),
         }

@@ -1,5 +1,7 @@
-//! Repeats checks whose result may still change. A check is open if it may have passed only because some node had not
-//! yet reported everything that it did in the term. The open checks are repeated whenever a node leaves a term.
+//! Repeats checks whose result may still change.
+//!
+//! A check can pass merely because some node has not yet reported everything that it did in the term. The check then
+//! stays open. The open checks are repeated whenever a node leaves a term.
 
 use super::{Check, Monitor, Report};
 use crate::raft::finding::Commit;
@@ -12,8 +14,11 @@ const OPEN_MAX: usize = 16;
 
 #[derive(Clone)]
 pub(super) enum OpenCheck {
+    /// Checks that a node's second vote in one term is harmless.
     SecondVote(SecondVote),
+    /// Checks that a majority can have voted for the leader.
     Election { leader: ProcessId, term: u32 },
+    /// Checks that a majority can have stored the committed entry.
     Commit(Commit),
 }
 
@@ -44,6 +49,7 @@ impl Monitor {
         if report.record.source == Source::Printed {
             self.open.retain(|earlier| !check.covers(earlier));
             self.open.push(check);
+            // Drop the oldest checks if there are too many.
             let excess = self.open.len().saturating_sub(OPEN_MAX);
             self.open.drain(..excess);
         }

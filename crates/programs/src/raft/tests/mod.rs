@@ -2,6 +2,7 @@
 //! mutants, which are variants with a deliberate bug.
 
 mod feed;
+// The code that users copy into their own Raft to print its state.
 #[path = "../../../../../starters/raft-report/report.rs"]
 mod snippet;
 
@@ -20,7 +21,7 @@ use feed::{Line, Observed, lines};
 const RUNS: u64 = 100;
 /// The empty bit set of mutants, which selects the correct protocol.
 const NO_MUTANTS: u32 = 0;
-/// The step by which the nodes' clocks differ, in milliseconds. Each clock is zero, one or two steps ahead.
+/// Each node's clock is ahead of the simulated time by zero, one or two times this many milliseconds.
 const CLOCK_SKEW_MS: u64 = 1_700;
 
 fn spec<P: Observed>() -> &'static consistory_protocol_api::AnySpec {
@@ -29,8 +30,7 @@ fn spec<P: Observed>() -> &'static consistory_protocol_api::AnySpec {
 
 fn random_run<P: Observed>(seed: u64, mutants: u32) -> Run {
     let mut injector = FaultInjector::new(spec::<P>(), seed, mutants, DiskFaults::Kept);
-    // Never stop early.
-    injector.inject(&|_| false);
+    injector.inject(&|_world| false); // The closure says whether to stop early.
     injector.into_run()
 }
 
@@ -52,8 +52,8 @@ fn check_in_order(lines: &[Line], nodes: u16) -> Monitor {
 fn check_as_files(lines: &[Line], nodes: u16, damage: impl Fn(usize, &Line) -> &str) -> Option<crate::LoggedViolation> {
     let mut texts = vec![String::new(); nodes.into()];
     for (number, line) in lines.iter().enumerate() {
-        let steps_ahead = u64::from(line.node.0 % 3);
-        let time = line.time / MS + CLOCK_SKEW_MS * steps_ahead;
+        let skew_factor = u64::from(line.node.0 % 3);
+        let time = line.time / MS + CLOCK_SKEW_MS * skew_factor;
         // Replace the line's real time by the simulated time. For example, `"ms":987` becomes `"ms":5,"real":987`, and
         // the reader ignores the field `real`.
         texts[line.node.index()] += &damage(number, line).replace("\"ms\"", &format!("\"ms\":{time},\"real\""));
@@ -79,7 +79,7 @@ fn assert_no_alarm<P: Observed>(expected_parts: &[&str]) {
         let skewed = check_as_files(&lines, nodes, |_, line| &line.text);
         assert!(skewed.is_none(), "seed {seed}, with skew: {skewed:?}");
         // Damage the files in a way that varies with the seed. In every group of `period` lines, one line is lost and
-        // one is cut off.
+        // one loses its last three characters. The period is between 3 and 42.
         let period = usize::try_from(3 + seed % 40).unwrap();
         // One node loses its whole file, and one loses the second half. For some seeds these ids are beyond the last
         // node, so that no node is affected.
@@ -99,22 +99,28 @@ fn assert_no_alarm<P: Observed>(expected_parts: &[&str]) {
         });
         assert!(damaged.is_none(), "seed {seed}, with gaps: {damaged:?}");
     }
-    let are_runs_too_few_for_all_features = runs < RUNS;
-    assert!(unseen.is_empty() || are_runs_too_few_for_all_features, "no run has {unseen:?}");
+    // With fewer runs than usual, a feature may be missing by chance.
+    if runs >= RUNS {
+        assert!(unseen.is_empty(), "no run has {unseen:?}");
+    }
 }
 
 #[test]
 fn raft_raises_no_alarm() {
-    // The runs include a snapshot, a no-op, and a program that counts from 0 and has committed nothing.
-    assert_no_alarm::<Raft>(&["\"snapshot\":[", "NoOp", "\"commit\":-1"]);
+    let snapshot = r#""snapshot":["#;
+    let no_op = "NoOp";
+    // A program that counts from 0 prints -1 until it has committed an entry.
+    let nothing_committed = r#""commit":-1"#;
+    assert_no_alarm::<Raft>(&[snapshot, no_op, nothing_committed]);
 }
 
 /// The pre-candidates of this Raft are reported as candidates that keep their term and vote, as many programs would
 /// report them.
 #[test]
 fn raft_with_pre_vote_and_membership_changes_raises_no_alarm() {
-    // The runs include a configuration from which node 1 is missing.
-    assert_no_alarm::<RaftProduction>(&["members\":[0,2"]);
+    // A list of members that begins with the nodes 0 and 2 shows that the membership has changed.
+    let members_without_node_1 = r#"members":[0,2"#;
+    assert_no_alarm::<RaftProduction>(&[members_without_node_1]);
 }
 
 fn first_broken_rule<P: Observed>(run: Run) -> Option<Rule> {
@@ -131,7 +137,9 @@ fn broken_rule<P: Observed>(mutant: &str) -> Option<Rule> {
     let target = SearchTarget::for_mutants(spec, mutants, DiskFaults::Kept);
     let search_result = find_counterexample(spec, target, |runs| runs < IncrementalSearch::RUNS_MAX);
     let counterexample = search_result.catch?.run;
-    // The built-in monitor knows of a commit before any node does, so the run must go on until the records show it.
+    // The counterexample ends as soon as the simulator detects the violation. The simulator knows of a commit before
+    // any node does, but the monitor under test sees only the nodes' records. So let the run go on for two more
+    // seconds.
     let continued = Run { until: counterexample.until + 2_000 * MS, ..counterexample };
     let random_runs = (1..=RUNS).map(|seed| random_run::<P>(seed, mutants));
     std::iter::once(continued).chain(random_runs).find_map(first_broken_rule::<P>)
@@ -186,6 +194,8 @@ fn wrong_quorums_are_found_under_membership_changes() {
 #[test]
 fn each_rule_has_its_texts() {
     for key in Rule::PROPERTIES.iter().flat_map(|rule| [rule.name, rule.says]) {
-        assert!(crate::WORDS.template("en", key).or(template(Language::English, key)).is_some(), "{key}");
+        let in_this_crate = crate::WORDS.template("en", key);
+        let in_session_crate = template(Language::English, key);
+        assert!(in_this_crate.is_some() || in_session_crate.is_some(), "{key}");
     }
 }

@@ -1,7 +1,8 @@
-//! [`Explanation`]: what happened where a failure began, which may be long before a response shows it.
+//! [`Explanation`]: the events that caused a failure. They may happen long before a response reveals the failure.
 //!
-//! To follow a missing update, the module `traffic` executes the run once more and keeps its messages. `content` finds
-//! the messages that contain the update, and `trace` draws the conclusions.
+//! A missing update is a write that was acknowledged, but that a final read lacks. To find out where the update was
+//! lost, the module `traffic` executes the run once more and keeps its messages. `content` finds the messages that
+//! contain the update, and `trace` draws the conclusions.
 
 mod content;
 mod trace;
@@ -41,7 +42,8 @@ pub struct Explanation {
 pub struct Clue {
     /// When it happened.
     pub time: Time,
-    /// The step that delivered or lost its message, in the run that [`Trial::open`] gives.
+    /// If the event is about a message, the step that delivered or lost the message. The step belongs to the run that
+    /// [`Trial::open`] returns.
     pub step: Option<StepId>,
     /// The line of the script that sent that message.
     pub line: Option<u32>,
@@ -82,7 +84,7 @@ impl Trial {
     }
 }
 
-/// Returns the words that name a line of the script, or an empty text if there is no line.
+/// Returns a phrase such as " in line 12" for a line of the script, or an empty text if there is no line.
 pub(super) fn in_line(line: Option<u32>) -> Arg {
     line.map_or(plain(""), |line| nested(Text::key("program.in-line").with("line", plain(line))))
 }

@@ -27,12 +27,13 @@ pub struct Failure {
     pub anomaly: Option<&'static str>,
     /// Descriptions of the few operations that make up the anomaly, in order.
     pub details: Vec<Text>,
-    /// The step that shows the failure, and its time. It is `None` for a missed goal of the whole run, such as a
-    /// latency.
+    /// The step that shows the failure, and its time. It is `None` if the failure concerns the whole run, for example
+    /// because a latency limit was exceeded.
     pub at: Option<(StepId, Time)>,
     /// The line of the script that caused an error.
     pub line: Option<u32>,
-    /// What the node logged before an error or a wrong response, or around a failed request or a missing update.
+    /// What the node logged. For an error or a wrong response, these are the preceding lines. For a failed request or a
+    /// missing update, these are the lines around that time.
     pub logs: Vec<Log>,
     /// Whether no verdict was reached, because the machine or the checker was too slow. The program may be correct.
     pub is_undecided: bool,
@@ -43,8 +44,9 @@ pub struct Failure {
     pub(in crate::testing) cause_id: Option<&'static str>,
     /// The invocation times of the operations that are involved.
     pub(in crate::testing) involved_call_times: Vec<Time>,
-    /// The time of the message that explains an unanswered request, such as a late response. A shrunk run must last
-    /// until that message is sent, even if the client has timed out earlier.
+    /// If a request went unanswered, the report may quote a message as the reason, such as a response that came too
+    /// late. This is the time at which that message was sent. A shrunk run must last until then, even if the client has
+    /// timed out earlier.
     pub(in crate::testing) explaining_message_at: Option<Time>,
     pub(in crate::testing) focus: Option<Focus>,
     pub(in crate::testing) missing: Option<Missing>,
@@ -94,7 +96,7 @@ pub(in crate::testing) enum Missing {
 }
 
 impl Failure {
-    /// Says why Maelstrom might accept the run, if the rule that it breaks is stricter here.
+    /// Says why Maelstrom might accept the run. Returns `None` unless the failed check is stricter than Maelstrom's.
     pub fn strictness(&self) -> Option<Text> {
         Some(Text::key("program.stricter").with("reason", nested(Text::key(self.strictness_key?))))
     }
@@ -158,12 +160,16 @@ impl Failure {
         let names = config.names();
         let cause_id = reason.key;
         let json = abridged(&call.op.result_json(value).to_string(), VALUE_MAX);
+        let described_value = match error_meaning(call) {
+            Some(meaning) => nested(meaning),
+            None => plain(json),
+        };
         let text = Text::key("program.wrong")
             .with("time", rounded(end.time))
             .with("client", plain(names.name(call.client)))
             .with("node", plain(names.name(end.from)))
             .with("operation", plain(&call.op))
-            .with("value", error_meaning(call).map_or(plain(json), nested))
+            .with("value", described_value)
             .with("reason", nested(reason));
         let involved_call_times = others.into_iter().chain([call]).map(|call| call.invoked_at).collect();
         Some(Self { at: Some((end.step, end.time)), cause_id: Some(cause_id), involved_call_times, ..Self::new(text) })
@@ -195,8 +201,8 @@ pub(super) fn shown(value: &Value) -> Arg {
     plain(abridged(&AsJson(value).to_string(), VALUE_MAX))
 }
 
-/// Describes a result that programs send as an error: a missing key, or a refused `cas`. Returns `None` for other
-/// results.
+/// Programs report two ordinary results with an error message: that a key is missing, and that a `cas` was refused.
+/// Describes these two results in words, and returns `None` for all others.
 pub(super) fn error_meaning(call: &Call) -> Option<Text> {
     let (_, result) = call.result()?;
     match (&call.op, result) {

@@ -19,7 +19,7 @@ const SHOWN_KEYS_MAX: usize = 3;
 /// The `previous` offset in a [`Kind::Skip`] if the poll has skipped the very beginning of the log.
 const BEFORE_FIRST_OFFSET: i64 = -1;
 
-/// Returns the first anomaly. The calls are in order of their ends.
+/// Returns the first anomaly. `calls` must be sorted by the time at which they ended.
 pub(super) fn check(config: &Config, calls: &[&Call]) -> Option<Failure> {
     let is_strict = config.options.has_strict_offsets;
     let operations: Vec<Operation> = calls.iter().map(|call| operation(call, is_strict)).collect();
@@ -42,14 +42,16 @@ fn operation(call: &Call, is_strict: bool) -> Operation {
         }
         Op::Log(LogOp::Poll(start, _)) => {
             let start = start.iter().filter(|(_, offset)| is_strict || **offset > 0);
+            // A poll without a result has no records.
             let polled = result.into_iter().flat_map(records);
             let polled = polled.map(|record| Record::new(number(record.key), record.offset, record.message.clone()));
             Some(Access::poll(start.map(|(key, offset)| (number(*key), *offset)).collect(), polled.collect()))
         }
         _ => None,
     };
-    // A client's offsets must increase only while it stays with one node, so each pair of client and node is a producer
-    // of its own. The producer's id has the client in its upper bits, and the node in its lower 16 bits.
+    // The checker requires each producer's offsets to increase. A client that switches to another node is exempt from
+    // this rule, so each pair of client and node counts as a separate producer. The producer's id has the client in its
+    // upper bits, and the node in its lower 16 bits.
     let node = call.end.as_ref().map_or(0, |end| end.from.0);
     let producer = (u64::from(call.client.0) << u16::BITS) | u64::from(node);
     let operation = Operation::new(producer, call.position as u64, access.into_iter().collect());
@@ -70,37 +72,42 @@ fn unpolled(config: &Config, logs: &Logs<'_>, calls: &[&Call]) -> Option<Failure
     // Polls are identified by their indices in `calls`.
     let last_scan_polls: Vec<usize> = (0..calls.len()).filter(is_in_last_scan).collect();
     let scan_start = last_scan_polls.iter().map(|poll| calls[*poll].position).min()?;
-    let last = *last_scan_polls.last()?;
+    let last_poll = calls[*last_scan_polls.last()?];
     let anomaly = logs.unpolled(scan_start as u64).find_map(|mut anomaly| {
-        // For a message that was never seen, add the poll that should have returned it.
         if anomaly.kind == Kind::Unseen {
-            let key = key_of(&anomaly);
-            let has_key =
-                |poll: &usize| matches!(&calls[*poll].op, Op::Log(LogOp::Poll(keys, _)) if keys.contains_key(&key));
-            let poll = match last_scan_polls.iter().copied().rfind(has_key) {
-                Some(poll) => poll,
-                // The scan has failed before it reached the key.
-                None if calls[last].result().is_none() => last,
-                // A user has sent to this key by hand, in the page. The scan does not cover such keys, so the message
-                // is not expected to appear.
-                None => return None,
-            };
+            // Add the poll that should have returned the message. If there is no such poll, skip this anomaly.
+            let poll = responsible_poll(calls, &last_scan_polls, key_of(&anomaly))?;
             anomaly.operations.push(poll);
         }
         Some(anomaly)
     })?;
     // The first operation of such an anomaly is the send.
     let send = calls[anomaly.operations[0]];
-    let first_poll = calls.iter().filter(|call| call.op.is_final()).map(|call| call.invoked_at).min()?;
+    let first_poll_time = calls.iter().filter(|call| call.op.is_final()).map(|call| call.invoked_at).min()?;
     // The nodes had the recovery period before the first final poll, plus the time until the very last poll.
-    let waited = config.options.recovery + calls[last].invoked_at - first_poll;
+    let waited = config.options.recovery + last_poll.invoked_at - first_poll_time;
     Some(Failure {
         // An unseen message may yet appear, if the nodes get more time.
         time_allowed: (anomaly.kind == Kind::Unseen).then_some(waited),
         missing: Some(Missing::Record { send: send.id() }),
         focus: Focus::of_call(send),
-        ..describe(config, &anomaly, calls, calls[last])
+        ..describe(config, &anomaly, calls, last_poll)
     })
+}
+
+/// Returns the poll of the last scan that should have returned the messages of `key`. The result and the elements of
+/// `last_scan_polls` are indices in `calls`.
+///
+/// Returns `None` if the scan does not cover the key. This happens if a user has sent to the key by hand, in the page.
+fn responsible_poll(calls: &[&Call], last_scan_polls: &[usize], key: u32) -> Option<usize> {
+    let has_key = |poll: &usize| matches!(&calls[*poll].op, Op::Log(LogOp::Poll(keys, _)) if keys.contains_key(&key));
+    if let Some(poll) = last_scan_polls.iter().copied().rfind(has_key) {
+        return Some(poll);
+    }
+    // If the scan has failed before it reached the key, the failed poll is responsible.
+    let last_poll = *last_scan_polls.last()?;
+    let has_failed = calls[last_poll].result().is_none();
+    has_failed.then_some(last_poll)
 }
 
 /// Finds a response to `list_committed_offsets` with an offset higher than any that clients have committed. Offset 0 is
@@ -110,11 +117,12 @@ fn uncommitted(config: &Config, calls: &[&Call]) -> Option<Failure> {
     // moment it is invoked, and a listing is checked at the moment its response arrives.
     let mut events = BTreeMap::new();
     for call in calls {
-        match (&call.op, call.result()) {
-            (Op::Log(LogOp::Commit(_)), _) => events.insert(call.position, call),
-            (Op::Log(LogOp::ListCommitted(_)), Some((end, _))) => events.insert(end.position, call),
-            _ => None,
+        let position = match (&call.op, call.result()) {
+            (Op::Log(LogOp::Commit(_)), _) => call.position,
+            (Op::Log(LogOp::ListCommitted(_)), Some((end, _))) => end.position,
+            _ => continue,
         };
+        events.insert(position, call);
     }
     let mut highest_commits: BTreeMap<u32, i64> = BTreeMap::new();
     for call in events.into_values() {
@@ -123,14 +131,18 @@ fn uncommitted(config: &Config, calls: &[&Call]) -> Option<Failure> {
                 let highest = highest_commits.entry(*key).or_default();
                 *highest = (*highest).max(*offset);
             }
-        } else if let Some((_, listed)) = call.result()
-            && let Some(record) =
-                records(listed).find(|record| record.offset > highest_commits.get(&record.key).copied().unwrap_or(0))
-        {
-            let text = Text::key("program.log.uncommitted")
-                .with("key", plain(record.key))
-                .with("offset", plain(record.offset));
-            return Some(Failure::of_anomaly(config, "uncommitted-offset", text, &[call], call));
+            continue;
+        }
+        let Some((_, listing)) = call.result() else { continue };
+        // A listing has the same form as the result of a poll, so `records` yields its keys and offsets.
+        for listed in records(listing) {
+            let highest_commit = highest_commits.get(&listed.key).copied().unwrap_or(0);
+            if listed.offset > highest_commit {
+                let text = Text::key("program.log.uncommitted")
+                    .with("key", plain(listed.key))
+                    .with("offset", plain(listed.offset));
+                return Some(Failure::of_anomaly(config, "uncommitted-offset", text, &[call], call));
+            }
         }
     }
     None

@@ -57,7 +57,7 @@ fn updates<'a>(calls: &[&'a Call]) -> BTreeMap<u32, Vec<Update<'a>>> {
     let mut updates: BTreeMap<u32, Vec<Update<'a>>> = BTreeMap::new();
     for call in calls {
         let Op::Txn(transaction) = &call.op else { continue };
-        // A transaction's result has one value for each of its reads.
+        // A transaction's result has one value for each of its reads. Without a result, there are no values.
         let mut read_values = call.result().into_iter().flat_map(|(_, values)| values.members());
         let mut last_read = BTreeMap::new();
         for access in transaction.accesses() {
@@ -102,8 +102,10 @@ impl<'a> FinalRead<'a> {
         call.op.is_final().then(|| Self { call, end, values: keys.zip(results.members()).collect() })
     }
 
-    /// Reports an acknowledged update of a key that this read lacks. A register lacks an update in two cases: the read
-    /// has returned a value that nobody wrote, or a value that the update should have overwritten.
+    /// Reports an acknowledged update of a key that this read lacks.
+    ///
+    /// An append is missing if its element is not in the list. A write is missing if the read has returned a value that
+    /// nobody wrote, or a value that the write should have overwritten.
     fn lost_write(&self, config: &Config, key: u32, updates: &[Update<'_>]) -> Option<Failure> {
         let seen = self.values[&key];
         // The write whose value this read has returned.
@@ -138,7 +140,7 @@ impl<'a> FinalRead<'a> {
             .with("expected", shown(other_value));
         // The report lists the transactions that wrote the two values. If the values are lists, it lists those that
         // appended the first elements that differ.
-        let first_difference = own_value.members().zip(other_value.members()).find(|(one, other)| one != other);
+        let first_difference = own_value.members().zip(other_value.members()).find(|(left, right)| left != right);
         let (own_part, other_part) = first_difference.unwrap_or((own_value, other_value));
         let is_disputed = |value: &Value| value == own_part || value == other_part;
         let writers = updates.iter().filter(|update| is_disputed(&update.value)).map(|update| update.call);

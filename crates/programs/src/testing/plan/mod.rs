@@ -22,7 +22,8 @@ pub(crate) struct Plan {
     pub(crate) until: Time,
     /// When the recovery and the final reads begin, if there are any.
     pub(crate) ending: Option<Time>,
-    /// A script that reacts to the run by adding requests and faults. The script starts at the time `until`.
+    /// A script that reacts to the run by adding requests and faults. A plan with a script begins without edits,
+    /// and the script takes over at the time `until`.
     pub(crate) schedule: Option<Schedule>,
     /// Whether the schedule was cut short by the time limit.
     pub(crate) is_given_up: bool,

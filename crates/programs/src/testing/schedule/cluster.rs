@@ -37,9 +37,9 @@ struct Shared {
     steps: u32,
     /// The number of invocations and responses that have been observed.
     operations: usize,
-    /// The message that has just arrived.
+    /// The link on which a message has just arrived.
     delivered: Option<Link>,
-    /// The messages that have just been sent.
+    /// The links on which messages have just been sent.
     sent: Vec<Link>,
     /// The clients that wait for a response.
     busy: BTreeSet<ProcessId>,
@@ -146,6 +146,11 @@ impl Cluster {
         .await
     }
 
+    /// Waits until `condition` holds, but no longer than `timeout`.
+    async fn wait_at_most(&self, timeout: Time, condition: impl Fn(&Shared) -> bool) {
+        self.wait(self.now() + timeout, |shared| condition(shared).then_some(())).await;
+    }
+
     async fn wait_forever<T>(&self, check: impl FnMut(&mut Shared) -> Option<T>) -> T {
         self.wait(Time::MAX, check).await.expect("a run ends before the end of time")
     }
@@ -161,7 +166,8 @@ impl Cluster {
 
     /// Waits until the messages in flight have arrived and been answered.
     pub(super) async fn settle(&self) {
-        self.sleep(2 * (self.config.options.mean_latency + HANDLING_TIME)).await;
+        let one_way = self.config.options.mean_latency + HANDLING_TIME;
+        self.sleep(2 * one_way).await;
     }
 
     /// Waits until a matching message is sent.
@@ -187,13 +193,13 @@ impl Cluster {
 
     /// Waits until a client's request has succeeded, or until `duration` has passed.
     pub(super) async fn await_success(&self, client: ProcessId, duration: Time) {
-        self.wait(self.now() + duration, |shared| shared.served.contains(&client).then_some(())).await;
+        self.wait_at_most(duration, |shared| shared.served.contains(&client)).await;
     }
 
     /// Sends a request once, and returns whether it succeeds in time.
     pub(super) async fn attempt(&self, node: ProcessId, op: Op) -> bool {
         let client = self.request(node, op).await;
-        self.wait(self.now() + RESPONSE_TIMEOUT, |shared| (!shared.busy.contains(&client)).then_some(())).await;
+        self.wait_at_most(RESPONSE_TIMEOUT, |shared| !shared.busy.contains(&client)).await;
         self.shared.borrow().served.contains(&client)
     }
 

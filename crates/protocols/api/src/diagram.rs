@@ -18,9 +18,9 @@ use consistory_kernel::{
 use consistory_scene::diagram::{Diagram, LanePartition};
 use consistory_scene::{Arg, Loss, Text, separates};
 
-/// How many steps and operation events a diagram can look back. This bounds its cost in a long run.
+/// The number of past steps, and of past operation events, that a diagram can see. This bounds its cost in a long run.
 const LOOK_BACK: usize = 4_000;
-/// How many partitions and healings a diagram can look back.
+/// The number of past partitions and healings that a diagram can see.
 const NETWORK_CHANGES_MAX: usize = 12;
 
 /// A run as seen from its cursor: the current world, the user's selection, and the steps that led there.
@@ -64,9 +64,10 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
     where
         P: Render,
     {
-        // The world's time, rounded down to a multiple of the interval.
-        let tick = P::DIAGRAM_INTERVAL.map_or(0, |interval| self.world.time() / interval * interval);
-        self.steps().next().map_or(tick, |step| step.record.time.max(tick))
+        let time = self.world.time();
+        let latest_multiple = P::DIAGRAM_INTERVAL.map_or(0, |interval| time - time % interval);
+        let last_step_time = self.steps().next().map_or(0, |step| step.record.time);
+        last_step_time.max(latest_multiple)
     }
 
     /// Returns the last known world of the run, which for a scenario is its end. Use it only to reserve room in a
@@ -82,9 +83,9 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         let since_commit = self.notes().take_while(|note| note.note.mark != Some(MarkKind::Commit));
         let crashes: Vec<StepId> =
             since_commit.filter(|note| notes::is_crash(note.key)).map(|note| note.step.id).collect();
-        let mut first_and_last: Vec<&StepId> = crashes.first().into_iter().chain(crashes.last()).collect();
-        first_and_last.dedup();
-        first_and_last.into_iter().filter_map(|crash| self.world_before(*crash)).collect()
+        let (Some(&latest), Some(&earliest)) = (crashes.first(), crashes.last()) else { return Vec::new() };
+        let steps: &[StepId] = if latest == earliest { &[latest] } else { &[latest, earliest] };
+        steps.iter().filter_map(|step| self.world_before(*step)).collect()
     }
 
     /// Returns the ids of the clients.
@@ -173,8 +174,9 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         let changes: Vec<PastStep<'_>> =
             self.notes().filter(is_change).map(|note| note.step).take(NETWORK_CHANGES_MAX).collect();
         let mut partitions = Vec::new();
-        // Each change starts a period that lasts until the next change. The loop goes back in time, so `end` is the
-        // change that it has just handled. `end` is `None` for the current period, whose sides need no replay.
+        // Each change starts a period that lasts until the next change. The loop goes back in time, so the start of
+        // one period is the `end` of the period that is handled next. The current period has no end. Its sides are
+        // taken from the current world, which avoids a replay.
         let mut end = None;
         for change in &changes {
             let start = (change.id, change.record.time);
@@ -215,17 +217,17 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
             OperationStage::Invoked(op) => {
                 let operation_id = (event.client, event.serial);
                 let end_index = ends.iter().position(|(end, _)| (end.client, end.serial) == operation_id);
-                let (end, outcome) = end_index.map(|index| ends.swap_remove(index)).unzip();
-                let reply = match outcome {
-                    Some(Outcome::Ok(reply)) => Some(reply.get::<ReplyOf<P>>()),
-                    Some(Outcome::Failed | Outcome::Unknown) | None => None,
+                let end = end_index.map(|index| ends.swap_remove(index));
+                let reply = match end {
+                    Some((_, Outcome::Ok(reply))) => Some(reply.get::<ReplyOf<P>>()),
+                    Some((_, Outcome::Failed | Outcome::Unknown)) | None => None,
                 };
                 Some(PastOperation {
                     client: event.client,
                     serial: event.serial,
                     op: op.get(),
                     invoked_at: event.time,
-                    ended_at: end.map(|end| end.time),
+                    ended_at: end.map(|(end_event, _)| end_event.time),
                     reply,
                 })
             }

@@ -13,7 +13,7 @@ pub struct KeySetting {
     pub label: Option<&'static str>,
     /// The values to offer, in the scenario language. If the list is empty, the parameter's type decides the values.
     pub values: &'static [&'static str],
-    /// Whether it is shown only where a lesson names it.
+    /// Whether the setting is hidden unless a lesson asks for it by name.
     pub is_lesson_only: bool,
 }
 
@@ -29,7 +29,7 @@ impl KeySetting {
         Self { label: Some(key), ..self }
     }
 
-    /// Shows the setting only where a lesson names it.
+    /// Hides the setting unless a lesson asks for it by name.
     #[must_use]
     pub const fn lesson_only(self) -> Self {
         Self { is_lesson_only: true, ..self }

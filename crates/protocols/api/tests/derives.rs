@@ -70,6 +70,7 @@ fn a_parameter_sets_its_field_within_its_range() {
 
 const IDLE: MessageStyle = MessageStyle::filled("AppendEntries", 'I', Shape::Circle, "test.idle");
 
+// The enum's `bytes` applies to variants that declare no size. `self.kind()` is the index of the variant.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "test", bytes = 20 + self.kind(), extra_style = IDLE)]
 enum Message {
@@ -82,7 +83,7 @@ enum Message {
         #[field(key = "shared.outcome", text = ok())]
         entries: Vec<u8>,
     },
-    // `_0` refers to the variant's first field.
+    // `_0` is a reference to the variant's first field.
     #[message(hollow('A', Diamond), name = "Ack", alias = "Got", says = "shared.ack", bytes = *_0, label = ok())]
     Appended(u64, #[field(key = "shared.index")] u32),
     #[message(filled('P', Circle), periodic)]
@@ -111,7 +112,8 @@ fn styles_follow_the_variants() {
 
 #[test]
 fn a_size_saturates_and_defaults_to_that_of_the_enum() {
-    // `AppendEntries` has 8 + 4 × 2 bytes, and `Appended` has `u64::MAX`. `Ping` has the enum's 20 plus its kind, 2.
+    // `AppendEntries` has 8 + 4 × 2 bytes, and `Appended` has `u64::MAX`. `Ping` declares no size, so it gets
+    // the enum's `20 + self.kind()`, where its kind is 2.
     assert_eq!(messages().map(|message| message.bytes()), [16, u32::MAX, 22]);
 }
 

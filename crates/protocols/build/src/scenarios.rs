@@ -13,21 +13,21 @@ pub(crate) fn bundle(id: &str, protocol_folder: &Path) -> Result<()> {
     let folder = protocol_folder.join("scenarios");
     println!("cargo::rerun-if-changed={}", folder.display());
     let files = if folder.exists() { entries(&folder)? } else { Vec::new() };
-    let mut names = String::new();
-    let mut texts = String::new();
+    let mut file_items = String::new();
+    let mut scenario_items = String::new();
     for file in files.iter().filter(|file| file.extension().is_some_and(|extension| extension == "scn")) {
         let stem = file.file_stem().unwrap_or_default().to_string_lossy();
         let bytes = fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
         let text = String::from_utf8(bytes).map_err(|_| format!("{}: save the file as UTF-8", file.display()))?;
         writeln!(
-            names,
+            file_items,
             "    consistory_protocol_api::ScenarioFile {{ protocol: {id:?}, name: {:?} }},",
             without_number(&stem)
         )?;
-        writeln!(texts, "    {:?},", script(&text))?;
+        writeln!(scenario_items, "    {:?},", script(&text))?;
     }
-    fs::write(output(id, "files")?, format!("&[\n{names}]\n"))?;
-    fs::write(output(id, "scenarios")?, format!("&[\n{texts}]\n"))?;
+    fs::write(output(id, "files")?, format!("&[\n{file_items}]\n"))?;
+    fs::write(output(id, "scenarios")?, format!("&[\n{scenario_items}]\n"))?;
     Ok(())
 }
 

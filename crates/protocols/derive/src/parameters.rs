@@ -37,6 +37,7 @@ pub(crate) fn expand(input: &DeriveInput) -> Result<TokenStream> {
     let unsupported = || Error::new(input.ident.span(), "derive `Parameters` for a struct with named fields");
     let Data::Struct(data) = &input.data else { return Err(unsupported()) };
     let prefix = STRUCT.parse(&input.attrs, input.ident.span())?.prefix()?;
+    // A misplaced attribute is an error. The second argument of `reject` says where the attribute belongs.
     FIELD.reject(&input.attrs, "a field")?;
 
     let mut parameters: Vec<Parameter> = Vec::new();
@@ -108,7 +109,8 @@ impl Parameter {
     }
 }
 
-/// Returns the `ParameterKind` that an option stands for, and the type of the field that stores it.
+/// Returns the `ParameterKind` that an option stands for, and the type of the field that stores it. The type is `_` if
+/// it is left to the compiler to infer.
 fn kind(entry: &Entry, field_type: &Type) -> Result<(TokenStream, TokenStream)> {
     let kernel = quote!(::consistory_protocol_api::kernel);
     let kind = quote!(#kernel::ParameterKind);
@@ -127,7 +129,7 @@ fn kind(entry: &Entry, field_type: &Type) -> Result<(TokenStream, TokenStream)> 
     })
 }
 
-/// Returns the ends of an option's value, if it is `MIN..=MAX` or `..=MAX`.
+/// Returns `(Some(MIN), MAX)` if an option's value is `MIN..=MAX`, and `(None, MAX)` if the value is `..=MAX`.
 fn inclusive_range(entry: &Entry) -> Option<(Option<&Expr>, &Expr)> {
     let Ok(Expr::Range(ExprRange { start, limits: RangeLimits::Closed(_), end, .. })) = entry.expression() else {
         return None;

@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 /// The number of characters after which a label is cut off.
 const LENGTH_MAX: usize = 25;
-/// The greatest number of characters of a label that lists items. The `, …` after an incomplete list is extra.
+/// The greatest number of characters of a label that lists items. A trailing `, …` does not count.
 const LIST_LENGTH_MAX: usize = 22;
 
 /// Returns a label that is not translated. A long one is cut off.

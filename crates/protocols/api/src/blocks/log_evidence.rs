@@ -1,5 +1,8 @@
 //! Alerts for the violations that can occur in any replicated log. Each alert marks the entries concerned, and shows
-//! two conflicting facts side by side. The parameters `key`, `heading` and `status` are translation keys.
+//! two conflicting facts side by side. A fact has a heading and a value, and the alert's sentence shares its arguments
+//! with both facts.
+//!
+//! The parameters `key`, `heading` and `status` are translation keys.
 
 use super::conflict::{Contradiction, Fact, fact, worded};
 use super::log_diagram::{LogSource, entry_key, pair_text};
@@ -20,18 +23,21 @@ impl<P: Spec> LogSource<P> {
     /// Returns the fact that shows a node's entry at an index, or says that the entry is missing.
     pub fn fact(&self, world: &World<P>, id: ProcessId, index: u32) -> Fact {
         const HEADING: &str = "conflict.log.at";
-        let missing = || worded(HEADING, "conflict.log.missing");
-        self.stored(world, id, index)
-            .map_or_else(missing, |entry| entry_fact(HEADING, &entry))
-            .at(id)
-            .shown_by(entry_key(id, index))
+        let fact = match self.stored(world, id, index) {
+            Some(entry) => entry_fact(HEADING, &entry),
+            None => worded(HEADING, "conflict.log.missing"),
+        };
+        // The node and its entry are the fact's evidence in the diagram.
+        fact.at(id).shown_by(entry_key(id, index))
     }
 
     /// Like [`Self::fact`], for an entry that conflicts with the entry `other`. Two different entries look equal if
     /// they have the same command and epoch. In that case the fact says "another entry" instead of showing the entry.
     fn fact_against(&self, world: &World<P>, id: ProcessId, index: u32, other: Option<&Entry>) -> Fact {
-        let stored = self.stored(world, id, index);
-        if stored.is_some() && stored.as_ref().map(appearance) == other.map(appearance) {
+        if let Some(stored) = self.stored(world, id, index)
+            && let Some(other) = other
+            && appearance(&stored) == appearance(other)
+        {
             return worded("conflict.log.at", "conflict.log.another").at(id);
         }
         self.fact(world, id, index)
@@ -46,7 +52,7 @@ impl<P: Spec> LogSource<P> {
 
     /// Returns the alert of two nodes whose logs differ at an index. Its sentence also gets the argument `other`.
     pub fn differing(&self, world: &World<P>, key: &'static str, nodes: [ProcessId; 2], index: u32) -> Alert {
-        self.contrast(world, [key, "conflict.log.differing"], nodes, index)
+        self.contrast(world, key, "conflict.log.differing", nodes, index)
     }
 
     /// Returns an alert that contrasts two nodes' entries at an index. `key` is the translation key of the alert's
@@ -54,7 +60,8 @@ impl<P: Spec> LogSource<P> {
     fn contrast(
         &self,
         world: &World<P>,
-        [key, title]: [&'static str; 2],
+        key: &'static str,
+        title: &'static str,
         [one, other]: [ProcessId; 2],
         index: u32,
     ) -> Alert {
@@ -78,7 +85,11 @@ impl<P: Spec> LogSource<P> {
     ) -> Alert {
         let stored = holders.iter().find_map(|holder| self.stored(world, *holder, index));
         let actual = self.fact_against(world, id, index, stored.as_ref());
-        let expected = stored.map_or_else(|| worded(status, "diagram.log.entry"), |entry| entry_fact(status, &entry));
+        let expected = match stored {
+            Some(entry) => entry_fact(status, &entry),
+            // No holder stores the entry any more, so name only its index.
+            None => worded(status, "diagram.log.entry"),
+        };
         let alert = self.alert(sentence, id, index).contrasting(holders.iter().map(|holder| entry_key(*holder, index)));
         alert.between(LACKING, expected, actual)
     }
@@ -106,8 +117,8 @@ impl<P: Spec> LogSource<P> {
     }
 
     /// If a node has [applied two entries at one index](Self::reapplied), returns the fact that shows the earlier
-    /// entry. Returns `None` if the two entries would look the same. `log` gets the record of applied entries from a
-    /// world.
+    /// entry. Returns `None` if the two entries would look the same. The function `log` returns a world's record of
+    /// applied entries.
     pub fn first_applied(
         &self,
         cx: &DiagramContext<'_, P>,
@@ -128,17 +139,19 @@ impl<P: Spec> LogSource<P> {
     /// Returns the alert of two different entries that were applied at one index. Its sentence has the key `by_two` if
     /// two nodes applied them, and `by_one` if the same node did.
     pub fn applied(&self, world: &World<P>, log: &AppliedLog, [by_two, by_one]: [&'static str; 2]) -> Option<Alert> {
-        Some(match log.first_conflict()? {
-            (id, index, Some(other)) => {
+        let (id, index, other_node) = log.first_conflict()?;
+        Some(match other_node {
+            Some(other) => {
                 // Also mark the other node as a whole. Two nodes may have equal logs but have applied the entries in
                 // different orders, and then the marked entries alone show no difference.
-                self.contrast(world, [by_two, "conflict.log.applied_apart"], [id, other], index).marking([other])
+                self.contrast(world, by_two, "conflict.log.applied_apart", [id, other], index).marking([other])
             }
-            (id, index, None) => self.reapplied(world, by_one, id, index),
+            None => self.reapplied(world, by_one, id, index),
         })
     }
 
-    /// Returns the alert of an entry that its client never sent. Its sentence also gets the arguments `client` and `serial`.
+    /// Returns the alert of an entry that its client never sent. Its sentence also gets the arguments `client` and
+    /// `serial`.
     pub fn unrequested(
         &self,
         world: &World<P>,
@@ -160,7 +173,8 @@ impl<P: Spec> LogSource<P> {
     }
 }
 
-/// Stands in for the alert's sentence when a fact is built on its own.
+/// Returns an empty sentence. `Fact::build` copies the arguments of the alert's sentence into the fact. A fact that is
+/// built outside an alert has no arguments to copy, and passes this sentence instead.
 fn sentence_without_arguments() -> Text {
     Text::plain("")
 }
@@ -186,7 +200,7 @@ pub fn entry_fact(heading: &'static str, entry: &Entry) -> Fact {
     fact(heading, nested(value)).tone(entry.tone)
 }
 
-/// Returns the alert of two leaders in one epoch. Its sentence gets the arguments `node` and `other`.
+/// Returns the alert of two leaders in one epoch. Its sentence gets the arguments `node`, `other` and `epoch`.
 pub fn two_leaders(key: &'static str, [one, other]: [ProcessId; 2], epoch: Text) -> Alert {
     Alert::new(pair_text(key, one, other).with("epoch", nested(epoch))).between(
         "conflict.two_leaders",
@@ -203,6 +217,7 @@ pub fn stale_read(world: &AnyWorld, node: ProcessId, applied: u32, missing: u32)
     alert.marking(nodes(world).map(|id| entry_key(id, missing))).between(
         STALE_READ,
         worded("conflict.log.acknowledged_up_to", "diagram.log.entry").with("index", number(missing)),
+        // This fact takes its `index` from the sentence, where it is `applied`.
         worded("conflict.log.read_up_to", "diagram.log.entry"),
     )
 }

@@ -31,8 +31,8 @@ pub(super) const FIELD: Syntax =
 /// returns for this variant, or `None` if the variant's attributes do not declare one.
 pub(super) struct Kind {
     pub(super) span: Span,
-    /// The variant's name, as it appears in the enum that the option `kinds` generates. The name has the macro's span,
-    /// which suppresses warnings about unused variants.
+    /// The variant's name. The option `kinds = ENUM_NAME` generates a second enum with the same variant names. The name
+    /// has the macro's span, so that unused variants of that enum cause no warnings.
     pub(super) variant: Ident,
     pub(super) name: String,
     pub(super) alias: Option<String>,
@@ -51,8 +51,10 @@ impl Kind {
     pub(super) fn parse(prefix: &str, variant: &Variant) -> Result<Self> {
         let span = variant.ident.span();
         let options = VARIANT.parse(&variant.attrs, span)?;
+        // A misplaced attribute is an error. The second argument of `reject` says where the attribute belongs.
         FIELD.reject(&variant.attrs, "a field")?;
         let ident = variant.ident.unraw().to_string();
+        // The translation key of what the message says in words.
         let says = options.string("says")?.unwrap_or_else(|| format!("{prefix}.says.{}", ident.to_snake_case()));
         let name = options.string("name")?.unwrap_or(ident);
 
@@ -85,6 +87,7 @@ impl Kind {
 
 /// Converts a size of any integer type to `u32`.
 pub(super) fn size(bytes: &Expr) -> TokenStream {
+    // A literal needs no conversion, because its type is inferred as `u32`.
     if matches!(bytes, Expr::Lit(_)) {
         return bytes.to_token_stream();
     }
@@ -100,6 +103,7 @@ fn style(entry: &Entry, name: &str, says: &str) -> Result<TokenStream> {
     };
     let Meta::List(list) = &entry.meta else { return Err(entry.malformed()) };
     let (letter, shape) = list.parse_args_with(arguments).map_err(|_| entry.malformed())?;
+    // The constructors of `MessageStyle` are named like the options: `filled` and `hollow`.
     let constructor = &list.path;
     let api = quote!(::consistory_protocol_api);
     Ok(quote!(#api::message_style::MessageStyle::#constructor(#name, #letter, #api::scene::Shape::#shape, #says)))

@@ -44,7 +44,7 @@ const BOTH: Exchange = Exchange {
     responses: &[MessageKind::Promise.name(), MessageKind::Accepted.name(), MessageKind::Nack.name()],
 };
 
-/// The width, in digits, at which the text of a promise fits into one line.
+/// The width that the text of a promise needs to fit into one line. The unit is the width of one digit.
 const PROMISE_DIGITS: u16 = 11;
 
 /// Phase 1 of a ballot, as its proposer saw it.
@@ -61,6 +61,7 @@ impl Preparation {
     /// Reconstructs phase 1 of the ballot that the note `start` begins.
     fn new(cx: &DiagramContext<'_, Paxos>, start: PastNote<'_>) -> Option<Self> {
         let ballot = ballot_in(&start, "round", "proposer")?;
+        // Only the kind of this message is needed, so its fields do not matter.
         let response = Message::Promise { ballot, accepted: None }.kind();
         let phase = Phase::follow(cx, start, Trace { response, retry: None, ends: PHASE_1_ENDS });
         // The proposer's own acceptor promises in the first step.
@@ -109,32 +110,35 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Paxos>) -> Diagram {
     let roles = Roles::new(world.node_count(), world.config());
     // Take the quorum sizes from any running node, or from the configuration if all nodes are down.
     let quorums = alive(world).next().map_or_else(|| Quorums::new(roles, world.config()), |(_, node)| node.quorums);
+    // A `PREPARES` note marks the start of a ballot. The latest notes come first.
     let starts = || cx.notes().filter(|note| note.key == notes::PREPARES);
-    let start_of = |id| starts().find(|note| note.actor() == id);
-    let busy = alive(world).filter(|(_, node)| node.proposer.attempt.is_some()).map(|(id, _)| id).collect();
-    let selected_start = cx.selected.and_then(start_of);
-    let current = quorum_diagram::current(selected_start.into_iter().chain(starts()), busy);
+    let latest_start_of = |id| starts().find(|note| note.actor() == id);
+    let busy_proposers = alive(world).filter(|(_, node)| node.proposer.attempt.is_some()).map(|(id, _)| id).collect();
+    let selected_start = cx.selected.and_then(latest_start_of);
+    // The main ballot is the selected node's, or else the latest. The ballots of other busy proposers follow it.
+    let current = quorum_diagram::current(selected_start.into_iter().chain(starts()), busy_proposers);
     let preparations: Vec<Preparation> = current.into_iter().filter_map(|start| Preparation::new(cx, start)).collect();
     let operations: Vec<Operation> = if roles.are_colocated() {
         // Every node can propose, so only the current ballots are shown.
         preparations.iter().map(|preparation| operation(world, preparation)).collect()
     } else {
         // Each dedicated proposer is always shown, with its latest ballot if it has one.
-        let last_operation = |id| Some(operation(world, &Preparation::new(cx, start_of(id)?)?));
+        let last_operation = |id| Some(operation(world, &Preparation::new(cx, latest_start_of(id)?)?));
         roles.proposers().map(|id| last_operation(id).unwrap_or_else(|| idle_proposer(world, id))).collect()
     };
     let learners = roles.learners().filter(|id| !roles.is_acceptor(*id)).map(|id| learner(world, id));
     let row = Replicas::new(roles.acceptors().map(|id| acceptor(world, id)).chain(learners));
     let row = with_quorums(row, world, preparations.first(), quorums);
-    // `messages` lists the messages that shrink to small dots outside a shown proposer's current phase. With a
-    // distinguished learner, `Accepted` does not go to the proposer, so it would always shrink. It is then not listed.
+    // The diagram shrinks each of the `messages` to a small dot, unless the message belongs to a proposer's current
+    // phase. With a distinguished learner, `Accepted` goes to that learner instead of the proposer, and would always
+    // shrink. So in that case, leave `Accepted` out of `messages`.
     let is_accepted_broadcast = world.config().learning == Learning::All;
     let messages =
         quorum_diagram::messages(cx).filter(|sent| is_accepted_broadcast || sent.name != MessageKind::Accepted.name());
     // When Paxos is compared with a replicated log, it is drawn as logs with a single slot.
     let slots = 1;
     let rows = store_rows::rows(cx, slots, |id| entry(world, id).into_iter().collect());
-    let (sentence, tone) = note(world, preparations.first(), quorums);
+    let (sentence, tone) = explanation(world, preparations.first(), quorums);
     quorum_diagram::diagram(row, &operations, BOTH, messages).compared_as(rows).toned_note(sentence, tone)
 }
 
@@ -156,9 +160,10 @@ fn with_quorums(row: Replicas, world: &World<Paxos>, latest: Option<&Preparation
         quorum_diagram::bracket(acceptors(vote.ballot), quorums.phase2.into(), name, tone(vote.value.value))
     };
     let upper = chosen(world).or_else(|| world.monitor().highest()).map(phase_2_bracket);
-    let Some(latest) = latest.filter(|latest| chosen(world).is_none_or(|vote| vote.ballot != latest.ballot)) else {
+    let Some(latest) = latest else { return row.quorums(upper, None) };
+    if chosen(world).is_some_and(|vote| vote.ballot == latest.ballot) {
         return row.quorums(upper, None);
-    };
+    }
     // If a quorum has accepted the latest ballot too, show that quorum instead of the ballot's promises.
     if let Some(value) = latest.proposed
         && is_chosen(latest.ballot)
@@ -172,8 +177,8 @@ fn with_quorums(row: Replicas, world: &World<Paxos>, latest: Option<&Preparation
     let name = latest.text(if is_complete { "paxos.diagram.phase1" } else { "paxos.diagram.received" });
     let lower = quorum_diagram::bracket(latest.members(), quorums.phase1.into(), name, Tone::Neutral);
     // Safety rests on phase 1 of a later ballot meeting an acceptor of the chosen value, so show where the two overlap.
-    let earlier = chosen(world).filter(|vote| vote.ballot < latest.ballot && latest.proposed.is_some());
-    let overlap = earlier.map(|vote| quorum_diagram::overlap(world, acceptors(vote.ballot) & latest.members()));
+    let chosen_earlier = chosen(world).filter(|vote| vote.ballot < latest.ballot && latest.proposed.is_some());
+    let overlap = chosen_earlier.map(|vote| quorum_diagram::overlap(world, acceptors(vote.ballot) & latest.members()));
     row.quorums(upper, Some(lower)).overlap(overlap)
 }
 
@@ -219,10 +224,11 @@ fn acceptor(world: &World<Paxos>, id: ProcessId) -> Replica {
     let two_lines = promise.clone().height(2).or_abridged(promise);
     // The badge with the learned value has a long and a short wording.
     let wordings = |value| [learned_text(value), Text::plain(format!("✓ {value}"))];
+    let badge_texts = learned(world, id).into_iter().flat_map(wordings);
     let has_learned_chosen = learned(world, id) == chosen(world).map(|vote| vote.value.value);
     let badge_tone = if has_learned_chosen { Tone::Good } else { Tone::Bad };
     Replica::new(id)
-        .badge(learned(world, id).into_iter().flat_map(wordings), badge_tone)
+        .badge(badge_texts, badge_tone)
         .line(Block::either(one_line, two_lines))
         .values([value_chip(accepted.map(|vote| vote.value.value)).tag(ballot)])
 }
@@ -255,16 +261,17 @@ fn operation(world: &World<Paxos>, preparation: &Preparation) -> Operation {
     let node = preparation.proposer;
     let wanted = world.node(node).and_then(|state| state.proposer.own);
     let value_text = |key, value| preparation.text(key).with("value", Arg::Number(value));
-    let chip = |key, value| Chip::new(value_text(key, value)).tone(tone(value)).tag(ballot_text(preparation.ballot));
+    let tagged_chip =
+        |key, value| Chip::new(value_text(key, value)).tone(tone(value)).tag(ballot_text(preparation.ballot));
     let chip = match (preparation.phase(world), preparation.proposed, wanted) {
         (Some(ProposerPhase::Preempted { .. }), ..) => {
             Chip::new(preparation.text("paxos.diagram.rejected")).tone(Tone::Bad)
         }
         (_, Some(value), Some(wanted)) if wanted.value != value => {
-            chip("paxos.diagram.proposes", value).tag(value_text("paxos.diagram.instead", wanted.value))
+            tagged_chip("paxos.diagram.proposes", value).tag(value_text("paxos.diagram.instead", wanted.value))
         }
-        (_, Some(value), _) => chip("paxos.diagram.proposes", value),
-        (_, None, Some(wanted)) => chip("paxos.diagram.wants", wanted.value),
+        (_, Some(value), _) => tagged_chip("paxos.diagram.proposes", value),
+        (_, None, Some(wanted)) => tagged_chip("paxos.diagram.wants", wanted.value),
         (_, None, None) => Chip::new(ballot_text(preparation.ballot)),
     };
     let figure = Coordinator::new(node, chip, wanted.map(|wanted| wanted.client));
@@ -272,9 +279,10 @@ fn operation(world: &World<Paxos>, preparation: &Preparation) -> Operation {
 }
 
 /// Says why the proposer uses its value, or what it is waiting for.
-fn note(world: &World<Paxos>, preparation: Option<&Preparation>, quorums: Quorums) -> (Text, Tone) {
+fn explanation(world: &World<Paxos>, preparation: Option<&Preparation>, quorums: Quorums) -> (Text, Tone) {
     let settled = chosen(world).map(|vote| with_vote(Text::key("paxos.diagram.settled"), vote));
     let Some(preparation) = preparation else {
+        // The arguments `first` and `second` are the quorum sizes of the two phases.
         let idle = Text::key("paxos.diagram.idle").with("first", number(quorums.phase1));
         return (settled.unwrap_or_else(|| idle.with("second", number(quorums.phase2))), Tone::Neutral);
     };
@@ -333,7 +341,8 @@ fn vote_fact(world: &World<Paxos>, heading: &'static str, vote: Vote) -> Fact {
         .with("ballot", nested(badge(vote.ballot)))
         .tone(tone(vote.value.value))
         .with("nodes", names(world, &acceptors.to_vec()));
-    // A chosen proposal points to all its acceptors. Any other proposal points only to acceptors that still hold it.
+    // For a chosen proposal, all its acceptors are evidence. For any other proposal, an acceptor is evidence only while
+    // it still holds the proposal.
     for id in acceptors.nodes() {
         let still_has_vote = durable(world, id).is_some_and(|state| state.accepted == Some(vote));
         if heading == CHOSEN || still_has_vote {
@@ -347,7 +356,7 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
     let culprit = *violation.nodes.last()?;
     let accepted = |id: ProcessId| durable(world, id)?.accepted;
     let learned_sentence = |key| Some(node_text(key, culprit).with("value", number(learned(world, culprit)?)));
-    // The proposals that are accepted or that a proposer is issuing.
+    // The proposals that proposers are currently sending in phase 2.
     let issued = alive(world).filter_map(|(_, node)| {
         let attempt = node.proposer.attempt?;
         let ProposerPhase::Accept { value, .. } = attempt.phase else { return None };
@@ -355,8 +364,8 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
     });
     let votes: Vec<Vote> = nodes(world).filter_map(accepted).chain(issued).collect();
     let acceptors = |vote: Vote| names(world, &world.monitor().acceptors_of(vote.ballot).to_vec());
-    // Returns one of the two sides of a conflict.
     let side = |heading, vote| vote_fact(world, heading, vote);
+    // Returns an alert about two conflicting proposals, which marks the acceptors that hold either proposal.
     let conflict = |key, one: Vote, other: Vote| {
         let proposal = |vote| nested(with_vote(Text::key("paxos.diagram.value_in_ballot"), vote));
         let text = Text::key(key).with("one", proposal(one)).with("other", proposal(other));
@@ -389,7 +398,8 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
         properties::PROMISE_KEPT => {
             let sentence = with_vote(node_text("paxos.diagram.broken_promise", culprit), accepted(culprit)?);
             let sentence = sentence.with("promised", nested(badge(world.monitor().promise_of(culprit)?)));
-            // The sentence calls the promised ballot "promised", and the lower ballot "accepted".
+            // The two strings name the sentence's arguments that hold the promised ballot and the lower, accepted
+            // ballot.
             broken_promise(Alert::new(sentence).marking([Replica::value_key(culprit)]), "promised", "accepted")
         }
         properties::LEARNED_WAS_CHOSEN => {
@@ -403,7 +413,7 @@ pub(super) fn violation(world: &World<Paxos>, violation: &Violation) -> Option<A
         properties::INTEGRITY => {
             let (_, first) = world.monitor().consensus.decisions().find(|(id, _)| *id == culprit)?;
             let sentence = learned_sentence("paxos.diagram.changed")?.with("first", Arg::Number(first.value));
-            // The sentence calls the first decision "first", and the later decision "value".
+            // The two strings name the sentence's arguments that hold the first decision and the later decision.
             single_value::changed(Alert::new(sentence), ["first", "value"])
         }
         properties::VALIDITY => {

@@ -1,8 +1,10 @@
 //! Draws the tasks on each worker: input splits with their key–value pairs, the shuffle, and the sums.
 //!
-//! The map tasks are numbered first, and then come the reduce tasks. With 3 map tasks, task 3 sums partition 0 of the
-//! map outputs. A pair is a word with its count. An [`AttemptSpan`] is one execution of a task by a worker. The
-//! functions named `…_key` return the ids by which arrows refer to the elements of the figure.
+//! The output of a map task has one partition for each reduce task. Both kinds of task share one numbering, with the
+//! map tasks first. For example, if there are 3 map tasks, then task 3 is the first reduce task and sums partition 0.
+//!
+//! A pair is a word with its count. An [`AttemptSpan`] is one execution of a task by a worker. The functions named
+//! `…_key` return the ids by which arrows refer to the elements of the figure.
 
 use super::{clipped, lost_on, reduce_tone, task_name};
 use crate::map_reduce::MapReduce;
@@ -24,7 +26,7 @@ const LINES_MAX: usize = 3;
 const PAIRS_MAX: usize = 2;
 /// The greatest number of letters that are shown of a word.
 const WORD_LETTERS_MAX: usize = 11;
-/// The greatest number of letters that are shown of an input split.
+/// The greatest number of letters that are shown of an input split, and of a word in a tooltip.
 const SPLIT_LETTERS_MAX: usize = 15;
 /// The number of lines that the partitions of a map output share. Each partition gets at least one line.
 const OUTPUT_LINES: usize = 2;
@@ -59,17 +61,22 @@ impl Flow<'_> {
     /// tasks. `assigned` is a task whose assignment is still in flight to the worker.
     pub(super) fn tasks(&mut self, id: ProcessId, assigned: Option<u32>) -> [Vec<Block>; 2] {
         let first_reduce = self.world.config().maps;
-        let attempts = self.world.monitor().spans.iter().filter(|span| span.worker == id);
-        let latest_attempts: Map<u32, &AttemptSpan> = attempts.clone().map(|span| (span.attempt.task, span)).collect();
-        let last_reduce =
-            attempts.clone().map(|span| span.attempt.task).chain(assigned).rfind(|task| *task >= first_reduce);
-        // Each task is listed once, in the order of the latest attempts. The assigned task comes last.
+        let all_spans = &self.world.monitor().spans;
+        let attempts = || all_spans.iter().filter(|span| span.worker == id);
+        // A later attempt of a task replaces the earlier attempts in this map.
+        let latest_attempts: Map<u32, &AttemptSpan> = attempts().map(|span| (span.attempt.task, span)).collect();
+        let is_reduce = |task: &u32| *task >= first_reduce;
+        let last_started_reduce = attempts().map(|span| span.attempt.task).rfind(is_reduce);
+        let last_reduce = assigned.filter(is_reduce).or(last_started_reduce);
+        // List each task once, with its latest attempt. The assigned task has not started, so it comes last and has no
+        // attempt.
         let is_latest = |span: &&AttemptSpan| latest_attempts[&span.attempt.task].attempt == span.attempt;
-        let started = attempts.filter(is_latest).map(|span| span.attempt.task);
+        let started = attempts().filter(is_latest).map(|span| span.attempt.task);
+        let tasks = started.filter(|task| Some(*task) != assigned).chain(assigned);
         let mut maps = Vec::new();
         let mut reduces = Vec::new();
         // All map tasks are drawn. Of the reduce tasks, only the worker's last one and the committed ones are drawn.
-        for task in started.filter(|task| Some(*task) != assigned).chain(assigned) {
+        for task in tasks {
             let span = if Some(task) == assigned { None } else { Some(latest_attempts[&task]) };
             if task < first_reduce {
                 maps.push(self.map_task(id, task, span));
@@ -91,7 +98,8 @@ impl Flow<'_> {
         Text::key(key).with("task", task_name(config, task)).with("words", Arg::Plain(words))
     }
 
-    /// Draws a split beside its output, which has a partition for each reduce task. `span` is `None` until the task starts.
+    /// Draws a split beside its output, which has a partition for each reduce task. `span` is `None` until the task
+    /// starts.
     fn map_task(&self, id: ProcessId, task: u32, span: Option<&AttemptSpan>) -> Block {
         let config = self.world.config();
         let worker = worker(self.world, id);
@@ -102,15 +110,16 @@ impl Flow<'_> {
             let speed_chip =
                 unusual_speed.map(|speed| Chip::from(percent_text("map-reduce.diagram.slow", speed)).tone(Tone::Bad));
             speed_chip.into_iter().chain([Chip::new(Text::key("map-reduce.diagram.no_output")).dashed()]).collect()
-        } else if let Some(parts) = worker.and_then(|worker| worker.outputs.get(&task)) {
-            let lines_each = (OUTPUT_LINES / parts.len().max(1)).max(1);
+        } else if let Some(partitions) = worker.and_then(|worker| worker.outputs.get(&task)) {
+            let lines_per_partition = if partitions.is_empty() { 1 } else { (OUTPUT_LINES / partitions.len()).max(1) };
             let mut boxes = Vec::new();
-            for (reduce, pairs) in reduces.zip(parts.iter().map(|counts| by_count(counts))) {
-                let pairs_per_line = pairs.len().div_ceil(lines_each).max(1);
-                let lines = pairs.chunks(pairs_per_line);
-                boxes.extend(
-                    lines.map(|line| self.pairs_chip(reduce, line).solid().key(partition_key(id, task, reduce))),
-                );
+            for (reduce, counts) in reduces.zip(partitions.iter()) {
+                let pairs = by_count(counts);
+                // `chunks` needs a size of at least 1, even for an empty partition.
+                let pairs_per_line = pairs.len().div_ceil(lines_per_partition).max(1);
+                for line in pairs.chunks(pairs_per_line) {
+                    boxes.push(self.pairs_chip(reduce, line).solid().key(partition_key(id, task, reduce)));
+                }
             }
             boxes
         } else {
@@ -132,26 +141,35 @@ impl Flow<'_> {
 
     /// Returns whether the worker `id` has produced the committed output of a reduce task.
     fn is_committed(&self, id: ProcessId, reduce: u32) -> bool {
-        let part = reduce - self.world.config().maps;
-        let reducer_by_part = &self.world.monitor().reducers.0;
-        reducer_by_part.get(&part) == Some(&id)
+        let partition = reduce - self.world.config().maps;
+        let reducer_by_partition = &self.world.monitor().reducers.0;
+        reducer_by_partition.get(&partition) == Some(&id)
     }
 
     /// Draws the title of a reduce task above its sums.
     fn reduce_task(&mut self, id: ProcessId, task: u32, has_started: bool) -> Block {
-        let part = task - self.world.config().maps;
+        let partition = task - self.world.config().maps;
         let is_committed = self.is_committed(id, task);
         let stage = worker(self.world, id).and_then(|worker| worker.stage.as_ref());
         let nothing = Counts::new();
-        // `missing` lists the map outputs that the task has yet to fetch.
-        let (key, sum, missing): (_, Option<&Counts>, &[_]) = match stage {
-            _ if is_committed => ("map-reduce.diagram.committed", self.disk.output.get(&part).map(AsRef::as_ref), &[]),
-            _ if !has_started => ("map-reduce.diagram.partial", Some(&nothing), &[]),
-            Some(Stage::Fetching { sum, missing, .. }) => ("map-reduce.diagram.partial", Some(sum), missing),
-            Some(Stage::Reducing(sum) | Stage::Ended(Outcome::Reduced(sum))) => {
-                ("map-reduce.diagram.uncommitted", Some(sum), &[])
+        // The map outputs that the task has yet to fetch, each as its holder and its map task.
+        let mut missing: &[(ProcessId, u32)] = &[];
+        // Choose the translation key of the title, and the counts to show. A discarded task has no counts.
+        let (key, sum): (&str, Option<&Counts>) = if is_committed {
+            ("map-reduce.diagram.committed", self.disk.output.get(&partition).map(AsRef::as_ref))
+        } else if !has_started {
+            ("map-reduce.diagram.partial", Some(&nothing))
+        } else {
+            match stage {
+                Some(Stage::Fetching { sum, missing: unfetched, .. }) => {
+                    missing = unfetched;
+                    ("map-reduce.diagram.partial", Some(sum))
+                }
+                Some(Stage::Reducing(sum) | Stage::Ended(Outcome::Reduced(sum))) => {
+                    ("map-reduce.diagram.uncommitted", Some(sum))
+                }
+                Some(Stage::Mapping(_) | Stage::Ended(_)) | None => ("map-reduce.diagram.discarded", None),
             }
-            Some(Stage::Mapping(_) | Stage::Ended(_)) | None => ("map-reduce.diagram.discarded", None, &[]),
         };
         let name = Text::plain(self.world.config().name(task).to_string());
         let Some(sum) = sum else {
@@ -163,8 +181,8 @@ impl Flow<'_> {
             Chip::from(self.text(key, task)).tone(reduce_tone(task))
         };
         // The task is redundant if another worker has already committed its partition. It then gets no arrows.
-        let is_needed = is_committed || !self.disk.output.contains_key(&part);
-        let inputs = if is_needed { inputs(self.world, id, part) } else { Vec::new() };
+        let is_needed = is_committed || !self.disk.output.contains_key(&partition);
+        let inputs = if is_needed { inputs(self.world, id, partition) } else { Vec::new() };
         let mut pairs = by_count(sum);
         // A word that has not arrived yet gets a count of 0, so that its arrow has a line to point to.
         for word in inputs.iter().filter_map(|input| input.word) {
@@ -183,7 +201,7 @@ impl Flow<'_> {
             }
         }
         let sums = lines.enumerate().map(|(index, line)| self.pairs_chip(task, line).key(line_key(index)));
-        let sums = sums.map(if is_committed { Chip::solid } else { Chip::dashed });
+        let sums = sums.map(|chip| if is_committed { chip.solid() } else { chip.dashed() });
         let title = title.or_shorter(name).key(task_key(id, task)).strong();
         Block::down([title].into_iter().chain(sums).map(Block::cell))
     }
@@ -200,6 +218,7 @@ impl Flow<'_> {
 
     /// Returns a box with key–value pairs for a reduce task.
     fn pairs_chip(&self, reduce: u32, pairs: &[(&str, u32)]) -> Chip {
+        // Formats the first `shown` pairs as "word: count", with each word cut to `letters` letters.
         let text = |shown: usize, letters: usize| {
             let texts = pairs.iter().take(shown).map(|(word, count)| format!("{}: {count}", clipped(word, letters)));
             let ellipsis = if pairs.len() > shown { "…" } else { "" };
@@ -253,15 +272,20 @@ struct Input<'a> {
 }
 
 /// Returns the partitions that a reducer reads, unless the job has too many for arrows.
-fn inputs(world: &World<MapReduce>, reducer: ProcessId, part: u32) -> Vec<Input<'_>> {
+fn inputs(world: &World<MapReduce>, reducer: ProcessId, partition: u32) -> Vec<Input<'_>> {
     let Some(master) = world.node(MASTER).and_then(Node::master) else { return Vec::new() };
     if world.config().maps * world.config().reduces > ARROWS_MAX {
         return Vec::new();
     }
     let inputs = master.mapped.iter().filter_map(|(&map, holders)| {
-        let output = |id: &ProcessId| Some((*id, worker(world, *id)?.outputs.get(&map)?.get(part as usize)?));
+        // Returns the worker `id` with its copy of the partition, if the worker has one.
+        let copy_at = |id: ProcessId| {
+            let partitions = worker(world, id)?.outputs.get(&map)?;
+            Some((id, partitions.get(partition as usize)?))
+        };
         // The reducer's own copy is preferred.
-        let (holder, counts) = [&reducer].into_iter().chain(holders).find_map(output)?;
+        let (holder, counts) = copy_at(reducer).or_else(|| holders.iter().copied().find_map(copy_at))?;
+        // An empty partition is left out.
         let first_word: &str = counts.keys().next()?;
         Some(Input { holder, map, word: (counts.len() == 1).then_some(first_word) })
     });

@@ -1,5 +1,5 @@
 //! Answers the [`LargeQueries`] for a comparison. A query about a single run either has no answer, or is passed on to
-//! the first of the compared runs.
+//! the first of the compared runs. The trace and the transcript are concatenated from all runs.
 
 use crate::api::large_queries::LargeQueries;
 use crate::api::{ComparisonRun, ResponseOrigin, Session, WalkthroughLine};
@@ -70,12 +70,12 @@ impl LargeQueries for ComparisonRun {
     fn link(&self, _: ViewState, _: Codec) -> String {
         // A bundled comparison has the short address `#/vs/ID`, but only while the user has not interrupted its script.
         // Any other link must contain the comparison's whole text.
-        let bundled = if self.interruption.is_none() { self.origin.as_ref() } else { None };
-        let Some(origin) = bundled else {
-            let has_custom_text = self.comparison.title.is_some() || self.comparison.captions().next().is_some();
+        let unchanged_origin = if self.interruption.is_none() { self.origin.as_ref() } else { None };
+        let Some(origin) = unchanged_origin else {
+            let has_custom_narration = self.comparison.title.is_some() || self.comparison.captions().next().is_some();
             return format!(
                 "#/v/{}",
-                codec::encode_comparison(&ComparisonV1 { text: self.text_at_cursor() }, has_custom_text)
+                codec::encode_comparison(&ComparisonV1 { text: self.text_at_cursor() }, has_custom_narration)
             );
         };
         let mut query: Vec<String> = origin.settings.iter().map(|(name, value)| format!("{name}={value}")).collect();

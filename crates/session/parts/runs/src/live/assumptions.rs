@@ -1,9 +1,9 @@
 //! Explains a violation that happens by design: which faults and settings of the run break the assumptions of its
 //! protocol.
 //!
-//! A protocol only reports whether its guarantees hold for a given setup. Such a setup is called *safe*. The settings
-//! that are to blame are found by asking the protocol whether similar setups are safe, so the explanation always agrees
-//! with the protocol's own judgement.
+//! A setup is *safe* if the protocol's guarantees hold for it, which `spec.promises(setup)` reports. The protocol does
+//! not say why a setup is unsafe. To find the settings that are to blame, this module changes one setting at a time,
+//! and asks the protocol again.
 
 use super::panels;
 use super::run::LiveRun;
@@ -35,14 +35,18 @@ impl LiveRun {
     /// result is empty unless the property is violated at the cursor, and that violation is by design.
     pub fn exceeded_assumptions(&self, property: &str) -> Vec<Text> {
         let Some(world) = self.world_at_expected_violation(property) else { return Vec::new() };
-        let mut sentences: Vec<Text> =
-            ASSUMPTIONS.iter().filter_map(|(fault, key)| excess_fault(&self.timeline, &world, *fault, key)).collect();
+        let mut sentences: Vec<Text> = ASSUMPTIONS
+            .iter()
+            .filter_map(|(fault, key)| describe_untolerated_fault(&self.timeline, &world, *fault, key))
+            .collect();
         // Several kinds of fault can break the same assumption. Each assumption is named once.
         sentences.dedup_by_key(|sentence| sentence.key);
-        // Settings can be to blame only if the property has a caveat, which says when it is not guaranteed. A property
-        // without a caveat is violated by design only after a disk has been lost.
-        let has_caveat = self.setup.spec.properties.iter().any(|known| known.id == property && known.beyond.is_some());
-        if has_caveat {
+        // A property's `beyond` text names the conditions under which the property is not guaranteed. If there is no
+        // such text, only a lost disk can violate the property, so the settings are not to blame.
+        let is_conditional =
+            self.setup.spec.properties.iter().any(|known| known.id == property && known.beyond.is_some());
+        if is_conditional {
+            // Edits may have changed the settings during the run, so use their values at the violation.
             let client = world.process_ids().find_map(|id| world.client(id));
             let setup = AnySetup {
                 nodes: world.node_count(),
@@ -51,7 +55,7 @@ impl LiveRun {
                 network: world.network().clone(),
                 ..self.setup.clone()
             };
-            sentences.extend(excess_settings(&setup, &world));
+            sentences.extend(describe_unsafe_settings(&setup, &world));
         }
         sentences
     }
@@ -62,7 +66,7 @@ impl LiveRun {
             self.setup.spec.properties.iter().enumerate().find(|(_, property)| property.id == id)?;
         let violation =
             self.timeline.world().violations().iter().find(|violation| usize::from(violation.property) == number)?;
-        // Without a caveat, the violation happened within the protocol's assumptions, and so is not by design.
+        // `caveat` returns `None` if the run met the protocol's assumptions. The violation is then not by design.
         panels::caveat(&self.timeline, property, number)?;
         self.timeline.world_after(violation.step)
     }
@@ -70,27 +74,27 @@ impl LiveRun {
 
 /// Describes the first fault of the kind `fault` in the history of `world`. Returns `None` if there was no such fault,
 /// or if the protocol tolerates that kind.
-fn excess_fault(timeline: &Recording, world: &AnyWorld, fault: Fault, key: &'static str) -> Option<Text> {
+fn describe_untolerated_fault(timeline: &Recording, world: &AnyWorld, fault: Fault, key: &'static str) -> Option<Text> {
     if timeline.spec.tolerates(fault) || !world.faults().contains(fault) {
         return None;
     }
     let has_happened = |step: StepId| timeline.world_after(step).is_some_and(|then| then.faults().contains(fault));
     let step = first_step(world.steps(), has_happened)?;
     if fault == Fault::TooManyByzantine {
-        // At that step, the number of Byzantine nodes first exceeded the tolerated number, by one.
+        // Right after `step`, there was exactly one Byzantine node more than the protocol tolerates.
         let tolerated = timeline.world_after(step)?.byzantine_nodes().count() - 1;
         let text = Text::key(key).with("count", plain(world.byzantine_nodes().count()));
         return Some(text.with("max", plain(tolerated)).with("nodes", plain(world.node_count())));
     }
     let lines = feed::of_step(timeline, step);
-    // A message fault is best described by the feed's line about the lost message.
+    // Quote the event feed. For a message fault, prefer the line about the lost message to the step's main line.
     let loss = lines.iter().find(|line| fault == Fault::Message && is_loss(line)).cloned();
     let line = loss.or_else(|| feed::summary_line(lines))?;
     Some(Text::key(key).with("time", Arg::Time(line.time)).with("event", nested(line.text)))
 }
 
-/// Lists the settings that put a setup outside the protocol's guarantees.
-fn excess_settings(setup: &AnySetup, world: &AnyWorld) -> Option<Text> {
+/// Returns a sentence that names the settings that make a setup unsafe, or `None` if the setup is safe.
+fn describe_unsafe_settings(setup: &AnySetup, world: &AnyWorld) -> Option<Text> {
     if setup.spec.promises(setup) {
         return None;
     }
@@ -110,7 +114,7 @@ fn excess_settings(setup: &AnySetup, world: &AnyWorld) -> Option<Text> {
         uncopied.remove(index);
         safe = still_safe;
     }
-    // The unsafe setups that differ from the safe one in a single setting.
+    // Copying any of the remaining values into `safe` gives an unsafe setup. Collect those setups.
     let mut unsafe_setups: Vec<AnySetup> =
         uncopied.iter().filter_map(|parameter| changed(&safe, parameter.name, &parameter.value)).collect();
     // The latencies of single links are not parameters, so they are tried separately.
@@ -125,8 +129,9 @@ fn excess_settings(setup: &AnySetup, world: &AnyWorld) -> Option<Text> {
             break;
         }
     }
-    // An assumption may relate two settings, such as a timeout and the latency. Both are named, since changing either
-    // would satisfy the assumption. So a parameter is also named if changing it can make an unsafe setup safe.
+    // An assumption may relate two settings, as in "the timeout exceeds the latency". The search above may blame only
+    // the timeout, although a lower latency would help too. So also name each parameter that can repair an unsafe
+    // setup.
     let is_involved = |parameter: &&ParameterInfo| {
         uncopied.contains(parameter) || unsafe_setups.iter().any(|setup| repaired(setup, parameter).is_some())
     };

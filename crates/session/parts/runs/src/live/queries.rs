@@ -22,10 +22,12 @@ impl LiveRun {
     pub(super) fn share_link(&self, view: ViewState, codec: Codec) -> String {
         let overrides_fit_address = || self.origin.overrides.iter().all(|(_, value)| fits_query(value));
         match self.origin.item {
+            // A *pristine* scenario is unedited, and its cursor is at a position that an address can express.
             Some(item) if self.is_pristine() && overrides_fit_address() => {
                 let mut query: Vec<String> =
                     self.origin.overrides.iter().map(|(name, value)| format!("{name}={value}")).collect();
-                if self.timeline.moment() != Moment::after(self.origin.cursor) {
+                let has_cursor_moved = self.timeline.moment() != Moment::after(self.origin.cursor);
+                if has_cursor_moved {
                     query.push(format!("t={}", scenario::moment_text(self.timeline.moment())));
                 }
                 let separator = if query.is_empty() { "" } else { "?" };
@@ -58,8 +60,8 @@ impl LiveRun {
         scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &captions)
     }
 
-    /// Returns the steps of the walkthrough. A run without a narration lists its edits and violations as steps. Here,
-    /// that list also includes the violations after the cursor.
+    /// Returns all steps of the walkthrough. If the run has no narration, its steps are its edits and violations.
+    /// Unlike `story`, this function also lists the violations after the cursor.
     pub(super) fn steps_to_tip(&self) -> Vec<WalkthroughLine> {
         let mut story = self.story();
         if self.lists_edits() {
@@ -70,8 +72,8 @@ impl LiveRun {
 
     /// Returns the log matrix at the cursor.
     pub(super) fn cached_matrix(&self) -> Option<Matrix> {
-        // The matrix needs the protocol's inspector, which is loaded lazily. `answers` returns `None` until the
-        // inspector has loaded, and nothing must be cached before then.
+        // The matrix needs the protocol's inspector, which is loaded lazily. Return early until the inspector has
+        // loaded, so that no incomplete result is cached.
         self.inspector()?;
         self.panel_cache.matrix.get(cursor(&self.timeline), || commits::matrix(&self.timeline))
     }
@@ -85,6 +87,7 @@ impl LiveRun {
     /// Returns the protocol's time series.
     pub(super) fn cached_curve(&self) -> Option<Curve> {
         let inspector = self.inspector()?;
+        // The curve covers the whole simulated branch, so it also changes when the branch grows.
         let tip = self.timeline.tip();
         let key = (cursor(&self.timeline), tip.steps(), tip.time());
         self.panel_cache.curve.get(key, || curve(inspector, &self.timeline))
@@ -107,16 +110,18 @@ impl LiveRun {
     pub(super) fn notices_at_cursor(&self) -> Vec<SettingNotice> {
         let world = self.timeline.world();
         let setup = AnySetup { config: world.any_config(), ..self.setup.clone() };
-        let past_edits = self.timeline.edits().map(|(.., edit)| edit).take(world.edits() as usize);
+        let past_edit_count = world.edits() as usize;
+        let past_edits = self.timeline.edits().map(|(.., edit)| edit).take(past_edit_count);
         let mut notices = scenario::run_notices(&setup, past_edits, world);
         // An unchanged gallery scenario has its settings on purpose, so they need no warning.
-        for notice in &mut notices {
-            let is_unchanged_scenario =
-                self.is_unedited() && self.origin.item.is_some() && self.origin.overrides.is_empty();
-            if is_unchanged_scenario {
+        let is_unchanged_scenario =
+            self.is_unedited() && self.origin.item.is_some() && self.origin.overrides.is_empty();
+        if is_unchanged_scenario {
+            for notice in &mut notices {
                 notice.is_warning = false;
             }
         }
+        // Also report any times in the scenario or the URL that were clamped to the maximum length of a run.
         notices.extend(self.origin.clamped.notices());
         notices
     }
@@ -126,9 +131,9 @@ impl LiveRun {
 fn curve(inspector: &AnyInspector, timeline: &Recording) -> Option<Curve> {
     let curve_in = |world| inspector.curve(world, timeline.world().time());
     let mut curve = curve_in(timeline.tip())?;
-    // A long series is thinned out, so the curve of the whole branch may have no point at the cursor. The latest point
-    // of a series is always kept, so the curve of the world at the cursor supplies the missing point. The two curves
-    // must measure the same thing, which is checked by comparing their descriptions (`says`).
+    // A long series is thinned out, so the curve of the whole branch may have no point at the cursor. Thinning never
+    // removes the last point. So compute the curve as it was at the cursor, and copy its last point.
+    // Both curves must measure the same quantity, so compare their descriptions (`says`).
     let at_cursor = curve_in(timeline.world()).filter(|at_cursor| at_cursor.says == curve.says);
     if let Some(&(exact_time, exact_value)) = at_cursor.as_ref().and_then(|at_cursor| at_cursor.measured.last()) {
         let index = curve.measured.partition_point(|(time, _)| *time < exact_time);

@@ -3,6 +3,9 @@
 //! A step has one sentence for the change, and may have a second one that gives a reason. A *note* is a journal entry
 //! in which a node records what it has done. A protocol's [`StepRule`]s say which notes become steps.
 //!
+//! *Folding* keeps the walkthrough short by omitting or summarising repeated changes. The `admits` methods of
+//! [`Folding`] count a change, and return whether the change still gets a step.
+//!
 //! The kernel uses the word "step" for an event, so a [`StepId`] or a [`StepRecord`] refers to an event.
 
 use super::facts::{Change, ChangeKind, Reason};
@@ -93,14 +96,16 @@ pub(super) fn action_text(spec: &'static AnySpec, names: Names, world: &AnyWorld
             card.map(|card| node_text("step.crash", *id).with("role", nested(card.role)))
         }
         Edit::Invoke { client, op, target } => world.client(*client).map(|state| {
-            let text = node_text(if state.pending.is_some() { "step.queues" } else { "step.sends" }, *client);
+            let is_busy = state.pending.is_some();
+            let text = node_text(if is_busy { "step.queues" } else { "step.sends" }, *client);
             text.with("operation", nested(spec.caption(op))).with("to", Arg::Process(target.unwrap_or(state.target)))
         }),
         Edit::Message(id, _) => world.flights().find(|flight| flight.id == *id).map(|flight| {
-            let name = node_text("step.message", flight.from).with("to", Arg::Process(flight.to));
+            let message = node_text("step.message", flight.from).with("to", Arg::Process(flight.to));
             let is_to_client = flight.to.0 >= names.nodes();
             let kind = kind_name(spec, flight.body.kind(), is_to_client);
-            replaced(edit_text(spec, edit, names), "message", nested(name.with("kind", kind)))
+            // Keep the feed's sentence, but describe the message by its sender, receiver and kind.
+            replaced(edit_text(spec, edit, names), "message", nested(message.with("kind", kind)))
         }),
         Edit::Order(order) if is_for_paused_node(world, edit) => {
             Some(Text::key("step.command_waits").with("command", plain(&order.text)))
@@ -118,8 +123,9 @@ pub(super) fn action_text(spec: &'static AnySpec, names: Names, world: &AnyWorld
 fn is_for_paused_node(world: &AnyWorld, edit: &Edit) -> bool {
     let Edit::Order(order) = edit else { return false };
     let Recipients::Node(node) = order.whom else { return false };
-    edit.byzantine_fault().is_none()
-        && world.process(node).is_some_and(|process| process.status == ProcessStatus::Paused)
+    // An order can also carry a Byzantine fault instead of a command.
+    let is_command = edit.byzantine_fault().is_none();
+    is_command && world.process(node).is_some_and(|process| process.status == ProcessStatus::Paused)
 }
 
 /// Returns a text with a new value for one of its arguments.
@@ -128,12 +134,12 @@ pub(super) fn replaced(mut text: Text, name: &'static str, value: Arg) -> Text {
     text.with(name, value)
 }
 
-/// Returns the sentence for a note, with the wording that `rule` prescribes. The rule may replace an opaque code in the
-/// note with words, such as a transaction id with "the transaction".
+/// Returns the sentence for a note, with the wording that `rule` prescribes. The rule may hide a value that means
+/// nothing to the reader. For example, a transaction's id becomes the words "the transaction".
 pub(super) fn worded(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, rule: &StepRule) -> Text {
     let text = Text { key: rule.wording, ..note_text(spec, journal, note) };
     match rule.replacement {
-        Some((fact, words)) => replaced(text, fact, Arg::Word(words)),
+        Some((argument_name, words_key)) => replaced(text, argument_name, Arg::Word(words_key)),
         None => text,
     }
 }
@@ -167,6 +173,7 @@ impl Event<'_> {
         };
         let text = if matches!(edit, Edit::Partition(_)) { self.partition_text().unwrap_or(text) } else { text };
         let mut action = self.candidate(self.record.actor, ChangeKind::Action, text, question);
+        // An action is minor if it only affects timing.
         action.change.is_minor =
             matches!(edit, Edit::Rearm(..) | Edit::Latency(_) | Edit::LinkLatency(..) | Edit::Reordering(_));
         action
@@ -195,7 +202,8 @@ impl Event<'_> {
         if note.key == notes::WRITES_LOST {
             return Some(StepRule::event(note.key).worded("step.writes_lost"));
         }
-        // If the protocol has no rules, a note becomes a step if the protocol recorded it and the timeline marks it.
+        // Some protocols have no rules. Their steps are the notes that have a marker on the timeline, except for the
+        // kernel's notes.
         if rules.is_empty() && note.mark.is_some() && !notes::is_from_kernel(note.key) {
             return Some(StepRule::event(note.key));
         }
@@ -208,7 +216,8 @@ impl Event<'_> {
         let mut facts = self.journal.facts_of(note);
         // Notes that differ only in their times count as the same.
         facts.retain(|(_, fact)| !matches!(fact, Fact::Time(_)));
-        // Attempts are folded below. Any other note is left out if it repeats an earlier step.
+        // An *attempt* is something that a node may try again and again, such as an election. The `match` below
+        // summarises repeated attempts. Any other note is left out if it repeats an earlier step.
         let is_attempt = matches!(rule.meaning, Meaning::Attempt { .. });
         if !is_attempt && !folding.admits_note(ToldNote { id: note.key, node: actor, facts: facts.clone() }, rule) {
             return None;
@@ -245,11 +254,13 @@ impl Event<'_> {
             |key| node_text(key, request.client).with("operation", nested(self.present.spec.caption(&request.op)));
         let why_waiting = || Question::Wait(request.clone());
         let earlier_count = self.journal.operations_before(self.step).len();
-        let new_stage = self.journal.operations()[earlier_count..].first().map(|event| &event.stage);
+        let new_operation_events = &self.journal.operations()[earlier_count..];
+        let new_stage = new_operation_events.first().map(|event| &event.stage);
         let Some(OperationStage::Ended(outcome)) = new_stage else {
             // The operation has not ended, so the event matters only if it is a retry.
             let pending = state.pending.as_ref()?;
             let is_retry = self.record.kind == StepKind::Client && pending.attempts > request.attempts;
+            // Each operation gets at most one step for a retry. The serial number identifies the operation.
             if !is_retry || !folding.admits_retry(request.client, state.serial) {
                 return None;
             }
@@ -259,6 +270,7 @@ impl Event<'_> {
                 .with("to", Arg::Process(pending.asked));
             return Some(self.candidate(request.client, ChangeKind::Retried, text, why_waiting()));
         };
+        // Among many operations, only the first few successes and the first few failures get steps.
         let topic = if matches!(outcome, Outcome::Ok(_)) { Topic::Success } else { Topic::Failure };
         let is_one_of_many = self.has_many_requests || state.workload.is_some();
         if is_one_of_many && !folding.admits(topic) {
@@ -279,6 +291,7 @@ impl Event<'_> {
     /// has a quorum, because it then tolerates single losses.
     pub(super) fn loss(&self, folding: &mut Folding) -> Option<Candidate> {
         let StepRecord { kind, detail: message_kind, actor: receiver, peer: sender, cause, .. } = self.record;
+        // A message that was sent on a timer, such as a heartbeat, counts as periodic.
         let is_periodic = self.journal.step(cause).is_some_and(|sent| sent.kind == StepKind::Timer);
         let is_loss_between_nodes = kind == StepKind::Lose && message_kind != Body::CLIENT_KIND;
         if !is_loss_between_nodes || self.present.quorum().is_some() || !folding.admits_loss(receiver, is_periodic) {

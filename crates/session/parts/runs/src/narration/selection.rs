@@ -1,4 +1,7 @@
 //! Explains in one or two sentences the state of a selected process, log entry or message at the cursor.
+//!
+//! [`Present`] holds the world at the cursor and the recent events. Its methods find reasons, such as why a client is
+//! waiting. A *situation* is a notable state of some nodes, as reported by the protocol.
 
 use super::changes::replaced;
 use super::facts::Reason;
@@ -58,7 +61,7 @@ pub fn present_state(run: &LiveRun) -> Text {
 /// Names the clients whose requests are held up, with the reason for the first of them.
 fn waiting_clients(present: &Present<'_>) -> Option<Text> {
     let requests = present.world.process_ids().filter_map(|id| present.request(id));
-    let mut waiting = requests.filter_map(|request| Some((present.why_waiting(&request)?, request)));
+    let mut waiting = requests.filter_map(|request| present.why_waiting(&request).map(|reason| (reason, request)));
     let (reason, first) = waiting.next()?;
     let others: Vec<ProcessId> = waiting.map(|(_, request)| request.client).collect();
     let mut text = waiting_text(present, &first);
@@ -71,13 +74,17 @@ fn waiting_clients(present: &Present<'_>) -> Option<Text> {
 /// Names the faults that are in force, together with one consequence: an unmet goal of the protocol, a message that
 /// keeps being lost, or the nodes that can still form a quorum.
 fn faults_and_consequence(present: &Present<'_>) -> Text {
-    let reason = present.held().unwrap_or_else(|| present.faults());
+    // If an edit is holding back a message, name that message instead of the other faults.
+    let held_message = present.held();
+    let faults = held_message.unwrap_or_else(|| present.faults());
     if let Some((goal, is_reached)) = present.goal()
         && !is_reached
     {
         // Without any fault in force, an earlier loss is the best explanation of an unmet goal.
-        let loss = if reason == Reason::Healthy { present.last_loss() } else { None };
-        return followed_by(sentence(Text::key(goal.pending)), Some(&loss.unwrap_or(reason)));
+        let has_no_faults = faults == Reason::Healthy;
+        let loss = if has_no_faults { present.last_loss() } else { None };
+        let unmet_goal = sentence(Text::key(goal.pending));
+        return followed_by(unmet_goal, Some(&loss.unwrap_or(faults)));
     }
     let quorum = present.remaining_quorum();
     if quorum.is_none()
@@ -88,9 +95,9 @@ fn faults_and_consequence(present: &Present<'_>) -> Text {
         let kind = feed::kind_name(present.spec, message_kind, is_to_client);
         let text = node_text("step.end.failing", sender).with("to", Arg::Process(receiver));
         let loss_sentence = sentence(text.with("kind", kind).with("time", Arg::Time(time)));
-        return pair("step.sentences", reason.text(), loss_sentence);
+        return pair("step.sentences", faults.text(), loss_sentence);
     }
-    followed_by(reason.text(), quorum.as_ref())
+    followed_by(faults.text(), quorum.as_ref())
 }
 
 fn is_client(run: &LiveRun, id: ProcessId) -> bool {
@@ -105,6 +112,7 @@ fn recent_steps(run: &LiveRun) -> impl DoubleEndedIterator<Item = StepId> {
     (run.step().0.saturating_sub(RECENT_MAX)..run.step().0).map(StepId)
 }
 
+/// Calls `read` with the state at the cursor.
 fn with_present<T>(run: &LiveRun, read: impl FnOnce(&Present<'_>) -> T) -> T {
     let timeline = run.timeline();
     let recent = recent_steps(run).filter_map(|step| PastEvent::of(timeline.journal_of(step), step)).collect();
@@ -121,8 +129,11 @@ fn about_request(present: &Present<'_>, request: &Request) -> Answer {
     Answer { state: sentence(waiting_text(present, request)), reason: reason.as_ref().map(Reason::text) }
 }
 
-/// Answers with the protocol's main claim about a node or a log entry. The reason is `obstacle` if there is one, and
-/// otherwise the first fact that supports the claim. Without a claim, the obstacle is the whole answer.
+/// Answers with the protocol's first explanation of a node or a log entry. An explanation consists of a claim and the
+/// facts that support the claim. The claim becomes the answer's state, and the first fact becomes its reason.
+///
+/// `obstacle` says what hinders the node, such as a crash. An obstacle replaces the fact as the reason. If the protocol
+/// has no explanation, the obstacle is the whole answer.
 fn protocol_explanation(run: &LiveRun, subject: Subject, obstacle: Option<&Reason>) -> Option<Answer> {
     let obstacle = obstacle.map(Reason::text);
     let Some(explanation) = run.explain(subject).into_iter().next() else {
@@ -138,44 +149,46 @@ fn protocol_explanation(run: &LiveRun, subject: Subject, obstacle: Option<&Reaso
 
 /// Replaces an opaque code in a text, such as a transaction id, with the words that the protocol's steps use for it.
 fn without_codes(run: &LiveRun, text: Text) -> Text {
-    let rules = step_rules(registry::answers(run.protocol()));
+    let inspector = registry::answers(run.protocol());
+    let rules = step_rules(inspector);
     match rules.iter().find_map(|rule| rule.replacement) {
-        Some((fact, words)) => replaced(text, fact, Arg::Word(words)),
+        Some((argument_name, words_key)) => replaced(text, argument_name, Arg::Word(words_key)),
         None => text,
     }
 }
 
-fn about_message(key: &'static str, [from, to]: [ProcessId; 2], kind: Arg) -> Text {
+fn message_sentence(key: &'static str, [from, to]: [ProcessId; 2], kind: Arg) -> Text {
     sentence(node_text(key, from).with("to", Arg::Process(to)).with("kind", kind))
 }
 
 fn about_flight(run: &LiveRun, present: &Present<'_>, flight: &Flight) -> Answer {
     let kind = feed::kind_name(present.spec, flight.body.kind(), is_client(run, flight.to));
-    let about = |key| about_message(key, [flight.from, flight.to], kind);
+    let state_text = |key| message_sentence(key, [flight.from, flight.to], kind);
     let is_blocked = !present.world.network().can_reach(flight.from, flight.to);
     let stopped = present.stopped(flight.to);
     let (state, reason) = match flight.fate {
-        Fate::Held { .. } => (about("step.flight.held"), None),
-        _ if is_blocked => (about("step.flight.lost"), present.unreachable(flight.from, [flight.to])),
-        Fate::Doomed { .. } => (about("step.flight.dropped"), None),
-        Fate::Travelling if matches!(stopped, Some(Reason::Down(_))) => (about("step.flight.lost"), stopped),
-        Fate::Travelling => (about("step.flight.travels"), stopped),
+        Fate::Held { .. } => (state_text("step.flight.held"), None),
+        _ if is_blocked => (state_text("step.flight.lost"), present.unreachable(flight.from, [flight.to])),
+        Fate::Doomed { .. } => (state_text("step.flight.dropped"), None),
+        Fate::Travelling if matches!(stopped, Some(Reason::Down(_))) => (state_text("step.flight.lost"), stopped),
+        Fate::Travelling => (state_text("step.flight.travels"), stopped),
     };
     Answer { state, reason: reason.as_ref().map(Reason::text).or_else(|| why_sent(run, flight.cause)) }
 }
 
 fn about_ended_message(run: &LiveRun, present: &Present<'_>, id: MessageId) -> Option<Answer> {
     let mut records = recent_steps(run).rev().filter_map(|step| run.timeline().record(step));
+    // Find the event that delivered or lost the message. Its `item` is the message's id.
     let record =
         records.find(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose) && record.item == id.0)?;
     // In this record, `peer` is the sender, `actor` is the receiver and `detail` is the kind of the message.
     let kind = feed::kind_name(present.spec, record.detail, is_client(run, record.actor));
-    let about = |key| about_message(key, [record.peer, record.actor], kind);
+    let state_text = |key| message_sentence(key, [record.peer, record.actor], kind);
     Some(if record.kind == StepKind::Lose {
         let reason = present.unreachable(record.peer, [record.actor]);
-        Answer { state: about("step.lost"), reason: reason.as_ref().map(Reason::text) }
+        Answer { state: state_text("step.lost"), reason: reason.as_ref().map(Reason::text) }
     } else {
-        Answer { state: about("step.arrived"), reason: why_sent(run, record.cause) }
+        Answer { state: state_text("step.arrived"), reason: why_sent(run, record.cause) }
     })
 }
 

@@ -2,6 +2,7 @@
 //!
 //! A *mutant* is a variant of a protocol in which one safety rule is disabled. A *step* is a [`Step`] of the
 //! walkthrough, whereas a [`StepId`] identifies a simulated *event*, and `world.steps()` counts events.
+//! An *action* is a step that describes an edit or a random fault, such as a crash.
 
 use super::changes::worded;
 use super::facts::{Change, ChangeKind, Reason, Step};
@@ -17,7 +18,7 @@ use std::collections::VecDeque;
 
 /// A walkthrough is shortened to about this many steps before its violation.
 const CAUSES_MAX: usize = 7;
-/// Even if actions fill all of [`CAUSES_MAX`], the walkthrough has room for this many other steps.
+/// The actions alone may take up [`CAUSES_MAX`] steps. The walkthrough then still keeps up to this many other steps.
 const OTHER_STEPS_MIN: usize = 3;
 /// The fewest actions that are worth folding into one step.
 const FOLDED_MIN: usize = 3;
@@ -50,7 +51,8 @@ impl<'a> Analysis<'a> {
     /// Checks whether one of the disabled rules would have prevented the violation. If so, inserts a step for the event
     /// at which that rule would have acted.
     pub(super) fn add_skipped_rule(&self, steps: &mut Vec<Step>) {
-        let mut mutants = (0..).zip(self.setup.spec.mutants).filter(|(number, _)| self.world.has_mutant(*number));
+        let numbered_mutants = (0..).zip(self.setup.spec.mutants);
+        let mut mutants = numbered_mutants.filter(|(number, _)| self.world.has_mutant(*number));
         let skipped_rule_step = mutants.find_map(|(number, mutant)| {
             let step = self.skipped_rule(number).or_else(|| self.skipped_at_boot(number))?;
             Some(Step { reason: Some(Reason::RuleSkipped(mutant.id)), ..step })
@@ -101,19 +103,22 @@ impl<'a> Analysis<'a> {
     /// Returns a step for the start of the run, if booting the nodes with the mutant's rule enabled prevents the
     /// violation.
     fn skipped_at_boot(&self, mutant: u8) -> Option<Step> {
+        // `mutants` is a bit mask with one bit for each mutant.
         let other_mutants = self.setup.mutants & !(1 << mutant);
         let setup = AnySetup { mutants: other_mutants, ..self.setup.clone() };
         let mut trial = self.start.clone();
         trial.world = setup.world(&mut Journal::disabled()).ok()?;
-        // The trial's edits fit the freshly booted world only if the analysis itself starts right after the boot.
+        // The trial replays the edits that follow `self.start`. If `self.start` is later than the boot, the trial would
+        // miss the earlier edits, and so would prove nothing.
         let starts_at_boot = trial.world.steps() == self.start.world.steps();
         if !starts_at_boot || self.recurs(trial) {
             return None;
         }
-        let event = StepId(self.start.world.steps().0.saturating_sub(1));
+        let last_boot_event = StepId(self.start.world.steps().0.saturating_sub(1));
         let text = Text::key("step.boots");
-        let change = Change::new(event, ProcessId(0), ChangeKind::RuleSkipped(mutant), text);
-        Some(Step { time: 0, after: event, change, reason: None })
+        // The step is about all nodes, but a change must name one process.
+        let change = Change::new(last_boot_event, ProcessId(0), ChangeKind::RuleSkipped(mutant), text);
+        Some(Step { time: 0, after: last_boot_event, change, reason: None })
     }
 
     /// Plays `trial` as far as the original violation, and returns whether the same property is violated again.
@@ -126,6 +131,7 @@ impl<'a> Analysis<'a> {
     /// Describes an event by one of its notes, or else by what has triggered it.
     fn describe(&self, event: StepId, record: &StepRecord) -> Text {
         let spec = self.setup.spec;
+        // These rules give the wording of notes. They are unrelated to the safety rules that mutants disable.
         let rules = step_rules(self.inspector);
         let noted = self.journal.notes_of(event);
         for note in noted {
@@ -133,7 +139,8 @@ impl<'a> Analysis<'a> {
                 return worded(spec, &self.journal, note, rule);
             }
         }
-        // If the rules hide an opaque code, the notes without a rule would show that code, so they are not used.
+        // Fall back to a note that has no rule. But some protocols use rules to hide opaque codes, such as transaction
+        // ids. A note without a rule could show such a code, so those protocols skip this fallback.
         let hides_codes = rules.iter().any(|rule| rule.replacement.is_some());
         if !hides_codes && let Some(note) = noted.iter().find(|note| !notes::is_from_kernel(note.key)) {
             return note_text(spec, &self.journal, note);
@@ -149,14 +156,15 @@ impl<'a> Analysis<'a> {
         }
     }
 
-    /// Shortens the walkthrough. It keeps the actions that do more than affect timing. Of the other steps, it keeps the
-    /// latest few that causally precede the violation (in the sense of Lamport's happened-before relation).
+    /// Shortens the walkthrough. Actions are kept, except for minor ones that only affect timing. Of the other steps,
+    /// only the latest few causes of the violation are kept. A step is a cause if it precedes the violation in
+    /// Lamport's happened-before relation.
     pub(super) fn keep_causes(&self, steps: &mut Vec<Step>) {
-        let frontier = self.frontier();
+        let last_causes = self.frontier();
         let is_needed = |step: &Step| {
             !step.change.is_minor && matches!(step.change.kind, ChangeKind::Action | ChangeKind::RuleSkipped(_))
         };
-        let is_cause = |change: &Change| frontier.get(&change.process).is_some_and(|last| change.event <= *last);
+        let is_cause = |change: &Change| last_causes.get(&change.process).is_some_and(|last| change.event <= *last);
         steps.retain(|step| is_needed(step) || is_cause(&step.change));
         let needed = steps.iter().filter(|step| is_needed(step)).count();
         let optional_max = CAUSES_MAX.saturating_sub(needed).max(OTHER_STEPS_MIN);
@@ -181,6 +189,7 @@ impl<'a> Analysis<'a> {
         // The last of the folded steps stays, and is rewritten as the summary.
         steps.drain(..folded - 1);
         let summary = &mut steps[0];
+        // Replay the run up to and including the event of the last folded step.
         let mut player = self.start.clone();
         player.play_to(StepId(summary.after.0 + 1), &mut Journal::disabled());
         let present = Present {

@@ -32,7 +32,7 @@ impl Changes {
         self.with(id, rule_value(state))
     }
 
-    /// Adds later changes.
+    /// Adds all values of `later`. They replace any earlier values of the same settings.
     #[must_use]
     pub fn and(self, later: &Self) -> Self {
         later.0.iter().fold(self, |changes, (name, value)| changes.with(name, value))
@@ -40,8 +40,10 @@ impl Changes {
 
     /// Returns the changes that turn one setup into another of the same protocol.
     pub(crate) fn between(from: &AnySetup, to: &AnySetup) -> Self {
-        let differing = values(from).into_iter().zip(values(to)).filter(|(old, new)| old != new);
-        Self(differing.map(|(_, (name, value))| (name.to_owned(), value)).collect())
+        // Both setups list the same settings in the same order.
+        let old_and_new = values(from).into_iter().zip(values(to));
+        let changed = old_and_new.filter(|(old, new)| old != new).map(|(_, new)| new);
+        Self(changed.map(|(name, value)| (name.to_owned(), value)).collect())
     }
 
     /// Returns the changes in the form of a URL's query. There, `mutant=ID` disables a rule, and `mutant=-ID` enables
@@ -92,7 +94,7 @@ pub(super) enum Effect {
     None,
     /// The edit assigns the value that the setting now has anyway.
     Redundant,
-    /// The edit assigns another value, and is therefore left out.
+    /// The edit assigns a value that conflicts with the change.
     Overridden,
 }
 
@@ -104,6 +106,7 @@ pub(super) fn rule_value(state: RuleState) -> &'static str {
 pub(super) fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
     let mut values = parameters::values(setup);
     for (number, mutant) in setup.spec.mutants.iter().enumerate() {
+        // `setup.mutants` is a bit mask with one bit for each disabled rule.
         let is_disabled = (setup.mutants >> number) & 1 == 1;
         let value = if is_disabled { OFF } else { ON };
         values.push((mutant.id, value.to_owned()));

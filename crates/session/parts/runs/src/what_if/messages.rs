@@ -3,7 +3,8 @@
 //! A corresponding message has the same sender, recipient and kind as the target. If there are several, one with the
 //! same content is preferred, and then the one that was sent at the closest time.
 //!
-//! To *time* a fault is to move it to a moment of the new run at which its corresponding message is in flight.
+//! A fault can hit a message only while the message is in flight, so the fault may have to move to another moment.
+//! Choosing that moment is called *timing* the fault.
 
 use super::translate;
 use crate::api::Session;
@@ -52,7 +53,7 @@ pub(super) struct MessageFault {
     /// The original message, with its sender and recipient translated to the ids of the new run.
     target: Flight,
     act: MessageAction,
-    /// Whether its moment has been adjusted to the new run.
+    /// Whether the fault's moment has been adjusted to the new run.
     is_timed: bool,
 }
 
@@ -63,7 +64,7 @@ struct Distance {
     /// The difference between the times at which the two messages were sent.
     time: Time,
     /// Whether one of the two messages is a duplicate and the other is an original.
-    is_only_one_a_duplicate: bool,
+    has_other_duplicate_status: bool,
     has_other_id: bool,
 }
 
@@ -95,6 +96,8 @@ impl MessageFault {
                 }
                 message.digest() != original.digest()
             }
+            // A client's request or response corresponds only if it is for the same operation. Its content then counts
+            // as equal.
             (Body::Request { serial, .. }, Body::Request { serial: target_serial, .. })
             | (Body::Response { serial, .. }, Body::Response { serial: target_serial, .. })
                 if serial == target_serial =>
@@ -106,7 +109,7 @@ impl MessageFault {
         Some(Distance {
             has_other_content,
             time: flight.sent_at.abs_diff(target.sent_at),
-            is_only_one_a_duplicate: flight.copy_of.is_some() != target.copy_of.is_some(),
+            has_other_duplicate_status: flight.copy_of.is_some() != target.copy_of.is_some(),
             has_other_id: flight.id != target.id,
         })
     }
@@ -116,10 +119,12 @@ impl MessageFault {
 /// executed again from there, because the journal lacks messages that never arrive.
 pub(super) async fn targets(mut world: AnyWorld, edits: &[(Moment, Edit)]) -> Vec<Option<Flight>> {
     // The run need not be executed beyond the last edit that is aimed at a message.
-    let needed = edits.iter().rposition(|(_, edit)| matches!(edit, Edit::Message(..))).map_or(0, |last| last + 1);
+    let last_message_edit = edits.iter().rposition(|(_, edit)| matches!(edit, Edit::Message(..)));
+    let needed_count = last_message_edit.map_or(0, |index| index + 1);
     let mut journal = Journal::disabled();
     let mut targets = vec![None; edits.len()];
-    for ((moment, edit), target) in edits[..needed].iter().zip(&mut targets) {
+    for ((moment, edit), target) in edits[..needed_count].iter().zip(&mut targets) {
+        // Execute the events that precede the edit.
         while world.is_due(*moment) && world.step(&mut journal) {
             slices::after_event(&world).await;
         }
@@ -138,14 +143,15 @@ pub(super) async fn targets(mut world: AnyWorld, edits: &[(Moment, Edit)]) -> Ve
 ///
 /// A sweep over settings needs this form, because under other settings an id would denote an unrelated message.
 pub fn text_without_message_ids(run: &LiveRun) -> Option<String> {
-    // An edit's statement ends its line of the scenario. The space and the newline prevent a match with part of another
-    // statement.
+    // In the scenario, each edit is a line such as `at 265ms hold ID`. Search for the statement together with the space
+    // before it and the newline after it, so that part of another statement cannot match.
     let line_end = |edit: &Edit| format!(" {}\n", statement(run.setup(), edit));
     let mut text = None;
     for (step, _, edit) in run.timeline().edits() {
         let Edit::Message(id, act) = edit else { continue };
-        let before = run.timeline().world_after(StepId(step.0.checked_sub(1)?))?;
-        let flight = before.flights().find(|flight| flight.id == *id)?;
+        let previous_step = StepId(step.0.checked_sub(1)?);
+        let world_before_edit = run.timeline().world_after(previous_step)?;
+        let flight = world_before_edit.flights().find(|flight| flight.id == *id)?;
         let by_route =
             Edit::NextMessage { from: flight.from, to: flight.to, kind: Some(flight.body.kind()), act: *act };
         let text_so_far: String = text.unwrap_or_else(|| (run as &dyn Session).scenario_text());
@@ -166,7 +172,7 @@ impl Trial {
     /// Executes the next event or action, if it is earlier than `end`. Returns whether it executed anything.
     fn step(&mut self, plan: &[Planned], end: Time) -> bool {
         let mut journal = Journal::disabled();
-        // The next action is due if no event precedes it.
+        // The next action runs now if no event precedes it. `is_due(moment)` means that an event precedes `moment`.
         let due = plan.get(self.next).filter(|planned| planned.moment.time < end && !self.world.is_due(planned.moment));
         let Some(planned) = due else {
             return self.world.next_time().is_some_and(|time| time < end) && self.world.step(&mut journal);
@@ -176,7 +182,7 @@ impl Trial {
         if untimed(planned).is_none()
             && let Some(edit) = planned.action.edit(&self.world)
         {
-            // The replay itself reports an action that does not apply.
+            // The trial ignores an action that fails. The real replay reports the failure later.
             let _ = self.world.apply(&edit, &mut journal);
         }
         true
@@ -203,9 +209,10 @@ impl Trial {
                 let moment = if is_at_original_moment { original } else { self.world.moment() };
                 best = Some(Placement { distance, moment, index: self.next });
             }
+            // The search can stop once no future message can be a closer match. For example, suppose that the target
+            // was sent 30 ms ago. Any future message then has a time difference of at least 30 ms. It cannot beat a
+            // match with equal content and a time difference of 10 ms.
             let elapsed = self.world.time().saturating_sub(fault.target.sent_at);
-            // A message that is sent from now on differs from the target by at least `elapsed` in its time of sending.
-            // It cannot beat a message that has the target's content and a smaller difference.
             let is_final = best.is_some_and(|best| !best.distance.has_other_content && best.distance.time < elapsed);
             let has_passed_original_moment = self.next > index;
             if (is_final && has_passed_original_moment) || !self.step(plan, original.time + SHIFT_MAX) {
@@ -233,15 +240,21 @@ fn untimed(planned: &Planned) -> Option<&MessageFault> {
     }
 }
 
+/// Finds the first untimed fault at or after the index `start`. Returns its index and a copy of the fault.
+fn first_untimed(plan: &[Planned], start: usize) -> Option<(usize, MessageFault)> {
+    (start..plan.len()).find_map(|index| {
+        let fault = untimed(&plan[index])?;
+        Some((index, fault.clone()))
+    })
+}
+
 /// Moves each message fault in `plan` to a moment at which its message is in flight. `world` is the start of the new
 /// run. The faults are handled in order, because a fault may be aimed at a retransmission that an earlier fault causes.
 pub(super) async fn time_faults(world: AnyWorld, plan: &mut Vec<Planned>) {
     // `settled` executes the part of the plan that can no longer change. It stops `SHIFT_MAX` before the next untimed
     // fault, because the fault may move back that far.
     let mut settled = Trial { world, next: 0 };
-    while let Some((index, fault)) =
-        (settled.next..plan.len()).find_map(|index| Some((index, untimed(&plan[index])?.clone())))
-    {
+    while let Some((index, fault)) = first_untimed(plan, settled.next) {
         while settled.step(plan, plan[index].moment.time.saturating_sub(SHIFT_MAX)) {
             slices::after_event(&settled.world).await;
         }
@@ -253,6 +266,7 @@ pub(super) async fn time_faults(world: AnyWorld, plan: &mut Vec<Planned>) {
             let new_index = if placement.index > index { placement.index - 1 } else { placement.index };
             plan.insert(new_index, moved);
         }
+        // Yield to the caller, so that a long search does not block the page.
         slices::checkpoint().await;
     }
 }

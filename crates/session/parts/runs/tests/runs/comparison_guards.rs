@@ -12,7 +12,8 @@ use std::ops::Range;
 
 /// The results that a step highlights, in the format that [`discussed`] returns. Each result's name is followed by one
 /// character per system: `+` for good, `-` for bad and `.` for neither. For example, `lost_writes -++` means that the
-/// first of three systems does badly on lost writes, and the other two do well.
+/// first of three systems does badly on lost writes, and the other two do well. `outcomes ...` means that none of
+/// three systems is rated on its outcomes.
 const RESULTS: &[(&str, Time, &str)] = &[
     ("partition", 3_000, "lost_writes -++"),
     ("partition", 3_500, "latency_median_ms +.-"),
@@ -127,8 +128,8 @@ fn the_systems_are_in_the_states_that_the_walkthroughs_describe() {
             for expectation in *expectations {
                 // An invalid expectation is reported like an unmet one.
                 let error = match scenario::expect(live.timeline(), expectation) {
-                    Ok(failure) => failure,
-                    Err(invalid) => Some(invalid),
+                    Ok(None) => None,
+                    Ok(Some(error)) | Err(error) => Some(error),
                 };
                 unmet.extend(error.map(|error| format!("{id} at {time} ms, system {system}, {expectation}: {error}")));
             }
@@ -160,6 +161,10 @@ fn the_metrics_of_caches_and_isolation_levels_are_what_the_walkthroughs_say() {
     }
 }
 
+fn rounded_quotient(dividend: u64, divisor: u64) -> u64 {
+    (dividend + divisor / 2) / divisor
+}
+
 #[test]
 fn the_latencies_of_locks_and_timestamps_are_what_the_walkthrough_says() {
     let mut run = bundled("locks-or-timestamps");
@@ -167,7 +172,8 @@ fn the_latencies_of_locks_and_timestamps_are_what_the_walkthrough_says() {
     for (time, expected) in [(450, [60, 67, 133]), (800, [60, 40, 40])] {
         run.apply(Command::Seek { to: time * MS }).expect("a time");
         let medians = run.entries().iter().filter_map(|entry| Measurement::of(entry).summary.latency);
-        assert_eq!(medians.map(|median| (median + MS / 2) / MS).collect::<Vec<_>>(), expected, "at {time} ms");
+        let medians_ms: Vec<_> = medians.map(|median| rounded_quotient(median, MS)).collect();
+        assert_eq!(medians_ms, expected, "at {time} ms");
     }
 }
 
@@ -175,17 +181,17 @@ fn the_latencies_of_locks_and_timestamps_are_what_the_walkthrough_says() {
 fn the_replicated_logs_behave_as_the_walkthrough_says() {
     let mut run = bundled("replicated-logs");
     // n1 crashes at 1 s, and n3 at 3.5 s. The systems are Raft, Multi-Paxos, Zab, Kafka and PBFT.
+    let systems = [0, 1, 2, 3, 4];
     let [before_crashes, after_first_crash, end] = [950, 3_400, 6_000].map(|time| {
         run.apply(Command::Seek { to: time * MS }).expect("a time");
-        [0, 1, 2, 3, 4].map(|system| Measurement::of(&run.entries()[system]).summary)
+        systems.map(|system| Measurement::of(&run.entries()[system]).summary)
     });
     // A write takes this many message delays of 10 ms.
     assert_eq!(before_crashes.map(|summary| summary.latency), [4, 4, 6, 4, 5].map(|delays| Some(delays * 10 * MS)));
     // The crash of n3 interrupts only Zab and Kafka.
-    assert_eq!(
-        [0, 1, 2, 3, 4].map(|system| end[system].unavailable > after_first_crash[system].unavailable),
-        [false, false, true, true, false]
-    );
+    let is_interrupted = systems.map(|system| end[system].unavailable > after_first_crash[system].unavailable);
+    assert_eq!(is_interrupted, [false, false, true, true, false]);
+    // PBFT sends about three times as many messages as Raft.
     let [raft, .., pbft] = &end;
     let rounded_message_ratio = (pbft.messages + raft.messages / 2) / raft.messages;
     assert_eq!(rounded_message_ratio, 3);

@@ -1,4 +1,7 @@
-//! Replays under other settings, and the table of their outcomes.
+//! Tests replaying a run under other settings.
+//!
+//! A *control* offers the values of one setting. A protocol's *key settings* are the few settings that the page offers
+//! first. The *table* has a row for each of their values, and shows the outcome of a replay with that value.
 
 use consistory_kernel::{Edit, MS, Moment, ProcessId, Time};
 use consistory_protocols::IDS;
@@ -29,6 +32,7 @@ fn replay(run: &LiveRun, name: &str, value: &str) -> Replayed {
     complete(Actions::of(run).replay(&Changes::default().with(name, value), Position::of(run))).expect("it replays")
 }
 
+/// Replays a run to its end, so that its outcome is known.
 fn replay_to_result(run: &LiveRun, changes: &Changes) -> Replayed {
     let actions = Actions::of(run);
     complete(actions.replay_to_result(changes, actions.end(run))).expect("it replays")
@@ -92,7 +96,9 @@ fn with_acks_0_a_record_that_reaches_no_broker_counts_as_lost() {
         let original = open_live(&format!("protocol kafka\nset acks=0\nat 100ms {fault}\nclient c1 via n1 write x 1"));
         findings(&replay_to_result(&original, &Changes::default()).outcome())
     };
-    assert_eq!(["crash n1", "drop c1 -> n1", "crash n3"].map(outcome), ["Lost writes: 1", "Lost writes: 1", ""]);
+    assert_eq!(outcome("crash n1"), "Lost writes: 1");
+    assert_eq!(outcome("drop c1 -> n1"), "Lost writes: 1");
+    assert_eq!(outcome("crash n3"), "");
 }
 
 #[test]
@@ -116,6 +122,7 @@ fn an_unedited_scenario_keeps_its_address_and_its_step() {
     assert_eq!(link(&without_rule), "#/p/raft/start?mutant=vote-twice");
     assert_eq!(link(&replay(&without_rule, "vote-twice", "on").run), "#/p/raft/start");
 
+    // The replay's cursor stays at the walkthrough's second step, although that step now has another time.
     original.seek_to_step(original.story().lines[1].time).expect("the step exists");
     let slower = replay(&original, "election_timeout", "200ms..350ms").run;
     assert_ne!(slower.now(), original.now());
@@ -129,6 +136,7 @@ fn processes_keep_their_names_and_missing_ones_are_listed() {
     );
     let smaller = replay(&original, "nodes", "3");
     assert_eq!(statements(&smaller.run), ["at 10ms partition {n1 c1} {n2 n3}", "at 30ms client c1 write x 1"]);
+    // The only skipped action is the crash of n5 at 20 ms.
     let skipped: Vec<String> = smaller.skipped.iter().map(english).collect();
     assert!(matches!(&skipped[..], [only] if only.contains("n5") && only.contains("20")), "{skipped:?}");
     assert_eq!(statements(&replay(&original, "nodes", "6").run)[0], "at 10ms partition {n1 c1} {n2 n3 n4 n5 n6}");
@@ -146,6 +154,7 @@ fn a_changed_setting_holds_for_the_whole_run() {
     assert_eq!(shown_loss(&replayed.run), "5%");
     // The script's `set loss=50%` is skipped, because it would override the new value.
     assert_eq!(replayed.skipped.len(), 1);
+    // The script's `mutant vote-twice` agrees with the new value, so it is not reported as skipped.
     assert_eq!(replay(&original, "vote-twice", "off").skipped, []);
 }
 
@@ -182,8 +191,13 @@ fn a_message_is_held_even_if_the_replay_sends_it_at_another_time() {
         let (_, id) = faults[0];
         assert_eq!(faults, [(held_at * MS, id), (300 * MS, id)], "{value}");
         replayed.run.seek(Moment::after(290 * MS));
-        let held =
-            replayed.run.messages(false).into_iter().find(|message| message.flight.id == id).expect("it is held");
+        let include_past_messages = false;
+        let held = replayed
+            .run
+            .messages(include_past_messages)
+            .into_iter()
+            .find(|message| message.flight.id == id)
+            .expect("it is held");
         assert_eq!(held.flight.to, N3, "{value}");
         assert!(held.content.is_some_and(|content| !content.entries.is_empty()), "{value}");
     }
@@ -240,7 +254,7 @@ fn every_protocol_has_key_settings_that_change_an_outcome() {
     for protocol in IDS {
         let original = open_live(&introduction_address(protocol));
         // The protocol's inspector lists its key settings and key metrics.
-        let inspector = consistory_resources::registry::answers(protocol).expect("it is linked");
+        let inspector = consistory_resources::registry::answers(protocol).expect("the inspector is loaded");
         let controls = Control::key_settings(&original, None);
         // The introductory scenario of `placement` sets the servers' ring positions itself, so it ignores `points`.
         let is_ignored = |name| (*protocol, name) == ("placement", "points");
@@ -248,10 +262,11 @@ fn every_protocol_has_key_settings_that_change_an_outcome() {
             inspector.key_settings().iter().filter(|setting| !setting.is_lesson_only && !is_ignored(setting.name));
         assert!((1..=3).contains(&controls.len()), "{protocol}");
         assert_eq!(controls.len(), offered_settings.count(), "{protocol}");
-        // `bytes` is measured for every run, and is not one of the protocol's own metrics.
+        // The run must report every key metric. The exception is `bytes`, which is not among a protocol's own metrics.
         for id in inspector.key_metrics().iter().filter(|id| **id != "bytes") {
             assert!(original.figures().iter().any(|metric| metric.id() == *id), "{protocol}: {id}");
         }
+        // Every offered value must be valid, and each setting must change the outcome of at least one scenario.
         for setting in inspector.key_settings() {
             let control = Control::named(&original, None, setting.name).expect(setting.name);
             for value in &control.values {
@@ -268,6 +283,7 @@ fn every_protocol_has_key_settings_that_change_an_outcome() {
     );
 }
 
+/// Returns whether the control's values lead to different results in a scenario.
 fn changes_outcome(scenario: &str, control: &Control) -> bool {
     let original = open_live(&format!("#/p/{scenario}"));
     let mut outcomes = control
@@ -295,7 +311,11 @@ fn a_long_replay_is_cut_into_short_slices() {
         let actions = Actions::of(&original);
         let changes = Changes::default().with("seed", "99");
         let mut simulation = pin!(actions.replay(&changes, Position::of(&original)));
-        let slices = std::iter::repeat_with(|| next_slice(simulation.as_mut())).take_while(Option::is_none).count();
+        // `next_slice` returns `None` until the replay has finished.
+        let mut slices = 0;
+        while next_slice(simulation.as_mut()).is_none() {
+            slices += 1;
+        }
         // On average, a slice has fewer than 500 events.
         let events = original.timeline().tip().steps().0 as usize;
         assert!(events < slices * 500, "{source}: {slices}");
@@ -314,6 +334,7 @@ fn two_rows_open_side_by_side_and_can_be_shared() {
     // The run with three nodes has had to leave out the crash.
     assert_eq!(pair.entries().iter().map(|entry| entry.left_out).collect::<Vec<_>>(), [1, 0]);
     assert_eq!(open(&link(&pair)).expect("its link opens").session.digest(), pair.digest());
+    // The comparison's text opens too, even with Windows line endings.
     assert_eq!(
         open_text(&pair.scenario_text().replace('\n', "\r\n")).expect("its text opens").session.digest(),
         pair.digest()

@@ -36,8 +36,11 @@ fn a_caption_follows_a_changed_parameter_however_the_run_is_opened() {
 
 #[test]
 fn a_dollar_word_is_replaced_by_its_value_at_the_time_of_the_caption() {
-    // The caption `key a=$SOURCE` has no translation, so it is shown as written, but with the value filled in. `None`
-    // means that the source has no value, in which case the scenario has an unmet expectation.
+    // `say key a=$majority` shows the text with the translation key `key`, and passes the majority as the argument `a`.
+    // There is no such text, so the caption is printed literally, as `key a=2`.
+    //
+    // Each case has the word after the `$`, and its value. `None` means that the word has no value. The scenario then
+    // reports an unmet expectation.
     for (source, value) in [
         ("majority", Some("2")),
         ("time", Some("40")),
@@ -60,8 +63,9 @@ fn a_dollar_word_is_replaced_by_its_value_at_the_time_of_the_caption() {
 fn a_past_message_is_drawn_only_while_the_next_caption_mentions_it() {
     // Returns the state of each RequestVote message that is drawn: first the one to n2, and then the one to n3.
     let requests = |script: &str| -> Vec<Delivery> {
-        let with_ended = true;
-        let mut messages = open_scenario(&format!("{ELECTION}{script}")).expect(script).session.messages(with_ended);
+        let include_past_messages = true;
+        let mut messages =
+            open_scenario(&format!("{ELECTION}{script}")).expect(script).session.messages(include_past_messages);
         messages.retain(|message| message.flight.name == Text::plain("RequestVote"));
         messages.sort_by_key(|message| message.flight.to);
         messages.iter().map(|message| message.delivery).collect()

@@ -10,7 +10,8 @@ impl LiveRun {
     /// Returns a copy of the run that has one more client, together with the id of that client. If `beside` names a
     /// node, the client is put on that node's side of the latest partition.
     ///
-    /// Returns `None` if the run cannot have another client, or if its past would then be different.
+    /// Returns `None` if the run cannot have another client, or if the client would change the run's past. With
+    /// `beside`, also returns `None` if there has been no partition.
     #[doc(hidden)]
     pub fn with_new_client(&self, beside: Option<ProcessId>) -> Option<(Self, ProcessId)> {
         if self.setup.clients >= CLIENTS_MAX {
@@ -28,7 +29,7 @@ impl LiveRun {
             })?;
             add_to_side_of_node(sides, client, node, setup.nodes);
         }
-        // The new run's script consists of all edits that are not the user's.
+        // The edits that belong to no action of the user are the script. The new run treats them as edits from a link.
         let script = plan.items.iter().filter(|item| item.action().is_none());
         let link_edits = Some(script.map(|item| (item.moment, item.edit.clone())).collect());
         let origin = Origin { link_edits, ..self.origin.clone() };

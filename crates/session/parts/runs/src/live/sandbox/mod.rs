@@ -1,8 +1,8 @@
-//! Lets the user take over a scripted run. It tracks whether the user or the script is the author of each edit, and
-//! removes, restores and undoes actions.
+//! Lets the user take over a scripted run. This module tracks whether each edit comes from the user or from the script.
+//! It also removes, restores and undoes actions.
 //!
-//! [`Command::Edit`](crate::Command::Edit) leaves the scenario's script in place. [`LiveRun::act`](crate::LiveRun::act) drops
-//! the parts of it that would interfere.
+//! [`Command::Edit`](crate::Command::Edit) leaves the scenario's script in place. [`LiveRun::act`](crate::LiveRun::act)
+//! drops the script's edits that would interfere with the user's action.
 
 mod act;
 mod captions;

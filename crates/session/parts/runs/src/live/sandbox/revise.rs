@@ -63,6 +63,8 @@ impl LiveRun {
     pub fn revise(&mut self, revision: Revision) -> Result<(), SessionError> {
         let mut plan = self.plan();
         let past_count = self.past_item_count(&plan);
+        // An item that belongs to no action of the user comes from the script. The `author` field of a script item also
+        // records whether the item is dropped.
         let script_items = plan.items.iter_mut().enumerate().filter(|(_, item)| item.action().is_none());
         for (index, item) in script_items {
             item.author = match revision {
@@ -90,28 +92,32 @@ impl LiveRun {
     /// been simulated agrees with the plan. Otherwise it gets a new branch.
     pub(super) fn follow(&mut self, plan: Plan, cursor: Moment) {
         let edits = plan.edits();
+        // An *attempt* is an edit that the branch has either applied or skipped.
         let attempts = self.timeline.attempts();
         // Count the edits at the start of the plan that the branch has already attempted, at the planned moments.
-        let agreeing = attempts
+        let agreeing_count = attempts
             .iter()
             .zip(&edits)
             .take_while(|(attempt, (moment, edit))| attempt.moment == *moment && attempt.edit.digest() == edit.digest())
             .count();
         // After those edits, the branch can depart from the plan in two ways. It may have attempted an edit that is not
         // the next planned edit. Or it may have been simulated beyond the moment of the next planned edit.
-        let unplanned_at = attempts.get(agreeing).map(|attempt| attempt.moment);
-        let missed_at =
-            edits.get(agreeing).map(|(moment, _)| *moment).filter(|moment| *moment < self.timeline.tip().moment());
+        let unplanned_at = attempts.get(agreeing_count).map(|attempt| attempt.moment);
+        let missed_at = edits
+            .get(agreeing_count)
+            .map(|(moment, _)| *moment)
+            .filter(|moment| *moment < self.timeline.tip().moment());
         if let Some(departure) = unplanned_at.into_iter().chain(missed_at).min() {
             // Branch off just before the time of the departure, or at the start if that time is zero.
             match departure.time.checked_sub(1) {
-                Some(before) => self.timeline.seek(Moment::after(before)),
+                Some(previous_instant) => self.timeline.seek(Moment::after(previous_instant)),
                 None => self.timeline.seek_step(StepId(0)),
             }
             self.timeline.branch_off();
         }
-        // A new branch may have fewer attempts than the old branch. Schedule every planned edit that it still lacks.
-        let attempted_count = self.timeline.attempts().len().min(agreeing);
+        // Branching off may have discarded some of the agreeing attempts. Schedule the plan from the first edit that
+        // the current branch has not attempted.
+        let attempted_count = self.timeline.attempts().len().min(agreeing_count);
         let branch = self.timeline.current();
         self.timeline.schedule(branch, edits[attempted_count..].to_vec());
         self.seek(cursor);

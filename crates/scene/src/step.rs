@@ -24,7 +24,7 @@ struct Declaration {
 
 impl Step {
     /// A step's declaration, such as `focus n1 RequestVote show timers`, is stored as an argument of the step's text.
-    /// This is the argument's name, which no placeholder can have.
+    /// This is the argument's name. The `@` keeps it from clashing with a placeholder in the text.
     #[doc(hidden)]
     pub const DECLARATION: &str = "@declaration";
     /// The words that start the two parts of a declaration.
@@ -33,7 +33,7 @@ impl Step {
     /// The subject that stands for all nodes.
     pub(crate) const NODES: &str = "nodes";
 
-    /// Creates the step for a walkthrough's line. In the declaration, `%name` stands for the text's argument `name`.
+    /// Creates the step whose caption is `text`. In the declaration, `%name` stands for the text's argument `name`.
     pub fn of(text: &Text, translate: &dyn Fn(&Text) -> String) -> Self {
         let mut step = Self::narrated(&translate(text));
         let Some(Arg::Plain(words)) = text.arg(Self::DECLARATION) else { return step };
@@ -95,7 +95,7 @@ impl Step {
     pub(crate) fn is_about(&self, flight: &Flight, name: &str, label: &str) -> bool {
         match self.focus() {
             Some(focus) => focus.iter().any(|subject| subject == flight.kind()),
-            None => mentions(&self.caption, name) || self.names_label(label),
+            None => mentions(&self.caption, name) || self.mentions_label(label),
         }
     }
 
@@ -106,12 +106,12 @@ impl Step {
     pub(crate) fn is_about_routine(&self, flight: &Flight, label: &str) -> bool {
         match self.focus() {
             Some(focus) => focus.iter().any(|subject| subject == flight.kind()),
-            None => self.names_label(label),
+            None => self.mentions_label(label),
         }
     }
 
-    /// Returns whether the caption has the first word of a label.
-    fn names_label(&self, label: &str) -> bool {
+    /// Returns whether the caption mentions the first word of a label.
+    fn mentions_label(&self, label: &str) -> bool {
         mentions(&self.caption, label.split([' ', '(']).next().unwrap_or_default())
     }
 }

@@ -19,9 +19,9 @@ const PITCH: f64 = 36.0;
 /// The height of a lock.
 const MARK_HEIGHT: f64 = height::LINE;
 /// The width of a gap at an end of the line, relative to an ordinary gap.
-const END_SHARE: f64 = 0.7;
+const END_GAP_WIDTH_RATIO: f64 = 0.7;
 /// The width of a gap in which a request waits, relative to an ordinary gap.
-const REQUEST_SHARE: f64 = 3.0;
+const REQUEST_GAP_WIDTH_RATIO: f64 = 3.0;
 /// The preferred width of the whole element, in characters.
 const PREFERRED_CHARACTERS: f64 = 36.0;
 
@@ -107,7 +107,7 @@ impl IndexLane {
         self.marks.push(mark);
     }
 
-    /// Sets the request.
+    /// Sets the request for which the transaction is waiting.
     pub fn wait(&mut self, request: IndexRequest) {
         self.request = Some(request);
     }
@@ -140,7 +140,8 @@ impl IndexLine {
             ends.chunks_exact(2).map(|pair| [Point { x: pair[0], y: grid.axis }, Point { x: pair[1], y: grid.axis }]);
         item.shapes.push(Shape::segments(pieces).stroked(Ink::Soft, line::REGULAR));
         // The dotted guides run from each entry down to the lower edge of the locks on the last lane.
-        let last_lane_y = grid.lane_y(self.lanes.len()) - PITCH;
+        let next_free_lane_y = grid.lane_y(self.lanes.len());
+        let last_lane_y = next_free_lane_y - PITCH;
         let bottom = last_lane_y + MARK_HEIGHT / 2.0;
         let guides = boxes.iter().map(|rect| [rect.bottom(), bottom].map(|y| Point { x: rect.centre.x, y }));
         item.shapes.push(Shape::segments(guides).stroked(Ink::Soft, line::THIN).patterned(dashes::DOTTED));
@@ -207,15 +208,15 @@ impl IndexLine {
         let Some(request) = &lane.request else { return };
         // Rivals are the lanes that wait at the same place, including this one.
         let is_rival = |lane: &&IndexLane| lane.request.as_ref().is_some_and(|other| other.place == request.place);
-        let rivals = self.lanes.iter().filter(is_rival).count();
-        let rank = self.lanes[..index].iter().filter(is_rival).count();
-        let is_in_gap = request.place % 2 == 0;
+        let rival_count = self.lanes.iter().filter(is_rival).count();
+        let rivals_above = self.lanes[..index].iter().filter(is_rival).count();
+        let is_in_gap = is_gap(request.place);
         // A request in a gap leaves a wider margin, so that the gap's lock stays visible on both sides.
         let room = grid.room(request.place) - if is_in_gap { 3.0 * MARK_HEIGHT } else { MARK_HEIGHT };
         let chip_box = request.chip.rect_at(canvas, Point::default(), room.max(2.0 * CHIP_HEIGHT));
         // If the transaction already has a lock on the entry, its request moves aside. Rivals take alternate sides.
         let has_own_lock = lane.marks.iter().any(|mark| mark.is_on_entry() && mark.first == request.place);
-        let direction = if rank % 2 == 0 { 1.0 } else { -1.0 };
+        let direction = if rivals_above % 2 == 0 { 1.0 } else { -1.0 };
         let shift = if has_own_lock { direction * (chip_box.width + MARK_HEIGHT + space::S) / 2.0 } else { 0.0 };
         let rect = Rect { centre: Point { x: grid.x(request.place) + shift, y: grid.lane_y(index) }, ..chip_box };
         let key = format!("{}/request/{index}", self.key);
@@ -225,11 +226,13 @@ impl IndexLine {
         let Some(blocker) = request.blocker.filter(|blocker| *blocker != index) else { return };
         canvas.describe(format!("{}: {} → {}", lane.name, request.chip.describe(canvas), self.lanes[blocker].name));
         // Rivals in one gap have parallel arrows, which are centred on the gap as a group.
-        let arrow_shift = if is_in_gap { (as_length(rank) - as_length(rivals - 1) / 2.0) * space::XXL } else { 0.0 };
-        // This is 1 if the blocker's lane is below the request, and -1 if it is above.
-        let down = if blocker > index { 1.0 } else { -1.0 };
-        let start = Point { x: rect.centre.x + arrow_shift, y: rect.centre.y + down * rect.height / 2.0 };
-        let end = Point { x: grid.x(request.place) + arrow_shift, y: grid.lane_y(blocker) - down * MARK_HEIGHT / 2.0 };
+        let arrow_shift =
+            if is_in_gap { (as_length(rivals_above) - as_length(rival_count - 1) / 2.0) * space::XXL } else { 0.0 };
+        let is_blocker_below = blocker > index;
+        let y_direction = if is_blocker_below { 1.0 } else { -1.0 };
+        let start = Point { x: rect.centre.x + arrow_shift, y: rect.centre.y + y_direction * rect.height / 2.0 };
+        let end =
+            Point { x: grid.x(request.place) + arrow_shift, y: grid.lane_y(blocker) - y_direction * MARK_HEIGHT / 2.0 };
         let mut arrow = Item::new(&format!("{key}/arrow"), Rect::around_points(&[start, end]));
         let has_head = true;
         Stroke::thick(request.chip.tone).draw(&mut arrow, straight(start, end), has_head);
@@ -237,7 +240,12 @@ impl IndexLine {
     }
 }
 
-/// Where the places and the lanes are.
+/// Returns whether a place is a gap. Gaps have the even places, and entries have the odd places.
+fn is_gap(place: usize) -> bool {
+    place.is_multiple_of(2)
+}
+
+/// The coordinates of the places and the lanes.
 struct Grid {
     left: f64,
     right: f64,
@@ -254,9 +262,9 @@ impl Grid {
         let last_place = 2 * line.entries.len();
         let share = |place: usize| {
             if line.lanes.iter().any(|lane| lane.request.as_ref().is_some_and(|request| request.place == place)) {
-                REQUEST_SHARE
+                REQUEST_GAP_WIDTH_RATIO
             } else if place == 0 || place == last_place {
-                END_SHARE
+                END_GAP_WIDTH_RATIO
             } else {
                 1.0
             }
@@ -274,16 +282,19 @@ impl Grid {
 
     /// Returns the x coordinate of the middle of a place.
     fn x(&self, place: usize) -> f64 {
-        // Border `n` is at the left of place `2 * n`. The gap at place 2 lies between borders 1 and 2. The entry at
-        // place 1 lies exactly on border 1, which is then both its left and its right border.
-        let left = self.gap_borders[place.div_ceil(2)];
-        let right = self.gap_borders[place / 2 + 1];
-        f64::midpoint(left, right)
+        if is_gap(place) {
+            let gap_index = place / 2;
+            f64::midpoint(self.gap_borders[gap_index], self.gap_borders[gap_index + 1])
+        } else {
+            // An entry is centred on the right border of the gap before it.
+            let entry_index = place / 2;
+            self.gap_borders[entry_index + 1]
+        }
     }
 
     /// Returns the width that is available to a chip at a place.
     fn room(&self, place: usize) -> f64 {
-        if place.is_multiple_of(2) {
+        if is_gap(place) {
             return self.gap_width(place);
         }
         // An entry's chip may cover half of each adjacent gap. A gap at an end of the line has no second entry to share
@@ -303,15 +314,16 @@ impl Grid {
 
     /// Returns the x coordinates of the left and right edges of a gap lock between two places.
     fn gap_lock_edges(&self, first: usize, last: usize) -> [f64; 2] {
-        // The gap lock is shortened at each end, to leave room for the circle of an entry lock.
+        // Each end of the gap lock moves inward by this radius, to leave room for the circle of an entry lock.
         let radius = MARK_HEIGHT / 2.0;
-        // The ends of the line have no entry. Starting further out there cancels the shortening.
-        let unshortened = |place: usize| match place {
+        // A lock on the first or the last gap should still reach the end of the line. Its end therefore starts one
+        // radius beyond the line.
+        let outer_x = |place: usize| match place {
             0 => self.left - radius,
             _ if place >= self.last_place => self.right + radius,
             _ => self.x(place),
         };
-        [unshortened(first) + radius, unshortened(last) - radius]
+        [outer_x(first) + radius, outer_x(last) - radius]
     }
 
     /// Returns the y coordinate of a lane.

@@ -17,8 +17,10 @@ const FONT: Font = Font::HEADING;
 const GAP: f64 = space::XS;
 /// The space on each side of a tile's text.
 const PADDING: f64 = 5.0;
-/// The space above and below the tiles. The space at their left and right is half as large again.
+/// The space on all four sides of the row of tiles.
 const MARGIN: f64 = space::S;
+/// The additional width of a pill, which is split between its left and right sides.
+const EXTRA_WIDTH: f64 = space::S;
 /// The greatest total width of the tiles. Further tiles are replaced by their count.
 const WIDTH_MAX: f64 = 150.0;
 
@@ -29,7 +31,7 @@ fn pill(canvas: &mut Canvas<'_>, chips: &[Chip]) -> Vec<Item> {
         let text_width = font.width(&canvas.translate(&chip.text)).max(Font::REGULAR.width(&chip.tag_text(canvas)));
         (text_width + 2.0 * PADDING).max(CHIP_HEIGHT)
     };
-    // The loop adds a gap for every tile, but there is one gap fewer than there are tiles.
+    // The loop adds a gap after every tile. Starting at `-GAP` cancels the gap after the last tile.
     let mut total_width = -GAP;
     let mut shown = Vec::new();
     for (index, chip) in chips.iter().enumerate() {
@@ -43,7 +45,9 @@ fn pill(canvas: &mut Canvas<'_>, chips: &[Chip]) -> Vec<Item> {
         }
     }
     let height = CHIP_HEIGHT + GAP + if chips.iter().any(|chip| chip.tag.is_some()) { TAG_HEIGHT } else { 0.0 };
-    let mut pill = Item::at("token", Rect { width: total_width + MARGIN, height, ..Rect::default() }.expanded(MARGIN));
+    let bounds = Rect { width: total_width + EXTRA_WIDTH, height, ..Rect::default() }.expanded(MARGIN);
+    let mut pill = Item::at("token", bounds);
+    // The outline is inset by half a pixel, so that its stroke stays inside the bounds.
     pill.shapes.push(
         Shape::rounded(pill.bounds.expanded(-0.5), radius::CARD).filled(Ink::Card).stroked(Ink::Text, line::THIN),
     );
@@ -58,7 +62,8 @@ fn pill(canvas: &mut Canvas<'_>, chips: &[Chip]) -> Vec<Item> {
 }
 
 impl Diagram {
-    /// Draws messages as the chips that they carry. A message that has no chips, or no room for them, shows its label.
+    /// Draws each listed message as a row of chips that show its content. A message shows its usual label instead if it
+    /// has no chips, or if there is no room for them.
     #[must_use]
     pub fn payloads(self, payloads: impl IntoIterator<Item = (MessageId, Vec<Chip>)>) -> Self {
         Self { root: Block::new(WithPayloads { root: self.root, payloads: payloads.into_iter().collect() }), ..self }

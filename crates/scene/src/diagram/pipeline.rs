@@ -1,6 +1,7 @@
 //! [`Pipeline`]: a sequence of nodes that pass items on. Each node's card shows the items that the node holds.
 //!
-//! A *line* is one list of items on a card, and a *slot* is the box of one item in a line.
+//! A *line* is one list of items on a card, and a *slot* is the box of one item in a line. A *place* is a position in
+//! the sequence: the clients have place 0, and the first node has place 1.
 
 use super::block::{Block, Element, into_block};
 use super::canvas::{Canvas, Layer};
@@ -22,11 +23,11 @@ const PREFERRED_PITCH: f64 = 250.0;
 const COLUMN_GAP_MIN: f64 = 70.0;
 /// The least vertical gap between cards, which has room for a message.
 const ROW_GAP_MIN: f64 = 61.0;
-/// The most that the vertical gap grows.
+/// The greatest amount of spare height that is added to a vertical gap.
 const GAP_GROWTH_MAX: f64 = 44.0;
 /// The least height of a line of items.
 const LINE_HEIGHT: f64 = height::CHIP + 1.0;
-/// The most that a line of items grows.
+/// The greatest amount of spare height that is added to a line of items.
 const LINE_GROWTH_MAX: f64 = 34.0;
 /// From this height on, a line has its heading above the items instead of beside them.
 const TALL_LINE_HEIGHT: f64 = HEADING_HEIGHT + LINE_HEIGHT;
@@ -41,8 +42,8 @@ const SLOT_GAP: f64 = space::XXS;
 /// With more clients than this, only their names are shown, without their operations.
 const DETAILED_CLIENTS_MAX: usize = 2;
 /// In a wide figure, the gap between two columns is the figure's width divided by this number.
-const WIDTH_PER_GAP: f64 = 8.5;
-/// How fast the vertical gap grows into spare height, relative to a line of items.
+const COLUMN_GAP_DIVISOR: f64 = 8.5;
+/// Spare height is shared out by weight. A line of items has the weight 1, and a vertical gap has this weight.
 const GAP_WEIGHT: f64 = 0.5;
 
 /// The clients and a sequence of nodes, arranged in the shape of a U. The two legs of the U are rows, or columns in a
@@ -55,7 +56,7 @@ pub struct Pipeline {
 #[derive(Clone, Debug, PartialEq)]
 struct Stage {
     frame: Block,
-    lines: usize,
+    line_count: usize,
 }
 
 impl Pipeline {
@@ -63,14 +64,14 @@ impl Pipeline {
     #[must_use]
     pub fn stage(mut self, id: ProcessId, lines: Vec<PipelineLine>) -> Self {
         self.stages
-            .push(Stage { lines: lines.len(), frame: Frame::card(id, Block::new(Lines(lines))).filling().into() });
+            .push(Stage { line_count: lines.len(), frame: Frame::card(id, Block::new(Lines(lines))).filling().into() });
         self
     }
 
-    /// Leaves the next place empty.
+    /// Appends an empty space instead of a node.
     #[must_use]
     pub fn gap(mut self) -> Self {
-        self.stages.push(Stage { lines: 0, frame: Block::space(0, 0) });
+        self.stages.push(Stage { line_count: 0, frame: Block::space(0, 0) });
         self
     }
 
@@ -83,7 +84,7 @@ impl Pipeline {
         let leg_length = self.leg_length();
         let is_wide = as_length(leg_length) * (CARD_WIDTH_MIN + COLUMN_GAP_MIN) - COLUMN_GAP_MIN <= width;
         let columns = if is_wide { leg_length } else { 2 };
-        let gap = COLUMN_GAP_MIN.max(width / WIDTH_PER_GAP);
+        let gap = COLUMN_GAP_MIN.max(width / COLUMN_GAP_DIVISOR);
         let pitch = (width + gap) / as_length(columns);
         // Even the narrowest card has room for the headings of its lines.
         let card_width = (pitch - gap).clamp(HEADING_WIDTH, CARD_WIDTH_MAX);
@@ -94,7 +95,7 @@ impl Pipeline {
             let (row, _) = grid.cell(place);
             let row = &mut grid.rows[row];
             row.height = row.height.max(stage.frame.least_height(sizing, card_width));
-            row.lines = row.lines.max(as_length(stage.lines));
+            row.line_count = row.line_count.max(as_length(stage.line_count));
         }
         grid
     }
@@ -117,20 +118,24 @@ struct GridRow {
     /// The least height of the row.
     height: f64,
     /// The greatest number of lines on one of its cards.
-    lines: f64,
+    line_count: f64,
 }
 
 impl Grid {
     /// Returns the row and the column of a place.
     fn cell(&self, place: usize) -> (usize, usize) {
         let leg = place / self.leg_length;
-        // The second leg runs back in the opposite direction.
-        let index_in_leg = if leg == 0 { place } else { 2 * self.leg_length - 1 - place };
+        // The second leg runs backward, so the last place is opposite place 0.
+        let last_place = 2 * self.leg_length - 1;
+        let index_in_leg = if leg == 0 { place } else { last_place - place };
         if self.is_wide { (leg, index_in_leg) } else { (index_in_leg, leg) }
     }
 
+    /// Returns the vertical layout of the rows.
     fn stack(&self) -> Stack<GridRow> {
-        let height = |row: &GridRow| Length::growing(row.height, row.lines).by_at_most(row.lines * LINE_GROWTH_MAX);
+        // A row takes one share of the spare height for each of its lines.
+        let height =
+            |row: &GridRow| Length::growing(row.height, row.line_count).by_at_most(row.line_count * LINE_GROWTH_MAX);
         let gap = Length::growing(ROW_GAP_MIN, GAP_WEIGHT).by_at_most(GAP_GROWTH_MAX);
         Stack::with_gaps(self.rows.iter().map(|row| (*row, height(row))), gap)
     }
@@ -181,16 +186,16 @@ impl Element for Pipeline {
         let rows = grid.stack().down(rect);
         let cell = |place| {
             let (row, column) = grid.cell(place);
-            let (_, strip) = rows[row];
-            let centre = strip.centre.moved(from_middle(column, grid.columns, grid.card_width + grid.gap), 0.0);
-            Rect { centre, width: grid.card_width, ..strip }
+            let (_, row_box) = rows[row];
+            let centre = row_box.centre.moved(from_middle(column, grid.columns, grid.card_width + grid.gap), 0.0);
+            Rect { centre, width: grid.card_width, ..row_box }
         };
         grid.place_clients(canvas, cell(0));
         for (place, stage) in (1..).zip(&self.stages) {
             let (row_index, _) = grid.cell(place);
-            let (row, strip) = rows[row_index];
+            let (row, row_box) = rows[row_index];
             // A card with fewer lines than the others in its row grows less.
-            let growth = (strip.height - row.height) * as_length(stage.lines) / row.lines.max(1.0);
+            let growth = (row_box.height - row.height) * as_length(stage.line_count) / row.line_count.max(1.0);
             let height = stage.frame.least_height(&canvas.sizing, grid.card_width) + growth;
             stage.frame.paint(canvas, Rect { height, ..cell(place) });
         }
@@ -219,8 +224,8 @@ impl PipelineLine {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let width = self.heading.natural_width(canvas) + SLOT_GAP;
-        let mut heading = Rect::from_top_left(rect.left() + SLOT_GAP, rect.top(), width, HEADING_HEIGHT);
+        let heading_width = self.heading.natural_width(canvas) + SLOT_GAP;
+        let mut heading = Rect::from_top_left(rect.left() + SLOT_GAP, rect.top(), heading_width, HEADING_HEIGHT);
         let slots = if rect.height >= TALL_LINE_HEIGHT {
             rect.with_top(heading.bottom())
         } else {

@@ -44,13 +44,15 @@ impl ClientQueue {
     /// Draws the queue as a tag on the client's edge, at a place where the tag covers nothing else. If no place is
     /// free, queued requests are still shown: the shortest wording goes on the client's top right corner.
     pub(crate) fn paint(self, canvas: &mut Canvas<'_>) {
-        let Some(client) = canvas.card(self.client) else { return };
-        let pill = pill::outline(client);
+        let Some(client_box) = canvas.card(self.client) else { return };
+        let pill = pill::outline(client_box);
         let wordings: Vec<String> = self.wordings().iter().map(|text| canvas.translate(text)).collect();
         canvas.describe(format!("{}: {}", canvas.name_of(&self.client.into()), wordings[0]));
         // Returns a tag with this text at each possible place: the top right, the bottom right, the right and the left.
         let candidate_tags = |text: &String| {
-            let size = tag(text.clone(), Tone::Client, 0.0, 0.0).bounds;
+            let tag_at = |left: f64, centre_y: f64| tag(text.clone(), Tone::Client, left, centre_y);
+            // This first tag is built only to measure its size.
+            let size = tag_at(0.0, 0.0).bounds;
             let allowed_centres = canvas.view().inset(size.width / 2.0, size.height / 2.0);
             let top_y = pill.top() - size.height / 2.0 + space::XS;
             let bottom_y = pill.bottom() + size.height / 2.0 - space::XS;
@@ -64,9 +66,9 @@ impl ClientQueue {
             ];
             centres
                 .map(|(x, y)| allowed_centres.nearest(Point { x, y }))
-                .map(|centre| tag(text.clone(), Tone::Client, centre.x - size.width / 2.0, centre.y))
+                .map(|centre| tag_at(centre.x - size.width / 2.0, centre.y))
         };
-        // A tag may overlap its own client a little, but nothing else.
+        // A tag may overlap its own client a little, which gives a negative gap. It must overlap nothing else.
         let is_free =
             |item: &Item| item.bounds.gap(pill) >= -space::S && canvas.is_free_except(item.bounds, Some(self.client));
         let fallback = || {

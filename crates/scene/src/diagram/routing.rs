@@ -15,10 +15,10 @@ use consistory_kernel::{MessageId, ProcessId};
 pub const ROUTE_LENGTH_MIN: f64 = 48.0;
 /// The greatest height of the arch on which a message passes over a row of cards.
 pub(crate) const ARCH_HEIGHT_MAX: f64 = 130.0;
-/// The outward direction of a box's top side.
+/// The upward direction. As a [`Port::side`], it stands for the top side of a box.
 pub(crate) const UP: Point = Point { x: 0.0, y: -1.0 };
 
-/// What a diagram decides about the routes of messages, in its own units.
+/// What a diagram decides about the routes of messages. Coordinates are in the diagram's units, before scaling.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Routing {
     /// The diagram's own arrows on which messages travel.
@@ -42,13 +42,13 @@ pub(crate) struct Routing {
     pub(crate) is_at_violation: bool,
     /// The processes that the violation marks.
     pub(crate) violators: Vec<ProcessId>,
-    /// The links that the diagram draws as its subject. Each has its sender and receiver, and the curve that its
-    /// messages follow.
+    /// The links for which the diagram has chosen a curve, such as the trails in an overlay network. Each element holds
+    /// the sender and the receiver, and then the curve that their messages follow.
     pub(crate) featured: Vec<([ProcessId; 2], [Point; 4])>,
     /// The drawn items of each message that has [payloads](crate::diagram::Diagram::payloads).
     pub(crate) payloads: Vec<(MessageId, Vec<Item>)>,
-    /// A role is an element, such as a coordinator, that sends and receives messages in place of its node's card. Each
-    /// role is stored with its box.
+    /// The roles and their boxes. A *role* is a part of a node that is drawn separately, such as a coordinator. Its
+    /// messages start and end at the role's box instead of the node's card.
     pub(crate) roles: Vec<(Role, Rect)>,
     /// The processes of a space-time diagram. That diagram draws the important messages between them itself.
     pub(crate) lanes: Vec<ProcessId>,
@@ -58,8 +58,8 @@ pub(crate) struct Routing {
     pub(crate) entries: Option<Slots>,
     /// The height of a message's label, if it is not the usual one.
     pub(crate) label_height: Option<f64>,
-    /// Overrides the usual limit on the number of labels. If the prominent messages exceed the limit, equal messages
-    /// share one label.
+    /// Overrides the usual limit on the number of labels. If more messages than this need a label, equal messages share
+    /// one label.
     pub(crate) labels_max: Option<usize>,
     /// The last committed entries. A copy of such an entry in a message is drawn as committed.
     pub(crate) committed: Vec<Entry>,
@@ -106,7 +106,8 @@ pub(crate) enum Carried {
     Link(ProcessId, ProcessId),
 }
 
-/// The geometry of the rows of logs, in unscaled CSS pixels.
+/// The geometry of logs that are drawn as rows, in unscaled CSS pixels. The slots with the same index form a column,
+/// and messages travel in these columns.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Columns {
     /// The nodes that have a row.
@@ -172,8 +173,9 @@ pub(crate) struct Reserved {
 pub(crate) struct Division {
     /// Whether no messages travel between the rows' headings. If so, the partition line's label can go there.
     pub(crate) has_free_headings: bool,
+    /// The processes on each side of the partition.
     pub(crate) groups: Vec<Vec<ProcessId>>,
-    /// The area of each side, from the left or from the top. A time axis has no areas.
+    /// The area of each side, from the left or from the top. This is empty in a diagram with a time axis.
     pub(crate) areas: Vec<Rect>,
     /// The index in `areas` of the largest side, which is not tinted.
     pub(crate) largest: usize,

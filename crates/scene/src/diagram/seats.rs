@@ -19,8 +19,8 @@ const GAP: f64 = space::S;
 const STACKED_HEIGHT: f64 = 42.0;
 /// The fraction of the width that the seats may take if their label is beside them.
 const SEATS_SHARE: f64 = 0.55;
-/// The element asks for the width of at least this many seats.
-const WIDTH_IN_SEATS_MIN: usize = 4;
+/// The preferred width of the element has room for at least this many seats.
+const PREFERRED_SEATS_MIN: usize = 4;
 
 /// One seat for each member that a quorum needs, with a label that counts them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,11 +56,11 @@ impl Seats {
     pub(super) fn size(&self, canvas: &Canvas<'_>, radius: f64, width_max: f64) -> Rect {
         let font = font(radius);
         let label = self.wording(canvas, font, width_max);
-        let seats = as_length(self.needed) * (2.0 * radius + GAP);
+        let seats_width = as_length(self.needed) * (2.0 * radius + GAP);
         let height = 2.0 * radius + GAP + font.size + space::XXS;
-        // If the height is too small for a label below the seats, the label is beside them, and both take the whole
-        // width.
-        let width = if height >= STACKED_HEIGHT { seats.max(font.width(&label)) } else { width_max };
+        // If the height is too small for a label below the seats, the label goes beside the seats. That arrangement
+        // takes the whole available width.
+        let width = if height >= STACKED_HEIGHT { seats_width.max(font.width(&label)) } else { width_max };
         Rect { width: width.min(width_max), height, ..Rect::default() }
     }
 
@@ -75,8 +75,8 @@ impl Seats {
     pub(super) fn items(&self, canvas: &mut Canvas<'_>, rect: Rect) -> Vec<Item> {
         let is_stacked = rect.height >= STACKED_HEIGHT;
         let count = as_length(self.needed.max(1));
-        let label_room = space::XXL;
-        let radius_for_height = if is_stacked { (rect.height - GAP - label_room) / 2.0 } else { rect.height / 2.0 };
+        let label_height = space::XXL;
+        let radius_for_height = if is_stacked { (rect.height - GAP - label_height) / 2.0 } else { rect.height / 2.0 };
         let seats_room = if is_stacked { rect.width } else { SEATS_SHARE * rect.width };
         let radius_for_width = (seats_room / count - GAP) / 2.0;
         let radius = radius_for_height.min(radius_for_width).clamp(symbol::SMALL_DOT, RADIUS_MAX);
@@ -86,8 +86,8 @@ impl Seats {
         let mut label = Rect { width: font.width(&text), height: font.size, ..rect };
         let mut seats = Rect { width, height: 2.0 * radius, ..rect };
         if is_stacked {
-            // The vertical gap is one pixel larger than `GAP`.
-            let half_gap = GAP / 2.0 + 0.5;
+            let vertical_gap = GAP + 1.0;
+            let half_gap = vertical_gap / 2.0;
             seats.centre.y -= label.height / 2.0 + half_gap;
             label.centre.y += seats.height / 2.0 + half_gap;
         } else {
@@ -146,7 +146,7 @@ fn font(radius: f64) -> Font {
 
 impl Element for Seats {
     fn width(&self, _: &Sizing<'_>) -> f64 {
-        as_length(self.needed.max(WIDTH_IN_SEATS_MIN)) * 2.0 * RADIUS_MAX
+        as_length(self.needed.max(PREFERRED_SEATS_MIN)) * 2.0 * RADIUS_MAX
     }
 
     fn height(&self, _: &Sizing<'_>, _: f64) -> f64 {

@@ -23,7 +23,7 @@ pub enum Style {
     Solid(Tone),
     /// With a border and text in a tone.
     Outlined(Tone),
-    /// With a dashed border, as a reference to another box.
+    /// With a dashed border. This style is for a box that refers to another box.
     Dashed,
     /// Only text in a tone, without a border. The box has the background colour, and hides the lines behind it.
     Bare(Tone),
@@ -109,17 +109,17 @@ impl Schematic {
 
     /// Draws an arrow through at least two points.
     pub fn arrow(&mut self, points: &[Point], tone: Tone, width: f64) {
-        let [ref earlier @ .., before, tip] = *points else { return };
+        let [ref earlier @ .., last_corner, tip] = *points else { return };
         let head_length = ARROWHEAD + 2.0 * width;
         // A line that went up to the tip would blunt the arrowhead, so the line reaches only one pixel into the head.
         let distance_from_tip = head_length - 1.0;
-        // A very short last segment counts as being as long as the head, so that the end stays on the segment.
-        let last_segment_length = before.distance(tip).max(head_length);
-        let end = tip.toward(before, distance_from_tip / last_segment_length);
-        let line = Shape::rounded_polyline(&[earlier, &[before, end]].concat(), radius::CARD);
+        // If the last segment is shorter than the head, `max` keeps `end` from moving past the start of the segment.
+        let last_segment_length = last_corner.distance(tip).max(head_length);
+        let end = tip.toward(last_corner, distance_from_tip / last_segment_length);
+        let line = Shape::rounded_polyline(&[earlier, &[last_corner, end]].concat(), radius::CARD);
         let ink = Ink::of_text(tone);
         let mut item = self.new_item(Rect::around_points(points));
-        item.shapes = vec![line.stroked(ink, width), Shape::arrowhead(before, tip, head_length).filled(ink)];
+        item.shapes = vec![line.stroked(ink, width), Shape::arrowhead(last_corner, tip, head_length).filled(ink)];
         self.drawing.items.push(item);
     }
 
@@ -148,8 +148,8 @@ impl Schematic {
 
     /// Lists the labels that overlap or leave the schematic, and the texts that leave their boxes.
     pub fn defects(&self) -> Vec<String> {
-        let named = |item: &Item| Some((item.texts.first()?.text.clone(), item.bounds));
-        let labels: Vec<_> = self.drawing.items.iter().filter_map(named).collect();
+        let text_and_box = |item: &Item| Some((item.texts.first()?.text.clone(), item.bounds));
+        let labels: Vec<_> = self.drawing.items.iter().filter_map(text_and_box).collect();
         let mut defects = collisions(&labels, Rect::from_top_left(0.0, 0.0, self.width, self.height), "the view");
         let is_in_a_box = |text: Rect| labels.iter().any(|(_, rect)| rect.encloses(text));
         let outside = texts(&self.drawing).filter(|(_, text)| !is_in_a_box(*text));

@@ -11,7 +11,7 @@ pub(crate) const DIMMED_OPACITY: f64 = opacity::PALE;
 /// The opacity of a dimmed line.
 pub(crate) const DIMMED_LINE_OPACITY: f64 = 0.45;
 /// The distance from the middle of a line of text to its baseline, relative to the font size.
-const BASELINE: f64 = 0.36;
+const BASELINE_OFFSET: f64 = 0.36;
 
 /// Shapes and text that belong together.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,8 +33,8 @@ pub struct Item {
     pub subject: Option<Subject>,
     /// The process whose state the item shows. The item is dimmed together with that process.
     pub owner: Option<ProcessId>,
-    /// Whether the item has a name that captions can mention. If a caption mentions a named item, all other named items
-    /// are dimmed.
+    /// Whether a walkthrough's caption can refer to the item by a name. When a caption refers to a named item, all
+    /// other named items are dimmed.
     pub(crate) is_named: bool,
     /// The item's state if it is the place of a log entry (a *slot*) or of a quorum's member (a *seat*). A change of
     /// the state or of the title is animated.
@@ -45,9 +45,9 @@ pub struct Item {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fill {
     Empty,
-    /// It holds something that is not committed.
+    /// The slot holds an entry that is not committed.
     Pending,
-    /// It holds a committed entry, or a member of the quorum.
+    /// The slot holds a committed entry, or the seat holds a member of the quorum.
     Settled,
 }
 
@@ -111,7 +111,7 @@ impl Item {
         self.write(text, at, font, Align::Middle, ink);
     }
 
-    /// Makes the item as pale as a dimmed item.
+    /// Makes the item permanently pale, with the opacities that dimming uses.
     pub(crate) fn fade(&mut self) {
         for shape in &mut self.shapes {
             if let Some((ink, opacity)) = &mut shape.fill
@@ -128,7 +128,7 @@ impl Item {
 
     /// Adds a text that runs upward, centred on `at`.
     pub(crate) fn write_upward(&mut self, text: String, at: Point, font: Font, ink: Ink) {
-        let baseline = Point { x: at.x + BASELINE * font.size, ..at };
+        let baseline = Point { x: at.x + BASELINE_OFFSET * font.size, ..at };
         self.texts.push(TextLine { text, baseline, font, align: Align::Middle, ink, has_halo: false, is_upward: true });
     }
 }
@@ -141,7 +141,7 @@ impl Font {
 
     /// Returns the position on the baseline of a text that is vertically centred on `middle`.
     pub fn baseline(self, middle: Point) -> Point {
-        Point { y: middle.y + BASELINE * self.size, ..middle }
+        Point { y: middle.y + BASELINE_OFFSET * self.size, ..middle }
     }
 }
 
@@ -248,7 +248,7 @@ impl TextLine {
     pub(crate) fn bounds(&self) -> Rect {
         let width = self.font.width(&self.text);
         if self.is_upward {
-            let centre = Point { x: self.baseline.x - BASELINE * self.font.size, ..self.baseline };
+            let centre = Point { x: self.baseline.x - BASELINE_OFFSET * self.font.size, ..self.baseline };
             return Rect { centre, width: self.font.size, height: width };
         }
         let shift = match self.align {
@@ -256,7 +256,7 @@ impl TextLine {
             Align::Middle => 0.0,
             Align::End => -width / 2.0,
         };
-        let centre = Point { x: self.baseline.x + shift, y: self.baseline.y - BASELINE * self.font.size };
+        let centre = Point { x: self.baseline.x + shift, y: self.baseline.y - BASELINE_OFFSET * self.font.size };
         Rect { centre, width, height: self.font.size }
     }
 }

@@ -8,15 +8,14 @@ use crate::layout::Point;
 use crate::{Arg, Client, ClientOperation, OperationState, Rect, Text, Tone};
 
 /// A pill needs at least this height to show its name in a larger font.
-const LARGE_HEIGHT: f64 = height::TWO_LINES - space::XXS;
+const LARGE_NAME_HEIGHT_MIN: f64 = height::TWO_LINES - space::XXS;
 /// If a text follows the name, a pill also needs at least this width for the larger font.
-const LARGE_WIDTH: f64 = client::WIDTH + space::S;
+const LARGE_NAME_WIDTH_MIN: f64 = client::WIDTH + space::S;
 /// In a pill that is narrower than this, the text after the name is in the small font.
 const BODY_FONT_WIDTH_MIN: f64 = client::WIDTH - space::XXL;
-/// The least width of a client that shows more than its name.
+/// A client's pill needs at least this width to show a text after the name.
 const TEXT_WIDTH_MIN: f64 = 64.0;
-/// The sign that precedes a returned value in an operation's label. An operation that returns a value gets no tick. A
-/// tick would claim that the value is correct, which only a checker can know.
+/// The sign that precedes a returned value in an operation's label.
 const RETURNS: char = '→';
 /// The height of the hourglass of a waiting client.
 const HOURGLASS_HEIGHT: f64 = space::L + 1.0;
@@ -41,7 +40,7 @@ impl Pill {
     /// Creates a pill with `shapes` as its background, and writes the name. The name is at the left if a text follows,
     /// and otherwise in the middle.
     pub(crate) fn new(rect: Rect, shapes: Vec<Shape>, name: &str, ink: Ink, has_text: bool) -> Self {
-        let is_large = rect.height >= LARGE_HEIGHT && (rect.width >= LARGE_WIDTH || !has_text);
+        let is_large = rect.height >= LARGE_NAME_HEIGHT_MIN && (rect.width >= LARGE_NAME_WIDTH_MIN || !has_text);
         let bold = Font::bold(if is_large { font_size::NAME } else { font_size::BODY });
         let font = Font::sized(if rect.width >= BODY_FONT_WIDTH_MIN { font_size::BODY } else { font_size::SMALL });
         let padding = if is_large { space::XXL } else { space::L };
@@ -62,7 +61,7 @@ pub(crate) fn outline(rect: Rect) -> Rect {
     Rect { height: rect.height.min(height::TWO_LINES), ..rect }
 }
 
-/// Draws a client. `mark` is the tone in which a violation marks it.
+/// Draws a client. If the client is involved in the violation of a property, `mark` is the colour of its border.
 pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &dyn Fn(&Text) -> String) -> Item {
     let last = client.operations.last();
     let is_waiting = last.is_some_and(|operation| operation.state == OperationState::Pending);
@@ -76,10 +75,10 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
     let width_without_text = Font::bold(font_size::NAME).width(&client.name) + height;
     let width_max = if has_text { rect.width } else { width_without_text };
     let rect = Rect { width: rect.width.min(width_max), height, ..rect };
-    let outline = Shape::rounded(rect.centred().expanded(-line::THIN / 2.0), Pill::radius(rect)).filled(Ink::Card);
-    let outline = Shape { is_border: true, ..outline.stroked(mark.map_or(ink, Ink::Tone), line_width) };
-    let outline = if client.is_absent { outline.dashed() } else { outline };
-    let mut pill = Pill::new(rect, vec![outline], &client.name, ink, has_text);
+    let border = Shape::rounded(rect.centred().expanded(-line::THIN / 2.0), Pill::radius(rect)).filled(Ink::Card);
+    let border = Shape { is_border: true, ..border.stroked(mark.map_or(ink, Ink::Tone), line_width) };
+    let border = if client.is_absent { border.dashed() } else { border };
+    let mut pill = Pill::new(rect, vec![border], &client.name, ink, has_text);
     if has_hourglass && let Some(operation) = last {
         let label = Arg::Text(Box::new(operation.label.clone()));
         pill.item.title = Some(translate(&Text::key("figure.waits").with("operation", label)));
@@ -106,6 +105,7 @@ pub(crate) fn draw(client: &Client, rect: Rect, mark: Option<Tone>, translate: &
 fn hourglass(centre: Point, ink: Ink) -> Shape {
     let [top_left, top_right, bottom_right, bottom_left] =
         Rect { centre, width: space::M, height: HOURGLASS_HEIGHT }.corners();
+    // In this order, the sides of the polygon cross in the middle.
     Shape::polygon(&[top_left, top_right, bottom_left, bottom_right])
         .shaded(ink, opacity::PALE)
         .stroked(ink, line::THIN)
@@ -115,28 +115,33 @@ fn hourglass(centre: Point, ink: Ink) -> Shape {
 fn write_operation(pill: &mut Pill, operation: &ClientOperation, is_wrong: bool, translate: &dyn Fn(&Text) -> String) {
     let label = translate(&operation.label);
     let sentence = |key| translate(&Text::key(key).with("operation", Arg::Plain(label.clone())));
-    let (symbol, tone, full, brief) = match operation.state {
+    let (symbol, symbol_tone, full_text, brief_text) = match operation.state {
         OperationState::Pending => ("", Tone::Client, sentence("figure.waits"), format!("{label} …")),
+        // An operation that returns a value gets no tick. A tick would claim that the value is correct, which only a
+        // checker can know.
         OperationState::Ok if is_wrong || label.contains(RETURNS) => ("", Tone::Neutral, label.clone(), label.clone()),
         OperationState::Ok => ("✓", Tone::Good, label.clone(), label.clone()),
         OperationState::Failed => ("✗", Tone::Bad, sentence("figure.failed"), label.clone()),
         OperationState::Unknown => ("?", Tone::Warning, sentence("figure.unknown"), label.clone()),
     };
-    let full_unspaced = full.replace(" = ", "=");
+    let full_unspaced = full_text.replace(" = ", "=");
     let mut room = pill.room;
     if !symbol.is_empty() {
-        let rest = pill.item.write_from_left(symbol.to_owned(), room, Font::bold(pill.font.size), Ink::Tone(tone));
+        let rest =
+            pill.item.write_from_left(symbol.to_owned(), room, Font::bold(pill.font.size), Ink::Tone(symbol_tone));
         room = rest.with_left(rest.left() + space::XS);
     }
     let ink = if operation.state == OperationState::Pending { Ink::Tone(Tone::Client) } else { Ink::Text };
-    pill.item.title = Some(full.clone());
-    if let Some(text) = [&full, &full_unspaced, &brief].into_iter().find(|text| Font::REGULAR.fits(text, room.width)) {
+    pill.item.title = Some(full_text.clone());
+    if let Some(text) =
+        [&full_text, &full_unspaced, &brief_text].into_iter().find(|text| Font::REGULAR.fits(text, room.width))
+    {
         pill.item.write_from_left(text.clone(), room, pill.font.shrunk_to_fit(text, room.width), ink);
         return;
     }
     // No description fits into one line, so the brief description is wrapped.
     let line_count_max = floor_count((room.height - space::M) / height::TEXT);
-    let lines = Font::REGULAR.wrap_at_most(&brief, room.width, line_count_max);
+    let lines = Font::REGULAR.wrap_at_most(&brief_text, room.width, line_count_max);
     let rows = Rect { height: as_length(lines.len()) * height::TEXT, ..room }.rows(lines.len(), 0.0);
     for (text, row) in lines.into_iter().zip(rows) {
         pill.item.write_from_left(text, row, Font::REGULAR, ink);

@@ -11,8 +11,8 @@ const ARC_THICKNESS_PER_DIAMETER: f64 = 0.09;
 /// The least width of an arc's line.
 const ARC_THICKNESS_MIN: f64 = 2.4;
 
-/// An arc or a bar that empties as a timer runs out. The faint track behind it is part of the
-/// [face](crate::figure::Face).
+/// An arc or a bar that empties as a timer runs out. The faint track behind it does not change, and is drawn with the
+/// rest of the card's [`Face`](crate::figure::Face).
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct TimerMark {
@@ -49,7 +49,8 @@ impl TimerMark {
             // The directions of the arc's start, middle and end. The end stops just short, because SVG does not draw an
             // arc that ends where it starts.
             let directions = [0.0, 0.5, 0.999].map(|fraction| on_circle(fraction * remaining));
-            let points = directions.map(|direction| rect.on_ring(direction, 1.0));
+            let radius_scale = 1.0;
+            let points = directions.map(|direction| rect.on_ring(direction, radius_scale));
             Shape::arc(points, rect.width / 2.0)
         } else {
             Shape::polyline(

@@ -86,9 +86,11 @@ impl Lanes {
     /// Returns one end of an arrow whose other end is on `other_lane`.
     fn end_facing(&self, geometry: &Geometry, (lane, time): LanePoint, other_lane: usize) -> Point {
         let is_in_interval = self.intervals(lane).any(|span| (span.during.start..=span.during.end).contains(&time));
-        let to_edge = if lane != other_lane && is_in_interval { geometry.thickness / 2.0 + 1.0 } else { 0.0 };
-        let toward_other_lane = if lane < other_lane { to_edge } else { -to_edge };
-        Point { x: geometry.x(time), y: geometry.y(lane) + toward_other_lane }
+        // An arrow that would end inside an interval ends one pixel outside the interval's box instead.
+        let distance_from_lane =
+            if lane != other_lane && is_in_interval { geometry.thickness / 2.0 + 1.0 } else { 0.0 };
+        let y_offset = if lane < other_lane { distance_from_lane } else { -distance_from_lane };
+        Point { x: geometry.x(time), y: geometry.y(lane) + y_offset }
     }
 
     /// Returns the intervals on a lane, without the bars below it.
@@ -97,13 +99,13 @@ impl Lanes {
     }
 
     pub(super) fn paint_messages(&self, canvas: &mut Canvas<'_>, geometry: &Geometry) {
-        let message_line = |message, ends: [LanePoint; 2]| MessageLine {
+        let line_between = |message, ends: [LanePoint; 2]| MessageLine {
             message,
             lanes: ends.map(|(lane, _)| lane),
             ends: self.ends(geometry, ends),
         };
         for (id, ends) in &self.flights {
-            let mut message_line = message_line(Some(*id), *ends);
+            let mut message_line = line_between(Some(*id), *ends);
             // If the route between the edges of the intervals is too short to read, it runs between the lanes' lines.
             if message_line.ends[0].distance(message_line.ends[1]) < ROUTE_LENGTH_MIN {
                 message_line.ends = ends.map(|end| geometry.at(end));
@@ -111,15 +113,16 @@ impl Lanes {
             self.lines.add_flight(canvas, &geometry.grid, *id, message_line);
         }
         for trail in &self.messages {
-            // On an axis of rounds, an arrow is drawn if its send is in view. On a timeline, its receipt must be in
-            // view.
+            // If the axis counts rounds, an arrow is drawn when its send is in view. If the axis shows time, an arrow
+            // is drawn when its receipt is in view.
             let (_, time) = if self.has_rounds { trail.from } else { trail.to };
             if geometry.shows(time) {
                 self.paint_trail(canvas, geometry, trail);
             }
         }
-        // For each lost message, this holds the ends of its whole route and the ends of its shortened arrow.
-        let mut lost_ends = Vec::new();
+        // The arrow of a lost message is cut short. Each pair holds the ends of the whole route, and then the ends of
+        // the arrow that was drawn.
+        let mut lost_arrows = Vec::new();
         for Lost { id, ends, loss } in &self.lost {
             let [from, (to_lane, _)] = *ends;
             let (_, sent) = from;
@@ -127,9 +130,9 @@ impl Lanes {
                 continue;
             }
             let key = format!("{}/lost/{from:?}/{to_lane}", self.key);
-            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, message_line(*id, *ends), *loss);
+            let drawn = self.lines.paint_lost(canvas, &geometry.grid, &key, line_between(*id, *ends), *loss);
             canvas.routing.obstacles.add(&drawn);
-            lost_ends.push((ends, drawn));
+            lost_arrows.push((ends, drawn));
         }
         for (ends, label) in &self.trail_labels {
             let [from, (to_lane, _)] = *ends;
@@ -138,22 +141,27 @@ impl Lanes {
                 continue;
             }
             // The label of a lost message stays on the part of the arrow that is drawn.
-            let lost = lost_ends.iter().find(|(planned, _)| *planned == ends);
-            let [start, end] = lost.map_or(self.ends(geometry, *ends), |(_, drawn)| *drawn);
-            // The best place is a third of the way from the sender to the next lane. The labels of a request and its
-            // response are then at different heights. An arrow along one lane counts as crossing one lane.
-            let lanes_crossed = from_lane.abs_diff(to_lane).max(1);
-            let near_sender = 1.0 / as_length(3 * lanes_crossed);
+            let [start, end] = match lost_arrows.iter().find(|(route_ends, _)| *route_ends == ends) {
+                Some((_, drawn_ends)) => *drawn_ends,
+                None => self.ends(geometry, *ends),
+            };
+            // `max(1)` covers an arrow that starts and ends on the same lane.
+            let lane_gaps_crossed = from_lane.abs_diff(to_lane).max(1);
+            // The label prefers to be a third of the way across the first gap between lanes. A request and its response
+            // start on different lanes, so their labels end up at different heights.
+            let near_sender = 1.0 / as_length(3 * lane_gaps_crossed);
             let width = label.natural_width(canvas);
             let label_box = Rect { width, height: height::TEXT, ..Rect::default() };
             let fractions_of_arrow = [near_sender, 1.0 - near_sender].into_iter().chain(LABEL_FRACTIONS);
             let mut centres: Vec<Point> = fractions_of_arrow.map(|fraction| start.toward(end, fraction)).collect();
             if label.is_bare() {
-                // A label without a box may also go beside each of those places on the line.
-                for index in 0..centres.len() {
+                // A label without a box may also go beside the arrow, next to each of the centres on the arrow.
+                let count_on_arrow = centres.len();
+                for index in 0..count_on_arrow {
                     centres.extend(label_box.beside_line(centres[index], end, space::XXS));
                 }
             }
+            // The label is shifted left if it would extend past the present time.
             let centres = centres.into_iter().map(|centre| self.in_the_past(geometry, centre, width));
             let is_required = false;
             canvas.float(
@@ -207,9 +215,9 @@ impl Lanes {
         if let Some(label) = label {
             let width = label.natural_width(canvas);
             let middle = start.toward(end, 0.5);
-            let below = geometry.label_offset();
+            let y_offset = geometry.label_offset();
             let fallback_places =
-                [middle.moved(0.0, below), middle.moved(0.0, -below), start.moved(width / 2.0 + space::XL, 0.0)];
+                [middle.moved(0.0, y_offset), middle.moved(0.0, -y_offset), start.moved(width / 2.0 + space::XL, 0.0)];
             let centres = label_positions(canvas, curve, label)
                 .into_iter()
                 .chain(fallback_places)

@@ -9,10 +9,12 @@ use crate::layout::Point;
 use crate::{Rect, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// The least width of an entry with spaces around its equals sign.
+/// An entry of at least this width may show `x = 1`. A narrower entry shows `x=1`.
 const SPACED_WIDTH: f64 = 54.0;
 /// The fraction of an entry's width that its first line may take, before padding.
 const TEXT_SHARE: f64 = 0.92;
+/// The bold font of the smallest size that diagrams use.
+const SMALLEST_FONT: Font = Font::BOLD;
 /// The width of an entry in multiples of its font size.
 const WIDTH_IN_EMS: f64 = 4.8;
 /// The width of a narrow entry in multiples of its font size. The lower ratio keeps its text readable.
@@ -84,7 +86,7 @@ impl Entry {
         self
     }
 
-    /// Adds a wording of its epoch, such as `term 2`. A shorter one may follow.
+    /// Adds a wording of its epoch, such as `term 2`. Call this again to add a shorter wording.
     #[must_use]
     pub fn epoch(mut self, epoch: Text) -> Self {
         self.epochs.push(epoch);
@@ -126,7 +128,7 @@ impl Entry {
         self.index == other.index && self.tone == other.tone && self.has_command_of(other)
     }
 
-    /// Returns its command and its epoch in full.
+    /// Returns the longest wordings of its command and its epoch, translated.
     pub(crate) fn words(&self, translate: &dyn Fn(&Text) -> String) -> Vec<String> {
         self.commands.first().into_iter().chain(self.epochs.first()).map(translate).collect()
     }
@@ -147,7 +149,7 @@ impl Entry {
             item.shapes.push(shape.shaded(tone, opacity::SHADE).stroked(tone, line::REGULAR).dashed());
             tone
         };
-        if rect.height >= Font::BOLD.size {
+        if rect.height >= SMALLEST_FONT.size {
             self.write(&mut item, label, ink, translate);
         }
         if self.is_lost {
@@ -184,11 +186,12 @@ impl Entry {
         // An epoch is not used as the name: "lacks term 1" would seem to be about the node's term.
         let has_name = rect.height >= Self::TWO_LINES_HEIGHT && label != EntryLabel::Epoch;
         let name = if has_name { scratch.texts.into_iter().next() } else { None };
-        let rise = if name.is_some() { font.size / 2.0 + space::XXS } else { 0.0 };
-        item.write(word, Point { x: 0.0, y: -rise }, font, Align::Middle, Ink::Soft);
+        // With a name, there are two lines: "lacks" above the middle of the slot, and the name below the middle.
+        let line_offset = if name.is_some() { font.size / 2.0 + space::XXS } else { 0.0 };
+        item.write(word, Point { x: 0.0, y: -line_offset }, font, Align::Middle, Ink::Soft);
         if let Some(name) = name {
             let font = font.shrunk_to_fit(&name.text, rect.width - space::S);
-            item.write(name.text, Point { x: 0.0, y: rise }, font, Align::Middle, Ink::Soft);
+            item.write(name.text, Point { x: 0.0, y: line_offset }, font, Align::Middle, Ink::Soft);
         }
         item
     }
@@ -200,21 +203,25 @@ impl Entry {
             EntryLabel::Epoch if !self.epochs.is_empty() => {
                 (&self.epochs[..], if self.is_requested { &self.commands[..] } else { &[] })
             }
-            // Only the longest wording of the epoch is used. The shorter one is a bare number, which would be unclear.
-            EntryLabel::CommandAndEpoch => (&self.commands[..], self.epochs.get(..1).unwrap_or_default()),
+            EntryLabel::CommandAndEpoch => {
+                // The epoch's shorter wording is a bare number, which would be unclear below a command.
+                let longest_epoch = self.epochs.get(..1).unwrap_or_default();
+                (&self.commands[..], longest_epoch)
+            }
             EntryLabel::Command | EntryLabel::Epoch => (&self.commands[..], &[][..]),
         };
         let rect = item.bounds;
         let room = TEXT_SHARE * rect.width - space::M;
         let is_narrow = rect.width < SPACED_WIDTH;
         let (text, font) = fit_first_line(&wordings(first_line, is_narrow, translate), rect, room);
-        let fits_below = |text: &String| Font::REGULAR.width(&with_zeros(text)) <= rect.width - space::L - space::XXS;
-        let below = wordings(second_line, is_narrow, translate).into_iter().find(fits_below);
-        match below {
-            Some(below) if rect.height >= Self::TWO_LINES_HEIGHT => write_two_lines(item, text, font, below, ink),
+        let fits_second_line =
+            |text: &String| Font::REGULAR.width(&with_zeros(text)) <= rect.width - space::L - space::XXS;
+        let second_text = wordings(second_line, is_narrow, translate).into_iter().find(fits_second_line);
+        match second_text {
+            Some(second) if rect.height >= Self::TWO_LINES_HEIGHT => write_two_lines(item, text, font, second, ink),
             // There is no room for a second line. An epoch alone says too little, so the command follows it.
-            Some(below) if label == EntryLabel::Epoch && font.width(&format!("{text}: {below}")) <= room => {
-                item.write(format!("{text}: {below}"), Point::default(), font, Align::Middle, ink);
+            Some(second) if label == EntryLabel::Epoch && font.width(&format!("{text}: {second}")) <= room => {
+                item.write(format!("{text}: {second}"), Point::default(), font, Align::Middle, ink);
             }
             Some(_) | None => item.write(text, Point::default(), font, Align::Middle, ink),
         }
@@ -251,16 +258,18 @@ fn fit_first_line(wordings: &[String], rect: Rect, room: f64) -> (String, Font) 
         if let Some(font) = font_size::up_to(size).map(Font::bold).find(|font| font.fits(text, room)) {
             return (text.clone(), font);
         }
-        if Font::BOLD.width(&with_zeros(text)) <= rect.width - space::XXS {
-            return (text.clone(), Font::BOLD);
+        if SMALLEST_FONT.width(&with_zeros(text)) <= rect.width - space::XXS {
+            return (text.clone(), SMALLEST_FONT);
         }
     }
     // No wording fits. Only the value is shown, because it distinguishes commands best: `x=12` becomes `12`.
-    let value = wordings.last().and_then(|text| text.rsplit('=').next()).unwrap_or_default().replace(',', "");
+    let shortest = wordings.last().map_or("", String::as_str);
+    let after_equals_sign = shortest.rsplit('=').next().unwrap_or_default();
+    let value = after_equals_sign.replace(',', "");
     let first_word = value.split(' ').next().unwrap_or_default();
     let width = rect.width - 1.0;
-    let fitting = [value.as_str(), first_word].into_iter().find(|text| Font::BOLD.width(text) <= width);
-    (Font::BOLD.truncate(fitting.unwrap_or(&value), width), Font::BOLD)
+    let fitting = [value.as_str(), first_word].into_iter().find(|text| SMALLEST_FONT.width(text) <= width);
+    (SMALLEST_FONT.truncate(fitting.unwrap_or(&value), width), SMALLEST_FONT)
 }
 
 /// Replaces each digit by 0. Measuring the result makes the choice of a wording independent of its digits.
@@ -277,8 +286,8 @@ pub(super) fn remark_on(item: &mut Item, label: EntryLabel, wordings: &[String])
         let is_roomy = |text: &String| Font::REGULAR.width(text) <= item.bounds.width - space::XXL - space::S;
         candidates.extend(wordings.iter().map(|remark| format!("{} · {remark}", line.text)).filter(is_roomy));
     }
-    let is_second_line_command = label == EntryLabel::Epoch && second_line.is_some();
-    if !is_second_line_command {
+    let second_line_shows_command = label == EntryLabel::Epoch && second_line.is_some();
+    if !second_line_shows_command {
         candidates.extend_from_slice(wordings);
     }
     let fits = |text: &&String| {
@@ -325,7 +334,7 @@ pub(super) fn empty_slot(key: &str, rect: Rect) -> Item {
     item
 }
 
-/// Draws an empty slot that a violation marks, with a word if that fits.
+/// Draws an empty slot that is involved in the violation of a property. `word` is written in the slot if it fits.
 pub(super) fn violated_slot(key: &str, rect: Rect, word: String) -> Item {
     let mut item = empty_slot(key, rect);
     let font = Font::HEADING.shrunk_to_fit(&word, rect.width - space::S);
@@ -337,7 +346,7 @@ pub(super) fn violated_slot(key: &str, rect: Rect, word: String) -> Item {
 
 /// Returns the unpainted outline of a slot, around the origin.
 fn outline(rect: Rect) -> Shape {
-    // A smaller slot has less rounded corners.
+    // The corners' radius is a sixth of the slot's shorter side, so a small slot is less rounded.
     let radius = (rect.width.min(rect.height) / 6.0).clamp(space::XXS, radius::CARD);
     // The outline is inset by half a pixel, so that its stroke stays inside the slot.
     Shape::rounded(rect.centred().expanded(-0.5), radius)

@@ -34,10 +34,15 @@ pub struct Tie {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
+    /// A line between two neighbours.
     Link,
+    /// An arrow to a node that the first node knows.
     Pointer(Tone),
+    /// The trail of a message that has arrived.
     Trail(Tone),
+    /// The trail of a lost message.
     Lost,
+    /// The invisible curve that messages in flight follow.
     Live,
 }
 
@@ -62,8 +67,8 @@ impl Tie {
         Self { from, to, kind: Kind::Lost, label: None }
     }
 
-    /// Creates an invisible tie for messages in flight. They follow the curve that their trail will have. They are
-    /// drawn in full, unlike routine messages such as heartbeats.
+    /// Creates an invisible tie, which makes messages in flight follow the curve that their trail will have. Messages
+    /// on this tie are drawn in full, unlike routine messages such as heartbeats.
     pub fn live(from: ProcessId, to: ProcessId) -> Self {
         Self { from, to, kind: Kind::Live, label: None }
     }
@@ -106,6 +111,7 @@ impl Tie {
         let pale_shaft =
             |tone, end| Shape::curve(route.piece(0.0, end)).stroked(Ink::Tone(tone), line::THICK).faded(opacity::HALF);
         if self.is_message() {
+            // Messages in flight between the two nodes will follow this curve.
             canvas.routing.featured.push(([self.from, self.to], curve));
         }
         let [from, to] = [self.from, self.to].map(|id| canvas.name_of(&id.into()));
@@ -118,6 +124,7 @@ impl Tie {
             Kind::Trail(_) if is_separated => return,
             Kind::Lost if is_separated => {
                 if !canvas.is_down(self.to) {
+                    // The trail ends in a cross at the partition line.
                     stop(canvas, curve, self.label.as_ref());
                 }
                 return;
@@ -143,9 +150,9 @@ impl Tie {
         canvas.add(Layer::Lines, item);
         if let Some(label) = &self.label {
             canvas.describe(format!("{from} → {to}: {}", label.describe(canvas)));
-            let size = label.rect_at(canvas, curve[0], f64::MAX);
+            let label_box = label.rect_at(canvas, curve[0], f64::MAX);
             let places =
-                if label.is_bare() { places_beside(&route, size) } else { label_positions(canvas, curve, label) };
+                if label.is_bare() { places_beside(&route, label_box) } else { label_positions(canvas, curve, label) };
             let is_required = false;
             canvas.float(&format!("{key}/label"), label.clone(), places, is_required);
         } else if self.kind != Kind::Link {
@@ -154,8 +161,8 @@ impl Tie {
     }
 }
 
-/// Returns the centres at which a label is clear of a route. Those on the left come first, because a tie in the
-/// opposite direction runs on the right.
+/// Returns possible centres for a label beside a route. The centres on the route's left come first, because a tie in
+/// the opposite direction runs on the right.
 fn places_beside(route: &Route, label: Rect) -> Vec<Point> {
     // A point just ahead on the route gives the route's direction.
     let places =
@@ -170,21 +177,21 @@ pub(crate) fn between(from: Rect, to: Rect, control: Point, aside: f64) -> [Poin
     let down = to.centre.y - from.centre.y;
     // The vector (down, -across) points to the left of the direction of travel, and is scaled to the length `aside`.
     // `max(1.0)` avoids a division by zero if the nodes coincide.
-    let shift = aside / length(across, down).max(1.0);
-    let control = Point { x: control.x + down * shift, y: control.y - across * shift };
+    let scale = aside / length(across, down).max(1.0);
+    let control = Point { x: control.x + down * scale, y: control.y - across * scale };
     let route = Route::along(quadratic(from.centre, control, to.centre));
     let is_clear = |node: Rect, fraction: f64| {
         let at = route.at(fraction);
         if is_disc(node) {
-            // A square of radius 0 is just the disc's centre.
-            let distance_from_centre = Rect::square(node.centre, 0.0).distance(at);
-            distance_from_centre > node.width / 2.0 + GAP
+            let radius = node.width / 2.0;
+            node.centre.distance(at) > radius + GAP
         } else {
             node.distance(at) > GAP
         }
     };
     // The curve runs from centre to centre, so the parts inside the two nodes are cut off.
     let mut fractions = (0..=SAMPLES).map(|step| f64::from(step) / f64::from(SAMPLES));
+    // If the whole curve lies inside the first node, the result starts at the middle of the curve.
     let start = fractions.find(|fraction| is_clear(from, *fraction)).unwrap_or(0.5);
     // `fractions` now holds only the samples after `start`, so `end` cannot precede `start`.
     let end = fractions.rfind(|fraction| is_clear(to, *fraction)).unwrap_or(start);

@@ -11,17 +11,17 @@ use consistory_kernel::ProcessId;
 
 /// The height of a value: in the regular diagram, and in the abridged one that is used where space is short.
 const VALUE_HEIGHT: (f64, f64) = (2.0 * height::CHIP, height::TALL);
-/// The gap between two lines or values.
+/// The gap between two lines of a card, and between two values in a line.
 const GAP: f64 = space::S;
-/// The share of a card's width that its lines take.
-const CONTENT_SHARE: f64 = 0.9;
+/// The fraction of a card's width that its lines take.
+const CONTENT_FRACTION: f64 = 0.9;
 
 /// A card in [`super::Replicas`]. Its lines appear in the order in which they are added. Throughout a run, the card
 /// must have the same kinds of lines, although their contents may change.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Replica {
     pub(super) id: ProcessId,
-    badges: Vec<Text>,
+    badge_wordings: Vec<Text>,
     tone: Tone,
     lines: Vec<Block>,
 }
@@ -29,13 +29,13 @@ pub struct Replica {
 impl Replica {
     /// Creates a card with only the node's name.
     pub fn new(id: ProcessId) -> Self {
-        Self { id, badges: Vec::new(), tone: Tone::Neutral, lines: Vec::new() }
+        Self { id, badge_wordings: Vec::new(), tone: Tone::Neutral, lines: Vec::new() }
     }
 
     /// Sets the badge, a short text beside the node's name. The first of `wordings` that fits is used.
     #[must_use]
     pub fn badge(self, wordings: impl IntoIterator<Item = Text>, tone: Tone) -> Self {
-        Self { badges: wordings.into_iter().collect(), tone, ..self }
+        Self { badge_wordings: wordings.into_iter().collect(), tone, ..self }
     }
 
     /// Adds a line, such as a label.
@@ -60,31 +60,34 @@ impl Replica {
     /// Returns the vertical layout of a card of this width: the name at the top, and then the lines.
     pub(super) fn stack(&self, sizing: &Sizing<'_>, width: f64) -> Stack<&Block> {
         let mut stack = Stack::new();
+        // The name takes the height of an ordinary card.
         let (_, name_height) = sizing.card();
         stack.gap(name_height);
         for line in &self.lines {
-            stack.add(line, line.least_height(sizing, CONTENT_SHARE * width));
+            stack.add(line, line.least_height(sizing, CONTENT_FRACTION * width));
             stack.gap(GAP);
         }
         // Any spare height goes below the last line.
-        stack.gap(Length::growing(GAP / 2.0, 1.0));
+        let weight = 1.0;
+        stack.gap(Length::growing(GAP / 2.0, weight));
         stack
     }
 
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let Some(card) = canvas.sizing.scene.card(self.id) else { return };
-        let room = rect.width - Font::HEADING.width(&card.name) - 2.0 * space::L - space::XXS;
-        let badge = self.badges.iter().find(|badge| Font::REGULAR.width(&canvas.translate(badge)) <= room);
+        let badge_room = rect.width - Font::HEADING.width(&card.name) - 2.0 * space::L - space::XXS;
+        let badge =
+            self.badge_wordings.iter().find(|badge| Font::REGULAR.width(&canvas.translate(badge)) <= badge_room);
         let badge = badge.cloned().unwrap_or_else(|| Text::plain(""));
         // The frame's padding would take too much of a narrow card. The frame is therefore drawn empty, and the lines
         // are drawn over it.
         Frame::card(self.id, Block::space(0, 0)).filling().paint(canvas, rect);
         canvas.set_content(Card { badge, tone: self.tone, emphasis: Emphasis::Plain, strip: None, ..card.clone() });
-        canvas.describe(self.badges.first().map(|badge| canvas.translate(badge)).unwrap_or_default());
+        canvas.describe(self.badge_wordings.first().map(|badge| canvas.translate(badge)).unwrap_or_default());
 
         canvas.owner = Some(self.id);
         for (line, place) in self.stack(&canvas.sizing, rect.width).down(rect) {
-            line.paint(canvas, Rect { width: CONTENT_SHARE * rect.width, ..place });
+            line.paint(canvas, Rect { width: CONTENT_FRACTION * rect.width, ..place });
         }
         canvas.owner = None;
     }

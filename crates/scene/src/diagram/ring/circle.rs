@@ -17,11 +17,13 @@ const BEND: f64 = 105.0;
 const SEGMENTS_PER_TURN: f64 = 160.0;
 /// The greatest number of times that close nodes push each other apart.
 const PASSES_MAX: usize = 1_000;
-/// The pushing stops once a pass moves the nodes very little: by less than `1 / SETTLED_DIVISOR` of the least distance
-/// between two nodes.
+/// The pushing stops once a pass hardly moves the nodes. The threshold is the least allowed angle between two nodes,
+/// divided by this number.
 const SETTLED_DIVISOR: f64 = 1_000.0;
 /// The greatest fraction of the way toward the centre by which a line bends.
 const BEND_FRACTION_MAX: f64 = 0.9;
+/// The number of positions on the ring, which is 2³².
+const POSITION_COUNT: f64 = 4_294_967_296.0;
 
 pub(super) struct Circle {
     pub(super) centre: Point,
@@ -42,13 +44,14 @@ pub(super) struct Disc {
 }
 
 fn exact_turn(position: u32) -> f64 {
-    f64::from(position) / (f64::from(u32::MAX) + 1.0)
+    f64::from(position) / POSITION_COUNT
 }
 
 impl Circle {
     /// Places nodes at ascending positions, and pushes them along the circle until none overlap.
     pub(super) fn separate(&mut self, positions: impl Iterator<Item = u32>) {
         self.discs = positions.map(|position| Disc { position, turn: exact_turn(position) }).collect();
+        // The least allowed angle between two nodes.
         let span_min = SEPARATION * self.diameter / (TAU * self.radius);
         for _ in 0..PASSES_MAX {
             let mut pushed = 0.0;
@@ -83,18 +86,23 @@ impl Circle {
             return before.turn;
         }
         let next = self.discs[(index + 1) % self.discs.len()];
-        // A lone node is its own successor, at a distance of 2³² rather than 0. Subtracting 1 with wrapping, and adding
-        // 1 after the conversion, changes only that case.
-        let distance_to_next = f64::from(next.position.wrapping_sub(before.position).wrapping_sub(1)) + 1.0;
+        let distance_to_next = match next.position.wrapping_sub(before.position) {
+            // A lone node is its own successor, a full circle away.
+            0 => POSITION_COUNT,
+            distance => f64::from(distance),
+        };
         let fraction = f64::from(position.wrapping_sub(before.position)) / distance_to_next;
         // The free arc starts at the edge of one disc, and ends at the edge of the next.
-        let disc_turn = self.diameter / (TAU * self.radius);
-        before.turn + disc_turn / 2.0 + fraction * (self.span_after(index) - disc_turn)
+        // `disc_span` is the angle that one disc covers.
+        let disc_span = self.diameter / (TAU * self.radius);
+        before.turn + disc_span / 2.0 + fraction * (self.span_after(index) - disc_span)
     }
 
     /// Returns the point at an angle, at the distance `outward` outside the circle. A negative distance is inside.
     pub(super) fn at_turn(&self, turn: f64, outward: f64) -> Point {
-        self.bounds().expanded(outward).on_ring(on_circle(turn), 1.0)
+        let direction = on_circle(turn);
+        let radius_scale = 1.0;
+        self.bounds().expanded(outward).on_ring(direction, radius_scale)
     }
 
     pub(super) fn at(&self, position: u32, outward: f64) -> Point {
@@ -127,19 +135,21 @@ impl Circle {
     pub(super) fn places(&self, position: u32, label: Rect, clearance: f64) -> Vec<Point> {
         let turn = self.turn(position);
         let direction = on_circle(turn);
-        // The distance from the circle to the label's centre: the clearance, and half the label's extent along the
-        // radius.
-        let depth = (direction.x * label.width).abs() / 2.0 + (direction.y * label.height).abs() / 2.0 + clearance;
+        // Half the size of the label, measured along the circle's radius.
+        let half_extent = (direction.x * label.width).abs() / 2.0 + (direction.y * label.height).abs() / 2.0;
+        let least_distance = half_extent + clearance;
+        let are_nodes_discs = !self.discs.is_empty();
         // Even a narrow view has room above and below the circle.
         let is_near_top_or_bottom = direction.y.abs() > 0.5;
-        let prefers_outside = self.is_wide || (!self.discs.is_empty() && is_near_top_or_bottom);
+        let prefers_outside = self.is_wide || (are_nodes_discs && is_near_top_or_bottom);
         let mut places = Vec::new();
         let [outside, inside] = [1.0, -1.0];
         let sides = if prefers_outside { [outside, inside] } else { [inside, outside] };
         for side in sides {
             for further in [0.0, space::L, height::ROW, 2.0 * height::ROW] {
                 // At each distance, the label may also slide along the circle by up to two lines of text.
-                let at = |slide: f64| self.at_turn(turn + slide / (TAU * self.radius), side * (depth + further));
+                let at =
+                    |slide: f64| self.at_turn(turn + slide / (TAU * self.radius), side * (least_distance + further));
                 places.extend([0.0, 1.0, -1.0, 2.0, -2.0].map(|lines| at(lines * height::TEXT)));
             }
         }

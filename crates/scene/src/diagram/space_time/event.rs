@@ -1,7 +1,7 @@
 //! [`LaneEvent`]: a value, a quorum or a dot on a lane.
 //!
 //! *Seats* show a quorum as a row of circles that its members fill. A chip's *tag* is its second line, such as a
-//! timestamp.
+//! timestamp. A *position* is an event's number in the order of time.
 
 use super::grid::Grid;
 use super::{Chip, LanePoint};
@@ -26,8 +26,8 @@ const FONT: Font = Font::bold(font_size::VALUE);
 const SEATS_WIDTH: f64 = 70.0;
 /// The gap between two seats.
 const SEAT_GAP: f64 = 1.0;
-/// The distance from a tag's baseline to the bottom of a box with seats, not counting the gaps around the seats.
-const TAG_RISE: f64 = space::M;
+/// The space between a tag's baseline and the bottom of its box.
+const TAG_BOTTOM_MARGIN: f64 = space::M;
 
 /// An event of a [`super::SpaceTime`].
 #[derive(Clone, Debug, PartialEq)]
@@ -46,8 +46,8 @@ impl LaneEvent {
         Self { at, key: key.into(), chip, seats: None, remark: None, subject: None }
     }
 
-    /// Shows seats instead of the chip's text. While all seats are empty, the event is hidden if it lies more than one
-    /// position after the present.
+    /// Shows seats instead of the chip's text. An event whose seats are all empty stays hidden until the present
+    /// reaches the position just before the event.
     #[must_use]
     pub fn seats(self, seats: Seats) -> Self {
         Self { seats: Some(seats), ..self }
@@ -88,9 +88,11 @@ impl LaneEvent {
         // The box is measured without the zoom, and enlarged at the end.
         let size_max = grid.event_size_max.scaled(1.0 / grid.zoom);
         let centre = Point::default();
+        // Seats take the place of the text. The padding is added back below.
         let text_width =
             if self.seats.is_some() { SEATS_WIDTH - PADDING } else { FONT.width(&canvas.translate(&self.chip.text)) };
-        if text_width <= 0.0 {
+        let is_dot = text_width <= 0.0;
+        if is_dot {
             return Rect::square(centre, symbol::DOT);
         }
         let tag_width = Font::REGULAR.width(&self.chip.tag_text(canvas));
@@ -104,9 +106,9 @@ impl LaneEvent {
     /// Draws the event, and returns its box.
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, grid: &Grid, present: u64) -> Rect {
         let rect = self.size(canvas, grid).translated(grid.centre(self.at));
-        let is_in_later_phase = self.position() > present + 1;
+        let is_beyond_next_position = self.position() > present + 1;
         let has_only_empty_seats = |seats: &Seats| seats.names(canvas).is_empty();
-        if is_in_later_phase && self.seats.as_ref().is_some_and(has_only_empty_seats) {
+        if is_beyond_next_position && self.seats.as_ref().is_some_and(has_only_empty_seats) {
             return rect;
         }
         let mut item = self.chip.tile(canvas, &self.key, rect, FONT.size * grid.zoom);
@@ -115,14 +117,16 @@ impl LaneEvent {
         if self.seats.is_some()
             && let Some(tag) = item.texts.last_mut()
         {
-            // Seats are taller than the text that they replace, so the tag moves down.
-            tag.baseline.y = rect.height / 2.0 - TAG_RISE + 2.0 * SEAT_GAP;
+            // Seats are taller than the text that they replace, so the tag moves down into the margin.
+            let baseline_at_margin = rect.height / 2.0 - TAG_BOTTOM_MARGIN;
+            tag.baseline.y = baseline_at_margin + 2.0 * SEAT_GAP;
         }
         canvas.cover(rect);
         canvas.add(Layer::Content, item);
         self.chip.declare(canvas, &self.key);
         if let Some(seats) = &self.seats {
-            let radius = ((rect.width / as_length(seats.needed)) / 2.0 - SEAT_GAP).clamp(SEAT_GAP, NAMED_RADIUS);
+            let width_per_seat = rect.width / as_length(seats.needed);
+            let radius = (width_per_seat / 2.0 - SEAT_GAP).clamp(SEAT_GAP, NAMED_RADIUS);
             let centre = Point { y: rect.top() + HEIGHT / 2.0, ..rect.centre };
             for seat in seats.circles(canvas, centre, radius, SEAT_GAP) {
                 canvas.add(Layer::Content, seat);

@@ -2,7 +2,7 @@
 //! that a past message has left.
 //!
 //! A *position* is an event's number in the order of time. A *bend* is the distance of a curve's control point from the
-//! straight line.
+//! straight line. Some diagrams divide their axis into the named *phases* of a protocol instead of showing time.
 
 use super::grid::Grid;
 use super::{Chip, LanePoint, SpaceTime};
@@ -90,11 +90,14 @@ impl LaneMessage {
     /// plot.
     fn ends(&self, grid: &Grid) -> [Rect; 2] {
         let [from_lane, _] = self.lanes();
-        let start = grid.at(from_lane, grid.clipped(grid.place(self.sent_at())));
-        let sent = grid.along_of(start);
-        let received = grid.place(self.received_at());
-        // The fraction of the arrow that is within the plot.
-        let visible_fraction = (grid.clipped(received) - sent) / (received - sent).max(1.0);
+        // These two coordinates are measured along the time axis. The send is clamped to the plot, but the receipt is
+        // not.
+        let send_coordinate = grid.clipped(grid.place(self.sent_at()));
+        let receipt_coordinate = grid.place(self.received_at());
+        let start = grid.at(from_lane, send_coordinate);
+        let visible_length = grid.clipped(receipt_coordinate) - send_coordinate;
+        let full_length = (receipt_coordinate - send_coordinate).max(1.0);
+        let visible_fraction = visible_length / full_length;
         let exit = start.toward(grid.centre(self.to), visible_fraction.clamp(0.0, 1.0));
         let end = |at: LanePoint, edge: Point| {
             if grid.shows(at) { grid.event_box(at).expanded(space::XXS) } else { Rect::square(edge, 1.0) }
@@ -138,8 +141,11 @@ impl LaneMessage {
         let planned = planned.iter().filter(|at| is_between(**at) && grid.shows(**at) && !grid.boxes.contains_key(at));
         others.extend(planned.map(|at| Rect::square(grid.centre(*at), PLANNED_RADIUS * grid.zoom)));
         let [from, to] = self.ends(grid);
-        let is_clear =
-            |point: Point| from.union(to).contains(point) && Rect::square(point, 0.0).is_clear_of(&others, CLEARANCE);
+        let allowed_area = from.union(to);
+        let is_clear = |point: Point| {
+            let point_as_box = Rect::square(point, 0.0);
+            allowed_area.contains(point) && point_as_box.is_clear_of(&others, CLEARANCE)
+        };
         BENDS.into_iter().find(|bend| samples(self.curve(grid, *bend)).all(is_clear)).unwrap_or(0.0)
     }
 
@@ -174,8 +180,9 @@ impl SpaceTime {
     /// have started within a phase. It is drawn only after the last message that got from one side to the other.
     pub(super) fn first_partitioned_phase(&self, canvas: &Canvas<'_>) -> u64 {
         let got_through = |message: &&LaneMessage| message.flight.is_none() && message.loss != Some(Loss::Partition);
-        let passing = self.messages.iter().filter(got_through).filter(|message| self.is_separated(canvas, message));
-        passing.map(LaneMessage::received_at).max().unwrap_or(0)
+        let between_sides =
+            self.messages.iter().filter(got_through).filter(|message| self.is_separated(canvas, message));
+        between_sides.map(LaneMessage::received_at).max().unwrap_or(0)
     }
 
     fn is_separated(&self, canvas: &Canvas<'_>, message: &LaneMessage) -> bool {
@@ -183,9 +190,9 @@ impl SpaceTime {
         canvas.routing.separates(from, to)
     }
 
-    /// Returns whether the partition that stopped a message is drawn at the message's position. A diagram with phases
-    /// draws only the current partition.
-    fn is_on_partition(&self, canvas: &Canvas<'_>, message: &LaneMessage) -> bool {
+    /// Returns whether the diagram shows the partition that stopped a message. A diagram without phases shows every
+    /// partition in the visible time range. A diagram with phases shows only the current partition.
+    fn shows_partition_that_stopped(&self, canvas: &Canvas<'_>, message: &LaneMessage) -> bool {
         if self.phases.is_empty() {
             return !self.lines.were_separated_out_of_view(canvas, message.lanes());
         }
@@ -208,11 +215,13 @@ impl SpaceTime {
             if !is_receding {
                 grid.arrows.extend(samples(curve));
             }
-            let is_within_phases = self.present < self.phases.len() as u64;
-            let is_in_past_phase = is_within_phases && message.received_at() <= self.present;
+            // In a diagram with phases, `present` is the index of the current phase.
+            let has_current_phase = self.present < self.phases.len() as u64;
+            let is_in_past_phase = has_current_phase && message.received_at() <= self.present;
             let opacity = if is_in_past_phase { opacity::PALE } else { opacity::HALF };
-            let [sent, _, _, received] = curve;
-            let message_line = MessageLine { message: message.ended, lanes: message.lanes(), ends: [sent, received] };
+            let [send_point, _, _, receipt_point] = curve;
+            let message_line =
+                MessageLine { message: message.ended, lanes: message.lanes(), ends: [send_point, receipt_point] };
             let drawn = match (message.flight, message.loss) {
                 // The figure draws the straight arrow of a message in flight. A bent one is drawn here.
                 (Some(id), _) if bend == 0.0 => {
@@ -224,7 +233,7 @@ impl SpaceTime {
                     canvas.add(Layer::Lines, message.draw(curve, opacity));
                     continue;
                 }
-                (None, Some(Loss::Partition)) if !self.is_on_partition(canvas, message) => continue,
+                (None, Some(Loss::Partition)) if !self.shows_partition_that_stopped(canvas, message) => continue,
                 (None, Some(loss)) => {
                     let [start, end] = self.lines.paint_lost(canvas, grid, &message.key(), message_line, loss);
                     straight(start, end)
@@ -236,9 +245,10 @@ impl SpaceTime {
                     let start = if has_arrived {
                         self.lines.paint_arrow_background(canvas, grid, &message.key(), message_line)
                     } else {
-                        sent
+                        send_point
                     };
-                    let curve = if start == sent { curve } else { straight(start, received) };
+                    // If the message had to wait for a partition to heal, its arrow starts later than its send.
+                    let curve = if start == send_point { curve } else { straight(start, receipt_point) };
                     canvas.add(Layer::Lines, message.draw(curve, opacity));
                     curve
                 }

@@ -17,8 +17,10 @@ use crate::{Card, Cell, Gauge, QuorumProgress, Rect, Status, Text, Tone};
 
 /// The distance between two dots of a quorum.
 const DOT_PITCH: f64 = 11.0;
+/// The least space between the strip and the bottom of the card.
+const MARGIN_MIN: f64 = 1.0;
 
-/// A card in its place, in unscaled CSS pixels.
+/// A node's card together with its box, in unscaled CSS pixels.
 pub(in crate::figure) struct Boxed<'a> {
     pub(in crate::figure) card: &'a Card,
     pub(in crate::figure) rect: Rect,
@@ -62,24 +64,26 @@ impl Boxed<'_> {
     fn heading(&self, item: &mut Item, heading: &CardHeading) -> Option<TimerMark> {
         let card = self.card;
         let inner = self.rect.centred().expanded(-self.variant.inset());
-        let Metrics { name_size, name_line, line_pitch, .. } = self.variant.metrics();
+        let Metrics { name_size, name_line: name_y_from_top, line_pitch, .. } = self.variant.metrics();
         let font = Font::bold(name_size);
-        // The y coordinate of the middle of a line of text. A card without `line_pitch` has a single, centred line.
-        let line_y =
-            |line: usize| line_pitch.map_or(0.0, |pitch| name_line - self.rect.height / 2.0 + as_length(line) * pitch);
-        let symbol = Rect::square(Point { x: inner.left() + symbol::CROSS, y: line_y(0) }, symbol::CROSS);
+        // `line_pitch` is the distance between two lines of text. It is `None` if the card has a single, centred line.
+        let has_several_lines = line_pitch.is_some();
+        let first_line_y = name_y_from_top - self.rect.height / 2.0;
+        let line_y = |line: usize| line_pitch.map_or(0.0, |pitch| first_line_y + as_length(line) * pitch);
+        let icon_box = Rect::square(Point { x: inner.left() + symbol::CROSS, y: line_y(0) }, symbol::CROSS);
         let mut left = inner.left();
         let mut timer = None;
         if card.status == Status::Crashed {
-            item.shapes.push(cross(symbol.centre));
+            item.shapes.push(cross(icon_box.centre));
             left += TIMER_ROOM;
-        } else if card.timer.is_some() && line_pitch.is_some() {
-            let mark = TimerMark::new(symbol.translated(self.rect.centre), card.running_tone());
+        } else if card.timer.is_some() && has_several_lines {
+            let mark = TimerMark::new(icon_box.translated(self.rect.centre), card.running_tone());
             item.shapes.push(mark.track(self.rect.centre));
             timer = Some(mark);
             left += TIMER_ROOM;
         }
-        let name = font.truncate(&card.name, inner.right() + self.variant.inset() - left);
+        let card_right = inner.right() + self.variant.inset();
+        let name = font.truncate(&card.name, card_right - left);
         if self.variant == Variant::Name && heading.badge.is_empty() {
             // A name that stands alone is centred.
             left = left.max(-font.width(&name) / 2.0);
@@ -88,16 +92,17 @@ impl Boxed<'_> {
         item.write(name, Point { x: left, y: line_y(0) }, font, Align::Start, card.name_ink());
 
         let badge_ink = Ink::of_text(if card.is_down() { Tone::Muted } else { card.tone });
-        let badge = |item: &mut Item, y| {
+        let write_badge = |item: &mut Item, y| {
             item.write(heading.badge.clone(), Point { x: inner.right(), y }, Font::REGULAR, Align::End, badge_ink);
         };
-        if line_pitch.is_none() {
+        if !has_several_lines {
             if name_end + space::XS + Font::REGULAR.width(&heading.badge) <= inner.right() {
-                badge(item, line_y(0));
+                write_badge(item, line_y(0));
             }
             return None;
         }
         for (index, line) in heading.role.iter().enumerate() {
+            // A raised role starts beside the name, aligned right. Any other role starts below the name.
             if heading.is_role_raised {
                 let end = Point { x: inner.right(), y: line_y(index) };
                 item.write(line.clone(), end, Font::REGULAR, Align::End, card.role_ink());
@@ -107,10 +112,11 @@ impl Boxed<'_> {
             }
         }
         match heading.badge_place {
-            BadgePlace::Name => badge(item, line_y(0)),
-            BadgePlace::Role | BadgePlace::Below => badge(item, line_y(heading.lines() - 1)),
+            BadgePlace::Name => write_badge(item, line_y(0)),
+            BadgePlace::Role | BadgePlace::Below => write_badge(item, line_y(heading.lines() - 1)),
             BadgePlace::Edge => {
-                badge(item, -self.rect.height / 2.0 - space::XXS);
+                // The badge lies on the card's top border, and its halo hides the border behind the text.
+                write_badge(item, -self.rect.height / 2.0 - space::XXS);
                 if let Some(line) = item.texts.last_mut() {
                     line.has_halo = true;
                 }
@@ -124,18 +130,19 @@ impl Boxed<'_> {
     fn strip(&self, strip: &StripContent<'_>, heading: &CardHeading, translate: &dyn Fn(&Text) -> String) -> Vec<Item> {
         let cell_height = self.variant.metrics().cell_height;
         let is_filled_by_heading = self.variant == Variant::Mini && heading.lines() > 2;
-        let has_line = cell_height > 0.0 && !is_filled_by_heading;
-        let height = if has_line { cell_height } else { space::S };
-        // A roomy card has its footer below the strip. Other cards leave only a margin, which grows with the cells.
-        let margin = (cell_height / 4.0).min(height) - 1.0;
+        let has_room_for_text = cell_height > 0.0 && !is_filled_by_heading;
+        let height = if has_room_for_text { cell_height } else { space::S };
+        // A roomy card has its footer below the strip. Other cards have only a margin there. The margin is about a
+        // quarter of a cell's height, but less than the strip's own height.
+        let margin = ((cell_height / 4.0).min(height) - 1.0).max(MARGIN_MIN);
         let space_below = if self.variant.is_roomy() { height::ROW } else { margin };
-        let top = self.rect.bottom() - space_below.max(1.0) - height;
+        let top = self.rect.bottom() - space_below - height;
         let gap = f64::from(self.variant.cells().gap);
         let mut left = self.rect.left() + self.variant.inset();
         let mut items = Vec::new();
         // The strip starts with the number of hidden cells, or else with its placeholder if it has one.
         let count = (strip.hidden > 0).then(|| format!("+{}", strip.hidden));
-        if has_line && let Some(text) = count.or_else(|| strip.placeholder.as_ref().map(translate)) {
+        if has_room_for_text && let Some(text) = count.or_else(|| strip.placeholder.as_ref().map(translate)) {
             let mut item = Item::at("earlier", Rect::from_top_left(left, top, Font::REGULAR.width(&text), height));
             item.write(text, Point::default(), Font::REGULAR, Align::Middle, Ink::Faint);
             left = item.bounds.right() + gap;
@@ -172,7 +179,8 @@ impl Boxed<'_> {
         }
         let mut line = String::new();
         for [name, value] in &content.fields {
-            let longer = format!("{line}{}{name} = {value}", if line.is_empty() { "" } else { ", " });
+            let separator = if line.is_empty() { "" } else { ", " };
+            let longer = format!("{line}{separator}{name} = {value}");
             if Font::REGULAR.width(&longer) > right - inner.left() {
                 break;
             }
@@ -205,9 +213,9 @@ impl Boxed<'_> {
 
     /// Draws a bar along the top edge, with a tick at its limit.
     fn gauge(&self, gauge: &Gauge, translate: &dyn Fn(&Text) -> String) -> Item {
-        // The bar is centred on the card's top edge. `top_part(0.0)` is that edge, and the negative inset widens it
-        // into a bar.
-        let rect = self.rect.top_part(0.0).inset(space::XL, -space::XS);
+        let top_edge = self.rect.top_part(0.0);
+        // The bar is centred on the card's top edge, and stops short of the corners.
+        let rect = Rect { width: top_edge.width - 2.0 * space::XL, height: 2.0 * space::XS, ..top_edge };
         let [filled_width, tick_x] = gauge.percents().map(|percent| rect.width * f64::from(percent) / 100.0);
         let is_over_limit = gauge.have > gauge.mark;
         let tone = if is_over_limit { Tone::Warning } else { self.card.running_tone() };

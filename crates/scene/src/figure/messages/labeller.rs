@@ -1,12 +1,21 @@
 //! [`Labeller`]: finds a free place for the label of a message in a still picture.
 //!
-//! It has three strategies, from the best to the last resort: clear of all other lines, anywhere on the message's
-//! route, and apart from the route with a line to it.
+//! It has three strategies, from the best to the last resort:
 //!
-//! A *track* is a message with its path, and a *token* is one way to draw its label. An *aligned* token shows log
-//! entries in the columns of their indices, and so must not move sideways. A message without a label is drawn as a
-//! *dot*. A *fraction* is a position along a path, from 0 to 1. A *group* lists equal messages, and a *kind* lists
-//! messages with the same name. Both are lists of indices into the tracks.
+//! 1. The label goes on or beside its arrow, where it covers no other line.
+//! 2. The label goes anywhere on the message's route.
+//! 3. The label goes away from the route, and a line connects it to the route.
+//!
+//! This file uses these terms:
+//!
+//! - A *track* is a message together with its path.
+//! - A *fraction* is a position along a path, from 0 to 1.
+//! - A *token* is one way to draw a message's label. An *aligned* token shows log entries in the same columns as the
+//!   logs, so it must not move sideways.
+//! - A *dot* is drawn for a message that gets no label.
+//! - A *prominent* message is any message that is not drawn in the background.
+//! - A *group* is a list of equal messages, given as indices into the tracks.
+//! - A *kind* is a list of messages that have the same name, also given as indices.
 
 use super::nearby::{nearby, nearby_fractions};
 use super::still::{CROSS_RADIUS, MessageLabel};
@@ -34,15 +43,15 @@ const ALL_SHIFTS: &[f64] = &[-0.2, 0.2, -0.42, 0.42, -0.54, 0.54];
 const WORDINGS_MAX: usize = 3;
 /// As an obstacle, an arrow is approximated by every fifth of its points.
 const ARROW_POINT_STRIDE: usize = 5;
-/// A label usually avoids the diagram's lines. If the diagram has drawn a line along the message's own route, the label
-/// may cover this many straight pieces of line.
+/// A label usually avoids the diagram's lines. But the diagram may have drawn a line along the message's own route, and
+/// a label on that route has to cover it. Such a label may cover this many straight pieces of the diagram's lines.
 const OWN_LINE_PIECES_MAX: usize = 3;
 /// The spacing of the places that are tried away from a route, in unscaled CSS pixels.
 const SEARCH_STEP: Point = Point { x: 10.0, y: 4.0 };
-/// A label away from its route should be as near to the route as possible. This penalty is added to its distance if it
-/// covers a frame or a table. It is also added once for each longer wording that was skipped.
+/// The cost of a place away from the route is its distance from the route, plus penalties of this size. One penalty is
+/// added if the label covers a frame or a table. A shortened label gets a penalty for each wording that it skips.
 const PENALTY: f64 = 45.0;
-/// A label may move from the message's position by a fraction of the route. This fraction lets it go anywhere.
+/// The value of `reach` that lets a label go anywhere on its route. See [`Labeller::label_on_route`].
 const WHOLE_ROUTE: f64 = 1.0;
 
 /// Where a label is relative to its arrow.
@@ -61,7 +70,8 @@ pub(super) struct Labeller<'a> {
     /// Points on the arrows of the messages that will arrive. The label of a lost message avoids them, because it would
     /// seem to belong to those arrows.
     arriving: Vec<Point>,
-    /// The prominent arrows, each with its route, and the lines of the partition, which have no route.
+    /// The lines that labels avoid. The arrow of a prominent message is paired with its route. A partition line is
+    /// paired with `None`.
     lines: Vec<(Option<Route>, Obstacles)>,
     pub(super) labels: Vec<MessageLabel>,
     /// The lines to the labels that are away from their routes, and the names beside entries.
@@ -143,7 +153,10 @@ impl<'a> Labeller<'a> {
             match side {
                 Side::OnArrow => is_clear(&at).then_some(at),
                 Side::Beside => {
-                    token.bounds.beside_line(at, path.at(fraction - TOLERANCE), 1.0).into_iter().find(is_clear)
+                    // A second point close by gives the direction of the arrow.
+                    let just_before = path.at(fraction - TOLERANCE);
+                    let gap = 1.0;
+                    token.bounds.beside_line(at, just_before, gap).into_iter().find(is_clear)
                 }
             }
         });
@@ -171,10 +184,13 @@ impl<'a> Labeller<'a> {
     pub(super) fn label_on_route(&mut self, track: &mut Track, token: &Token, reach: f64, shifts: &[f64]) -> bool {
         let view = self.view();
         let bounds = token.bounds;
+        // `bounds` is relative to the label's place. Between these two x coordinates, the label stays inside the view.
+        let x_min = EDGE - bounds.left();
+        let x_max = view.right() - EDGE - bounds.right();
         // Moves a place sideways, but keeps the label inside the view.
         let shifted = |point: Point, shift: f64| {
             let x = point.x + shift * bounds.width;
-            Point { x: x.min(view.right() - EDGE - bounds.right()).max(EDGE - bounds.left()), ..point }
+            Point { x: x.min(x_max).max(x_min), ..point }
         };
         let shifts = if token.is_aligned { CENTRED } else { shifts };
         let avoided = if track.message.delivery == Delivery::Lost { &self.arriving[..] } else { &[] };
@@ -189,7 +205,7 @@ impl<'a> Labeller<'a> {
         let Some(place) = places.find(is_free) else { return false };
 
         // A centred label moves a little if it would cover the line after a log's committed entries.
-        let is_centred = shifts.len() == 1;
+        let is_centred = shifts.len() == CENTRED.len();
         let nudges = if is_centred && !track.has_entries() { SMALL_SHIFTS } else { &[] };
         let alternatives = nudges.iter().map(|shift| shifted(place, *shift));
         let is_better = |other: &Point| is_free(other) && self.is_off_commit_lines(bounds.translated(*other));
@@ -204,12 +220,13 @@ impl<'a> Labeller<'a> {
     fn beside_short_arrow(&self, track: &Track, label: Rect, place: Point) -> Vec<Point> {
         let arrow =
             Rect::around_points(&[0.0, track.lost_at.unwrap_or(1.0)].map(|fraction| track.motion.path.at(fraction)));
+        // A lost message's arrow ends in a cross, which must stay visible too.
         let cross = if track.lost_at.is_some() { CROSS_RADIUS * self.cx.layout.scale } else { 0.0 };
         if arrow.width >= label.width + cross + VISIBLE_MIN || arrow.height >= label.height + cross + VISIBLE_MIN {
             return Vec::new();
         }
-        let is_level = arrow.height < label.height && arrow.width > label.height;
-        if is_level {
+        let is_horizontal = arrow.height < label.height && arrow.width > label.height;
+        if is_horizontal {
             return vec![place.moved(0.0, -0.5 * label.height - space::S)];
         }
         // Only the label of a lost message may move sideways. Between the rows of logs, even that label must stay in
@@ -254,10 +271,14 @@ impl<'a> Labeller<'a> {
         }
         let Some((token, place)) = best else { return };
         let ink = Ink::Tone(track.tone());
-        let mut leader = Item::new("leader", Rect::default());
-        leader.shapes.push(Shape::line(&[anchor, token.bounds.translated(place).nearest(anchor)], ink, layout.scale));
-        leader.shapes.push(Shape::circle(anchor, symbol::SMALL_DOT * layout.scale).filled(ink));
-        self.annotations.push(leader);
+        let mut connector = Item::new("leader", Rect::default());
+        connector.shapes.push(Shape::line(
+            &[anchor, token.bounds.translated(place).nearest(anchor)],
+            ink,
+            layout.scale,
+        ));
+        connector.shapes.push(Shape::circle(anchor, symbol::SMALL_DOT * layout.scale).filled(ink));
+        self.annotations.push(connector);
         self.put(track, token, place);
     }
 
@@ -334,6 +355,7 @@ impl<'a> Labeller<'a> {
         lines.all(|line| line.scaled(self.cx.layout.scale).gap(rect) >= 1.0)
     }
 
+    /// Returns the area that labels may use: the whole view, except for the diagram's note at the bottom.
     fn view(&self) -> Rect {
         Rect::from_top_left(0.0, 0.0, self.cx.layout.width, self.cx.layout.note_top)
     }

@@ -9,8 +9,8 @@ use crate::layout::{Point, on_circle};
 
 /// The number of directions in which a line is tried.
 const DIRECTIONS: u32 = 72;
-/// A gap between the sides counts as wide enough from this width on, in unscaled CSS pixels.
-const GAP_ENOUGH: f64 = 60.0;
+/// A gap of this width between the sides is wide enough, in unscaled CSS pixels. A wider gap scores hardly better.
+const SUFFICIENT_GAP: f64 = 60.0;
 /// The small weight with which a gap's full width enters its score. It breaks ties between gaps that are wide enough.
 const TIE_BREAK_WEIGHT: f64 = 0.01;
 
@@ -36,8 +36,10 @@ impl Line {
 
     /// Returns the point at which the line crosses the segment between two corners, if there is one.
     fn cut(self, from: Point, to: Point) -> Option<Point> {
-        let [before, after] = [from, to].map(|corner| self.signed_distance(corner));
-        ((before < 0.0) != (after < 0.0)).then(|| from.toward(to, before / (before - after)))
+        let [from_distance, to_distance] = [from, to].map(|corner| self.signed_distance(corner));
+        let are_on_opposite_sides = (from_distance < 0.0) != (to_distance < 0.0);
+        // The signed distance changes linearly along the segment. The crossing is where that distance is 0.
+        are_on_opposite_sides.then(|| from.toward(to, from_distance / (from_distance - to_distance)))
     }
 
     /// Returns the corners of the part of a box that is on side 0 or on side 1.
@@ -68,28 +70,34 @@ fn edges(rect: Rect) -> impl Iterator<Item = [Point; 2]> {
 pub(super) fn partition(sides: [&[Rect]; 2], neutral: &[Rect], area: Rect, scale: f64) -> Option<Partition> {
     // Returns the line for one direction, and the line's score.
     let candidate = |direction: u32| {
-        let axis = Line { normal: on_circle(f64::from(direction) / f64::from(DIRECTIONS)), offset: 0.0 };
+        let through_origin = Line { normal: on_circle(f64::from(direction) / f64::from(DIRECTIONS)), offset: 0.0 };
         // The line goes in the middle of the gap between the sides, measured in the direction of the normal.
-        let first_end =
-            sides[0].iter().map(|rect| axis.distance_range(*rect)).map(|[_, greatest]| greatest).reduce(f64::max)?;
-        let second_start =
-            sides[1].iter().map(|rect| axis.distance_range(*rect)).map(|[least, _]| least).reduce(f64::min)?;
-        let line = Line { offset: first_end.midpoint(second_start), ..axis };
+        let side_0_end = sides[0]
+            .iter()
+            .map(|rect| through_origin.distance_range(*rect))
+            .map(|[_, greatest]| greatest)
+            .reduce(f64::max)?;
+        let side_1_start = sides[1]
+            .iter()
+            .map(|rect| through_origin.distance_range(*rect))
+            .map(|[least, _]| least)
+            .reduce(f64::min)?;
+        let line = Line { offset: side_0_end.midpoint(side_1_start), ..through_origin };
         let is_cut = |client: &Rect| {
             let [least, greatest] = line.distance_range(*client);
             let overlaps_area = client.gap(area) < 0.0;
             overlaps_area && least < 0.0 && greatest > 0.0
         };
-        let gap = (second_start - first_end) / scale;
+        let gap = (side_1_start - side_0_end) / scale;
         let is_horizontal_or_vertical = direction.is_multiple_of(DIRECTIONS / 4);
         let weight = if is_horizontal_or_vertical { 2.0 } else { 1.0 };
-        let score = gap.min(GAP_ENOUGH) * weight + gap * TIE_BREAK_WEIGHT;
+        let score = gap.min(SUFFICIENT_GAP) * weight + gap * TIE_BREAK_WEIGHT;
         (gap >= space::XS && !neutral.iter().any(is_cut)).then_some((line, score))
     };
     let (line, _) = (0..DIRECTIONS).filter_map(candidate).max_by(|(_, one), (_, other)| one.total_cmp(other))?;
     let mut cuts = edges(area).filter_map(|[from, to]| line.cut(from, to));
     let mut ends = [cuts.next()?, cuts.next()?];
-    // Order the ends so that the line runs down or to the right.
+    // The line starts at the end that is nearer to the top left, so it runs down or to the right.
     if ends[0].x + ends[0].y > ends[1].x + ends[1].y {
         ends.reverse();
     }

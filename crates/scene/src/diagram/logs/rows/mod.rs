@@ -3,7 +3,7 @@
 //!
 //! A *slot* is the place of one entry. *Seats* show a quorum as circles that its members fill, and *facts* are short
 //! remarks on a node's state. The *boundary* is the line after the committed entries. A *detour* is a client's route
-//! around the side of the rows.
+//! around the side of the rows. A *tag* is a small label on the top edge of a node's card, such as the name of a fault.
 
 mod annotations;
 mod partition;
@@ -50,7 +50,7 @@ const PITCH_MIN: PitchMin = PitchMin { wide: 48.0, narrow: 33.0 };
 /// The least distance between two slots that show only epochs, such as terms.
 const BRIEF_PITCH_MIN: PitchMin = PitchMin { wide: 30.0, narrow: 20.0 };
 /// The height of pills and seats in a view with small texts, relative to a row's height.
-const CONTROL_RATIO: f64 = 0.6;
+const COMPACT_HEIGHT_RATIO: f64 = 0.6;
 /// The space between a row's edge and its slots, relative to the row's height.
 const INSET_RATIO: f64 = 0.15;
 
@@ -81,14 +81,14 @@ enum Band<'a> {
     NeutralPills,
     /// The pills of the side with this index.
     Pills(usize),
-    /// The line for the title of the side with this index.
+    /// The line of text for the title of the side with this index.
     Title(usize),
     /// A row of the side with this index.
     Row(usize, &'a Log),
     Indices,
-    /// The line for the labels of the boundary, if they are not above the rows.
+    /// The line of text for the boundary's labels. This band exists only if the labels are below the rows.
     Labels,
-    /// The seats, if they are neither beside the logs nor in the gaps.
+    /// The seats below the rows. This band exists only if the seats are neither beside the logs nor in the gaps.
     Seats,
 }
 
@@ -103,8 +103,7 @@ struct Rows<'a> {
     heading_width: f64,
     /// The width of the column of facts, which is 0 if there is no such column.
     facts_width: f64,
-    /// The width of a card.
-    width: f64,
+    card_width: f64,
     /// Whether the line of text about the whole cluster is in the band of the clients.
     is_status_beside_clients: bool,
     /// The height of a row, from which all other heights follow.
@@ -127,14 +126,17 @@ pub(super) fn paint(logs: &Logs, canvas: &mut Canvas<'_>, area: Rect) {
             break;
         }
     }
-    // The gaps between the rows grow into the spare height. The divisor is larger than the number of rows, which leaves
-    // some height for the bands of pills and the space around the figure.
-    let growth = (area.height - rows.bands().least()) / as_length(logs.logs.len() + 3);
-    rows.gap = (rows.gap + growth).floor().min(GAP_MAX).max(rows.gap);
+    // The spare height is divided into equal shares, and each gap between two rows grows by one share. There are three
+    // more shares than rows, which leaves some height for the bands of pills and the space around the figure.
+    let spare_height = area.height - rows.bands().least();
+    let share_count = logs.logs.len() + 3;
+    let grown_gap = (rows.gap + spare_height / as_length(share_count)).floor().min(GAP_MAX);
+    // The spare height is negative if even the smallest rows do not fit. The gaps do not shrink in that case.
+    rows.gap = grown_gap.max(rows.gap);
     // The cards and the margin at their left are centred together. A narrow view keeps them near its left edge.
-    let centred_left = area.centre.x + (rows.margin - rows.width) / 2.0;
+    let centred_left = area.centre.x + (rows.margin - rows.card_width) / 2.0;
     let left = if rows.is_wide { centred_left } else { centred_left.min(area.left() + rows.margin + space::XS) };
-    rows.paint(canvas, area.with_left(left).left_part(rows.width));
+    rows.paint(canvas, area.with_left(left).left_part(rows.card_width));
 }
 
 impl<'a> Rows<'a> {
@@ -156,13 +158,15 @@ impl<'a> Rows<'a> {
             // A phone has a detour only on the right. The detour shrinks to nothing on the narrowest phones.
             ((width - breakpoint::PHONE - space::L) / 2.0).clamp(0.0, space::XXL + space::XXS)
         };
-        let width = (width - margin - detours_width)
+        let card_width = (width - margin - detours_width)
             .min(breakpoint::FULL)
             .min(heading_width + facts_width + Slots::width_max(logs));
         let sides = Sides::of(logs, scene);
-        let has_room_for_status = width >= pills::STATUS_WIDTH + 2.0 * (client::WIDTH + space::XXL + space::L);
-        let is_status_beside_clients =
-            has_room_for_status && (1..=2).contains(&sides.neutral.len()) && scene.cards.len() == logs.logs.len();
+        // The status can share the band of the pills if that band holds only one or two clients.
+        let has_room_for_status = card_width >= pills::STATUS_WIDTH + 2.0 * (client::WIDTH + space::XXL + space::L);
+        let has_one_or_two_pills = (1..=2).contains(&sides.neutral.len());
+        let every_node_has_a_log = scene.cards.len() == logs.logs.len();
+        let is_status_beside_clients = has_room_for_status && has_one_or_two_pills && every_node_has_a_log;
         let mut rows = Self {
             logs,
             sides,
@@ -170,7 +174,7 @@ impl<'a> Rows<'a> {
             margin,
             heading_width,
             facts_width,
-            width,
+            card_width,
             is_status_beside_clients,
             row_height: 0.0,
             gap: 0.0,
@@ -205,12 +209,12 @@ impl<'a> Rows<'a> {
     }
 
     fn pill_height(&self) -> f64 {
-        if self.has_large_texts() { height::TWO_LINES } else { self.control_height().max(height::CHIP + space::XXS) }
+        if self.has_large_texts() { height::TWO_LINES } else { self.compact_height().max(height::CHIP + space::XXS) }
     }
 
     /// Returns the height of pills and seats in a view with small texts.
-    fn control_height(&self) -> f64 {
-        (CONTROL_RATIO * self.row_height).round().clamp(height::LINE, height::TALL)
+    fn compact_height(&self) -> f64 {
+        (COMPACT_HEIGHT_RATIO * self.row_height).round().clamp(height::LINE, height::TALL)
     }
 
     /// Returns whether the seats need a place of their own, because there is no column of facts beside the logs.
@@ -236,7 +240,7 @@ impl<'a> Rows<'a> {
             stack.gap(if self.row_height >= ROOMY_ROW { space::XL } else { space::XXS });
         }
         let add_pills = |stack: &mut Stack<Band<'a>>, band, count| {
-            stack.add(band, pills::height(count, self.width, self.pill_height()));
+            stack.add(band, pills::height(count, self.card_width, self.pill_height()));
             // The gap below the pills is smaller, because their messages can also use the title line that follows.
             stack.gap(if count > 0 { (self.gap - space::XXL).max(space::M) } else { 0.0 });
         };
@@ -244,7 +248,7 @@ impl<'a> Rows<'a> {
         for (index, side) in self.sides.all.iter().enumerate() {
             stack.gap(if index > 0 { self.divider_height() } else { 0.0 });
             if side.logs.is_empty() {
-                stack.add(Band::Pills(index), pills::height(side.others.len(), self.width, self.pill_height()));
+                stack.add(Band::Pills(index), pills::height(side.others.len(), self.card_width, self.pill_height()));
             } else {
                 add_pills(&mut stack, Band::Pills(index), side.others.len());
             }
@@ -261,7 +265,7 @@ impl<'a> Rows<'a> {
             stack.add(Band::Labels, line - space::XXS);
         }
         if self.has_seats_outside_cards() && !self.has_seats_in_gaps() && self.row_height > f64::from(ROW_MIN) {
-            stack.add(Band::Seats, self.control_height());
+            stack.add(Band::Seats, self.compact_height());
         }
         stack
     }
@@ -270,9 +274,9 @@ impl<'a> Rows<'a> {
     fn paint(&self, canvas: &mut Canvas<'_>, area: Rect) {
         let slots = self.slots(area, self.logs.end());
         let bands = self.bands().down(area);
-        let mut areas: Vec<Rect> = Vec::new();
-        let mut titles: Vec<Rect> = Vec::new();
-        let mut labels = None;
+        let mut side_areas: Vec<Rect> = Vec::new();
+        let mut side_titles: Vec<Rect> = Vec::new();
+        let mut label_line = None;
         let mut has_seats_below = false;
         for (band, rect) in bands {
             match band {
@@ -280,23 +284,23 @@ impl<'a> Rows<'a> {
                 Band::NeutralPills => self.paint_neutral_pills(canvas, rect),
                 Band::Pills(side) => {
                     pills::paint(canvas, self.logs, &self.sides.all[side].others, rect, self.pill_height(), None);
-                    areas.push(rect);
+                    side_areas.push(rect);
                 }
                 Band::Title(side) => {
-                    areas[side] = areas[side].union(rect);
-                    titles.push(rect);
+                    side_areas[side] = side_areas[side].union(rect);
+                    side_titles.push(rect);
                 }
                 Band::Row(side, log) => {
                     let tags_end = self.paint_row(canvas, log, rect, &slots);
-                    // The tags of the first row reach into the line above it.
+                    // The first row's tags reach up into the title's line, so the title starts after them.
                     if self.sides.all[side].logs[0].id == log.id {
-                        titles[side] = titles[side].with_left(tags_end);
+                        side_titles[side] = side_titles[side].with_left(tags_end);
                     }
-                    areas[side] = areas[side].union(rect);
+                    side_areas[side] = side_areas[side].union(rect);
                 }
                 Band::Indices if self.logs.is_store => {}
                 Band::Indices => self.paint_indices(canvas, &slots, rect),
-                Band::Labels => labels = Some(rect),
+                Band::Labels => label_line = Some(rect),
                 Band::Seats => {
                     self.paint_seats_below(canvas, rect.with_top(rect.top() + space::XXS));
                     has_seats_below = true;
@@ -304,15 +308,15 @@ impl<'a> Rows<'a> {
             }
         }
         let mut boundaries = Vec::new();
-        for (side, (side_area, title)) in self.sides.all.iter().zip(areas.iter().zip(titles)) {
-            boundaries.extend(self.paint_boundary(canvas, side, &slots, *side_area, title, labels));
+        for (side, (side_area, title)) in self.sides.all.iter().zip(side_areas.iter().zip(side_titles)) {
+            boundaries.extend(self.paint_boundary(canvas, side, &slots, *side_area, title, label_line));
         }
         if !has_seats_below && self.facts_width == 0.0 && self.gap >= SEATS_GAP {
             self.paint_seats_in_gaps(canvas);
         }
         self.paint_margin(canvas);
         if self.sides.is_divided() {
-            self.divide(canvas, area, &areas);
+            self.divide(canvas, area, &side_areas);
         }
         self.set_routing(canvas, area, slots, boundaries);
     }
@@ -363,8 +367,8 @@ impl<'a> Rows<'a> {
 
     /// Returns the x coordinate on which the clients are centred, or `None` if the last request's index is unknown.
     ///
-    /// The clients are placed above the run's last requested entries, assuming one entry per active client. With three
-    /// active clients and a last request at index 7, they are centred on the slots 5 to 7.
+    /// The clients are placed above the slots that the last requests of the run will fill. Each active client is
+    /// assumed to fill one slot. With three active clients and a last request at index 7, these are the slots 5 to 7.
     fn clients_middle(&self, scene: &Scene, area: Rect) -> Option<f64> {
         let slots = self.slots(area, self.logs.last_index + 1);
         let active_client_count = scene.clients.len().saturating_sub(self.logs.idle.len());
@@ -372,7 +376,7 @@ impl<'a> Rows<'a> {
         Some(slots.middle(self.logs.last_request?) - as_length(earlier_slot_count) * slots.pitch / 2.0)
     }
 
-    /// Returns the room around the rows, once they and the pills are placed.
+    /// Measures the room around the rows that detours can use. The rows and the pills must already be placed.
     fn detours(&self, canvas: &Canvas<'_>, area: Rect) -> Detours {
         let first_row = self.sides.all.iter().flat_map(|side| &side.logs).find_map(|log| canvas.card(log.id));
         let clients = canvas.sizing.scene.clients.iter().filter_map(|client| canvas.card(client.id));
@@ -396,23 +400,24 @@ impl<'a> Rows<'a> {
             self.logs.label == EntryLabel::Epoch && self.logs.entries().all(|entry| !entry.is_requested);
         let PitchMin { wide, narrow } = if shows_only_epochs { BRIEF_PITCH_MIN } else { PITCH_MIN };
         let pitch_min = if self.is_wide { wide } else { narrow };
-        let needed = end.max(self.logs.last_index + 1) - self.logs.first_index;
+        let index_count = end.max(self.logs.last_index + 1) - self.logs.first_index;
         // A wide view also shows the empty slot after the last entry.
-        let useful = if self.is_wide { needed + 1 } else { needed };
-        let count = Slots::count(useful, room.width, pitch_min);
+        let preferred_count = if self.is_wide { index_count + 1 } else { index_count };
+        let count = Slots::count(preferred_count, room.width, pitch_min);
         // A key-value store has one slot per key, and needs no spare slots.
-        let count = if self.logs.is_store { count.min(needed.max(1)) } else { count };
+        let count = if self.logs.is_store { count.min(index_count.max(1)) } else { count };
         // If not all indices fit, the last slot stays empty, so that the next entry can be seen landing in it.
-        let keeps_slot_free = needed > count && count > 2;
+        let keeps_slot_free = index_count > count && count > 2;
         Slots::new(self.logs, room, count, if keeps_slot_free { end + 1 } else { end })
     }
 
-    /// Draws a row, and returns where its tags end.
+    /// Draws a row, and returns the x coordinate at which its tags end.
     fn paint_row(&self, canvas: &mut Canvas<'_>, log: &Log, rect: Rect, slots: &Slots) -> f64 {
         let Some(card) = canvas.sizing.scene.card(log.id) else { return rect.left() };
         let padding = if self.is_wide { space::XXL + space::S } else { space::M + 1.0 };
         // The heading's box is relative to the card's centre.
-        let area = rect.centred().left_part(self.heading_width - space::M).with_left(padding - rect.width / 2.0);
+        let card_left = -rect.width / 2.0;
+        let heading_box = rect.centred().left_part(self.heading_width - space::M).with_left(card_left + padding);
         // In a key-value store, the badge beside the name would only repeat the value that the slots show.
         let card = if self.logs.is_store { &Card { badge: Text::plain(""), ..card.clone() } } else { card };
         let heading = Heading::new(canvas, card, rect);
@@ -421,24 +426,24 @@ impl<'a> Rows<'a> {
             // Without a column for facts, the heading shows the main fact, which then needs no tag.
             let is_fact_in_heading = !self.logs.has_facts && !card.is_down();
             let fact = if is_fact_in_heading { fact_for_tag.take() } else { None };
-            heading.large(area, fact);
+            heading.large(heading_box, fact);
         } else {
-            heading.small(area);
+            heading.small(heading_box);
         }
-        let line = rect.expanded(-self.inset());
-        slots.paint(canvas, self.logs, log, line);
+        let inner = rect.expanded(-self.inset());
+        slots.paint(canvas, self.logs, log, inner);
         if self.facts_width == 0.0 {
             return paint_tags(canvas, card, fact_for_tag, rect);
         }
-        let beside = rect.right_part(self.facts_width).inset(space::M, space::S);
+        let facts_box = rect.right_part(self.facts_width).inset(space::M, space::S);
         if log.seats.is_empty() {
-            annotations::paint_facts(canvas, log, beside);
+            annotations::paint_facts(canvas, log, facts_box);
             return paint_tags(canvas, card, None, rect);
         }
         let count = log.seats.len();
-        let is_stacked = beside.height / as_length(count) > height::TEXT;
+        let is_stacked = facts_box.height / as_length(count) > height::TEXT;
         let places: Vec<Rect> =
-            if is_stacked { beside.rows(count, 1.0).collect() } else { beside.columns(count, 1.0).collect() };
+            if is_stacked { facts_box.rows(count, 1.0).collect() } else { facts_box.columns(count, 1.0).collect() };
         for (seats, place) in log.seats.iter().zip(places) {
             for item in seats.items(canvas, place) {
                 canvas.add_to_face(log.id, item);

@@ -6,7 +6,8 @@ use consistory_protocols::SPECS;
 use std::fmt;
 use std::sync::{PoisonError, RwLock};
 
-/// The page with code splitting has only the built-in protocols. `LINKS_TOOLS` is false only in that build.
+/// Protocols cannot be added to the page if it is built with code splitting. `LINKS_TOOLS` identifies that build,
+/// because it is true in every other build.
 const CAN_ADD_PROTOCOLS: bool = AnySpec::LINKS_TOOLS;
 
 /// The added protocols. Callers keep references to the lists, so each addition replaces them and leaks the old ones.
@@ -47,7 +48,7 @@ impl fmt::Display for AddProtocolError {
 
 impl std::error::Error for AddProtocolError {}
 
-/// Makes a protocol known by its id in all threads: to scenarios, links, the gallery and the translations.
+/// Registers a protocol for all threads. Scenarios, links, the gallery and the translations can then find it by its id.
 ///
 /// Adding a protocol again, or adding a built-in one, has no effect.
 pub fn add_protocol(spec: &'static AnySpec) -> Result<(), AddProtocolError> {

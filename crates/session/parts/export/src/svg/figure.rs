@@ -88,14 +88,15 @@ fn draw_item(drawing: &mut Drawing<'_>, item: &Item, is_dimmed: bool) {
     }
 }
 
-/// Draws a shape in the current units.
+/// Draws a shape in the coordinate system of the enclosing SVG group.
 pub(super) fn draw_shape(drawing: &mut Drawing<'_>, shape: &Shape, is_dimmed: bool) {
     let colours = drawing.colours;
     // The factor by which dimming reduces the opacity of the shape's inside.
     let dimming = if is_dimmed { Focus::DIMMED_OPACITY } else { 1.0 };
-    // The outline of a coloured shape is dimmed by the same factor. Any other line has a factor of its own.
-    let has_colour = shape.fill.is_some_and(|(ink, _)| !ink.is_surface());
-    let line_dimming = if is_dimmed && !has_colour { Focus::DIMMED_LINE_OPACITY } else { dimming };
+    // A shape that is filled with a colour has its outline dimmed like its inside. A background colour does not count.
+    // All other lines are dimmed by `DIMMED_LINE_OPACITY`.
+    let has_coloured_fill = shape.fill.is_some_and(|(ink, _)| !ink.is_surface());
+    let line_dimming = if is_dimmed && !has_coloured_fill { Focus::DIMMED_LINE_OPACITY } else { dimming };
     let fill = shape.fill.map_or("none", |(ink, _)| colours.ink(ink));
     let fill_opacity =
         shape.fill.map_or(1.0, |(ink, opacity)| if ink.is_surface() { opacity } else { opacity * dimming });

@@ -86,7 +86,7 @@ error_table! {
         TooManyRuns = "problem.lab.runs",
         ResultsTooLarge = "problem.lab.memory",
     }
-    /// A statement is malformed, missing or misplaced, or names something that its run does not have.
+    /// A scenario's statement is malformed, missing or misplaced, or names something that the run does not have.
     InvalidStatement {
         MissingWord = "problem.scenario.missing",
         SurplusWord = "problem.scenario.surplus",
@@ -186,11 +186,11 @@ error_table! {
     AwaitTimedOut {
         AwaitTimedOut = "problem.scenario.await",
     }
-    /// A property that was expected to hold is violated.
+    /// A property was expected to hold, but it is violated.
     PropertyViolated {
         PropertyViolated = "problem.scenario.expect_holds",
     }
-    /// A property that was expected to be violated holds.
+    /// A property was expected to be violated, but it holds.
     PropertyNotViolated {
         PropertyNotViolated = "problem.scenario.expect_violated",
     }

@@ -33,9 +33,13 @@ pub(crate) fn sessions_of(sources: &[Source]) -> Vec<Option<u8>> {
     let has_marks = sources.iter().any(|source| source.mark.is_some());
     let prepares_tables =
         |source: &Source| is_definition(source) || ["insert", "write", "use"].contains(&source.verb().as_str());
-    let setup_length =
-        sources.iter().take_while(|source| source.mark.is_none() && (has_marks || prepares_tables(source))).count();
-    let session = |(index, source)| (index >= setup_length).then(|| number(source).unwrap_or(extra_session));
+    let setup_length = if has_marks {
+        sources.iter().take_while(|source| source.mark.is_none()).count()
+    } else {
+        sources.iter().take_while(|source| prepares_tables(source)).count()
+    };
+    let session =
+        |(index, source)| if index < setup_length { None } else { Some(number(source).unwrap_or(extra_session)) };
     sources.iter().enumerate().map(session).collect()
 }
 
@@ -67,13 +71,16 @@ impl Assembly {
     /// `setup` creates and fills the tables that the script can use. If it creates no table, the script gets the
     /// default table `t(k, v)`.
     pub(crate) fn new(engine: Engine, setup: Vec<language::Statement>) -> Self {
-        let mut tables = Tables::new(engine == Engine::MySql);
+        let is_mysql = engine == Engine::MySql;
+        let mut tables = Tables::new(is_mysql);
         let (row_statements, mut creations): (Vec<_>, Vec<_>) =
             setup.into_iter().partition(language::Statement::uses_rows);
         if creations.is_empty() {
             creations.push(language::Statement::Create(Schema::default().into()));
         }
+        // Add each table to `tables`, and drop any definition that is refused.
         creations.retain(|creation| tables.accept(creation).is_ok());
+        // An *implied* statement is sent although it is not in the script's text.
         let implied =
             |statements: Vec<_>| statements.into_iter().map(|typed| Statement::implied(SETUP_CLIENT, typed)).collect();
         let script = Script {
@@ -124,6 +131,7 @@ impl Assembly {
                 self.leave_out(source);
             }
             Translated::Irrelevant => self.leave_out(source),
+            // The duration of a lock timeout is not simulated, so setting it only adds a note.
             Translated::Timeout => self.script.notes.push(Text::key("sql.note.timeout")),
             // `SET GLOBAL` is supported only in the setup.
             Translated::Global(typed) if session.is_none() => {
@@ -148,6 +156,7 @@ impl Assembly {
             // The remaining kinds of statement change the definitions of tables.
             _ if self.are_tables_frozen() => return Err(about("sql.late_table", source.text())),
             Translated::Create(table) => {
+                // The script's first `CREATE TABLE` discards the tables and rows that were given to `new`.
                 if !self.has_own_tables {
                     self.has_own_tables = true;
                     self.creations.clear();
@@ -157,9 +166,10 @@ impl Assembly {
                 self.creations.push(Statement::written(source, SETUP_CLIENT, definition, notes));
                 self.define_tables()?;
             }
+            // The statement adds indexes or constraints to a table.
             Translated::Add(addition) => {
-                let unknown = self.engine.unknown_table(&addition.table, &self.tables);
-                let table = self.declared_table(&addition.table).ok_or(unknown)?;
+                let unknown_table_error = self.engine.unknown_table(&addition.table, &self.tables);
+                let table = self.declared_table(&addition.table).ok_or(unknown_table_error)?;
                 addition.apply(table);
                 self.define_tables()?;
             }
@@ -221,8 +231,8 @@ impl Assembly {
         Ok(())
     }
 
-    /// Adds a statement to a session. `remark` is a session that a comment near the statement names. If that is another
-    /// session, the statement gets a note.
+    /// Adds a statement to a session. A nearby comment may mention a session too, which is passed as `remark`. If the
+    /// two sessions differ, the statement gets a note that points out the difference.
     fn add_to_session(&mut self, mut statement: Statement, session: u8, remark: Option<Mark>) -> Result<()> {
         if !(1..=SESSIONS_MAX).contains(&session) {
             return Err(limit("sql.too_many_sessions", SESSIONS_MAX.into()));
@@ -238,6 +248,7 @@ impl Assembly {
                 self.script.statements.push(Statement { client: statement.client, ..setting.clone() });
             }
         }
+        // In `MySQL`, a `BEGIN` inside a transaction first commits that transaction.
         if self.blocks.record_and_needs_commit(statement.client, &statement.typed) {
             let mut commit = Statement::implied(statement.client, language::Statement::Commit);
             commit.notes.push(Text::key("sql.note.implicit_commit"));
@@ -256,13 +267,15 @@ impl Assembly {
             let key = if others.is_empty() { "sql.note.left_out" } else { "sql.note.left_out_several" };
             script.notes.push(Text::key(key).with("sql", plain(first)).with("count", count(others.len())));
         }
+        // The setup has the run's first transaction, T0, even if there are no rows to insert.
         let needs_empty_transaction = script.setup.is_empty() && !script.statements.is_empty();
         // A setup of one statement needs no `BEGIN` and `COMMIT`, because that statement is a transaction by itself.
         if script.setup.len() > 1 || needs_empty_transaction {
             script.setup.insert(0, Statement::implied(SETUP_CLIENT, language::Statement::Begin(None)));
             script.setup.push(Statement::implied(SETUP_CLIENT, language::Statement::Commit));
         }
-        // Each `CREATE` carries the number of sessions, which is known only now. Its scenario text changes with it.
+        // Each `CREATE` stores the number of sessions, which is known only now. Set that number, and then print the
+        // statement again to update its text in the scenario.
         for creation in &mut creations {
             match &mut creation.typed {
                 language::Statement::Define(table) => Rc::make_mut(table).sessions = script.sessions,

@@ -40,7 +40,7 @@ const NOUNS: [&str; 33] = [
 /// The words that may precede a name.
 const INTRODUCTIONS: [&str; 13] =
     ["meanwhile, ", "back ", "now ", "then ", "switch ", "in ", "on ", "to ", "from ", "the ", "在", "回到", "切换到"];
-/// The first four numbers in words.
+/// The numbers 1 to 4 in English and in Chinese.
 const CARDINALS: [[&str; 4]; 2] = [["one", "two", "three", "four"], ["一", "二", "三", "四"]];
 /// The first four ordinal numbers, as in `second session`.
 const ORDINALS: [[&str; 4]; 4] = [
@@ -98,10 +98,11 @@ pub(crate) enum Label {
 
 impl Label {
     pub(crate) fn read(text: &str) -> Option<Self> {
-        // Up to two numbers may precede the name, that of a step and that of a point in time: `Step 1, t3: Session A`.
-        let after_one = after_step(text);
-        let after_two = after_one.and_then(after_step);
-        for rest in [after_two, after_one].into_iter().flatten() {
+        // A step number and a point in time may precede the name, as in `Step 1, t3: Session A`. Try skipping two such
+        // prefixes, then one, and finally none.
+        let after_one_prefix = after_step(text);
+        let after_two_prefixes = after_one_prefix.and_then(after_step);
+        for rest in [after_two_prefixes, after_one_prefix].into_iter().flatten() {
             if let Some(label) = Self::read_at_start(rest)
                 && label.may_follow_step()
             {
@@ -113,7 +114,7 @@ impl Label {
 
     fn read_at_start(text: &str) -> Option<Self> {
         let (name, rest) = read_introduced(text)?;
-        // The titles of columns may each be a comment, as in `-- T1      -- T2`.
+        // Column titles are sometimes written as two comments on one line, as in `-- T1      -- T2`.
         let has_second_comment = rest.starts_with("  ") && rest.trim_start().starts_with("-- ");
         // In Chinese, the word for "in" comes after the name: `事务一中` means "in transaction 1".
         let rest = rest.strip_prefix('中').unwrap_or(rest).trim_start();
@@ -129,11 +130,12 @@ impl Label {
         if rest.strip_prefix([',', '/', '&', '、']).and_then(read_introduced).is_some() {
             return Some(Self::Mention(name));
         }
+        // Several names in the same style, with no other words, are column titles: `T1    T2`.
         let next_name = read_introduced(rest.trim_start_matches(':'));
         let is_column_title = |(other, after): (Name, &str)| {
             other.style == name.style && (is_only_decoration(after) || read_introduced(after).is_some())
         };
-        // An arrow or a parenthesis relates the next name to this one, as in `T1 -> T2`.
+        // Names that are joined by an arrow or a parenthesis, as in `T1 -> T2`, are not column titles.
         let may_be_columns = has_second_comment || !rest.starts_with(['-', '=', '<', '>', '(']);
         if may_be_columns && next_name.is_some_and(is_column_title) {
             return Some(Self::Columns);
@@ -162,6 +164,7 @@ impl Label {
 /// Returns the text after the number of a step or of a point in time: `Step 1`, `(1)`, `1.`, `t1:` or `T1 时刻`.
 fn after_step(text: &str) -> Option<&str> {
     let text = undecorated(text);
+    // The Chinese words `步骤` and `时刻` mean "step" and "instant". The empty word matches a bare number.
     let numbered = ["step", "time", "t", "步骤", ""].into_iter().find_map(|word| {
         strip(text, word).map(str::trim_start).filter(|rest| rest.starts_with(|next: char| next.is_ascii_digit()))
     })?;
@@ -179,7 +182,8 @@ fn strip<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
     start.eq_ignore_ascii_case(prefix).then_some(rest)
 }
 
-/// Returns the number that a text begins with in one of these spellings, and the rest.
+/// Reads a spelled-out number at the start of a text, and returns it with the remaining text. Each row of `spellings`
+/// has the words for 1, 2, 3 and 4.
 fn strip_number<'a>(text: &'a str, spellings: &[[&str; 4]]) -> Option<(u8, &'a str)> {
     let mut words = spellings.iter().flat_map(|words| (1..).zip(words));
     words.find_map(|(number, word)| Some((number, strip(text, word)?)))
@@ -211,17 +215,18 @@ pub(crate) fn read_name(text: &str) -> Option<(Name, &str)> {
 
 /// Reads the number or the letter after a noun.
 fn read_id<'a>(noun: &'static str, after: &'a str) -> Option<(Name, &'a str)> {
-    // The noun is a word unless it is empty or one of the letters `t`, `s` and `c`.
+    // Only a noun of several letters may be followed by a separator, as in `session #1`.
     let is_word = noun.len() > 1;
     let text = if is_word { after.trim_start_matches([' ', '#', '_', '-']) } else { after };
-    // `Transaction T1` has its number after a second noun.
+    // In `Transaction T1`, skip the `T` before the number.
     let text = match text.strip_prefix('T') {
         Some(number) if is_word && number.starts_with(char::is_numeric) => number,
         _ => text,
     };
     let numbered = |number| Name { mark: Mark::Session(number), style: Style { noun, is_lettered: false } };
     let lettered = |number| Name { mark: Mark::Session(number), style: Style { noun, is_lettered: true } };
-    let (digits, rest) = text.split_at(text.find(|next: char| !next.is_ascii_digit()).unwrap_or(text.len()));
+    let digit_count = text.find(|next: char| !next.is_ascii_digit()).unwrap_or(text.len());
+    let (digits, rest) = text.split_at(digit_count);
     if !digits.is_empty() && !noun.is_empty() {
         return Some((numbered(digits.parse().ok()?), rest));
     }
@@ -229,8 +234,8 @@ fn read_id<'a>(noun: &'static str, after: &'a str) -> Option<(Name, &'a str)> {
         return Some((numbered(number), rest));
     }
     let letter = *text.as_bytes().first()?;
-    // A lower-case letter must be set apart from the noun, so that `cond` is not read as connection D. After a Chinese
-    // noun, the change of script sets the letter apart.
+    // A lower-case letter must be set apart from the noun, so that `cond` is not read as connection D. A Chinese noun
+    // needs no separator, as in `事务a`.
     let has_separator = text.len() < after.len();
     let is_apart = has_separator || !noun.is_ascii();
     let letter = if is_apart { letter.to_ascii_uppercase() } else { letter };

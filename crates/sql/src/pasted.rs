@@ -30,6 +30,7 @@ impl Pasted {
     /// Reads a text as a script. Returns `None` if the text is meant for the open run instead: all its statements
     /// belong to one session, and use tables that exist.
     pub fn read(session: &dyn Session, text: &str) -> Result<Option<Self>> {
+        // The console is the state of the open run's SQL sessions and tables.
         let console = console(session)?;
         let overrides = kept_settings(session);
         let engine = Engine::of_text(text).unwrap_or(Engine::of(&overrides.settings));
@@ -53,13 +54,16 @@ impl Pasted {
             _ => None,
         });
         let mut sent: Vec<(ProcessId, Statement)> = sent.collect();
-        let length = setup_length(&sent);
+        let setup_count = setup_length(&sent);
+        // The setup is stored without its `BEGIN` and `COMMIT`. `Assembly` adds them again.
         let belongs_in_setup = |statement: &Statement| !statement.is_begin() && !statement.ends_transaction();
-        let setup = sent.drain(..length).map(|(_, statement)| statement).filter(belongs_in_setup).collect();
+        let setup = sent.drain(..setup_count).map(|(_, statement)| statement).filter(belongs_in_setup).collect();
         let mut reading = Reading::default();
         for (client, statement) in sent {
-            let session = u8::try_from(client.0).unwrap_or(u8::MAX);
-            reading.lines.push(Line::new(&reading.lines, session, engine.escaped(statement.as_typed())));
+            let session_number = u8::try_from(client.0).unwrap_or(u8::MAX);
+            let sql = engine.escaped(statement.as_typed());
+            let line = Line::new(&reading.lines, session_number, sql);
+            reading.lines.push(line);
         }
         Ok(Self { reading, engine, overrides, setup })
     }
@@ -109,6 +113,7 @@ fn setup_length(sent: &[(ProcessId, Statement)]) -> usize {
 pub fn open(script: &Script, overrides: &Overrides) -> Result<Opened> {
     let mut opened = script.open(overrides)?.boxed();
     let summary = Report::new(script, &mut *opened.session)?.summary();
+    // Every notice has the type `SessionError`, even if nothing has failed.
     opened.notice.get_or_insert(SessionError::new(summary));
     Ok(opened)
 }

@@ -19,6 +19,8 @@ use consistory_session::{EditCommand, LiveRun, Opened, Overrides, Session};
 const KEPT_PARAMETERS: [&str; 2] = ["engine", "level"];
 /// The longest time that the run advances to wait for a statement's result.
 const WAIT_MAX: Time = 1_000 * MS;
+/// The time that the run tries to leave between two statements. [`next_stop`] explains why.
+const GAP: Time = 2 * INTERVAL;
 
 /// What to do with an input.
 pub enum Submission {
@@ -64,10 +66,12 @@ pub fn statements(session: &dyn Session, client: ProcessId, text: &str) -> Resul
     let engine = Engine::of(&kept_settings(session).settings);
     let sources = split(text, engine)?;
     let mut tables = tables(console, engine);
-    let clients: Vec<ProcessId> = session.scene().clients.iter().map(|known| known.id).collect();
-    let mut blocks = Blocks::new(engine, clients.iter().copied().filter(|known| console.is_in_transaction(*known)));
+    let clients: Vec<ProcessId> = session.scene().clients.iter().map(|client| client.id).collect();
+    let clients_in_transaction = clients.iter().copied().filter(|id| console.is_in_transaction(*id));
+    let mut blocks = Blocks::new(engine, clients_in_transaction);
     let mut edits = Vec::new();
     for source in &sources {
+        // A statement that names its session, as in `T2: COMMIT`, goes to that session instead of the prompt's client.
         let client = if let Some(Mark::Session(number)) = source.mark { ProcessId(number.into()) } else { client };
         if !clients.contains(&client) {
             return Err(source.locate(about("sql.no_session", format!("T{}", client.0))));
@@ -78,6 +82,7 @@ pub fn statements(session: &dyn Session, client: ProcessId, text: &str) -> Resul
         check(&mut tables, &statement, engine).map_err(|error| source.locate(error))?;
         let invoke =
             |statement: Statement| EditCommand::Invoke { client, operation: statement.to_string(), target: None };
+        // In `MySQL`, a `BEGIN` inside a transaction first commits that transaction.
         if blocks.record_and_needs_commit(client, &statement) {
             edits.push(invoke(Statement::Commit));
         }
@@ -101,22 +106,25 @@ pub(crate) fn kept_settings(session: &dyn Session) -> Overrides {
     Overrides { settings, mutants, until: None }
 }
 
-/// Returns the next time to advance to after a statement was sent. Returns `None` once the statement has its result or
-/// waits for a lock.
+/// Returns the next time to advance to after a statement was sent, or `None` if the run should stop.
 ///
-/// The run advances a little even if no message is in flight, to leave a gap before the user's next statement. The gap
-/// matters when the run is replayed under other settings. There, this statement may release a lock that another session
-/// waits for, and that session needs time to run its queued statements.
+/// The run advances while messages are in flight. After that, the statement either has its result or waits for a lock.
+///
+/// The run then advances a little further, to leave a gap before the user's next statement. The gap matters in a replay
+/// under other settings. In the replay, this statement may unblock another session, which then needs time to run its
+/// queued statements.
 pub fn next_stop(session: &dyn Session, sent_at: Time) -> Option<Time> {
     let now = session.now();
     let deadline = sent_at + WAIT_MAX;
-    let gap_end = sent_at + 2 * INTERVAL;
-    let is_in_flight = session.scene().flights.iter().any(|flight| (now..deadline).contains(&flight.arrives_at));
+    let gap_end = sent_at + GAP;
+    let has_message_in_flight =
+        session.scene().flights.iter().any(|flight| (now..deadline).contains(&flight.arrives_at));
     match session.next_event() {
         // Advance by at least a microsecond. Otherwise a run without latency might never reach the deadline.
-        Some(next) if is_in_flight && next < deadline => Some(next.max(now + 1)),
-        // Stop here instead of running into an unrelated event.
+        Some(next) if has_message_in_flight && next < deadline => Some(next.max(now + 1)),
+        // An unrelated event falls within the gap. Give up the gap, so that the event does not happen yet.
         Some(next) if next <= gap_end => None,
+        // Advance to the end of the gap, unless the run is already there.
         _ => (now < gap_end).then_some(gap_end),
     }
 }
@@ -130,7 +138,7 @@ pub struct History {
 /// A prompt's position in the [`History`].
 #[derive(Debug, Default)]
 pub struct Recall {
-    /// How many inputs the prompt has gone back.
+    /// How many inputs the prompt has gone back. At 0 the prompt shows its draft, and at 1 the latest input.
     depth: usize,
     /// What had been typed before going back.
     draft: String,

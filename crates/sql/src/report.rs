@@ -43,11 +43,12 @@ pub struct Row {
 }
 
 impl Report {
-    /// Replays the run of a script up to its cursor.
+    /// Builds the report by replaying the script's run up to its cursor.
     pub fn new(script: &Script, run: &mut dyn Session) -> Result<Self> {
         let mut report = Self { sessions: script.sessions(), ..Self::default() };
         // The number of statements that each client has sent so far.
         let mut sent_counts = Map::<ProcessId, usize>::new();
+        // The setup ends when the first statement of the sessions is sent.
         let setup_end = script.time_of(0);
         let end = run.now();
         for (time, entry) in results::until(run, end)? {
@@ -73,6 +74,7 @@ impl Report {
         let stuck: Vec<ProcessId> =
             report.waiting.iter().copied().filter(|client| console.has_queued(*client)).collect();
         let run_notes = [
+            // The last anomaly looks like a lost update, but every update has taken effect.
             console.has_kept_updates().then(|| Text::key("sql.note.kept")),
             (!stuck.is_empty()).then(|| Text::key("sql.note.queued").with("names", plain(names(&stuck)))),
             script.is_serial().then(|| Text::key("sql.note.serial")),
@@ -86,8 +88,9 @@ impl Report {
         Ok(report)
     }
 
-    /// Returns whether the names that assign statements to sessions were probably not recognised. That is likely if
-    /// there is only one session, which either is not `T1` or begins a transaction within another.
+    /// Returns whether the names that assign statements to sessions were probably not recognised. That is suspected
+    /// only if the script has a single session. There are two signs: the session is not `T1`, or it begins a
+    /// transaction while another transaction is open.
     pub fn may_lack_marks(&self) -> bool {
         let is_nested_begin = |note: &Text| ["sql.note.repeated_begin", "sql.note.implicit_commit"].contains(&note.key);
         let [ProcessId(session_number)] = self.sessions[..] else { return false };

@@ -29,6 +29,7 @@ pub fn until(session: &mut dyn Session, end: Time) -> Result<Vec<(Time, Entry)>>
         let console = console(session)?;
         entries.extend(console.entries_since(position).into_iter().map(|entry| (time, entry)));
         position = console.position();
+        // Continue at the time of the next event, if there is a later one.
         next_time = session.next_event().filter(|next| *next > time);
     }
     session.apply(Command::Seek { to: end })?;

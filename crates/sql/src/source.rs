@@ -1,4 +1,4 @@
-//! A statement as it was written, with what the text around it says.
+//! Holds a statement's tokens, and the facts that the surrounding text gives about it, such as its session.
 
 use crate::errors::at;
 use crate::lines::is_blank;
@@ -29,7 +29,8 @@ pub(crate) struct Source {
     /// Whether the text says to run it in both sessions. It is then assigned to session 1, and later copied for session
     /// 2.
     pub(crate) is_for_both: bool,
-    /// Whether the sessions' statements were reordered. This is set only on the first statement of the new order.
+    /// Whether the sessions' statements were reordered. The flag only triggers a note to the user, so it is set on just
+    /// one statement: the first after the reordering.
     pub(crate) is_reordered: bool,
     /// The timeout or cancellation that ends the statement's wait for a lock. It is read from the statement's output,
     /// or from a final `UNTIL` clause.
@@ -59,16 +60,16 @@ impl Source {
     pub(crate) fn take_interruption(&mut self) {
         let mut words = self.tokens.iter().enumerate().filter(|(_, token)| !is_blank(token));
         let Some((_, last)) = words.next_back() else { return };
-        let Some((start, second_last)) = words.next_back() else { return };
+        let Some((clause_start, second_last)) = words.next_back() else { return };
         // The clause must not be the whole statement.
-        if start == 0 {
+        if clause_start == 0 {
             return;
         }
         let ending = format!("{second_last} {last}");
         if let Some((_, until)) = Interruption::CLAUSES.iter().find(|(clause, _)| clause.eq_ignore_ascii_case(&ending))
         {
             self.until = Some(*until);
-            self.tokens.truncate(start);
+            self.tokens.truncate(clause_start);
         }
     }
 

@@ -1,4 +1,6 @@
 //! Splits a text into statements, in the order in which they are sent.
+//!
+//! The SQL is first extracted from the prompts, tables and prose around it. Each extracted line is called a *piece*.
 
 use crate::errors::{Engine, Result, at, limit};
 use crate::lines::{self, piece_at};
@@ -25,7 +27,9 @@ pub(crate) fn split(pasted: &str, engine: Engine) -> Result<Vec<Source>> {
     }
     let pieces = paste::read(pasted, engine)?;
     let text: String = pieces.iter().flat_map(|piece| [piece.text.as_str(), "\n"]).collect();
-    let tokens = Tokenizer::new(&Lexicon(engine), &text).tokenize_with_location().map_err(|error| {
+    let dialect = Lexicon(engine);
+    let tokens = Tokenizer::new(&dialect, &text).tokenize_with_location().map_err(|error| {
+        // The error quotes the rest of the line. The tokenizer counts columns from 1.
         let Location { line, column } = error.location;
         let chars_before = usize::try_from(column.saturating_sub(1)).unwrap_or(usize::MAX);
         let rest: String = piece_at(&pieces, line).text.chars().skip(chars_before).collect();
@@ -41,9 +45,10 @@ pub(crate) fn split(pasted: &str, engine: Engine) -> Result<Vec<Source>> {
             location_in_pasted_text(&pieces, token.span.end),
         );
     }
-    if let Some(source) = splitter.sources.get(STATEMENTS_MAX) {
-        return Err(source.locate(limit("sql.too_many_statements", STATEMENTS_MAX)));
+    if let Some(first_beyond_limit) = splitter.sources.get(STATEMENTS_MAX) {
+        return Err(first_beyond_limit.locate(limit("sql.too_many_statements", STATEMENTS_MAX)));
     }
+    // A transcript may show a blocked statement a second time, with its output. Merge the two copies.
     let mut sources = reprints::merge(splitter.finish()?);
     sequence::arrange(&mut sources);
     Ok(sources)

@@ -28,7 +28,7 @@ pub(crate) struct Splitter {
     heading: Option<Mark>,
     /// Whether no statement has followed the heading yet.
     is_heading_unused: bool,
-    /// Whether the statements below the heading are for both sessions.
+    /// Whether the text says to run the statements below the heading in both session 1 and session 2.
     is_for_both: bool,
     /// For each statement that is commented out: its session, and the error to report if that session runs nothing
     /// else.
@@ -46,7 +46,7 @@ pub(crate) struct Splitter {
     is_next_said_to_wait: bool,
     /// A remark that will be attached to the next statement.
     remark: Option<Mark>,
-    /// Whether that remark is a title such as `Transaction 1`, on a line of its own.
+    /// Whether `remark` comes from a title such as `Transaction 1`, on a line of its own.
     has_remark_above: bool,
     /// The indices of the statements that follow prose which does not say clearly which session sends them.
     unclear: BTreeSet<usize>,
@@ -94,7 +94,7 @@ impl Splitter {
     /// Applies what a comment says about step numbers and waiting. A comment after code is about the statements on its
     /// line, which begin at the index `first_on_line`. A comment on a line of its own is about the next statement.
     fn read_comment(&mut self, line: &Line<'_>, comment: &str, first_on_line: usize) {
-        // A comment that is a trailing mark, such as `-- T1`, is not a step number.
+        // `T1` can mean either session 1 or the step at time 1. In a trailing mark, it means the session.
         let step = if line.trailing.is_none() { Step::in_comment(comment) } else { None };
         // A script with the marks `T1` and `T2` runs as written, so `-- blocks` must not reorder it. This restriction
         // does not apply to a line whose session comes from a column or a prompt.
@@ -102,25 +102,32 @@ impl Splitter {
         let is_about_wait = !runs_as_written && mentions_wait(comment);
         let has_code = !line.code.iter().all(is_blank);
         if has_code && let Some(last) = self.sources.len().checked_sub(1) {
-            // If the line only continues a statement, `first_on_line` is past the end.
+            // The step number belongs to the first statement that begins on this line. If the line only continues an
+            // earlier statement, the number belongs to that statement.
             let first = &mut self.sources[first_on_line.min(last)];
             first.step = first.step.or(step);
             self.sources[last].is_said_to_wait |= is_about_wait;
         } else if let Some(mark) = self.heading
             && is_statement(comment.trim())
         {
-            self.commented.push((mark, at(about("sql.commented", comment.trim()), line.piece.place.locate(1))));
+            // The comment is a statement that has been commented out.
+            let line_start = line.piece.place.locate(1);
+            let error = at(about("sql.commented", comment.trim()), line_start);
+            self.commented.push((mark, error));
         } else {
-            // Above a statement, `T1` is a session and not a step.
+            // On a line of its own, `-- T1` names session 1. It must not be read as the step at time 1.
             if !comment.trim_start().starts_with(['t', 'T']) {
                 self.step = step.or(self.step);
             }
-            self.is_next_said_to_wait |= is_about_wait && line.leading.is_none();
+            let is_heading = line.leading.is_some();
+            self.is_next_said_to_wait |= is_about_wait && !is_heading;
         }
     }
 
     /// Reads a line whose session is not given by a column or a prompt.
     fn read_unassigned(&mut self, line: &Line<'_>) {
+        // Prose such as "in another session" switches the session. It is ignored directly below a heading, because the
+        // heading has already named the session.
         if let Some(switch) = line.switch
             && !self.is_heading_unused
         {
@@ -144,12 +151,15 @@ impl Splitter {
             self.heading = None;
         }
         let mut trailing = line.trailing;
-        // A title such as `-- Transaction 1` above `BEGIN; -- T1` was only a remark, because its style differs from
-        // that of the marks. As both name the same session, the title becomes a heading.
+        // Suppose that `-- Transaction 1` stands above `BEGIN; -- T1`. The script's marks are written like `T1`, so the
+        // upper line has been read as a mere remark. But both lines name the same session, so the upper line is really
+        // a heading.
         if self.has_remark_above && trailing.is_some() && trailing == self.remark {
             self.heading = trailing;
         }
         self.has_remark_above = false;
+        // A mention, as in `-- T2 blocks here`, serves as the trailing mark if nothing else names the session. Under a
+        // heading or after a leading mark, the mention is only a remark.
         if line.leading.is_none() && self.heading.is_none() {
             trailing = trailing.or(line.mention);
         } else {
@@ -217,8 +227,8 @@ impl Splitter {
         }
     }
 
-    /// Refuses a session whose statements on rows are all commented out. That happens in a file meant for one terminal,
-    /// which shows the other terminal's statements as comments.
+    /// Refuses a session that has commented-out statements, but never reads or writes a row. That happens in a file
+    /// meant for one terminal, which shows the other terminal's statements as comments.
     fn check_commented(&self) -> Result<()> {
         let is_idle = |mark: Mark| !self.sources.iter().any(|source| source.mark == Some(mark) && source.is_on_rows());
         match self.commented.iter().find(|(mark, _)| is_idle(*mark)) {
@@ -229,6 +239,7 @@ impl Splitter {
 
     /// Reads a line whose column or prompt names its session. A name in its comment is only a remark.
     fn read_assigned(&mut self, line: &Line<'_>, mark: Mark) {
+        // A line of another session ends the scope of the heading.
         if self.heading != Some(mark) {
             self.heading = None;
         }
@@ -296,5 +307,7 @@ impl Splitter {
 
 /// Returns whether a comment names a session with a whole word, as in `Transaction 1`, and not as `T1`.
 fn is_title_in_words(comment: &str) -> bool {
-    Label::read(comment).and_then(Label::certain).is_some_and(|name| name.style.noun.len() > 1)
+    let Some(name) = Label::read(comment).and_then(Label::certain) else { return false };
+    // The noun is the part before the number: `transaction` or `t`.
+    name.style.noun.len() > 1
 }

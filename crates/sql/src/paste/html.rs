@@ -13,7 +13,8 @@ struct Table {
 }
 
 impl Table {
-    /// Appends text to the current cell. Text outside any cell is dropped.
+    /// Appends text to the current cell. Text outside any cell is dropped. A `|` is escaped, so that it does not end
+    /// the cell.
     fn add_text(&mut self, text: &str) {
         if self.is_in_cell
             && let Some(cell) = self.cells.last_mut()
@@ -32,6 +33,7 @@ impl Table {
 
     /// Returns the current row as a line with bars, unless it has no cells, and starts a new row.
     fn end_row(&mut self) -> Option<Numbered> {
+        // Take the row's contents, and leave an empty row behind.
         let Self { row_line, cells, .. } = core::mem::take(self);
         (!cells.is_empty()).then(|| Numbered { number: row_line, text: format!("| {} |", cells.join(" | ")) })
     }
@@ -55,11 +57,13 @@ pub(super) fn with_bars(lines: Vec<Numbered>) -> Vec<Numbered> {
         };
         let mut table = open.take().unwrap_or_default();
         let mut has_ended = false;
+        // Split at each `<`. Every part after the first is then a tag followed by text, such as `td class=x>BEGIN`.
         let mut parts = line.text[start..].split('<');
         table.add_text(parts.next().unwrap_or_default());
         for part in parts {
             let (tag, rest) = part.split_once('>').unwrap_or_default();
-            match tag.split(' ').next().unwrap_or_default() {
+            let tag_name = tag.split(' ').next().unwrap_or_default();
+            match tag_name {
                 "td" | "th" => table.begin_cell(line.number),
                 "/td" | "/th" => table.is_in_cell = false,
                 "tr" | "/tr" | "/table" => rewritten.extend(table.end_row()),

@@ -37,7 +37,8 @@ pub(super) fn cell_lines(cell: &str) -> Vec<String> {
 }
 
 fn without_tags(cell: &str) -> String {
-    // A tag with spaces must look like HTML, because the SQL `a<b and c>1` also has text between `<` and `>`.
+    // The SQL `a<b and c>1` also has text between `<` and `>`. So text with spaces counts as a tag only if it looks
+    // like `<span class="x">`, `<font color=red>` or `<br />`.
     let is_tag = |tag: &str| !tag.contains(' ') || tag.contains("=\"") || tag.contains("color") || tag.ends_with('/');
     let mut parts = cell.split('<');
     let mut text = parts.next().unwrap_or_default().to_owned();
@@ -65,15 +66,16 @@ fn without_code_markup(text: &str) -> String {
     // Remove the opening `**` of bold text, and replace the closing `**` with a space.
     let text = text.strip_prefix("**").map_or(text.to_owned(), |rest| rest.replacen("**", " ", 1));
     let inner = text.trim_start_matches('`');
-    let delimiter = &text[..text.len() - inner.len()];
+    let backtick_count = text.len() - inner.len();
+    let delimiter = &text[..backtick_count];
     // Backticks around a single word are the quotes of a name in `MySQL`.
     let is_name = inner.split('`').next().is_some_and(|span| !span.contains(' ') && !may_begin(span));
     // Code is enclosed in one to three backticks.
-    if is_name || !(1..=3).contains(&delimiter.len()) {
+    if is_name || !(1..=3).contains(&backtick_count) {
         return text;
     }
     let Some((code, rest)) = inner.rsplit_once(delimiter) else { return text };
-    // Adjacent code spans become separate lines.
+    // `code` may hold several code spans with a space between them. Put each span on a line of its own.
     format!("{}\n{rest}", code.replace(&format!("{delimiter} {delimiter}"), "\n"))
 }
 
@@ -81,22 +83,27 @@ fn without_code_markup(text: &str) -> String {
 pub(super) fn with_comment(line: &str) -> String {
     let brackets = [('(', ')'), ('（', '）'), ('[', ']'), ('【', '】')];
     let parts = brackets.iter().find_map(|(open, close)| line.trim_end().strip_suffix(*close)?.rsplit_once(*open));
-    let is_remark = |(code, remark): &(&str, &str)| {
-        // Text outside ASCII is usually Chinese, which is prose and has no space before a bracket.
-        let is_foreign = !remark.is_ascii();
-        // The space rules out a call such as `count(id)`.
-        let is_apart = code.ends_with(' ') || is_foreign;
-        // The brackets must hold a short outcome such as `blocked`, or prose, and not a part of the statement.
-        let is_short = is_outcome(remark) && !remark.contains(['=', '<', '>', '_', ',']);
-        let is_prose = (is_wordy(remark) || mentions_wait(remark) || is_foreign) && !remark.contains(['\'', '"']);
-        // Require an operator or a `)` before the brackets, to rule out the column list in `INSERT INTO t (blocked)`.
-        let is_complete = code.contains(['=', '<', '>', '*', ')']) && Progress::is_complete(code);
-        is_apart && (is_short || is_prose) && is_complete && !code.contains("--")
-    };
-    match parts.filter(is_remark) {
-        Some((code, remark)) => format!("{code} -- {remark}"),
-        None => line.to_owned(),
+    match parts {
+        Some((code, bracketed)) if is_remark(code, bracketed) => format!("{code} -- {bracketed}"),
+        _ => line.to_owned(),
     }
+}
+
+/// Returns whether the bracketed text that follows `code` is a remark, and not a part of the statement.
+fn is_remark(code: &str, bracketed: &str) -> bool {
+    // Text outside ASCII is usually Chinese prose.
+    let is_foreign = !bracketed.is_ascii();
+    // A space before the bracket rules out a call such as `count(id)`. Chinese is written without that space.
+    let is_apart = code.ends_with(' ') || is_foreign;
+    // `(blocked)` is an outcome, but `(blocked = 1)` and `(block_id, k)` are SQL.
+    let is_plain_outcome = is_outcome(bracketed) && !bracketed.contains(['=', '<', '>', '_', ',']);
+    // Quotes suggest SQL, as in `IN ('waiting')`.
+    let is_prose = (is_wordy(bracketed) || mentions_wait(bracketed) || is_foreign) && !bracketed.contains(['\'', '"']);
+    // In `INSERT INTO t (blocked)`, the brackets hold a list of columns. To rule that out, the code must already have a
+    // comparison, a `*` or a closing parenthesis.
+    let is_complete = code.contains(['=', '<', '>', '*', ')']) && Progress::is_complete(code);
+    let has_comment = code.contains("--");
+    is_apart && (is_plain_outcome || is_prose) && is_complete && !has_comment
 }
 
 /// Returns a line outside the code fences without its bullet, and without the backticks if it is all code.
@@ -106,11 +113,13 @@ pub(super) fn prose_line(line: &str) -> String {
     let Some((before, code)) = line.strip_suffix('`').and_then(|line| line.split_once('`')) else {
         return line.to_owned();
     };
-    let start = folded(before);
-    // Only a step number or a session's name may precede the code.
-    let is_number_or_mark = !start.contains(char::is_alphabetic) || after_mark(start.trim()).is_some_and(str::is_empty);
+    // Only a step number such as `1.` or a session's name such as `T1:` may precede the code. `folded` converts
+    // full-width punctuation to ASCII.
+    let prefix = folded(before);
+    let has_no_letters = !prefix.contains(char::is_alphabetic);
+    let is_number_or_name = has_no_letters || after_mark(prefix.trim()) == Some("");
     let is_code = !code.contains('`') && (may_begin(code) || Prompt::read(code).is_some());
-    if is_number_or_mark && is_code { format!("{before}{code}") } else { line.to_owned() }
+    if is_number_or_name && is_code { format!("{before}{code}") } else { line.to_owned() }
 }
 
 /// If a line is a code fence, returns its language, which may be empty.

@@ -5,12 +5,14 @@
 use super::shape::{is_among, may_begin, words};
 use consistory_protocols::transactions::isolation::language::Interruption;
 
-/// The beginnings of messages, with commas between them.
+/// A comma-separated list of the prefixes by which messages are recognised. `ERROR 1` matches any of `MySQL`'s error
+/// codes that begin with 1, such as `ERROR 1205`.
 const MESSAGES: &str = "Query OK,Empty set,Rows matched:,Records:,Database changed,ERROR:,ERROR 1,ERROR 2,ERROR 3,\
                         ERROR 4,Error Code:,FATAL:,DETAIL:,HINT:,CONTEXT:,NOTICE:,WARNING:,LINE 1:,STATEMENT:,Time:,\
                         ^C,Ctrl-C,Cancel request sent,Timing is,Expanded display,You are now connected,\
                         No query specified";
-/// The beginnings of listings, with commas between them: a row printed with one line per column, or a deadlock's log.
+/// A comma-separated list of the prefixes by which listings are recognised. A *listing* is either a row that is printed
+/// with one line per column, or the log of a deadlock.
 const LISTINGS: &str =
     "-[ RECORD,*** (,*** WE ROLL,LATEST DETECTED,RECORD LOCKS,Record lock,MySQL thread id,---TRANSACTION";
 
@@ -18,6 +20,7 @@ const LISTINGS: &str =
 pub(super) fn is_message(text: &str) -> bool {
     let parts: Vec<&str> = text.split_whitespace().take(4).collect();
     let is_number = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
+    // For example, `Process 7 waits for ShareLock on transaction 1`.
     let is_deadlock_detail = text.starts_with("Process ") && text.contains(" waits for ") && text.contains("Lock on ");
     match parts[..] {
         ["UPDATE" | "DELETE" | "MERGE", count] => is_number(count),
@@ -46,26 +49,29 @@ pub(super) fn has_waited(message: &str) -> bool {
 
 /// Returns whether a line is the count below a result: `(2 rows)` or `2 rows in set`.
 pub(super) fn is_count(text: &str) -> bool {
-    let number = text.trim().trim_start_matches('(');
-    let rest = number.trim_start_matches(|next: char| next.is_ascii_digit());
+    let from_number = text.trim().trim_start_matches('(');
+    let rest = from_number.trim_start_matches(|next: char| next.is_ascii_digit());
     let ends = [" row)", " rows)", " row in set", " rows in set", " row affected", " rows affected", " 行记录)"];
-    let has_digits = rest.len() < number.len();
+    let has_digits = rest.len() < from_number.len();
     has_digits && ends.iter().any(|end| rest.starts_with(end))
 }
 
 /// Returns whether a line begins output that lasts until an empty line.
 pub(super) fn begins_listing(text: &str) -> bool {
-    (text.starts_with("***") && text.contains(". row *")) || LISTINGS.split(',').any(|start| text.starts_with(start))
+    // `mysql` prints a header such as `*** 1. row ***` above each listed row.
+    let is_row_header = text.starts_with("***") && text.contains(". row *");
+    is_row_header || LISTINGS.split(',').any(|start| text.starts_with(start))
 }
 
 /// Returns whether a line is the tag that `psql` prints after a statement beginning with `verb`. Most tags look like
 /// statements.
 pub(super) fn is_tag(text: &str, verb: &str) -> bool {
-    // `verbs` lists the verbs that produce this tag, separated by spaces. Letter case is ignored, so some tags serve as
-    // their own verb. Committing a failed transaction prints `ROLLBACK`.
+    // Find the verbs that produce this tag, as a space-separated list. The list is compared in any letter case.
     let verbs = match text {
+        // Each of these tags is the verb itself.
         "BEGIN" | "SET" | "SAVEPOINT" | "RELEASE" | "ANALYZE" | "VACUUM" => text,
         "COMMIT" => "commit end",
+        // Committing a failed transaction also prints `ROLLBACK`.
         "ROLLBACK" => "commit end rollback abort",
         "START TRANSACTION" => "start",
         "CREATE TABLE" | "CREATE INDEX" | "CREATE DATABASE" => "create",
@@ -78,12 +84,13 @@ pub(super) fn is_tag(text: &str, verb: &str) -> bool {
 
 /// Returns whether a line is a *rule*: a horizontal border of a table, such as `----+----`.
 pub(super) fn is_rule(line: &str) -> bool {
+    // This range is Unicode's block of box-drawing characters.
     let is_drawing = |next: char| ('─'..='╿').contains(&next);
     let has_stroke = line.contains(['-', '=', '─', '━', '═']);
     has_stroke && line.chars().all(|next| "-=+|:".contains(next) || is_drawing(next) || next.is_whitespace())
 }
 
-/// Returns the number of lines in the result of `psql` that these lines begin with.
+/// If `lines` begin with a result table of `psql`, returns the number of lines in that table.
 pub(super) fn result_length(lines: &[&str]) -> Option<usize> {
     let [titles, rule, rows @ ..] = lines else { return None };
     // The lines of a result are indented, so only an unindented line can be a statement.
@@ -101,7 +108,7 @@ pub(super) fn result_length(lines: &[&str]) -> Option<usize> {
 /// If a line is the start of the result of `SHOW CREATE TABLE`, returns the line from `CREATE TABLE` onwards.
 pub(super) fn shown_table(line: &str) -> Option<&str> {
     let (before, statement) = line.split_at(line.find("CREATE TABLE ")?);
-    // The statement follows either the label `Create Table:`, or a cell with the table's name.
+    // The line is either `Create Table: CREATE TABLE t …`, or a table row such as `| t | CREATE TABLE t …`.
     let cell = before.trim().trim_matches('|').trim();
     let is_row = before.trim_end_matches(' ').ends_with(['|', '\t']) && table_name(statement) == Some(cell);
     (cell == "Create Table:" || is_row).then_some(statement)

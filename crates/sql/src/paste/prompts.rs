@@ -7,12 +7,12 @@ use crate::typed::head;
 
 /// The greatest number of words in a prompt that has `mysql` in it, but no brackets.
 const MYSQL_WORDS_MAX: usize = 3;
-/// The greatest number of words in a prompt that is recognised only by its user or database.
+/// The greatest number of words in a custom prompt, such as `root@shop 10:46:49>`.
 const CUSTOM_WORDS_MAX: usize = 5;
 
 /// The prompt before the first line of a statement.
 pub(super) struct Prompt<'a> {
-    /// The text before closing signs such as `=#` or `>`. For `psql`, that is usually the database.
+    /// The prompt without its closing signs: `shop` for `shop=#`, and `mysql` for `mysql>`.
     pub(super) title: &'a str,
     pub(super) name: Option<Name>,
     /// The engine whose client it belongs to, if the prompt reveals that.
@@ -25,14 +25,12 @@ impl<'a> Prompt<'a> {
     /// Reads the prompt at the start of a line, such as `shop=#`, `mysql>` or `T1>`, if there is one.
     pub(super) fn read(line: &'a str) -> Option<Self> {
         let line = line.trim_start();
-        // A prompt ends with `>`, or with `#` as in `shop=#` and `shop=*#`. The `#` in `Terminal #1>` does not end it.
-        let is_end = |(offset, sign): &(usize, &str)| *sign == ">" || line[..*offset].ends_with(['=', '*', '!', '?']);
-        let (end, _) = head(line).match_indices(['>', '#']).find(is_end)?;
+        let end = end_of_prompt(line)?;
         let input = &line[end + 1..];
         let start = &line[..end];
         // A prompt of `psql` is the database, `=`, and a sign for the status of the transaction.
-        let database = start.trim_end_matches(['*', '!', '?']).strip_suffix('=');
-        let title = database.unwrap_or(start).trim();
+        let psql_database = start.trim_end_matches(['*', '!', '?']).strip_suffix('=');
+        let title = psql_database.unwrap_or(start).trim();
         let is_plain = |next: char| next.is_ascii_alphanumeric() || " _-.@:[](){}/#".contains(next);
         let name = name_in(title);
         let is_only_name = matches!(Label::read(title), Some(Label::Bare(_)));
@@ -51,18 +49,37 @@ impl<'a> Prompt<'a> {
         let has_database = title.ends_with(']') && title.contains(" [");
         let is_short_custom_prompt = (has_user || has_database) && word_count <= CUSTOM_WORDS_MAX;
         let is_short_mysql_prompt = is_mysql && (word_count <= MYSQL_WORDS_MAX || title.contains('['));
-        let engine = match database {
-            // A bare `=>` or `=#` does not reveal the engine.
-            Some(_) if title.is_empty() => None,
-            Some(_) if word_count == 1 || name.is_some() || has_user => Some(Engine::Postgres),
-            None if is_short_mysql_prompt => Some(Engine::MySql),
-            // Prompts such as `T1>`, `sql>` and `root@host>` do not reveal the engine either.
-            None if is_only_name || is_among(title, "psql sql") || is_short_custom_prompt => None,
-            // Anything else is not a prompt.
-            _ => return None,
+        let engine = if psql_database.is_some() {
+            if title.is_empty() {
+                // A bare `=>` or `=#` does not reveal the engine.
+                None
+            } else if word_count == 1 || name.is_some() || has_user {
+                Some(Engine::Postgres)
+            } else {
+                return None;
+            }
+        } else if is_short_mysql_prompt {
+            Some(Engine::MySql)
+        } else if is_only_name || is_among(title, "psql sql") || is_short_custom_prompt {
+            // Prompts such as `T1>`, `sql>` and `root@host>` do not reveal the engine.
+            None
+        } else {
+            return None;
         };
         Some(Self { title, name, engine, input })
     }
+}
+
+/// Returns the offset of the `>` or `#` that would end a prompt at the start of a line.
+fn end_of_prompt(line: &str) -> Option<usize> {
+    // A prompt is short, so only the start of the line is searched.
+    for (offset, sign) in head(line).match_indices(['>', '#']) {
+        // A `#` ends the prompts `shop=#` and `shop=*#`, but not the prompt `Terminal #1>`.
+        if sign == ">" || line[..offset].ends_with(['=', '*', '!', '?']) {
+            return Some(offset);
+        }
+    }
+    None
 }
 
 /// Finds a session's name in a prompt such as `T1 mysql`, `mysql-A` or `[session 2] shop`.
@@ -78,7 +95,8 @@ fn name_in(title: &str) -> Option<Name> {
         let (_, last) = title.split_once([' ', '-', '_', ':'])?;
         if last.contains(['[', '(']) { None } else { bare(last) }
     };
-    // The name is in brackets. It must have a whole word, because the `t1` in `MariaDB [t1]` is a database.
+    // The name is in brackets, as in `[session 2] shop`. A one-letter noun does not count, because the `t1` in
+    // `MariaDB [t1]` is a database.
     let is_spelled_out = |name: &Name| name.style.noun.len() > 1 && !["user", "mysql"].contains(&name.style.noun);
     let enclosed = || title.split(['[', ']', '(', ')', '{', '}']).filter_map(bare).find(is_spelled_out);
     bare(title).or_else(leading).or_else(trailing).or_else(enclosed)
@@ -87,8 +105,11 @@ fn name_in(title: &str) -> Option<Name> {
 /// Returns what follows a continuation prompt, such as `->`, `'>`, `shop-#` or `shop(*#`.
 pub(super) fn after_continuation<'a>(line: &'a str, title: &str) -> Option<&'a str> {
     let line = line.trim_start();
-    // `shop(*#` has all four possible parts. `shop` is the optional title. `(` shows what is still open, such as a
-    // parenthesis or a quote. `*` is the optional status of the transaction. `#` or `>` ends the prompt.
+    // A continuation prompt such as `shop(*#` has up to four parts:
+    // - `shop` is the title, which is optional.
+    // - `(` shows what is still open, such as a parenthesis or a quote.
+    // - `*` is the status of the transaction, which is optional.
+    // - `#` or `>` ends the prompt.
     let rest = line.strip_prefix(title).unwrap_or(line).strip_prefix(['-', '(', '\'', '"', '`', '$', '*', '/'])?;
     let input = rest.trim_start_matches(['*', '!', '?']).strip_prefix(['>', '#'])?;
     Some(input.strip_prefix(' ').unwrap_or(input))

@@ -1,5 +1,8 @@
 //! Tells statements from prose by their words. These functions expect text that has been
 //! [`folded`](crate::typed::folded) to ASCII punctuation.
+//!
+//! A *token* is a word or a punctuation mark. Most lists of tokens are written as one string with spaces between the
+//! tokens, and are searched with [`is_among`].
 
 use crate::names::Label;
 use crate::typed::head;
@@ -21,7 +24,7 @@ const CLAUSES: &str = "from where set values value and or not in is like between
                        fetch for lock nowait skip of on do returning join left right inner cross using use force \
                        ignore union intersect except as asc desc when then else end isolation read with engine \
                        default into , ; )";
-/// The beginnings of the words that say how a statement ended.
+/// The prefixes of the words that say how a statement ended. For example, `succe` matches `succeeds` and `success`.
 const OUTCOMES: &str = "block wait hang succe fail return complete finish resume unblock proceed deadlock ok \
                         阻塞 等待 被阻塞 成功 失败 死锁 返回";
 /// Words of English that SQL does not have, other than in literals and names.
@@ -30,6 +33,9 @@ const PROSE_WORDS: &str = "the an this that these it its we i you our your will 
 /// What people write instead of `BEGIN`, `COMMIT` and `ROLLBACK`.
 const PARAPHRASES: &str =
     "begins commits aborts 提交 提交事务 事务提交 回滚 回滚事务 开启事务 开始事务 启动事务 事务开始";
+/// The signs that may directly precede a statement: the end of a session's name or a prompt, a table's border, or a
+/// quote.
+const SIGNS_BEFORE_STATEMENT: &str = ": > ] # | ` \"";
 
 /// A capitalised line with more words than this is a sentence, unless it begins with a verb of SQL.
 const LONG_LINE_WORDS: usize = 7;
@@ -44,7 +50,10 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = (usize, &str)> {
     std::iter::from_fn(move || {
         let (start, first) = characters.find(|(_, next)| !next.is_whitespace())?;
         if is_of_word(first) {
-            while characters.next_if(|(_, next)| is_of_word(*next) && next.is_ascii() == first.is_ascii()).is_some() {}
+            let continues_word = |next: char| is_of_word(next) && next.is_ascii() == first.is_ascii();
+            while characters.peek().is_some_and(|(_, next)| continues_word(*next)) {
+                characters.next();
+            }
         }
         let end = characters.peek().map_or(text.len(), |(end, _)| *end);
         Some((start, &text[start..end]))
@@ -56,13 +65,14 @@ pub(super) fn is_among(word: &str, list: &str) -> bool {
     list.split(' ').any(|known| known.eq_ignore_ascii_case(word))
 }
 
-/// Returns the word or punctuation mark with this index, or an empty string if the text is shorter.
+/// Returns the token with this index, or an empty string if there is none. Only the start of a long text is
+/// searched, as limited by [`head`].
 fn word(text: &str, index: usize) -> &str {
     words(head(text)).nth(index).map_or("", |(_, word)| word)
 }
 
-/// Returns whether a text has at least this many words or punctuation marks.
-fn has_words(text: &str, count: usize) -> bool {
+/// Returns whether a text has at least this many tokens.
+fn has_tokens(text: &str, count: usize) -> bool {
     !word(text, count - 1).is_empty()
 }
 
@@ -82,7 +92,7 @@ pub(super) fn is_end(text: &str) -> bool {
 /// Returns the entry of [`VERBS`] that a text begins with.
 fn verb(text: &str) -> Option<&'static str> {
     let first = word(text, 0);
-    // `is_among` is only a cheap first test, which spares splitting the text into words for every verb.
+    // `begins_with` alone would give the same result. `is_among` comes first because it rejects most verbs cheaply.
     VERBS.split(',').find(|verb| is_among(first, verb) && begins_with(text, verb))
 }
 
@@ -120,6 +130,7 @@ pub(super) fn is_misspelled(text: &str) -> bool {
         let common_suffix = verb.bytes().rev().zip(typed.bytes().rev()).take_while(same).count();
         // The number of letters between the common prefix and the common suffix: 2 for `selcet` and `select`.
         let differing = verb.len().max(typed.len()).saturating_sub(common_prefix + common_suffix);
+        // For example, `selcet` has the `e` of `select` one position too late.
         let is_swap = differing == 2
             && verb.len() == typed.len()
             && verb.as_bytes()[common_prefix] == typed.as_bytes()[common_prefix + 1];
@@ -140,10 +151,11 @@ pub(super) fn is_sentence(text: &str) -> bool {
     }
     // The remaining signs of prose are weaker. They do not count in a line with a semicolon, an operator or a comment.
     let has_code = text.contains([';', '=', '*']) || text.contains("--") || text.contains(" #");
-    // For example, `Update results:`. The colon counts as the third word.
-    let is_title = text.ends_with(':') && is_capitalised(text) && has_words(text, 3);
-    // At least three words precede the punctuation. Chinese has no spaces, so its words are not counted.
-    let ends_like_sentence = text.ends_with(['.', ':', '?', '!', '。']) && (has_words(text, 4) || !text.is_ascii());
+    // A title has at least two words and a colon, which makes three tokens: `Update results:`.
+    let is_title = text.ends_with(':') && is_capitalised(text) && has_tokens(text, 3);
+    // A sentence has at least three words and a punctuation mark, which makes four tokens. Chinese has no spaces
+    // between its words, so a Chinese sentence may have fewer tokens.
+    let ends_like_sentence = text.ends_with(['.', ':', '?', '!', '。']) && (has_tokens(text, 4) || !text.is_ascii());
     // For example, `Update the row`.
     let is_instruction = is_capitalised(text) && is_among(word(text, 1), PROSE_WORDS);
     let is_long = is_capitalised(text) && verb(text).is_none() && text.split(' ').count() > LONG_LINE_WORDS;
@@ -158,9 +170,12 @@ pub(super) fn is_capitalised(text: &str) -> bool {
 /// Returns whether a line among prose is the first of a statement.
 pub(super) fn begins_among_prose(text: &str) -> bool {
     // For example, `commit` or `START TRANSACTION`.
-    let is_short = !is_capitalised(text) && verb(text).is_some() && text.split(' ').count() <= SHORT_STATEMENT_WORDS;
+    let is_short_statement = text.is_ascii()
+        && !is_capitalised(text)
+        && verb(text).is_some()
+        && text.split(' ').count() <= SHORT_STATEMENT_WORDS;
     let has_code_before_semicolon = text.split_once(';').is_some_and(|(code, _)| code.is_ascii() && !is_wordy(code));
-    if may_begin(text) && ((is_short && text.is_ascii()) || has_code_before_semicolon) {
+    if may_begin(text) && (is_short_statement || has_code_before_semicolon) {
         return true;
     }
     // Chinese prose often begins with a quoted statement. A line that is not all ASCII therefore needs SQL punctuation.
@@ -184,8 +199,8 @@ pub(super) fn is_clause(text: &str) -> bool {
 pub(super) fn may_begin(text: &str) -> bool {
     let first = word(text, 0);
     let has_verb = verb(text).is_some() || (is_among(first, RARE_VERBS) && !is_capitalised(text));
-    // A remark such as `update blocks`.
-    let is_report = is_among(first, "select insert update delete") && is_outcome(word(text, 1)) && !has_words(text, 3);
+    // A remark of just two words, such as `update blocks`.
+    let is_report = is_among(first, "select insert update delete") && is_outcome(word(text, 1)) && !has_tokens(text, 3);
     // An isolation level or access mode such as `read committed`, as opposed to the shorthand `read x`.
     let is_level = is_among(first, "read") && is_among(word(text, 1), "committed uncommitted only");
     // The statement `TABLE t;`.
@@ -196,22 +211,27 @@ pub(super) fn may_begin(text: &str) -> bool {
 /// Returns the offset in a line at which an unmistakable statement begins, if there is one.
 pub(super) fn find_statement(text: &str) -> Option<usize> {
     let tokens: Vec<(usize, &str)> = words(text).collect();
-    let word_is = |index: usize, list: &str| tokens.get(index).is_some_and(|(_, word)| is_among(word, list));
-    let last_from = (0..tokens.len()).rfind(|index| word_is(*index, "from"));
+    // Returns whether the token at `index` is in a space-separated list.
+    let is_token_among = |index: usize, list: &str| tokens.get(index).is_some_and(|(_, word)| is_among(word, list));
+    let last_from = (0..tokens.len()).rfind(|index| is_token_among(*index, "from"));
     let begins = |index: usize| {
-        // The word ends the line, and follows nothing but a prompt, a session's name or a delimiter.
-        let is_alone = index + 1 == tokens.len() && (index == 0 || word_is(index - 1, ": > ] # | ` \""));
+        let is_last = index + 1 == tokens.len();
+        let is_alone = is_last && (index == 0 || is_token_among(index - 1, SIGNS_BEFORE_STATEMENT));
         let (_, word) = tokens[index];
         match word.to_ascii_lowercase().as_str() {
-            "begin" | "commit" | "rollback" => is_alone || word_is(index + 1, "; isolation"),
-            "start" => word_is(index + 1, "transaction"),
+            // These words are also English, so they must stand alone, or be followed by `;` or `ISOLATION`.
+            "begin" | "commit" | "rollback" => is_alone || is_token_among(index + 1, "; isolation"),
+            "start" => is_token_among(index + 1, "transaction"),
             "select" => last_from.is_some_and(|from| from > index + 1),
-            "insert" | "replace" => word_is(index + 1, "into ignore") || word_is(index + 2, "values select"),
-            // The table's name, with any schema, quotes and alias, takes up to six tokens before `SET`.
-            "update" => (2..8).any(|distance| word_is(index + distance, "set")),
-            "delete" => word_is(index + 1, "from"),
-            "create" | "drop" | "alter" => word_is(index + 1, "table index unique") && index + 2 < tokens.len(),
-            "set" => word_is(index + 1, "transaction session autocommit"),
+            "insert" | "replace" => {
+                is_token_among(index + 1, "into ignore") || is_token_among(index + 2, "values select")
+            }
+            // The table's name, with any schema, quotes and alias, takes one to six tokens. `SET` is therefore two to
+            // seven tokens after `UPDATE`.
+            "update" => (2..=7).any(|distance| is_token_among(index + distance, "set")),
+            "delete" => is_token_among(index + 1, "from"),
+            "create" | "drop" | "alter" => is_token_among(index + 1, "table index unique") && index + 2 < tokens.len(),
+            "set" => is_token_among(index + 1, "transaction session autocommit"),
             _ => false,
         }
     };
@@ -230,7 +250,7 @@ pub(super) fn has_sql(text: &str) -> bool {
     // For example, `WHERE id = 1` or `VALUES (1, 2)`.
     let has_clause = words(text).any(|(_, word)| is_among(word, "where values set")) && text.contains(['=', '(']);
     let is_locking = ["for update", "for share", "lock in"].iter().any(|clause| begins_with(text, clause));
-    // A sentence may quote SQL and still be dropped. It has prose punctuation or prose words, and no final semicolon.
+    // An explanation is dropped even if it quotes SQL. It is recognised by its final punctuation or by its words.
     let is_explanation =
         (text.ends_with(['.', ':', '。']) && !text.contains(';')) || (is_wordy(text) && !text.ends_with(';'));
     let ends_like_statement = text.ends_with(';') && text.is_ascii();
@@ -245,13 +265,18 @@ pub(super) fn has_sql(text: &str) -> bool {
 /// Returns what follows a mark such as `T1:`, `[T1]` or `/* T1 */`.
 pub(super) fn after_mark(text: &str) -> Option<&str> {
     let is_comment = text.starts_with("/*");
-    // The offset of the mark's last character.
-    let end = if is_comment { head(text).find("*/")? + 1 } else { head(text).find([':', '>', ']'])? };
-    let (name, rest) = text.split_at(end);
+    // Find the mark's last character. In a comment, that is the `/` of `*/`, one byte after the `*`.
+    let last_offset = if is_comment { head(text).find("*/")? + 1 } else { head(text).find([':', '>', ']'])? };
+    let name = &text[..last_offset];
     let is_mark = Label::read(name).is_some_and(|label| is_comment || matches!(label, Label::Bare(_)));
-    let is_cast = rest.starts_with("::");
-    // Markdown's emphasis may close after the mark.
-    (is_mark && !is_cast).then(|| rest[1..].trim_start_matches('*').trim_start())
+    // `t1::text` is a type cast.
+    let is_cast = text[last_offset..].starts_with("::");
+    if !is_mark || is_cast {
+        return None;
+    }
+    let after = &text[last_offset + 1..];
+    // Skip the end of Markdown's emphasis, as in `**T1:** BEGIN`.
+    Some(after.trim_start_matches('*').trim_start())
 }
 
 /// Tracks the words of a statement that is being read, in lower case, to decide where the statement ends.
@@ -327,9 +352,11 @@ impl Progress {
     /// Given that the statement so far could be complete, returns whether the next line is a further clause of it.
     pub(super) fn is_continued_by(&self, text: &str) -> bool {
         let is_arrow = text.starts_with("->") || text.starts_with("=>") || text.starts_with("<-");
+        // The line continues an expression, as `+ 1` does. A bullet such as `- It now blocks.` does not count.
         let has_operator = text
             .strip_prefix(['=', '<', '>', '+', '-', '*', '/', '%', '|'])
             .is_some_and(|operand| !is_sentence(operand.trim_start()));
+        // `INSERT INTO t` and `CREATE TABLE t` may have their list of columns on the next line.
         let awaits_list = is_among(&self.first, "insert replace create") && !self.has("(");
         let is_clause = is_among(word(text, 0), CLAUSES) && !(is_capitalised(text) && is_sentence(text));
         is_clause || (has_operator && !is_arrow) || (awaits_list && text.starts_with('('))

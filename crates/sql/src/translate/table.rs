@@ -12,7 +12,8 @@ use sqlparser::ast::{
     TableConstraint,
 };
 
-/// The options of a table that no result depends on, and the words that may precede an option's name.
+/// The table options that are ignored, because no result depends on them. The list also has the words that only
+/// introduce an option, such as `DEFAULT` in `DEFAULT CHARSET`.
 const HARMLESS_OPTIONS: [&str; 11] = [
     "DEFAULT",
     "CHARSET",
@@ -30,7 +31,7 @@ const HARMLESS_OPTIONS: [&str; 11] = [
 const SPECIAL_INDEX_PHRASES: [&str; 6] =
     ["NULLS NOT DISTINCT", " INCLUDE ", " WHERE ", "USING GI", "USING BRIN", "INVISIBLE"];
 
-/// Indexes and constraints for a table.
+/// The indexes and constraints that a statement adds to a table.
 pub(crate) struct Addition {
     pub(crate) table: Name,
     pub(crate) indexes: Vec<IndexDefinition>,
@@ -48,7 +49,8 @@ impl Addition {
     }
 
     pub(super) fn add_check(&mut self, name: Option<&Ident>, check: &CheckConstraint, engine: Engine) -> Result<()> {
-        if check.enforced != Some(false) {
+        // A check is enforced unless it says `NOT ENFORCED`.
+        if check.enforced.unwrap_or(true) {
             let condition = Scope::new(engine, &self.table).expression(&check.expr)?;
             self.checks.push(CheckDefinition { name: optional_name(name.or(check.name.as_ref())), condition });
         }
@@ -95,6 +97,8 @@ fn index_columns(columns: &[IndexColumn]) -> Result<Vec<Name>> {
 }
 
 pub(super) fn create(create: &CreateTable, engine: Engine, notes: &mut Vec<Text>) -> Result<TableDefinition> {
+    // Rebuild the statement's text from only the supported clauses. `require_only` compares that text with the whole
+    // statement, and so refuses any other clause.
     let CreateTable { columns, constraints, table_options, .. } = create;
     let parts: Vec<String> =
         columns.iter().map(ToString::to_string).chain(constraints.iter().map(ToString::to_string)).collect();
@@ -104,11 +108,11 @@ pub(super) fn create(create: &CreateTable, engine: Engine, notes: &mut Vec<Text>
         &format!("CREATE TABLE {if_not_exists} {} ({}) {table_options}", create.name, listed(&parts)),
     )?;
     let mut table = TableDefinition::new(name(&create.name)?);
-    let is_binary = read_options(&table_options.to_string(), &mut table)?;
+    let has_binary_collation = read_options(&table_options.to_string(), &mut table)?;
     let mut addition = Addition::new(table.name.clone());
-    for written in columns {
-        let column =
-            column::Reader { engine, table: &mut table, addition: &mut addition, notes }.read(written, is_binary)?;
+    for definition in columns {
+        let column = column::Reader { engine, table: &mut table, addition: &mut addition, notes }
+            .read(definition, has_binary_collation)?;
         table.columns.push(column);
     }
     constraints.iter().try_for_each(|constraint| addition.add(constraint, engine))?;
@@ -116,13 +120,13 @@ pub(super) fn create(create: &CreateTable, engine: Engine, notes: &mut Vec<Text>
     Ok(table)
 }
 
-/// Reads the options after the columns, and returns whether texts are compared by their bytes.
+/// Reads the options after the columns, and returns whether the table has a binary (case-sensitive) collation.
 fn read_options(options: &str, table: &mut TableDefinition) -> Result<bool> {
     // Empty the string literals, so that `COMMENT='a b'` becomes `COMMENT=''`. When the text is split at its quotes,
     // every second part is the content of a literal.
     let unquoted = options.split('\'').step_by(2).collect::<Vec<_>>().join("''").to_ascii_uppercase();
     let spaced = unquoted.replace('=', " = ").replace(['(', ')', ','], " ");
-    // The emptied literals are skipped.
+    // The literals are now single words without spaces, so they are easy to skip.
     let mut words = spaced.split_whitespace().filter(|word| !word.starts_with('\'')).peekable();
     let mut is_binary = false;
     while let Some(name) = words.next() {
@@ -132,6 +136,7 @@ fn read_options(options: &str, table: &mut TableDefinition) -> Result<bool> {
         match (name, value) {
             ("ENGINE", "INNODB") => {}
             ("AUTO_INCREMENT", first_id) => {
+                // Generated ids start at 1, even with `AUTO_INCREMENT=0`.
                 table.first_id = first_id.parse::<i64>().map_err(|_| unsupported(options))?.max(1);
             }
             // `SET` is the second word of `CHARACTER SET`.

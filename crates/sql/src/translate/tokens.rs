@@ -83,6 +83,7 @@ pub(super) fn uses_clock(words: &Words) -> bool {
 
 /// Parses a statement in the engine's dialect, or else in the generic one, which accepts most of both engines.
 pub(super) fn parse(source: &Source, words: &Words, engine: Engine) -> Result<Statement> {
+    // The position of the `SELECT`, if the statement is like `INSERT INTO t SELECT 1, 2`.
     let constant_select = find_constant_select(words);
     refuse_phrases(words, constant_select)?;
     if longest_expression(words) > WORDS_MAX {
@@ -106,7 +107,8 @@ fn parse_in(dialect: &dyn Dialect, tokens: &[TokenWithSpan], engine: Engine) -> 
         Ok(statement) if parser.peek_token_ref().token == Token::EOF => return Ok(statement),
         Ok(_) => Some(parser.peek_token_ref()),
         Err(ParserError::RecursionLimitExceeded) => return Err(limit("sql.too_complex", WORDS_MAX)),
-        // The parser reports the position only at the end of its message.
+        // The error has no field for its position, but its message ends with the line and column. Find the token that
+        // starts there.
         Err(ParserError::ParserError(message) | ParserError::TokenizerError(message)) => {
             tokens.iter().find(|token| message.ends_with(&token.span.start.to_string()))
         }
@@ -132,7 +134,8 @@ fn find_constant_select(words: &Words) -> Option<usize> {
 fn refuse_phrases(words: &Words, constant_select: Option<usize>) -> Result<()> {
     // A negated phrase, such as `NOT DEFERRABLE`, is harmless.
     let is_negated = |position: usize| position > 0 && words.list[position - 1] == "not";
-    if let Some(phrase) = REFUSED.into_iter().find(|phrase| words.find(phrase).is_some_and(|at| !is_negated(at))) {
+    let is_used = |phrase: &str| words.find(phrase).is_some_and(|position| !is_negated(position));
+    if let Some(phrase) = REFUSED.into_iter().find(|phrase| is_used(phrase)) {
         // `SHARE MODE` itself is supported, so the error names only the option that follows it.
         return Err(unsupported(phrase.trim_start_matches("share mode ").to_ascii_uppercase()));
     }
@@ -153,10 +156,11 @@ fn longest_expression(words: &Words) -> usize {
             "(" => depth += 1,
             ")" => depth -= 1,
             "," if depth <= list_depth => count = 0,
-            // A clause begins a new expression. But the `FROM` in `a IS DISTINCT FROM b` begins no clause. To be safe,
-            // clause keywords never reset the count in a statement that has this operator.
+            // A keyword such as `FROM` ends the expression. But in `a IS DISTINCT FROM b`, the `FROM` is inside the
+            // expression. If the statement uses that operator anywhere, no keyword resets the count. The result may
+            // then be too high, but not too low.
             other if depth == 0 && CLAUSES.contains(&other) && words.find("distinct from").is_none() => count = 0,
-            // The literals in a list do not make the tree deeper.
+            // Commas and literals are not counted, because a long list such as `IN (1, 2, 3)` is not a deep tree.
             other if other == "," || other.starts_with(|first: char| first == '\'' || first.is_ascii_digit()) => {}
             _ => count += 1,
         }

@@ -6,14 +6,15 @@ use consistory_sql::{Engine, Script};
 const SETUP: &str = "CREATE TABLE t (k int PRIMARY KEY, v int); INSERT INTO t VALUES (1, 5);";
 
 /// Returns the statements after the setup, separated by ` | `. Each is written as `session@line text`, so `2@5 begin`
-/// is a `begin` of session 2 on line 5. A statement that the text assigns to no session gets an extra one, usually 3.
+/// is a `begin` of session 2 on line 5. A statement without a session runs in an extra session, usually session 3.
 #[track_caller]
 fn read(engine: Engine, text: &str) -> String {
     let script = Script::read(text, engine).expect(text);
-    let written = script
-        .statements()
-        .iter()
-        .filter_map(|statement| Some(format!("{}@{} {}", statement.client.0, statement.line?, statement.text)));
+    let written = script.statements().iter().filter_map(|statement| {
+        // Statements that are not in the text, such as implicit commits, have no line and are left out.
+        let line = statement.line?;
+        Some(format!("{}@{line} {}", statement.client.0, statement.text))
+    });
     written.collect::<Vec<_>>().join(" | ")
 }
 
@@ -115,7 +116,7 @@ fn a_prompt_may_name_its_session() {
     }
     // A line without a prompt stays in the last prompt's session, until an empty line.
     check("\nT1> begin;\ncommit;\nT2> begin;\n\ncommit;", "1@2 begin | 1@3 commit | 2@4 begin | 3@6 commit");
-    // If all prompts of `psql` have the same name, it is that of the database.
+    // Every prompt is `t1=#`, so `t1` is the name of the database and not of a session.
     check("\n-- T2\nt1=# begin;\n-- T1\nt1=# begin;", "2@3 begin | 1@5 begin");
 }
 
@@ -126,6 +127,7 @@ fn show_create_table_yields_its_table() {
         format!("+---+---+\n| Table | Create Table |\n+---+---+\n| b     | {create} |\n+---+---+\n1 row in set");
     let listed = format!("*** 1. row ***\n       Table: b\nCreate Table: {create}\n1 row in set");
     for result in [boxed, listed] {
+        // The result may stand alone, follow its command, or repeat a table that the text has already created.
         for before in ["", "mysql> show create table b\\G\n", &format!("{create};\nSHOW CREATE TABLE b;\n")] {
             let text = format!("{before}{result}\nT1: select n from b;");
             assert_eq!(read(Engine::MySql, &text), format!("1@{} select n from b", text.lines().count()));
@@ -217,10 +219,14 @@ fn prose_names_the_session_of_the_next_block() {
         let text = format!(
             "\n{first}\n```sql\nBEGIN\n```\n{second}\n```\nBEGIN;\n```\n```java\nrun(t1);\n```\nAnd:\n~~~\nCOMMIT\n~~~"
         );
-        // `first` and `second` each have this many extra lines. The first `BEGIN` moves down by the extra lines of
-        // `first`, and the later statements by the extra lines of both.
-        let extra = first.lines().count() - 1;
-        check(&text, &format!("1@{} BEGIN | 2@{} BEGIN | 2@{} COMMIT", 4 + extra, 8 + 2 * extra, 15 + 2 * extra));
+        // The statements are on lines 4, 8 and 15 if `first` and `second` have one line each. Any further lines move
+        // the statements down.
+        let first_shift = first.lines().count() - 1;
+        let later_shift = first_shift + second.lines().count() - 1;
+        check(
+            &text,
+            &format!("1@{} BEGIN | 2@{} BEGIN | 2@{} COMMIT", 4 + first_shift, 8 + later_shift, 15 + later_shift),
+        );
     }
 }
 

@@ -56,6 +56,7 @@ pub(super) struct Cursor {
     /// The key at which the scan has waited for a lock. The scan resumes at this key, so it misses any earlier keys
     /// that were inserted during the wait.
     pub(super) waited_at: Option<Key>,
+    /// Whether the scan has no more keys to look at.
     pub(super) has_ended: bool,
 }
 
@@ -65,8 +66,8 @@ pub(super) struct Found {
     pub(super) key: Key,
     /// The version whose values are used for sorting.
     pub(super) version: Version,
-    /// Whether `PostgreSQL` has recorded the read of this row for serializable snapshot isolation. `InnoDB` has nothing
-    /// to record, and always sets this to `true`.
+    /// Whether the read of this row has been recorded for serializable snapshot isolation. Only `PostgreSQL` records
+    /// reads. In `InnoDB`, this field is always `true`.
     pub(super) is_recorded: bool,
 }
 
@@ -84,17 +85,17 @@ pub(super) struct Execution {
     pub(super) found: VecDeque<Found>,
     /// The writes that remain to be done for the current row.
     pub(super) writes: VecDeque<Write>,
-    /// The number of rows that an `INSERT` has started to insert.
+    /// The number of rows that an `INSERT` has processed, including the current row.
     pub(super) inserted: usize,
-    /// The progress of an `INSERT` with its current row.
+    /// How far the insertion of the current row has got.
     pub(super) stage: Stage,
-    /// The ids that `MySQL` has reserved for the statement's remaining rows.
+    /// The `AUTO_INCREMENT` values that `MySQL` has reserved for the statement's remaining rows.
     pub(super) ids: core::ops::Range<i64>,
     /// The rows that the statement has read, written or deleted, including those that `OFFSET` leaves out.
     pub(super) rows: Vec<(Key, Row)>,
-    /// The number of rows that the client reports as affected.
+    /// The count of "affected rows" in the statement's result.
     pub(super) affected: usize,
-    /// For each key, the version on which the statement has tested its filter.
+    /// The version of each row that the statement has examined, whether or not the row matched the condition.
     pub(super) seen: Map<Key, Version>,
     pub(super) changes: Vec<Change>,
     /// Whether `SKIP LOCKED` has passed over a row.

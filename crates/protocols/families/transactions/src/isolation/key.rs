@@ -6,16 +6,17 @@ use core::fmt;
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Identifies an index. `table` is the table's position in the catalog, and `position` is the index's among that
-/// table's indexes. A table's first index holds the table's rows.
+/// Identifies an index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct IndexId {
+    /// The position of the index's table in the catalog.
     pub(super) table: usize,
+    /// The position of the index in its table's list of indexes. The index at position 0 holds the table's rows.
     pub(super) position: usize,
 }
 
 impl IndexId {
-    /// The rows of the first table.
+    /// The index that holds the rows of the first table.
     pub(super) const FIRST: Self = Self::rows_of(0);
 
     pub(super) const fn rows_of(table: usize) -> Self {
@@ -42,7 +43,8 @@ impl Key {
         Self { index, values: values.into_iter().collect() }
     }
 
-    /// Returns the key of a row in the first table, on which short statements such as `read x` operate.
+    /// Creates the key for a short statement. A short statement is the simulator's own notation, such as `read x`, and
+    /// always operates on the first table.
     pub(super) fn short(value: Value) -> Self {
         Self::new(IndexId::FIRST, [value])
     }
@@ -83,7 +85,8 @@ impl Key {
     }
 }
 
-/// The key of a short statement is hashed as its single value, so that the digests of released runs stay the same.
+/// For a key of the kind that `Key::short` creates, only the value is hashed, without the index. This keeps the
+/// digests of runs the same as in earlier releases.
 impl Hash for Key {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match &self.values[..] {
@@ -95,8 +98,12 @@ impl Hash for Key {
 
 impl fmt::Display for Key {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // The empty prefix comes before all keys.
+        if self.values.is_empty() {
+            return formatter.write_str("−∞");
+        }
         let values: Vec<String> = self.values.iter().map(Value::to_string).collect();
-        formatter.write_str(&if values.is_empty() { "−∞".to_owned() } else { values.join(",") })
+        formatter.write_str(&values.join(","))
     }
 }
 
@@ -128,7 +135,7 @@ impl Range {
     }
 
     pub(super) fn contains(&self, key: &Key) -> bool {
-        (&self.start..&self.end).contains(&key)
+        self.start <= *key && *key < self.end
     }
 
     pub(super) fn is_all(&self) -> bool {
@@ -147,7 +154,7 @@ impl Range {
     /// If the range is an equality search, returns the key or prefix that is searched for. The range then consists of
     /// exactly the keys that begin with this prefix.
     pub(super) fn point(&self) -> Option<&Key> {
-        (self.last().as_ref() == Some(&self.start)).then_some(&self.start)
+        if self.last()? == self.start { Some(&self.start) } else { None }
     }
 }
 
@@ -165,13 +172,13 @@ pub(super) fn union(ranges: Vec<Range>) -> Vec<Range> {
 }
 
 /// Intersects two sorted lists of disjoint ranges.
-pub(super) fn intersection(one: &[Range], other: &[Range]) -> Vec<Range> {
+pub(super) fn intersection(left: &[Range], right: &[Range]) -> Vec<Range> {
     let common = |one: &Range, other: &Range| {
         let start = Ord::max(&one.start, &other.start);
         let end = Ord::min(&one.end, &other.end);
         (start < end).then(|| Range { start: start.clone(), end: end.clone() })
     };
-    one.iter().flat_map(|one| other.iter().filter_map(move |other| common(one, other))).collect()
+    left.iter().flat_map(|one| right.iter().filter_map(move |other| common(one, other))).collect()
 }
 
 /// Returns the parts of `all` that are outside `ranges`, which must be sorted and disjoint.
@@ -199,6 +206,7 @@ impl fmt::Display for Range {
             return point.fmt(formatter);
         }
         match &self.start.values[..] {
+            // An exclusive lower bound is stored as the key followed by `Greatest`.
             [bound @ .., Value::Greatest] => write!(formatter, "{}<..", self.start.prefix(bound.len()))?,
             _ => write!(formatter, "{}..", self.start)?,
         }

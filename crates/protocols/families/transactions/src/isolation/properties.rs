@@ -1,7 +1,10 @@
 //! The guarantees of each level, the anomalies that weaker levels allow, and the monitor that checks both.
 //!
 //! Codes such as G1a are the anomalies' names in the cited papers. A source such as §13.3.4 is a section of
-//! `PostgreSQL`'s manual. The monitor also collects what the diagram shows, mostly in `Terminals`.
+//! `PostgreSQL`'s manual.
+//!
+//! The monitor also collects data for the diagram. Most of that data is in `Terminals`, the record of the clients'
+//! statements and their results. Such data is wrapped in [`Unhashed`], and is therefore reached through `.0`.
 
 use super::console::Trouble;
 use super::database::{Database, Event};
@@ -25,7 +28,7 @@ properties! { "isolation.property." {
     NO_DIRTY_WRITE = always "no-dirty-write" from "Adya 1999";
     /// From read committed on, no transaction reads another's uncommitted version.
     NO_DIRTY_READ = always "no-dirty-read" from "Adya 1999";
-    /// From repeatable read on, the plain reads of a transaction agree.
+    /// From repeatable read on, a transaction that reads a row twice with plain reads gets the same value.
     REPEATABLE_READS = always "repeatable-reads" from "Berenson 1995";
     /// No update is lost at serializable, or at `PostgreSQL`'s repeatable read.
     NO_LOST_UPDATE = always "no-lost-update" from "Berenson 1995";
@@ -83,13 +86,13 @@ pub struct Monitor {
     has_weaker_level: bool,
     /// The last committed writer and value of each key.
     committed: Map<Key, (TxnId, Option<Row>)>,
-    /// The last violation of each property.
+    /// The last violation of each property, by the property's number.
     pub(super) evidence: Unhashed<Map<u8, Evidence>>,
-    /// The greatest number of rows so far, for which the diagram has room.
+    /// The greatest number of rows so far, up to [`DIAGRAM_ROWS_MAX`]. The diagram reserves room for this many rows.
     pub(super) most_rows: Unhashed<usize>,
     /// The indexes whose locks the diagram has shown so far in the run.
     pub(super) locked_indexes: Unhashed<Set<IndexId>>,
-    /// Whether each of [`Trouble::ALL`] has happened.
+    /// For each kind of [`Trouble`], whether it has happened in the run. The index is the kind's discriminant.
     pub(super) troubles: Unhashed<[bool; 3]>,
     pub(super) terminals: Unhashed<Terminals>,
 }
@@ -113,10 +116,12 @@ impl Observer<Isolation> for Monitor {
                 Event::Aborted(txn, _) => self.observe_abort(*txn, report),
                 Event::Contended(contention) if !contention.cycle.is_empty() => {
                     report.reach(DEADLOCK);
-                    self.troubles.0[Trouble::Deadlock as usize] = true;
+                    self.record_trouble(Trouble::Deadlock);
                 }
+                // Two errors are not counted here. A deadlock is counted above, and `Error::Aborted` only says that the
+                // transaction had already been aborted.
                 Event::Responded(_, Some(error)) if !matches!(error, Error::Deadlock | Error::Aborted) => {
-                    self.troubles.0[Trouble::Abort as usize] = true;
+                    self.record_trouble(Trouble::Abort);
                 }
                 Event::LevelChanged(..)
                 | Event::Received(..)
@@ -127,8 +132,8 @@ impl Observer<Isolation> for Monitor {
             }
         }
         self.most_rows.0 = self.most_rows.0.max(database.store.rows().take(DIAGRAM_ROWS_MAX).count());
-        // The diagram draws no index for the locks of the setup transaction T0. Without tables from `CREATE TABLE`, it
-        // draws an index only for gap locks.
+        // Collect the indexes that the diagram draws in order to show their locks. The locks of T0 do not count, since
+        // that transaction only sets up the data. If no table comes from `CREATE TABLE`, only gap locks count.
         let has_sql_tables = !database.catalog.declared().is_empty();
         let is_drawn = |lock: &&Lock| {
             let is_from_setup = lock.owner == 0;
@@ -140,6 +145,11 @@ impl Observer<Isolation> for Monitor {
 }
 
 impl Monitor {
+    fn record_trouble(&mut self, trouble: Trouble) {
+        self.troubles.0[trouble as usize] = true;
+    }
+
+    /// Reports whether a property holds. If it does not, keeps the evidence for the diagram.
     fn check(&mut self, report: &mut MonitorReport, property: u8, holds: bool, evidence: &dyn Fn() -> Evidence) {
         report.check(property, holds, &[DATABASE]);
         if !holds {
@@ -150,10 +160,10 @@ impl Monitor {
     /// Reports an anomaly that was found without a dependency cycle.
     fn report_anomaly(&mut self, report: &mut MonitorReport, anomaly: u8) {
         report.reach(anomaly);
-        // No serial execution reads a value that was never committed. Other anomalies set this flag only once
-        // `observe_commit` finds a cycle.
+        // These two anomalies read a value that was never committed, which no serial execution does. With any other
+        // anomaly, the run counts as not serializable only when `observe_commit` finds a cycle.
         if matches!(anomaly, ABORTED_READ | INTERMEDIATE_READ) {
-            self.troubles.0[Trouble::NotSerializable as usize] = true;
+            self.record_trouble(Trouble::NotSerializable);
         }
         self.terminals.0.finding = Some(Finding::Anomaly(anomaly));
     }
@@ -243,20 +253,20 @@ impl Monitor {
         self.committed.extend(accesses.writes.iter().map(|(key, change)| (key.clone(), (txn, change.new.row.clone()))));
         let loses_update = accesses.loses_update;
         let cycle = self.graph.add(txn, accesses);
-        // Whether the reader of a read-write dependency has also written the key that it read.
-        let has_updated = |edge: &Edge| {
+        // A read-write dependency leads from the reader of a key to the transaction that has overwritten the key.
+        let has_reader_written_key = |edge: &Edge| {
             self.graph.committed.get(&edge.from).is_some_and(|reader| reader.writes.contains_key(&edge.key))
         };
-        self.terminals.0.has_lost_update |= loses_update && cycle.is_some();
         if let Some(cycle) = &cycle {
+            self.terminals.0.has_lost_update |= loses_update;
             self.terminals.0.has_update_after_stale_read =
-                cycle.iter().any(|edge| edge.dependency == Dependency::ReadWrite && has_updated(edge));
+                cycle.iter().any(|edge| edge.dependency == Dependency::ReadWrite && has_reader_written_key(edge));
         }
         if !self.has_weaker_level {
             report.check(SERIALIZABILITY, cycle.is_none(), &[DATABASE]);
         }
         if let Some(cycle) = cycle {
-            self.troubles.0[Trouble::NotSerializable as usize] = true;
+            self.record_trouble(Trouble::NotSerializable);
             let anomaly = anomalies::violated_property(&cycle, loses_update);
             let terminals = &mut self.terminals.0;
             report.reach(anomaly);

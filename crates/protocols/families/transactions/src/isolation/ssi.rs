@@ -20,9 +20,10 @@ use consistory_kernel::{Fact, Map, Set, trace};
 /// Here, each table is one page.
 const ROW_LOCKS_MAX: usize = 2;
 
-/// An outgoing conflict to a writer that has committed. These conflicts are ordered by the writer's commit.
+/// A conflict `pivot → out` whose writer, the transaction `out`, has committed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Out {
+    /// The number of the writer's commit. It is the first field, so the conflicts sort in the order of the commits.
     commit: u32,
     key: Key,
     writer: TxnId,
@@ -32,7 +33,7 @@ struct Out {
 /// as long as a concurrent transaction is open.
 ///
 /// The fields `versions`, `pages`, `tables` and `ranges` are the transaction's predicate locks. They record what it has
-/// read, and never block.
+/// read, and never block. A table is identified by its position in the catalog.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Member {
     snapshot: u32,
@@ -45,9 +46,9 @@ pub(super) struct Member {
     /// The tables whose whole page the transaction has locked, after reading more than [`ROW_LOCKS_MAX`] versions
     /// there. Such a lock covers existing rows, but not insertions.
     pub(super) pages: Set<usize>,
-    /// The tables that it has scanned without an index.
+    /// The tables that the transaction has scanned without an index.
     pub(super) tables: Set<usize>,
-    /// The ranges of indexes that it has searched.
+    /// The ranges of indexes that the transaction has searched.
     pub(super) ranges: Set<Range>,
     /// For each table, the number of the transaction's first statement that searched it.
     searched_at: Map<usize, u32>,
@@ -62,9 +63,13 @@ pub(super) struct Member {
 impl Member {
     /// Returns whether this transaction can have the role `in` of a dangerous structure that ends with `out`.
     fn can_start_structure(&self, out: &Out) -> bool {
-        // In the serial order, a read-only transaction comes at its snapshot, not at its commit.
-        let serial_position = |commit| if self.has_written { commit } else { self.snapshot };
-        let comes_after_out = self.commit.is_none_or(|commit| out.commit <= serial_position(commit));
+        // The transaction `out` must come first in the serial order.
+        let comes_after_out = match self.commit {
+            None => true,
+            Some(commit) if self.has_written => out.commit <= commit,
+            // A read-only transaction is ordered by its snapshot, not by its commit.
+            Some(_) => out.commit <= self.snapshot,
+        };
         !self.is_doomed && comes_after_out
     }
 }
@@ -86,6 +91,7 @@ impl Conflicts {
         }
     }
 
+    /// Forgets the transactions whose commits every open snapshot sees.
     pub(super) fn forget_before(&mut self, oldest_snapshot: u32) {
         self.0.retain(|_, member| member.commit.is_none_or(|commit| commit > oldest_snapshot));
     }
@@ -125,15 +131,19 @@ impl Conflicts {
         self.0.get_mut(&txn).expect("the transaction is serializable")
     }
 
-    /// Records the conflict of an open `pivot` with a committed writer. Returns the dangerous structure, if there is one.
+    /// Records a conflict from `pivot`, which is still running, to a writer that has committed. Returns the dangerous
+    /// structure that this conflict completes, if there is one.
     fn add_out(&mut self, pivot: TxnId, out: Out) -> Option<Event> {
         let first_out = &mut self.member(pivot).first_out;
         if first_out.as_ref().is_none_or(|first| out <= *first) {
             *first_out = Some(out.clone());
         }
         // Look for the structure's `in`: a transaction that has a conflict to the pivot.
-        let mut readers = self.0.iter().filter(|(_, reader)| reader.can_start_structure(&out));
-        let (reader, key) = readers.find_map(|(txn, reader)| Some((*txn, reader.writers.get(&pivot)?.clone())))?;
+        let mut candidates = self.0.iter().filter(|(_, member)| member.can_start_structure(&out));
+        let (reader, key) = candidates.find_map(|(txn, member)| {
+            let conflicting_key = member.writers.get(&pivot)?;
+            Some((*txn, conflicting_key.clone()))
+        })?;
         // Each of the two conflicts is given as reader, key and writer.
         Some(Event::Dangerous([(reader, key, pivot), (pivot, out.key, out.writer)]))
     }
@@ -175,7 +185,7 @@ impl Database {
         old: &Version,
     ) -> Result<(), Error> {
         let table = key.index.table;
-        // The writer's row lock takes the place of its predicate lock.
+        // The transaction now holds a row lock, so a real server drops the transaction's predicate lock on the version.
         let read_versions = self.conflicts.0.get_mut(&txn).and_then(|member| member.versions.get_mut(&table));
         if let Some(versions) = read_versions
             && cx.config().server_details
@@ -234,6 +244,7 @@ impl Database {
         let readers = member.readers.clone();
         trace!(cx, "ssi-commit");
         let open = self.conflicts.0.iter().filter(|(_, other)| other.commit.is_none() && !other.is_doomed);
+        // Each running transaction with a conflict to `txn` may be a pivot. List these with the conflicting keys.
         let mut pivots: Vec<_> =
             open.filter_map(|(pivot, other)| Some((*pivot, other.writers.get(&txn)?.clone()))).collect();
         if cx.config().server_details {
@@ -257,9 +268,10 @@ impl Database {
     /// `current`.
     fn add_conflict(&mut self, cx: &mut Cx<'_>, current: TxnId, conflict: (TxnId, Key, TxnId)) -> Result<(), Error> {
         let (reader, key, writer) = conflict.clone();
-        let live = |txn| self.conflicts.0.get(&txn).filter(|member| !member.is_doomed);
-        let (Some(reading), Some(writing)) = (live(reader), live(writer)) else { return Ok(()) };
-        if reader == writer || reading.writers.contains_key(&writer) {
+        let state_unless_doomed = |txn| self.conflicts.0.get(&txn).filter(|member| !member.is_doomed);
+        let Some(reader_state) = state_unless_doomed(reader) else { return Ok(()) };
+        let Some(writer_state) = state_unless_doomed(writer) else { return Ok(()) };
+        if reader == writer || reader_state.writers.contains_key(&writer) {
             return Ok(());
         }
         trace!(cx, "ssi-conflict", reader, writer);
@@ -267,14 +279,15 @@ impl Database {
             "isolation.conflicts",
             &[("reader", Fact::count(reader)), ("writer", Fact::count(writer)), ("key", key.fact())],
         );
-        let writer_commit = writing.commit;
-        let writers_out = writing.first_out.clone().filter(|out| reading.can_start_structure(out));
+        let writer_commit = writer_state.commit;
+        let conflict_from_writer = writer_state.first_out.clone().filter(|out| reader_state.can_start_structure(out));
         self.conflicts.member(reader).writers.insert(writer, key.clone());
         self.conflicts.member(writer).readers.push(reader);
         // The new conflict can complete a structure in two ways:
         // - `reader → writer → out`, where the writer is the pivot;
         // - `in → reader → writer`, where the reader is the pivot and the writer has committed.
-        let writer_as_pivot = writers_out.map(|out| Event::Dangerous([conflict, (writer, out.key, out.writer)]));
+        let writer_as_pivot =
+            conflict_from_writer.map(|out| Event::Dangerous([conflict, (writer, out.key, out.writer)]));
         let structure = match (writer_as_pivot, writer_commit) {
             (Some(structure), _) => Some(structure),
             (None, Some(commit)) => self.conflicts.add_out(reader, Out { commit, key, writer }),

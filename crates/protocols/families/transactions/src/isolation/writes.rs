@@ -14,7 +14,7 @@ use super::prepare::{Action, ResolvedAssignment};
 use super::store::Row;
 use super::{Cx, Engine};
 
-/// One write to an index. The entry of a secondary index has an empty row.
+/// One write to an index. An entry of a secondary index consists only of its key, so its [`Row`] is empty.
 #[derive(Clone, Debug, Hash)]
 pub(super) enum Write {
     Insert(Key, Row),
@@ -23,6 +23,7 @@ pub(super) enum Write {
     /// Deletes a locked row, or one of its entries.
     Delete {
         key: Key,
+        /// The row's new key, if the deletion is part of an update that changes the key.
         moved_to: Option<Key>,
     },
 }
@@ -88,7 +89,8 @@ impl Database {
         new.truncate(table.columns().len());
         // If the row has changed, set its `ON UPDATE CURRENT_TIMESTAMP` columns, except those that were assigned.
         if new.iter().zip(values).any(|(new, old)| !new.is_identical(old)) {
-            let now = Value::Time(Time::after_start(self.clock()));
+            let seconds_since_start = self.clock();
+            let now = Value::Time(Time::after_start(seconds_since_start));
             for (column, _) in table.columns().iter().enumerate().filter(|(_, definition)| definition.has_update_time) {
                 if assignments.iter().all(|assignment| assignment.column != column) {
                     // `store` needs a row number only for an error message, so any number will do.
@@ -112,8 +114,9 @@ impl Database {
         let table = execution.prepared.table.clone();
         // A row's key consists of its values in the primary key's columns. Without a primary key, a row has a hidden
         // key that never changes.
-        let has_primary_key = !table.key().columns.is_empty();
-        let new_key = if has_primary_key { table.key().prefix(&new) } else { key.clone() };
+        let primary_index = table.key();
+        let has_primary_key = !primary_index.columns.is_empty();
+        let new_key = if has_primary_key { primary_index.prefix(&new) } else { key.clone() };
         execution.rows.push((new_key.clone(), new.clone()));
         if cx.config().has_innodb_details() && new == *old {
             // `MySQL` skips an update that changes nothing. Report the update to the monitor anyway, since it can still
@@ -126,6 +129,7 @@ impl Database {
             });
             return Ok(false);
         }
+        // Whether the update changes any column of an index. `bits` turns the list of columns into a bit mask.
         let is_changed = |index: &Index| !old.agrees_with(&new, bits(&index.columns));
         if new_key == *key {
             self.write(cx, execution, Write::Replace(key.clone(), new.clone()))?;
@@ -140,7 +144,8 @@ impl Database {
         }
         if cx.config().has_postgres_details() && table.indexes.iter().any(is_changed) {
             // If any indexed column has changed, `PostgreSQL` gives the new version an entry in every index, even the
-            // unchanged ones.
+            // unchanged ones. Check these extra entries for conflicts. If the row's key has changed, there are none,
+            // because every index gets a new entry anyway.
             for index in table.indexes.iter().filter(|index| new_key == *key && !is_changed(index)) {
                 self.check_insertion(cx, execution.txn, &index.entry(key, &new))?;
             }
@@ -196,6 +201,7 @@ impl Database {
             None => self.check_insertion(cx, txn, &key)?,
         }
         let mut new = self.store.next_version(txn, row);
+        // The wrapper `Appended` only affects how the field is hashed.
         new.moved_to = Appended(moved_to);
         self.store.append(&key, new.clone());
         if key.index.holds_rows() {
@@ -209,8 +215,8 @@ impl Database {
 
     /// Returns the duplicate-key error for a new index entry that conflicts with an existing one.
     pub(super) fn duplicate(table: &Table, new: &Key, existing: &Key) -> Stop {
-        let index_position = new.index.position;
-        let index = &table.indexes[index_position];
+        let index = &table.indexes[new.index.position];
+        // The error shows the values in the indexed columns, joined by hyphens: `3-alice`.
         let values: Vec<String> = new.values[..index.columns.len()].iter().map(Value::to_string).collect();
         let error = Error::DuplicateKey {
             table: table.name().clone(),

@@ -1,8 +1,10 @@
 //! Statements in `InnoDB`: a plain read uses a read view, and every other statement locks and reads the latest rows.
 //!
-//! The model follows the `MySQL` manual's "`InnoDB` Locking and Transaction Model". Where the manual has no rule, it
-//! follows the source of `MySQL` 8. The module `scan` takes the locks of a search, and `unique` takes the locks of an
-//! insertion. `removal` moves the locks of an entry that leaves its index.
+//! The model follows the section "`InnoDB` Locking and Transaction Model" of the `MySQL` manual. Where the manual has
+//! no rule, the model follows the source code of `MySQL` 8.
+//!
+//! An "entry" is a record in an index. The module `scan` takes the locks of a search, and `unique` takes the locks of
+//! an insertion. `removal` moves the locks of an entry that is removed from its index.
 //!
 //! A lock [`Group`] stands for all of a transaction's locks that have the same kind, mode and index. The number of
 //! groups helps to choose the victim of a deadlock. The setting `server_details` makes the model follow a real server
@@ -48,8 +50,8 @@ impl Database {
             return self.insert(cx, execution, new);
         }
         trace!(cx, "my-scan");
-        let has_limit_zero = execution.reaches_limit(0);
-        if prepared.plan.ranges.is_empty() || has_limit_zero {
+        let limit_allows_no_rows = execution.reaches_limit(0);
+        if prepared.plan.ranges.is_empty() || limit_allows_no_rows {
             // The optimizer already knows that no row matches, so `InnoDB` does not even take a snapshot.
             return Ok(());
         }
@@ -68,8 +70,8 @@ impl Database {
         self.open[&txn].level == Level::Serializable && !self.open[&txn].is_autocommit
     }
 
-    /// Returns the victim of a deadlock: the first transaction with the least weight. A transaction's weight is the
-    /// number of its row changes plus the number of its lock groups.
+    /// Returns the victim of a deadlock: the transaction with the least weight. A transaction's weight is the number of
+    /// its row changes plus the number of its lock groups. In a tie, the victim is the earliest in `cycle`.
     pub(super) fn lightest(&self, cycle: &[TxnId]) -> TxnId {
         let weight = |txn: &TxnId| {
             let versions = self.store.rows().flat_map(|(_, chain)| chain);
@@ -111,8 +113,9 @@ impl Database {
 
     /// Returns the version that a dirty read finds through a secondary index.
     ///
-    /// A writer may have changed the row, and then have to wait for a lock before it can update the index. In that
-    /// case, a covering read (which needs only the index) returns the old version. Any other read misses the row.
+    /// A writer changes the row first and the index afterwards. If the writer waits for a lock in between, the index is
+    /// out of date. A covering read uses only the index, so it then returns the old version. Any other read misses the
+    /// row.
     fn indexed_version(&self, prepared: &Prepared, key: &Key) -> Option<&Version> {
         let index = &prepared.table.indexes[prepared.plan.index.position];
         let has_entry =
@@ -147,7 +150,7 @@ impl Database {
         }
     }
 
-    /// Returns `Stop::Wait` if a request has to wait.
+    /// Returns `Stop::Wait` if the request for `lock` has to wait. `group` is the lock group of that request.
     fn wait_for(&mut self, cx: &Cx<'_>, lock: Lock, group: Group) -> Result<(), Stop> {
         if !self.locks.must_wait(&lock) {
             return Ok(());
@@ -164,19 +167,21 @@ impl Database {
     /// If `keeps_lock` is `false`, the lock on the entry is released at once, unless the statement had to wait for it.
     fn lock_entry(&mut self, cx: &Cx<'_>, request: Request<'_>, keeps_lock: bool) -> Result<(), Stop> {
         let lock = request.lock();
+        // An uncommitted version can serve as an implicit lock. `InnoDB` first turns such a lock into an ordinary lock.
         self.locks.make_explicit(request.key);
-        // A gap lock never has to wait, so the gap is locked first.
+        // The model takes a next-key lock in two steps. It locks the gap first, because a gap lock is always granted.
         let is_new_gap =
             if request.kind == Kind::NextKey { self.grant_gap(cx, request.owner, request.key) } else { false };
-        let has_details = cx.config().server_details;
-        if has_details && is_new_gap && self.locks.must_wait(&lock) {
-            // In a real server, the gap and the entry form one request, so the gap lock waits with the entry's lock.
+        let server_details = cx.config().server_details;
+        if server_details && is_new_gap && self.locks.must_wait(&lock) {
+            // A real server locks the gap and the entry in a single step. To model that, the gap lock is marked as
+            // pending while the request waits for the entry.
             self.locks.mark_pending(request.owner, request.key);
         }
         self.wait_for(cx, lock.clone(), request.group())?;
         if !self.locks.holds(&lock) {
             self.locks.add_group(request.group());
-        } else if has_details && is_new_gap {
+        } else if server_details && is_new_gap {
             // The transaction has already locked the entry, so the request counts only as a gap lock.
             self.locks.add_group(Group { kind: Kind::Gap, ..request.group() });
         }

@@ -1,5 +1,5 @@
-//! The locks of an insertion, modelled on `row0ins.cc` in `InnoDB`: the locks of the duplicate check, and the insert
-//! intention lock.
+//! Takes the locks of an insertion: the locks of the duplicate check, and the insert intention lock. The model is
+//! `row0ins.cc` in `InnoDB`.
 //!
 //! The setting `server_details` makes the model follow a real server more closely.
 
@@ -54,18 +54,20 @@ impl Database {
 
     /// Checks for a duplicate in the index that holds the rows.
     fn check_row_key(&mut self, cx: &mut Cx<'_>, execution: &Execution, request: Request<'_>) -> Result<(), Stop> {
-        // A key that is not in the index normally needs no lock. But the statement may have waited for a shared lock
-        // on a row that was removed during the wait. Without `server_details`, the statement still gets that lock.
-        let completes_wait =
+        // A key that is not in the index needs no lock, with one exception. Suppose that the statement has waited for
+        // a shared lock on a row, and the row was removed meanwhile. If `server_details` is off, the statement still
+        // takes the lock that it has waited for.
+        let needs_lock_after_wait =
             !cx.config().server_details && request.mode == Mode::Shared && self.locks.is_awaited(&request.lock());
-        if !self.store.has_record(request.key) && !completes_wait {
+        if !self.store.has_record(request.key) && !needs_lock_after_wait {
             return Ok(());
         }
         trace!(cx, "my-duplicate");
         self.transaction(request.owner).checks_duplicates = true;
         self.lock_and_keep(cx, request)?;
         if self.store.is_live(request.key) {
-            return Err(Self::duplicate(&execution.prepared.table, request.key, request.key));
+            let existing_key = request.key;
+            return Err(Self::duplicate(&execution.prepared.table, request.key, existing_key));
         }
         Ok(())
     }
@@ -76,20 +78,20 @@ impl Database {
         let table = &execution.prepared.table;
         let Some(unique) = table.indexes[request.key.index.position].unique_part(request.key) else { return Ok(()) };
         let range = Range::with_prefix(unique);
-        let equal: Vec<Key> = self.store.records(&range).cloned().collect();
-        if equal.is_empty() {
+        let equal_entries: Vec<Key> = self.store.records(&range).cloned().collect();
+        if equal_entries.is_empty() {
             return Ok(());
         }
         trace!(cx, "my-duplicate");
         self.transaction(request.owner).checks_duplicates = true;
-        for key in &equal {
+        for key in &equal_entries {
             self.lock_and_keep(cx, Request { key, ..request })?;
             if self.store.is_live(key) {
                 return Err(Self::duplicate(table, request.key, key));
             }
         }
         let next = self.entry_from(&range.end);
-        // An exclusive check locks the following entry too, not only the gap before it.
+        // In shared mode, only the gap before the next entry is locked. In exclusive mode, that entry is locked too.
         if request.mode == Mode::Exclusive && !next.is_end() {
             return self.lock_and_keep(cx, Request { key: &next, ..request });
         }
@@ -116,6 +118,7 @@ impl Database {
         if !cx.config().server_details || is_contended() {
             return self.lock_and_keep(cx, request);
         }
+        // Versions are numbered by the store's count of writes.
         let next_version_number = self.store.writes + 1;
         self.locks.grant_implicit(lock, next_version_number);
         Ok(())

@@ -17,7 +17,7 @@ const PLAIN: [(&str, Kind); 5] = [
     ("date", Kind::Time { form: TimeForm::Date, digits: 0 }),
 ];
 
-/// A type of SQL. It displays as one word, such as `int`, `int-unsigned`, `varchar(8)`, `decimal(9,2)` or
+/// The SQL type of a column. It displays as one word, such as `int`, `int-unsigned`, `varchar(8)`, `decimal(9,2)` or
 /// `timestamp(0)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ColumnType(pub(crate) Kind);
@@ -115,8 +115,9 @@ impl ColumnType {
                 (least..least + value_count).contains(&(*number).into())
             }
             (Kind::Decimal { digits, .. }, Value::Decimal(number)) => {
-                // The mantissa is the number without its decimal point. Zero has no logarithm, and uses no digits.
-                let used_digits = number.mantissa().unsigned_abs().checked_ilog10().map_or(0, |exponent| exponent + 1);
+                // The mantissa is the number without its decimal point: 1250 for 12.50.
+                let mantissa = number.mantissa().unsigned_abs();
+                let used_digits = if mantissa == 0 { 0 } else { mantissa.ilog10() + 1 };
                 used_digits <= digits.into()
             }
             (Kind::Char(length) | Kind::Varchar(length), Value::Text(text)) => text.chars().count() <= length as usize,
@@ -125,15 +126,12 @@ impl ColumnType {
     }
 
     fn convert(self, value: &Value) -> Result<Value, Misfit> {
-        // The value as a decimal number. A text is parsed first.
-        let number = || {
-            let parsed = value.text().and_then(|text| Value::number(text.trim()));
-            parsed.as_ref().unwrap_or(value).decimal().ok_or(Misfit::Invalid)
-        };
+        let number = || to_decimal(value).ok_or(Misfit::Invalid);
         Ok(match self.0 {
             Kind::Integer { .. } if let Some(integer) = value.integer() => Value::Integer(integer),
             Kind::Integer { .. } => {
-                Value::Integer(rounded(number()?, 0).mantissa().try_into().map_err(|_| Misfit::TooLarge)?)
+                let whole_number = rounded(number()?, 0).mantissa();
+                Value::Integer(whole_number.try_into().map_err(|_| Misfit::TooLarge)?)
             }
             Kind::Decimal { scale, .. } => Value::Decimal(rounded(number()?, scale.into())),
             Kind::Numeric => Value::Decimal(number()?),
@@ -149,7 +147,16 @@ impl ColumnType {
     }
 }
 
-/// Rounds or pads a number to exactly `scale` digits after the point. Both engines round a half away from zero.
+/// Converts a number, or a text that spells a number, to a decimal.
+fn to_decimal(value: &Value) -> Option<Decimal> {
+    match value.text() {
+        Some(text) => Value::number(text.trim())?.decimal(),
+        None => value.decimal(),
+    }
+}
+
+/// Rounds or pads a number to exactly `scale` digits after the point. As in `PostgreSQL` and `MySQL`, a half is rounded
+/// away from zero.
 pub(super) fn rounded(number: Decimal, scale: u32) -> Decimal {
     let mut rounded = number.round_dp_with_strategy(scale, RoundingStrategy::MidpointAwayFromZero);
     rounded.rescale(scale);

@@ -1,6 +1,6 @@
 //! The statements that the database takes, as typed values.
 //!
-//! **Implementation detail** of the SQL reader (the crate `consistory-sql`), which builds these values. Scenarios and
+//! **Implementation detail** of the crate `consistory-sql`, which translates SQL into these values. Scenarios and
 //! links store statements as text. The module `print` writes one fixed spelling of SQL, and `parse` reads only that
 //! spelling, so a run needs no full SQL parser.
 
@@ -32,5 +32,5 @@ pub(super) use column_type::{Kind, Misfit};
 pub(super) use print::Spelling;
 pub(super) use time::{Time, TimeForm};
 
-/// The name of a table, a column or an index. Names match in any letter case.
+/// The name of a table, a column or an index. Names are case-insensitive.
 pub type Name = std::rc::Rc<str>;

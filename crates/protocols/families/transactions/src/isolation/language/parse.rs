@@ -1,8 +1,8 @@
 //! Reads the SQL that `print` writes.
 //!
 //! Every method returns `None` for a syntax error. [`Reader::skip`] takes a list of tokens separated by spaces, as in
-//! `count ( * )`, and consumes them only if they all come next. Calling `skip` inside `find` therefore consumes the
-//! first alternative that matches.
+//! `count ( * )`, and consumes them only if they all come next. To choose among alternatives, the methods call `skip`
+//! inside `Iterator::find`. That consumes only the first alternative that matches.
 
 use super::reader::Reader;
 use super::{
@@ -19,6 +19,7 @@ pub(super) fn statement(text: &str) -> Option<Statement> {
     } else if reader.skip("start transaction with consistent snapshot") {
         Statement::BeginWithSnapshot
     } else if reader.skip("select version ( )") {
+        // This spelling stands for any `SELECT` without a table.
         Statement::SelectConstant
     } else if reader.skip("select") {
         Statement::Query(reader.select()?.into())
@@ -54,13 +55,16 @@ impl Reader<'_> {
             "delete from" => Verb::Delete,
             "insert into" => Verb::Insert(self.insertion(None)?),
             "insert ignore into" => Verb::Insert(self.insertion(Some(OnConflict::Ignore))?),
-            _ => Verb::Insert(self.insertion(Some(OnConflict::Replace))?),
+            "replace into" => Verb::Insert(self.insertion(Some(OnConflict::Replace))?),
+            _ => return None,
         };
         let selection = if matches!(verb, Verb::Insert(_)) { Selection::default() } else { self.selection()? };
         let outputs = self.optional_clause("returning", |reader| reader.list(Self::output))?.unwrap_or_default();
         Some(Query { table, verb, selection: Selection { index, ..selection }, outputs, until: self.interruption() })
     }
 
+    /// Reads `UNTIL TIMEOUT` or `UNTIL CANCEL`, or returns `None` if neither follows. These clauses are the simulator's
+    /// own. They make a statement fail instead of waiting for a lock.
     fn interruption(&mut self) -> Option<Interruption> {
         Interruption::CLAUSES.into_iter().find(|(words, _)| self.skip(words)).map(|(_, interruption)| interruption)
     }
@@ -125,7 +129,7 @@ impl Reader<'_> {
         })
     }
 
-    /// Reads names in parentheses, if there are any.
+    /// Reads a list of names in parentheses. Returns an empty list if no parenthesis follows.
     fn names(&mut self) -> Option<Vec<Name>> {
         if self.is_next('(') { self.enclosed(Self::name) } else { Some(Vec::new()) }
     }
@@ -143,6 +147,8 @@ impl Reader<'_> {
         Some(Insertion { columns, rows, on_conflict })
     }
 
+    /// Reads `PostgreSQL`'s `ON CONFLICT` or `MySQL`'s `ON DUPLICATE KEY UPDATE`. With neither clause, a conflict makes
+    /// the statement fail.
     fn on_conflict(&mut self) -> Option<OnConflict> {
         let mut target = Vec::new();
         if self.skip("on conflict") {
@@ -154,6 +160,7 @@ impl Reader<'_> {
         } else if !self.skip("on duplicate key update") {
             return Some(OnConflict::Fail);
         }
+        // Both `DO UPDATE SET` and `ON DUPLICATE KEY UPDATE` continue with assignments.
         let assignments = self.assignments()?;
         Some(OnConflict::Update { target, assignments, condition: self.optional_clause("where", Self::expression)? })
     }
@@ -162,6 +169,7 @@ impl Reader<'_> {
         let mut table = TableDefinition::new(self.name()?);
         self.enclosed(|reader| reader.table_part(&mut table))?;
         table.first_id = self.optional_clause("auto_increment", Self::integer)?.unwrap_or(table.first_id);
+        // `SESSIONS` is the simulator's own clause. It gives the number of sessions in an imported SQL script.
         table.sessions = self.optional_clause("sessions", Self::integer)?.unwrap_or(0);
         Some(table)
     }

@@ -8,17 +8,18 @@ use crate::isolation::Level;
 use crate::isolation::short::{self, Insert, KeyType, Scan, Schema};
 use std::rc::Rc;
 
-/// What an isolation level is set for.
+/// The transactions to which a `SET` statement applies an isolation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Scope {
-    /// The current transaction in `PostgreSQL`, and the next one in `MySQL`.
+    /// `SET TRANSACTION`: the current transaction in `PostgreSQL`, and the next transaction in `MySQL`.
     Transaction,
-    /// The client's later transactions. In `PostgreSQL`, if a transaction is open, the level applies to that
-    /// transaction instead.
+    /// The client's later transactions. There is one exception: inside a transaction, `PostgreSQL` applies the level
+    /// only to that transaction.
     Session,
     /// `SET SESSION TRANSACTION`: the session in `MySQL`, but only the current transaction in `PostgreSQL`.
     SessionTransaction,
-    /// `SET SESSION CHARACTERISTICS`: the client's later transactions, unless the current transaction aborts.
+    /// `SET SESSION CHARACTERISTICS`: the client's later transactions. Inside a transaction, `PostgreSQL` discards the
+    /// change if that transaction aborts.
     Characteristics,
 }
 
@@ -45,7 +46,7 @@ pub enum Statement {
     Create(Rc<Schema>),
     /// `SET autocommit`.
     SetAutocommit(bool),
-    /// SQL on the rows of a table.
+    /// An SQL statement that reads or writes rows, such as `SELECT` or `UPDATE`.
     Query(Rc<Query>),
     /// `CREATE TABLE`.
     Define(Rc<TableDefinition>),
@@ -73,14 +74,16 @@ impl Statement {
         match self {
             Self::Scan(_) | Self::Insert(_) | Self::InsertSeveral(_) => self.to_string(),
             Self::Query(query) => {
-                query.text(Spelling::Sql) + &query.until.map(Interruption::clause).unwrap_or_default()
+                // The simulator's own clause `UNTIL TIMEOUT` or `UNTIL CANCEL` says how a wait for a lock ends.
+                let until_clause = query.until.map(Interruption::clause).unwrap_or_default();
+                query.text(Spelling::Sql) + &until_clause
             }
             _ => short::sql(self, &Schema::default()),
         }
     }
 
-    /// Returns whether the statement survives being written to a scenario and parsed again. A very long statement
-    /// may fail this test.
+    /// Returns whether the statement survives being written to a scenario and parsed again. The result can be
+    /// `false` for a very long statement.
     pub fn fits_in_scenario(&self) -> bool {
         Self::parse(&self.to_string()).as_ref() == Some(self)
     }
@@ -100,7 +103,7 @@ impl Statement {
         matches!(self, Self::Scan(_) | Self::Insert(_) | Self::InsertSeveral(_) | Self::Query(_))
     }
 
-    /// Returns the number of rows that the statement inserts at most.
+    /// Returns the greatest number of rows that the statement can insert.
     pub fn inserted_rows(&self) -> usize {
         match self {
             Self::Query(query) if let Verb::Insert(insertion) = &query.verb => insertion.rows.len(),
@@ -117,7 +120,7 @@ impl Statement {
         if let Self::Scan(scan) = self { Some(scan) } else { None }
     }
 
-    /// Returns the rows of a short statement that inserts.
+    /// Returns the rows that a short statement inserts. The list is empty for all other statements.
     pub(crate) fn inserts(&self) -> &[Insert] {
         match self {
             Self::Insert(insert) => core::slice::from_ref(insert),

@@ -46,7 +46,7 @@ impl Value {
 
     pub(crate) fn integer(&self) -> Option<i64> {
         match self {
-            Self::Boolean(holds) => Some((*holds).into()),
+            Self::Boolean(is_true) => Some((*is_true).into()),
             Self::Integer(number) => Some(*number),
             _ => None,
         }
@@ -65,7 +65,7 @@ impl Value {
         if self.is_null() { None } else { Some(*self != Self::Integer(0)) }
     }
 
-    /// Returns whether two values are equal even if the case of letters is taken into account.
+    /// Compares like `==`, but is case-sensitive even for [`Self::Caseless`] texts.
     pub(crate) fn is_identical(&self, other: &Self) -> bool {
         self == other && self.text() == other.text()
     }
@@ -83,7 +83,7 @@ impl Value {
 }
 
 /// Returns the sort key of a text when case is ignored. As in Unicode's collation, punctuation precedes digits and
-/// letters. The `bool` achieves that: it is `false` for punctuation, and `false` sorts first.
+/// letters. Each character is therefore paired with a flag that is `false` for punctuation, since `false` sorts first.
 fn caseless_sort_key(text: &str) -> impl Iterator<Item = (bool, char)> {
     text.chars().map(|character| (character.is_alphanumeric(), character.to_ascii_lowercase()))
 }
@@ -120,8 +120,9 @@ impl Eq for Value {}
 
 /// This hash is only used for the digest of a run, so equal values may hash differently.
 ///
-/// Digests must not change between releases, and released runs have eight-byte keys. A short text is therefore hashed
-/// as a [`kv::Key`]. `Null` is hashed as the least eight-byte key, and `Greatest` as the greatest.
+/// A digest must not change between releases. To keep existing digests valid, some values are hashed in the format of
+/// an eight-byte [`kv::Key`]: a text that fits into such a key, `Null` as the least key, and `Greatest` as the greatest
+/// key. An integer is hashed together with a tag for its type.
 impl Hash for Value {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self {
@@ -134,12 +135,12 @@ impl Hash for Value {
     }
 }
 
-/// Formats a value as a database client prints it. `{:+}` gives an integer its sign.
+/// Formats a value as a database client prints it. With `{:+}`, the integer 5 is written as `+5`.
 impl fmt::Display for Value {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Null => formatter.write_str("NULL"),
-            Self::Boolean(holds) => holds.fmt(formatter),
+            Self::Boolean(is_true) => is_true.fmt(formatter),
             Self::Integer(number) => number.fmt(formatter),
             Self::Decimal(number) => number.fmt(formatter),
             Self::Time(time) => time.fmt(formatter),

@@ -19,13 +19,15 @@ use super::{Cx, Level, Mutant, TxnId};
 impl Database {
     pub(super) fn execute_postgres(&mut self, cx: &mut Cx<'_>, execution: &mut Execution) -> Result<(), Stop> {
         let snapshot = self.query_snapshot(cx, execution.txn);
-        match &execution.prepared.clone().action {
+        let prepared = execution.prepared.clone();
+        match &prepared.action {
             Action::Insert(new) => self.insert(cx, execution, new),
             _ => self.scan(cx, execution, snapshot),
         }
     }
 
-    /// Returns the snapshot for a query. From its first query on, a serializable transaction is tracked for conflicts.
+    /// Returns the snapshot for a query. The first query of a serializable transaction also starts the tracking of the
+    /// transaction's conflicts.
     pub(super) fn query_snapshot(&mut self, cx: &mut Cx<'_>, txn: TxnId) -> Snapshot {
         let snapshot = self.snapshot(cx, txn);
         if self.open[&txn].level == Level::Serializable {
@@ -45,7 +47,10 @@ impl Database {
     /// until the first of these transactions ends.
     fn wait_for_row(&self, owner: TxnId, key: &Key, mode: Mode) -> Result<(), Stop> {
         match self.locks.blockers(&Lock::row(owner, key, mode)).first() {
-            Some(holder) => Err(Stop::Wait(Lock { owner, resource: Resource::End(*holder, key.clone()) })),
+            Some(holder) => {
+                let end_of_holder = Resource::End(*holder, key.clone());
+                Err(Stop::Wait(Lock { owner, resource: end_of_holder }))
+            }
             None => Ok(()),
         }
     }

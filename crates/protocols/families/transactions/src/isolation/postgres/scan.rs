@@ -30,15 +30,23 @@ fn is_scanned(prepared: &Prepared, key: &Key, version: &Version) -> bool {
     entry.is_some_and(|entry| prepared.plan.ranges.iter().any(|range| range.contains(&entry)))
 }
 
+/// If a version is the deletion by which an update has changed the row's key, returns the row's new key.
+fn moved_to(version: &Version) -> Option<&Key> {
+    version.moved_to.0.as_ref()
+}
+
 impl Database {
     pub(super) fn scan(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, snapshot: Snapshot) -> Result<(), Stop> {
         let prepared = execution.prepared.clone();
         trace!(cx, "pg-scan");
+        // Statements are numbered in the order in which the server receives them.
         let statement_number = self.received.0;
         self.conflicts.lock_plan(cx, execution.txn, &prepared, statement_number);
         let assigned: Vec<usize> = prepared.action.assignments().iter().map(|assignment| assignment.column).collect();
+        // `bits` turns a list of columns into a bit mask.
         let updates_key = (bits(&assigned) & bits(&prepared.table.key().columns)) != 0;
-        // A scan in key order visits one key at a time. Any other scan first finds all its rows.
+        // A simple scan of the primary index visits one key at a time, in key order. Any other scan first finds all its
+        // rows.
         let is_in_key_order = !cx.config().server_details
             && prepared.plan.index.holds_rows()
             && prepared.order.is_empty()
@@ -65,7 +73,11 @@ impl Database {
     fn find_next_key(&self, execution: &mut Execution) {
         let after_last_key = execution.cursor.done.as_ref().map(Key::after);
         let next = execution.prepared.plan.ranges.iter().find_map(|range| {
-            let start = after_last_key.as_ref().map_or(&range.start, |after| after.max(&range.start));
+            // Skip the part of the range that has already been scanned.
+            let start = match &after_last_key {
+                Some(position) if *position > range.start => position,
+                _ => &range.start,
+            };
             self.store.keys(&Range { start: start.clone(), end: range.end.clone() }).next()
         });
         execution.cursor.has_ended = next.is_none();
@@ -81,11 +93,13 @@ impl Database {
     /// stores a new version, and so moves the row to the end of that order.
     fn find_all(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, snapshot: Snapshot) -> Result<(), Error> {
         let prepared = execution.prepared.clone();
-        // If the index provides the order for `ORDER BY`, a real server stops reading at the `LIMIT`. To model that, a
-        // lazy scan only queues the rows here. `visit` later filters each row and records its read.
+        // If the index provides the order for `ORDER BY`, a real server stops reading at the `LIMIT`. Such a scan is
+        // called "lazy". For a lazy scan, this function only queues the rows. `visit` later filters each row and
+        // records its read.
         let is_lazy = prepared.limit.is_some() && prepared.plan.is_ordered && !prepared.order.is_empty();
-        let all = [Range::all(prepared.table.key().id)];
-        let ranges = if prepared.plan.index.holds_rows() { &prepared.plan.ranges[..] } else { &all };
+        // A scan of a secondary index may lead to any row of the table.
+        let whole_table = [Range::all(prepared.table.key().id)];
+        let ranges = if prepared.plan.index.holds_rows() { &prepared.plan.ranges[..] } else { &whole_table };
         let keys: Vec<Key> = ranges.iter().flat_map(|range| self.store.keys(range)).cloned().collect();
         for key in keys {
             let chain = self.store.chain(&key).to_vec();
@@ -124,8 +138,9 @@ impl Database {
         Ok(())
     }
 
-    /// Records the conflicts of a sequential scan with insertions that are waiting. `PostgreSQL` stores a new row
-    /// before it checks the row's keys, so the scan meets such rows although no index has them yet.
+    /// Records the conflicts between a sequential scan and any `INSERT` that is waiting for another transaction.
+    /// `PostgreSQL` stores a new row before it checks the row's keys. The scan therefore meets the row of a waiting
+    /// `INSERT`, although the row is in no index yet.
     fn meet_unindexed_rows(&mut self, cx: &mut Cx<'_>, execution: &Execution) -> Result<(), Error> {
         let prepared = &execution.prepared;
         if prepared.plan.uses_index(prepared) {
@@ -195,10 +210,11 @@ impl Database {
         found: &Found,
     ) -> Result<(), Stop> {
         // The key may have had several rows. Look up the history that contains the found version. Version numbers only
-        // grow, so this is the first history that reaches the found version's number.
+        // grow, so the right history is the first that does not end before the found version.
         let contains_found =
             |history: &&[Version]| history.last().is_some_and(|last| last.number >= found.version.number);
-        let mut history = histories_in(self.store.chain(&found.key)).find(contains_found).unwrap_or_default().to_vec();
+        let chain = self.store.chain(&found.key);
+        let mut history = histories_in(chain).find(contains_found).unwrap_or_default().to_vec();
         // A statement does not see its own writes.
         history.retain(|version| version.writer != execution.txn || version.number < execution.first_write);
         let visible = history.iter().rposition(|version| snapshot.sees(version));
@@ -252,7 +268,7 @@ impl Database {
         if newer.is_some() {
             trace!(cx, "pg-first-updater");
             let successor = &later_versions[0];
-            let is_deleted = successor.row.is_none() && successor.moved_to.0.is_none();
+            let is_deleted = successor.row.is_none() && moved_to(successor).is_none();
             let is_write = !execution.prepared.action.is_read();
             Self::allow_newer(cx, execution)
                 .map_err(|error| if is_deleted && is_write { Error::ConcurrentDelete } else { error })?;
@@ -260,17 +276,15 @@ impl Database {
         }
         let mut key = key.clone();
         let mut version = newer.unwrap_or(visible).clone();
-        // If updates have changed the row's key, follow the row to its current key.
+        // An update that changes the row's key leaves a deletion, whose `moved_to` is the new key. Follow such
+        // deletions to the row's current key.
         while let Some(new_key) = version.moved_to.0.take() {
             execution.seen.insert(key, version.clone());
-            let later = self
-                .store
-                .chain(&new_key)
-                .iter()
-                .filter(|later| later.number > version.number && later.commit.is_some());
-            let later: Vec<Version> = later.cloned().collect();
+            let is_committed_after_move = |other: &&Version| other.number > version.number && other.commit.is_some();
+            let versions_after_move: Vec<Version> =
+                self.store.chain(&new_key).iter().filter(is_committed_after_move).cloned().collect();
             // The first history among these versions belongs to the moved row. Continue with that row's last version.
-            if let Some([.., last]) = histories_in(&later).next() {
+            if let Some([.., last]) = histories_in(&versions_after_move).next() {
                 version = last.clone();
             }
             key = new_key;

@@ -66,6 +66,7 @@ impl Plan {
     pub(super) fn choose(prepared: &Prepared, hint: Option<&Name>, config: &Config) -> Result<Self, Error> {
         let table = &prepared.table;
         let mut candidates: Vec<(Merit, Self)> = Vec::new();
+        // An `INSERT` does not search for rows, so no index is a candidate.
         let searchable = if prepared.action.is_insert() { &[] } else { &table.indexes[..] };
         for index in searchable {
             let plan = Self::through(prepared, index, config);
@@ -82,13 +83,15 @@ impl Plan {
             return Err(Error::refused(format!("FORCE INDEX ({name})")));
         }
         let useful_count = candidates.iter().filter(|(merit, _)| merit.is_search || merit.saves_sort).count();
-        // Take the index with the greatest merit. In a tie, the first index wins, whereas `max_by_key` would take the
-        // last.
+        // Take the index with the greatest merit. In a tie, the first index must win. `max_by_key` would return the
+        // last, so this takes the minimum in reverse order.
         let best = candidates.into_iter().min_by_key(|(merit, _)| Reverse(*merit));
         // If no index has any merit, scan the rows themselves.
         let Some((merit, plan)) = best.filter(|(merit, _)| *merit != Merit::default()) else {
             return Ok(Self::through(prepared, table.key(), config));
         };
+        // Decide whether a real optimiser would surely choose the same index. The choice is obvious if no other index
+        // competes, and the plan either scans the primary index or searches for a single value.
         let is_single_equality = matches!(&plan.ranges[..], [only] if only.point().is_some());
         let is_obvious = useful_count <= 1 && (plan.index.holds_rows() || is_single_equality);
         let is_certain = hint.is_some() || merit.is_empty || merit.is_unique_search || is_obvious;
@@ -108,6 +111,7 @@ impl Plan {
     /// Creates the plan that uses a given index.
     fn through(prepared: &Prepared, index: &Index, config: &Config) -> Self {
         let table = &prepared.table;
+        // In `MySQL`, a secondary index is ordered by its own columns and then by the primary key's columns.
         let columns = if config.engine == Engine::MySql { table.order_of(index) } else { index.columns.clone() };
         let mut ranges = prepared.filter.ranges_in(table, index, config.engine);
         if config.has_postgres_details() && prepared.filter.has_conflicting_equalities() {
@@ -120,8 +124,12 @@ impl Plan {
         let ordering_columns: &[usize] = if ignores_index_order { &[] } else { &columns };
         let direction = direction(prepared, ordering_columns);
         let is_descending = direction == Some(Direction::Descending);
-        // Sets of columns are bit masks.
-        let has_all_used_columns = || (prepared.column_mask() & !bits(&columns)) == 0;
+        let has_all_used_columns = || {
+            // These sets of columns are bit masks.
+            let used_columns = prepared.column_mask();
+            let missing_columns = used_columns & !bits(&columns);
+            missing_columns == 0
+        };
         if is_descending {
             ranges.reverse();
         }
@@ -141,15 +149,16 @@ impl Plan {
 
     fn merit(&self, prepared: &Prepared, index: &Index, config: &Config) -> Merit {
         // The number of leading columns that have the same value throughout a range.
-        let equal_length = |range: &Range| match range.point() {
+        let fixed_column_count = |range: &Range| match range.point() {
             Some(point) => point.values.len(),
             None => range.start.values.iter().zip(&*range.end.values).take_while(|(start, end)| start == end).count(),
         };
         let is_unique = |range: &Range| range.point().is_some_and(|point| index.unique_part(point).is_some());
-        let equalities = self.ranges.iter().map(equal_length).min().unwrap_or(0);
+        let equalities = self.ranges.iter().map(fixed_column_count).min().unwrap_or(0);
         // Avoiding a sort counts only with a `LIMIT`, or for the primary index of `PostgreSQL`.
         let is_postgres_primary = config.engine == Engine::Postgres && index.id.holds_rows();
         let prefers_index_order = prepared.limit.is_some() || is_postgres_primary;
+        // A plan without any ranges also counts as a unique search.
         let is_unique_search = self.ranges.iter().all(is_unique);
         let is_search = self.is_search();
         Merit {
@@ -185,10 +194,11 @@ fn direction(prepared: &Prepared, columns: &[usize]) -> Option<Direction> {
         }
         let term_direction = if term.is_descending { Direction::Descending } else { Direction::Ascending };
         // The terms must follow the index's columns, and must all have the direction of the first term.
-        let first_direction = *direction.get_or_insert(term_direction);
-        if remaining.next() != Some(column) || term_direction != first_direction {
+        let changes_direction = direction.is_some_and(|earlier| earlier != term_direction);
+        if remaining.next() != Some(column) || changes_direction {
             return None;
         }
+        direction = Some(term_direction);
     }
     Some(direction.unwrap_or(Direction::Ascending))
 }

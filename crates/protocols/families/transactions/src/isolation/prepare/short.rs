@@ -28,12 +28,19 @@ pub(super) fn prepare(statement: &Statement, table: &Rc<Table>, engine: Engine) 
 fn prepare_scan(scan: &Scan, table: &Rc<Table>, columns: [usize; 2], engine: Engine) -> Prepared {
     let [key_column, value_column] = columns;
     // A short statement numbers the key 0 and the value 1. This renumbers them to their positions in the table.
-    let on_table = |expression: &Expression| expression.with_fields(&|field| Expression::Field(columns[field]));
+    let with_table_positions =
+        |expression: &Expression| expression.with_fields(&|field| Expression::Field(columns[field]));
     let action = match (&scan.action, scan.action.new_value()) {
         (_, Some(new_value)) => {
-            // Adding 0 makes the statement fail if the new value is a text, which the column would otherwise convert.
-            let sum = Expression::binary(on_table(&new_value), Operator::Add, Expression::Literal(Value::Integer(0)));
+            // The statement must fail if the new value is a text. The column alone would convert a text such as '5' to
+            // a number. So assign `new_value + 0`, which fails for a text.
+            let sum = Expression::binary(
+                with_table_positions(&new_value),
+                Operator::Add,
+                Expression::Literal(Value::Integer(0)),
+            );
             // In `MySQL`, arithmetic on an unsigned column fails if its result is negative.
+            // `column_mask` is a bit mask of the columns that the expression uses.
             let is_unsigned = engine == Engine::MySql
                 && table.columns()[value_column].column_type.is_unsigned()
                 && has_bit(sum.column_mask(), value_column);
@@ -44,13 +51,17 @@ fn prepare_scan(scan: &Scan, table: &Rc<Table>, columns: [usize; 2], engine: Eng
         (short::Action::Delete, _) => Action::Delete,
         _ => Action::Read,
     };
-    let keys = scan.keys.range(&|end| table.collated(key_column, end));
-    let filter = Filter::new(table, keys, scan.condition.as_ref().map(on_table));
+    // If the key column ignores case, the bounds of the range must ignore case too.
+    let with_collation = |bound: &Value| table.collated(key_column, bound);
+    let keys = scan.keys.range(&with_collation);
+    let filter = Filter::new(table, keys, scan.condition.as_ref().map(with_table_positions));
     let mut prepared = Prepared::unplanned(table, action, filter);
-    let default_output = if prepared.is_single() { short::Output::Values } else { short::Output::Rows };
+    let names_one_row = prepared.is_single();
+    let default_output = if names_one_row { short::Output::Values } else { short::Output::Rows };
     let field = |column| Output::Value(Expression::Field(column));
     if prepared.action.is_read() {
-        prepared.outputs = match scan.output.0.unwrap_or(default_output) {
+        let requested_output = scan.output.0;
+        prepared.outputs = match requested_output.unwrap_or(default_output) {
             short::Output::Rows => vec![field(key_column), field(value_column)],
             short::Output::Keys => vec![field(key_column)],
             short::Output::Values => vec![field(value_column)],
@@ -77,9 +88,11 @@ fn prepare_inserts(
         rows.push(row);
     }
     let new = if inserts.iter().any(|insert| insert.is_upsert) {
-        // Assign the proposed value. The proposed row's fields are numbered after the existing row's fields.
+        // If the key exists, the upsert overwrites the row's value with the new value. In such an assignment, fields 0
+        // and 1 refer to the existing row, and fields 2 and 3 refer to the new row.
         let assignments =
             vec![ResolvedAssignment { column: value_column, value: Expression::Field(COLUMN_COUNT + value_column) }];
+        // The `arbiters` are the indexes in which a duplicate causes this update instead of an error.
         let primary_index = 0;
         NewRows { rows, resolution: Resolution::Update { assignments, condition: None }, arbiters: vec![primary_index] }
     } else {

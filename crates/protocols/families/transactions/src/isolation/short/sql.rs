@@ -9,22 +9,21 @@ use consistory_kernel::ChoiceEnum;
 
 pub(crate) fn sql(statement: &Statement, schema: &Schema) -> String {
     let table = &schema.table;
-    let level_clause =
-        |level: &Level| format!("ISOLATION LEVEL {}", level.choice().name.replace('-', " ").to_ascii_uppercase());
     match statement {
-        Statement::Begin(Some(chosen)) => format!("BEGIN {}", level_clause(chosen)),
+        Statement::Begin(Some(level)) => format!("BEGIN {}", level_clause(*level)),
         Statement::Begin(None) | Statement::Commit | Statement::Rollback => statement.to_string().to_ascii_uppercase(),
-        Statement::SetLevel(Scope::Transaction, chosen) => format!("SET TRANSACTION {}", level_clause(chosen)),
-        Statement::SetLevel(Scope::Session | Scope::SessionTransaction, chosen) => {
-            format!("SET SESSION TRANSACTION {}", level_clause(chosen))
+        Statement::SetLevel(Scope::Transaction, level) => format!("SET TRANSACTION {}", level_clause(*level)),
+        Statement::SetLevel(Scope::Session | Scope::SessionTransaction, level) => {
+            format!("SET SESSION TRANSACTION {}", level_clause(*level))
         }
-        Statement::SetLevel(Scope::Characteristics, chosen) => {
-            format!("SET SESSION CHARACTERISTICS AS TRANSACTION {}", level_clause(chosen))
+        Statement::SetLevel(Scope::Characteristics, level) => {
+            format!("SET SESSION CHARACTERISTICS AS TRANSACTION {}", level_clause(*level))
         }
         Statement::SetAutocommit(is_on) => format!("SET autocommit={}", u8::from(*is_on)),
         // `CREATE TABLE` uses the schema that it creates, not the schema that was passed.
         Statement::Create(new_schema) => create_sql(new_schema),
         Statement::Insert(_) | Statement::InsertSeveral(_) => {
+            // `in_order` puts the key and the value into the order of the table's columns.
             let row_text = |row: &Insert| schema.in_order(literal(&row.key), row.value.to_string()).join(",");
             let rows: Vec<String> = statement.inserts().iter().map(row_text).collect();
             let verb = if statement.inserts()[0].is_upsert { "UPSERT" } else { "INSERT" };
@@ -37,9 +36,16 @@ pub(crate) fn sql(statement: &Statement, schema: &Schema) -> String {
     }
 }
 
+fn level_clause(level: Level) -> String {
+    // `read-committed` becomes `READ COMMITTED`.
+    let name = level.choice().name;
+    format!("ISOLATION LEVEL {}", name.replace('-', " ").to_ascii_uppercase())
+}
+
 fn create_sql(schema: &Schema) -> String {
     let Schema { table, key, value, .. } = schema;
-    let [key_type, value_type] = match schema.types.0 {
+    let declared_types = schema.types.0;
+    let [key_type, value_type] = match declared_types {
         // `int-unsigned` becomes `int unsigned`.
         Some(types) => types.map(|declared| declared.to_string().replace('-', " ")),
         None => [schema.key_type_name(), "int"].map(str::to_owned),
@@ -48,9 +54,12 @@ fn create_sql(schema: &Schema) -> String {
     format!("CREATE TABLE {table} ({})", columns.join(", "))
 }
 
-/// Writes a statement as SQL that both engines accept, which excludes `UPSERT`. An upsert becomes an `INSERT` if it has
-/// only created rows (`has_created_rows`), and otherwise an `UPDATE`. An upsert of several rows that are
-/// not all new has no such equivalent, and keeps its short notation.
+/// Like [`sql`], but avoids `UPSERT`, which neither `PostgreSQL` nor `MySQL` accepts. `has_created_rows` says whether
+/// all rows of the upsert were new.
+///
+/// - If all rows were new, the upsert is written as an `INSERT`.
+/// - Otherwise, an upsert of one row is written as an `UPDATE`.
+/// - Any other upsert keeps its short notation.
 pub(crate) fn portable_sql(statement: &Statement, schema: &Schema, has_created_rows: bool) -> String {
     let Schema { table, key, value, .. } = schema;
     match statement.inserts() {
@@ -64,7 +73,8 @@ pub(crate) fn portable_sql(statement: &Statement, schema: &Schema, has_created_r
 fn scan_sql(scan: &Scan, schema: &Schema) -> String {
     let Schema { table, key, value, .. } = schema;
     let filter = where_clause(scan, schema);
-    let columns = match scan.output.0 {
+    let requested_output = scan.output.0;
+    let columns = match requested_output {
         Some(Output::Rows) => "*",
         Some(Output::Keys) => key,
         Some(Output::Values) | None => value,

@@ -4,7 +4,7 @@ use consistory_protocols::{AnySpec, ConsensusProperty, SPECS};
 
 /// Returns the requirements of consensus that a protocol checks, such as agreement. The list is sorted.
 fn checked_requirements(spec: &AnySpec) -> Vec<ConsensusProperty> {
-    // A property's `part` is the requirement that the property stands for.
+    // If a property checks a requirement of consensus, its field `part` names that requirement.
     let mut requirements: Vec<ConsensusProperty> =
         spec.properties.iter().filter_map(|property| property.part).collect();
     requirements.sort();

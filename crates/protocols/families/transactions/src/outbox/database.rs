@@ -22,13 +22,15 @@ impl Database {
         database
     }
 
+    /// Commits a write. `tables` says whether the transaction writes the row, the outbox or both.
     pub(super) fn on_commit(&mut self, cx: &mut Cx<'_>, event: Event, tables: Tables) {
         trace!(cx, "commit", event.key.fact(), event.value);
         trace!(cx, "is-new-write");
         // With the deliberate bug `InsertLate`, the row and the event are written by two transactions with the same id.
         // The first has already stored the id, so the second must not be mistaken for a repeated request.
         let is_late_insert = tables == Tables::Outbox && cx.has_mutant(Mutant::InsertLate);
-        if !self.durable.ids.get(event.id) || is_late_insert {
+        let is_repeated = self.durable.ids.get(event.id);
+        if !is_repeated || is_late_insert {
             trace!(cx, "write");
             cx.apply_and_persist(&mut self.durable, Record::Commit(event, tables));
             if tables.has_row() {
@@ -69,7 +71,7 @@ impl Database {
         }
     }
 
-    /// Passes on an event that has just been inserted, unless it must wait for earlier ones.
+    /// Sends a newly inserted event to the relay, unless earlier events are still in the outbox.
     fn announce(&self, cx: &mut Cx<'_>, event: Event) {
         cx.note("outbox.inserts", &event.facts());
         trace!(cx, "is-first", self.durable.outbox.len());

@@ -4,7 +4,7 @@ use consistory_kernel::{Chunks, Fact, Map, ProcessId};
 use consistory_protocol_api::blocks::kv::Key;
 use core::fmt;
 
-/// Identifies a client's request. The event of a write has the id of the write's request.
+/// Identifies a client's request. A write's event has the same id as the request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Id {
     pub(super) client: ProcessId,

@@ -34,7 +34,7 @@ const BROKER: ProcessId = ProcessId(2);
 const CONSUMER: ProcessId = ProcessId(3);
 const SERVICE: ProcessId = ProcessId(4);
 
-/// The source of the properties and rules.
+/// The article that is cited for the properties and rules.
 const SOURCE: &str = "Morling 2019";
 
 type Cx<'a> = consistory_kernel::Cx<'a, Outbox>;
@@ -49,7 +49,7 @@ enum Strategy {
     CommitPublish,
     PublishCommit,
     Outbox,
-    /// An outbox, and a consumer that skips the events that it has applied.
+    /// An outbox, and a consumer that skips any event that it has already applied.
     OutboxIdempotent,
 }
 
@@ -66,7 +66,7 @@ choices! { Strategy {
 pub struct Config {
     #[parameter(fixed, choice, default = Strategy::OutboxIdempotent)]
     strategy: Strategy,
-    /// The number of the broker's logs.
+    /// The number of the broker's partitions. Each partition is a separate log.
     #[parameter(fixed, number = 1..=3, default = 1)]
     partitions: u32,
     /// The time after which every node repeats an unanswered request, in microseconds.
@@ -111,7 +111,8 @@ impl Protocol for Outbox {
     type Mutant = Mutant;
     type Monitor = properties::Monitor;
 
-    /// Clients contact only the service. The service has the greatest id, so its id is the number of other nodes.
+    /// Clients contact only the service, so all other nodes are the back end. Their ids run from 0 up to the service's
+    /// id, so the service's id is also their count.
     const BACK_END_NODES: u16 = SERVICE.0;
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 

@@ -8,6 +8,7 @@ use consistory_protocol_api::oracle::{FinalState, OracleError, require};
 
 pub(super) fn check(state: &FinalState<'_, Outbox>) -> Result<(), OracleError> {
     let [committed, applied] = [DATABASE, CONSUMER].map(|id| state.disk(id).map(history_by_key));
+    // Each string names the requirement in the error message.
     require(committed == applied, "equality of the commits and the applied events of each key")?;
     require(state.disk(DATABASE).is_some_and(|disk| disk.outbox.is_empty()), "emptying of the outbox")?;
     state.require_model(Model::Linearizable)

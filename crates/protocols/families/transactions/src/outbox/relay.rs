@@ -1,4 +1,4 @@
-//! The relay, which publishes the events of the outbox and then has them deleted.
+//! The relay, which publishes the events of the outbox and then asks the database to delete them.
 
 use super::event::{Event, Id};
 use super::message::Message;
@@ -9,7 +9,8 @@ use consistory_kernel::{Map, trace};
 /// The state of the relay.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Relay {
-    /// The events that the broker has not acknowledged. A delayed `Change` can add one that has left the outbox.
+    /// The events that the broker has not acknowledged yet. A `Change` message can arrive late, so this may include an
+    /// event that the database has already deleted from the outbox.
     pub(super) pending: Map<Id, Event>,
 }
 

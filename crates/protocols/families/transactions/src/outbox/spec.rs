@@ -1,8 +1,9 @@
 //! The [`Spec`] implementation: metadata, default setup, metrics and scenario conditions.
 
+use super::event::Event;
 use super::properties::Findings;
 use super::{BROKER, CONSUMER, Config, DATABASE, Mutant, Outbox, SERVICE, oracle, properties};
-use consistory_kernel::{Setup, World};
+use consistory_kernel::{Map, Setup, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
@@ -12,6 +13,14 @@ use consistory_scene::Placement;
 
 pub(super) fn findings(world: &World<Outbox>) -> &Findings {
     &world.monitor().findings.0
+}
+
+/// Returns the rows that a node has stored, or `None` if no node has this name.
+fn rows_on_disk<'a>(world: &'a World<Outbox>, node_name: &str) -> Option<&'a Map<Key, Event>> {
+    // With a count of zero, the parser rejects the names of clients.
+    let client_count = 0;
+    let node = names_of(world).parse(client_count, node_name)?;
+    Some(&world.disk(node)?.rows)
 }
 
 impl Spec for Outbox {
@@ -24,9 +33,10 @@ impl Spec for Outbox {
         KeySetting::new("ignore-key").label("outbox.key.ignore-key").lesson_only(),
     ];
     const KEY_METRICS: &'static [&'static str] = &["commits", "applied"];
-    /// The number of nodes other than the service. That equals the service's id, which is the greatest.
+    /// All nodes except the service. Their ids run from 0 up to the service's id, so that id is also their count.
     const CONTROL_NODES: u16 = SERVICE.0;
     const NODES_MAX: u16 = SERVICE.0 + 1;
+    /// The operations that the model checker tries. `#` stands for a value that is unique in the run.
     const EXPLORED_OPERATIONS: &'static [&'static str] = &["write x #"];
     const FIGURES: &'static [LiveMetric<Self>] = &[
         ("outbox.metric.commits", |world| Some(world.disk(DATABASE)?.history.len() as u64)),
@@ -40,8 +50,8 @@ impl Spec for Outbox {
         ("outbox.metric.longest_delay_ms", |world| findings(world).longest_delay),
     ];
 
-    /// Clients do not retry, because a retry would hide the problem by completing some of the dual writes that a crash
-    /// has interrupted.
+    /// With `sticky_setup`, clients do not retry. A retry could complete a dual write that a crash has interrupted, and
+    /// would thus hide the problem.
     fn defaults() -> Setup<Self> {
         sticky_setup(Self::NODES_MAX, Config::default())
     }
@@ -52,6 +62,7 @@ impl Spec for Outbox {
     }
 
     fn setting_notes(_: u16, _: &Config, notes: &mut SettingNotes) {
+        // The nodes never read the time, so a jump of a clock has no effect.
         notes.ignore_clock_jumps();
     }
 
@@ -60,22 +71,20 @@ impl Spec for Outbox {
     }
 
     fn place(world: &World<Self>) -> Placement {
+        // A single row with all nodes is drawn as a ring.
         Placement::Rows(vec![world.node_count()])
     }
 
-    /// Supports `stores db x` (the node has a row `x`) and `stores consumer x 1` (that row has the value 1). They look
-    /// at the disk, so they also work while the node is down.
+    /// Supports `stores db x` (the node has a row `x`) and `stores consumer x 1` (that row has the value 1). Both
+    /// conditions look at the disk, so they also work while the node is down.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        // Gives `None` if the node or the key is invalid, and `Some(None)` if the node has no such row.
-        let stored = |node, key| {
-            // Only the name of a node is accepted.
-            let client_count = 0;
-            let rows = &world.disk(names_of(world).parse(client_count, node)?)?.rows;
-            Some(rows.get(&Key::parse(key)?).map(|row| row.value))
-        };
         match *words {
-            ["stores", node, key] => Some(stored(node, key)?.is_some()),
-            ["stores", node, key, value] => Some(stored(node, key)? == Some(value.parse().ok()?)),
+            ["stores", node, key] => Some(rows_on_disk(world, node)?.contains_key(&Key::parse(key)?)),
+            ["stores", node, key, value] => {
+                let row = rows_on_disk(world, node)?.get(&Key::parse(key)?);
+                let expected: i64 = value.parse().ok()?;
+                Some(row.is_some_and(|row| row.value == expected))
+            }
             _ => None,
         }
     }

@@ -63,7 +63,8 @@ impl Render for Outbox {
     const OPTIONAL_DETAILS: &'static [&'static str] = &[diagram::RELAY_NAME];
 
     fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        Some(diagram::diagram(cx.world, !cx.hides(diagram::RELAY_NAME)))
+        let shows_relay = !cx.hides(diagram::RELAY_NAME);
+        Some(diagram::diagram(cx.world, shows_relay))
     }
 
     fn message_label(_: &World<Self>, message: &Message) -> Option<Text> {
@@ -97,6 +98,7 @@ impl Render for Outbox {
     fn board(world: &World<Self>) -> Option<Board> {
         let mut board = replica_table::board("outbox.says.board", world.node_count(), &|id| {
             let rows = world.disk(id).into_iter().flat_map(|disk| disk.rows.values());
+            // A row is stored as the event that last wrote it.
             rows.map(|row| (row.key, Cell::new(row.value.to_string(), tone(*row), id_text(*row)))).collect()
         });
         board.rows.retain(|(id, _)| matches!(*id, DATABASE | CONSUMER));
@@ -104,7 +106,7 @@ impl Render for Outbox {
     }
 }
 
-/// Returns the colour of an event, which is that of its value.
+/// Returns the colour of an event. Events with the same value have the same colour.
 pub(super) fn tone(event: Event) -> Tone {
     Tone::nth(event.value.unsigned_abs())
 }
@@ -115,7 +117,7 @@ pub(super) fn id_text(event: Event) -> Text {
         .with("serial", Arg::Number(event.id.serial.into()))
 }
 
-/// Returns a text with the argument `event`.
+/// Returns the text with the translation key `key`, and fills in its placeholder `event`.
 pub(super) fn event_text(key: &'static str, event: Event) -> Text {
     Text::key(key).with("event", Arg::Plain(event.to_string()))
 }

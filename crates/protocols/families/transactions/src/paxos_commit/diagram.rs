@@ -1,7 +1,10 @@
-//! The diagram: the rounds between the manager, the RMs and the acceptors. The acceptors' cards show the votes.
+//! The diagram: the rounds between the transaction manager, the RMs and the acceptors. The acceptors' cards show the
+//! votes.
 //!
 //! An RM (resource manager) is a participant. Each RM's vote is decided by its own instance of Paxos, and is "chosen"
 //! once a majority of the acceptors has accepted it. A "seat" is the chip for one RM on an acceptor's card.
+//!
+//! A [`Focus`] is the transaction that the diagram shows. A [`Doubt`] says why an RM does not know the decision.
 
 use super::ballot::{Accepted, Ballot, Value, Votes};
 use super::message::{Message, MessageKind};
@@ -77,24 +80,26 @@ impl CommitDiagram for PaxosCommit {
     }
 
     fn blocked_on(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Arg> {
-        doubt_of(focus, id)?.is_blocked.then_some(Arg::Word("paxos-commit.diagram.majority"))
+        let doubt = doubt_of(focus, id)?;
+        doubt.is_blocked.then_some(Arg::Word("paxos-commit.diagram.majority"))
     }
 
     fn doubt(focus: &Focus<'_, Self>) -> Option<Doubt> {
         doubt_of(focus, *focus.in_doubt().first()?)
     }
 
+    /// Returns a bracket around the acceptors that have accepted every vote chosen so far, if they form a quorum.
     fn quorum(focus: &Focus<'_, Self>) -> Option<Bracket> {
         let roles = roles(focus.world);
         let chosen = chosen(focus, roles);
-        let holds_chosen = |id: &ProcessId| {
+        let has_accepted_all_chosen = |id: &ProcessId| {
             let (accepted, _) = acceptor_state(focus, *id);
             let has_accepted = |(rm, value): (&ProcessId, &Value)| {
                 accepted.get(rm).is_some_and(|(_ballot, accepted_value)| accepted_value == value)
             };
             !chosen.is_empty() && chosen.iter().all(has_accepted)
         };
-        let mut members: Vec<ProcessId> = roles.acceptors().filter(holds_chosen).collect();
+        let mut members: Vec<ProcessId> = roles.acceptors().filter(has_accepted_all_chosen).collect();
         // A bracket without members is not drawn.
         if members.len() < usize::from(roles.quorum()) {
             members.clear();
@@ -137,6 +142,7 @@ fn acceptor_state(focus: &Focus<'_, PaxosCommit>, id: ProcessId) -> (Accepted, V
     if let Some(state) = focus.world.node(id).and_then(|node| node.ballots.get(&focus.txn?)) {
         return (state.accepted.clone(), state.pending.clone());
     }
+    // The acceptor is down, or does not have the transaction in memory. Rebuild its state from its log.
     let mut accepted = Accepted::new();
     for record in focus.records(id) {
         if let Record::Accepted { ballot, votes, .. } = record {
@@ -154,7 +160,7 @@ fn seats(focus: &Focus<'_, PaxosCommit>, id: ProcessId) -> Vec<Chip> {
     if accepted.is_empty() && pending.is_empty() {
         return vec![Chip::from(Text::key("paxos-commit.diagram.acceptor")).tone(Tone::Muted)];
     }
-    let full_seat = |rm| match (accepted.get(&rm), pending.get(&rm)) {
+    let seat_with_symbol = |rm| match (accepted.get(&rm), pending.get(&rm)) {
         (Some(&(ballot, value)), _) => {
             let chip = vote_chip("paxos-commit.diagram.accepted", rm, ballot, value);
             if chosen.get(&rm) == Some(&value) { chip.solid() } else { chip.tinted() }
@@ -169,9 +175,9 @@ fn seats(focus: &Focus<'_, PaxosCommit>, id: ProcessId) -> Vec<Chip> {
         if is_prepared && has_room_for_names {
             // If the seat is too narrow for the RM's name and the tick, drop the tick. The colour still shows the vote.
             let name_only = plain_text(Arg::Process(rm));
-            full_seat(rm).or_shorter(name_only)
+            seat_with_symbol(rm).or_shorter(name_only)
         } else {
-            full_seat(rm)
+            seat_with_symbol(rm)
         }
     };
     focus.members.nodes().map(seat_of).collect()
@@ -198,7 +204,8 @@ fn doubt_of(focus: &Focus<'_, PaxosCommit>, rm: ProcessId) -> Option<Doubt> {
     let roles = roles(world);
     let chosen = chosen(focus, roles);
     let reachable = || nodes(world).filter(move |id| focus.reaches(rm, *id));
-    // An informant is a node within reach that knows the decision. An RM asks only the candidates for leadership.
+    // An informant is a reachable node that knows the decision. It only helps if it can become leader, because an RM
+    // asks no other nodes for the decision.
     if let Some(informant) = focus.informant(rm).filter(|(id, _)| roles.is_candidate(*id)) {
         return Some(Doubt::uninformed(informant));
     }
@@ -252,8 +259,8 @@ pub(super) fn message_label(world: &World<PaxosCommit>, message: &Message) -> Te
     }
 }
 
-/// Summarises the votes in a ballot's message by naming the RMs that have voted to abort or, if there are none, those
-/// that are prepared. The message's symbol in the figure tells the two cases apart.
+/// Summarises the votes in a message. If any RMs have voted to abort, the text names those RMs. Otherwise it names the
+/// prepared RMs. The text does not say which case applies, because the symbol that is drawn for the message shows that.
 fn votes_text(world: &World<PaxosCommit>, votes: &Votes) -> Text {
     // `Aborted` sorts after `Prepared`, so the maximum is `Aborted` if any RM has voted to abort.
     let Some(value) = votes.values().max() else { return Text::key("paxos-commit.diagram.no_votes") };
@@ -269,6 +276,7 @@ pub(super) fn violation(world: &World<PaxosCommit>, violation: &Violation) -> Op
     let alert = match violation.property {
         properties::INSTANCE_AGREEMENT => {
             const CHOSEN: &str = "paxos-commit.conflict.chosen";
+            // The monitor has recorded the RM for which both values were chosen, and the acceptors of each value.
             let (rm, accepted_prepared, accepted_aborted) = instances.disagreement.0?;
             let [prepared, aborted] =
                 [accepted_prepared, accepted_aborted].map(|acceptors| names(world, &acceptors.to_vec()));
@@ -280,11 +288,12 @@ pub(super) fn violation(world: &World<PaxosCommit>, violation: &Violation) -> Op
             )
         }
         properties::PROMISE_KEPT => {
+            // An acceptor has taken part in `ballot`, although it had promised the higher ballot `promised`.
             let (ballot, promised) = instances.broken_promise.0?;
             let argument = |ballot| Arg::Text(Box::new(ballot_text(ballot)));
             let sentence = node_text("paxos-commit.diagram.broken_promise", *violation.nodes.first()?);
             let sentence = sentence.with("ballot", argument(ballot)).with("promised", argument(promised));
-            // The two strings name the sentence's arguments that hold the conflicting ballots.
+            // `broken_promise` looks up the two ballots in the sentence, by the names of these arguments.
             broken_promise(Alert::new(sentence), "promised", "ballot")
         }
         _ => return evidence::violation(world, violation),

@@ -1,19 +1,23 @@
 //! The timeouts of elections and transactions, which double with each failure if the parameter `backoff` is on.
+//!
+//! Timeouts are measured in "ticks", which are heartbeat intervals. Both kinds of timeout start at [`ABANDON_TICKS`].
 
 use super::{ABANDON_TICKS, Config};
 use consistory_kernel::{Map, ProcessId};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 
-/// The longest timeout, as a multiple of the lease's duration. A shard only works if its lease is longer than a round
-/// trip, and a request takes two round trips. This timeout is therefore always long enough.
+/// The longest timeout, as a multiple of the lease's duration.
+///
+/// A request takes two round trips. In a working shard, a round trip is shorter than the lease. A request therefore
+/// takes less than two lease durations, which is well within this limit.
 const TIMEOUT_LEASES_MAX: u64 = 4;
 
 /// How often a server has doubled each of its timeouts.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Backoff {
     election: u8,
-    /// The doublings of the transaction timeout, for each client. With a shared count, one client's fast transactions
-    /// would keep resetting the timeout that another client's slow transaction needs.
+    /// The doublings of the transaction timeout, for each client. If all clients shared a count, one client's fast
+    /// transactions would keep resetting the timeout that another client's slow transaction needs.
     requests: Map<ProcessId, u8>,
 }
 
@@ -44,12 +48,12 @@ impl Backoff {
         }
     }
 
-    /// Returns the number of heartbeats for which a leader waits for its lease.
+    /// Returns the election timeout in ticks. A leader steps down if it has had no lease for this long.
     pub(super) fn election_ticks(&self, config: &Config) -> u32 {
         timeout_ticks(config, self.election)
     }
 
-    /// Returns the number of heartbeats after which a client's transaction is abandoned.
+    /// Returns the number of ticks after which a client's transaction is abandoned.
     pub(super) fn request_ticks(&self, config: &Config, client: ProcessId) -> u32 {
         timeout_ticks(config, self.requests.get(&client).copied().unwrap_or(0))
     }

@@ -21,9 +21,12 @@ const UNANSWERED_MAX: usize = 32;
 /// A response that a server waits for, and that can time out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Wait {
+    /// A response to one attempt of a read-write transaction.
     Attempt(TxnId),
+    /// A response to a read.
     Read(ReadId),
-    /// The votes of an election in this term, or the lease votes for the new leader's first lease.
+    /// The votes in this term. A candidate waits for the votes that elect it, and a leader waits for the votes that
+    /// grant it a lease.
     Term(u32),
 }
 
@@ -38,9 +41,10 @@ pub(super) enum Subject {
 struct Timeouts {
     /// The term of a shard's last lease, or the serial number of a client's last successful transaction.
     last_success: u32,
-    /// The timeouts since that success which have had no response yet, each with its server.
+    /// The waits that have timed out since the last success, and whose responses have not arrived yet. Each wait is
+    /// paired with the server that was waiting.
     unanswered: VecDeque<(ProcessId, Wait)>,
-    /// The number of timeouts since that success whose response has arrived late.
+    /// The number of premature timeouts since the last success.
     premature: u32,
 }
 
@@ -63,6 +67,7 @@ impl Wait {
 impl Stalls {
     pub(super) fn observe(&mut self, observation: &Observation<'_, Spanner>) {
         let Some(node) = observation.node() else { return };
+        // The server that has just taken a step.
         let server = observation.changed;
         if node.has_lease() {
             self.succeed(Subject::Shard(node.shard), node.durable.term);

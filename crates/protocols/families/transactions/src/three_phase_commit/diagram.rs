@@ -1,7 +1,7 @@
-//! The diagram: the three phases and the termination protocol, between the lanes of the processes.
+//! The diagram: the messages of the three phases and of the termination protocol, with a lane for each process.
 //!
-//! A process's "UP set" has the processes that it believes to be running. After a total failure, the processes that are
-//! in every UP set may have failed last, and the others must wait for them to recover.
+//! A process's "UP set" is the set of processes that it believes to be running. After a total failure, a process that
+//! is in every UP set may have been the last to fail. The other processes must wait for that process to recover.
 //!
 //! A [`Focus`] is the transaction that the diagram shows, and a node's "part" is its state in that transaction. A
 //! [`Doubt`] says why a participant does not know the decision, and an "informant" is a reachable node that knows it.
@@ -86,15 +86,15 @@ impl CommitDiagram for ThreePhaseCommit {
     }
 
     fn blocked_on(focus: &Focus<'_, Self>, id: ProcessId) -> Option<Arg> {
-        let missing = last_to_fail(focus, id)?;
+        let missing = unreachable_last_to_fail(focus, id)?;
         let is_blocked = !missing.is_empty() && focus.informant(id).is_none() && Self::doubt(focus)?.is_blocked;
         is_blocked.then(|| names(focus.world, &missing.to_vec()))
     }
 
     fn doubt(focus: &Focus<'_, Self>) -> Option<Doubt> {
         let waiting: Vec<_> = focus.in_doubt().into_iter().filter_map(|id| Some((id, focus.part(id)?))).collect();
-        // The diagram describes only one of the waiting participants. Participants that have not failed come first.
-        // Among equals, a participant without an informant comes first. In the key, `false` sorts before `true`.
+        // The diagram describes only one of the waiting participants. It prefers a participant that has not failed,
+        // and secondly a participant without an informant. The minimum does that, since `false` is less than `true`.
         let &(waiter, part) = waiting.iter().min_by_key(|(id, part)| {
             let has_informant = focus.informant(*id).is_some();
             (part.has_failed, has_informant)
@@ -104,7 +104,9 @@ impl CommitDiagram for ThreePhaseCommit {
         let coordinators = reachable.nodes().filter_map(|id| Some((id, focus.part(id)?.lead.as_ref()?)));
         if let Some((id, coordinator_state)) = coordinators.last() {
             let (key, missing) = match coordinator_state {
-                CoordinatorState::Votes(yes) => ("transaction.diagram.missing_votes", focus.members - *yes),
+                CoordinatorState::Votes(yes_voters) => {
+                    ("transaction.diagram.missing_votes", focus.members - *yes_voters)
+                }
                 CoordinatorState::Acks { waiting } => ("three-phase-commit.diagram.missing_acks", *waiting),
                 CoordinatorState::States { waiting, .. } => ("three-phase-commit.diagram.missing_states", *waiting),
             };
@@ -117,7 +119,7 @@ impl CommitDiagram for ThreePhaseCommit {
             let cause = Text::key("three-phase-commit.diagram.electing").with("node", Arg::Process(part.coordinator));
             return Some(Doubt::transient(cause));
         }
-        let missing = last_to_fail(focus, waiter)?;
+        let missing = unreachable_last_to_fail(focus, waiter)?;
         if missing.is_empty() {
             return Some(Doubt::transient(Text::key("three-phase-commit.diagram.recovering")));
         }
@@ -137,7 +139,7 @@ impl CommitDiagram for ThreePhaseCommit {
                 seat(member, "✓").tone(Phase::PreCommit.tone()).solid()
             }
         };
-        // A coordinator that is also a participant keeps showing its stored value.
+        // If the coordinator is also a participant, its card shows the data that it stores instead of the chips.
         let is_participant = focus.placement.has(id);
         // The card keeps showing the votes until the first acknowledgement arrives.
         let has_any_ack = *waiting != focus.members;
@@ -156,7 +158,7 @@ impl CommitDiagram for ThreePhaseCommit {
 
 /// Returns the processes that may have failed last, and that `id` cannot reach. A process may have failed last if it is
 /// in the UP set of every node that `id` can reach.
-fn last_to_fail(focus: &Focus<'_, ThreePhaseCommit>, id: ProcessId) -> Option<NodeSet> {
+fn unreachable_last_to_fail(focus: &Focus<'_, ThreePhaseCommit>, id: ProcessId) -> Option<NodeSet> {
     let reachable: NodeSet = nodes(focus.world).filter(|other| focus.reaches(id, *other)).collect();
     let up_sets = reachable.nodes().filter_map(|other| focus.part(other)).map(|part| part.up);
     let in_every_up_set = up_sets.fold(focus.part(id)?.up, |common, up| common & up);

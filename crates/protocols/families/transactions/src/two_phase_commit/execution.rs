@@ -15,7 +15,7 @@ impl CommitProtocol for TwoPhaseCommit {
     type Part = ParticipantTxn;
     type Ended = Ended;
 
-    // Defines the members of this trait that are the same for all commit protocols.
+    // Defines the items of this trait that are the same for all commit protocols.
     execution_members!();
 
     fn accepts_late_work(cx: &Cx<'_, Self>) -> bool {
@@ -26,6 +26,7 @@ impl CommitProtocol for TwoPhaseCommit {
     fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
         ExecutionConfig {
             placement: config.placement(nodes),
+            // The "holder" is the participant that stores the transaction's first key.
             is_executed_by_holder: config.begin(nodes) == Begin::Participant,
             work_timeout: config.work_timeout,
             lock_timeout: config.lock_timeout,

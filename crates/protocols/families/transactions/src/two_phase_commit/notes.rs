@@ -1,5 +1,6 @@
 //! The ids of the notes that the diagram looks for. A note is an entry that a node adds to the run's journal.
 
+/// A participant wrongly aborts on a timeout, although it has voted yes and does not know the decision.
 pub(super) const ABORTS_IN_DOUBT: &str = "two-phase-commit.aborts_in_doubt";
 pub(super) const DECIDES_COMMIT: &str = "two-phase-commit.decides.commit";
 /// The coordinator aborts, because a participant voted no.
@@ -20,4 +21,5 @@ pub(super) const VOTED: &str = "two-phase-commit.voted";
 pub(super) const VOTES_LOST: &str = "two-phase-commit.votes.lost";
 pub(super) const VOTES_READ_ONLY: &str = "two-phase-commit.votes.read_only";
 pub(super) const VOTES_YES: &str = "two-phase-commit.votes.yes";
+/// A participant wrongly votes yes without first forcing a prepared record to its log.
 pub(super) const VOTES_YES_UNLOGGED: &str = "two-phase-commit.votes.yes.unlogged";

@@ -1,9 +1,9 @@
 //! Scales the tests' loops over seeds, scenarios, sizes and languages by one setting.
 //!
-//! **Implementation detail** of the tests. The environment variable `CONSISTORY_TEST_PERCENT`, from 1 to 100, is the
-//! percentage of each loop's cases that run. These cases are the "sample". It is the same in every run, and has at
-//! least one case. All cases run if the variable is not set, or if `UPDATE_EXPECT` makes the tests rewrite their
-//! expected files.
+//! **Implementation detail** of the tests. The environment variable `CONSISTORY_TEST_PERCENT` is a percentage from
+//! 1 to 100. Each loop runs only that percentage of its cases, called the "sample". The sample is the same in every
+//! run, and has at least one case. All cases run if the variable is not set, or if `UPDATE_EXPECT` makes the tests
+//! rewrite their expected files.
 
 #![forbid(unsafe_code)]
 
@@ -27,8 +27,9 @@ pub fn is_complete() -> bool {
 
 /// Returns how many of `all` seeds, runs or states to try.
 pub fn count<N: TryInto<u64> + TryFrom<u64>>(all: N) -> N {
-    let sampled = all.try_into().ok().and_then(|all| N::try_from(SHARE.count(all)).ok());
-    sampled.expect("a count is not negative")
+    let all: Option<u64> = all.try_into().ok();
+    let sampled = all.map(|all| SHARE.count(all));
+    sampled.and_then(|count| N::try_from(count).ok()).expect("a count is not negative")
 }
 
 /// Returns evenly spaced items, beginning with the first.
@@ -66,12 +67,11 @@ impl Share {
         let is_selected = |index: u64| {
             // `index - turn`, wrapped around into `0..length`.
             let shifted = (index + length - turn as u64 % length) % length;
-            // Each item adds `count` to a running total. An item is selected if the total has just reached or passed a
-            // multiple of `length`. For 3 of 10 items, the totals are 0, 3, 6, 9, 12 and so on. The totals 0, 12 and 21
-            // select the items 0, 4 and 7.
-            let total = shifted * count;
-            let excess_over_multiple = total % length;
-            excess_over_multiple < count
+            // The ideal positions are `length / count` apart, and each is rounded up to an item. For 3 of 10 items, the
+            // positions 0, 3.33 and 6.67 select the items 0, 4 and 7. So an item is selected if it lies less than one
+            // item past an ideal position. To avoid fractions, all distances are multiplied by `count`.
+            let distance_past_ideal = (shifted * count) % length;
+            distance_past_ideal < count
         };
         (0..).zip(items).filter(|(index, _)| is_selected(*index)).map(|(_, item)| item).collect()
     }

@@ -15,10 +15,10 @@ impl Scene {
             let names: Vec<&str> = ids.iter().filter_map(|id| self.name(*id).map(String::as_str)).collect();
             Arg::Plain(names.join(", "))
         };
-        let side = |(number, ids): (i64, &Vec<ProcessId>)| {
+        let describe_side = |(number, ids): (i64, &Vec<ProcessId>)| {
             Text::key("figure.side").with("number", Arg::Number(number)).with("members", name_list(ids))
         };
-        let mut lines: Vec<Text> = (1..).zip(&sides).map(side).collect();
+        let mut lines: Vec<Text> = (1..).zip(&sides).map(describe_side).collect();
         let clients = self.clients.iter().map(|client| client.id);
         let on_no_side: Vec<ProcessId> = clients.filter(|id| sides.iter().all(|side| !side.contains(id))).collect();
         if !sides.is_empty() && !on_no_side.is_empty() {
@@ -29,11 +29,11 @@ impl Scene {
 }
 
 impl Message {
-    /// Returns a line for each message in flight that says what it is and what will become of it. If there are too
-    /// many, routine messages are left out first, and a final line says how many were left out.
+    /// Returns a line for each message in flight. The line says what the message is and what will become of it. If
+    /// there are too many messages, routine messages are left out first, and a final line says how many were left out.
     pub fn describe_all(messages: &[Self]) -> Vec<Text> {
         let mut pending: Vec<&Self> = messages.iter().filter(|message| message.delivery == Delivery::Pending).collect();
-        // Move the routine messages to the end.
+        // Move the routine messages to the end: `false` sorts before `true`.
         pending.sort_by_key(|message| message.is_routine);
         let mut lines: Vec<Text> = pending.iter().take(LISTED_MAX).map(|message| message.describe()).collect();
         if pending.len() > LISTED_MAX {

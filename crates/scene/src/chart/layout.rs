@@ -42,7 +42,7 @@ const NAME_LINES_MAX: usize = 4;
 /// The space between two entries in a line of the legend.
 const LEGEND_GAP: f64 = 2.5 * GAP;
 
-/// All of a chart except its marks and symbols.
+/// The titles, the axes and the legend's texts of a chart. The data and the legend's symbols are drawn elsewhere.
 pub(super) struct Layout {
     width: f64,
     /// The height of the parts that have been added so far. The next part is placed below them.
@@ -74,7 +74,8 @@ impl Layout {
         self.height += 2.0 * GAP;
         let top = self.height;
         let usual_height = (self.width * ASPECT_RATIO).clamp(PLANE_HEIGHT_MIN, PLANE_HEIGHT_MAX);
-        // Both branches add the plane's height to `self.height`, and yield the width of the labels at the plane's left.
+        // Both branches add the plane's height to `self.height`. They yield the plane's left edge, which leaves room
+        // for the labels of the vertical axis.
         let left = if y_axis.is_numeric() {
             self.height += usual_height;
             widest(y_ticks.iter().map(|(_, label)| label)).max(Y_LABEL_WIDTH_MIN) + 2.0 * GAP
@@ -82,9 +83,10 @@ impl Layout {
             self.add_rows(&y_axis.categories, usual_height)
         };
         let bars = series.iter().filter(|series| series.style == Style::Bars).flat_map(|series| &series.marks);
-        // The labels after bars, and half of the last tick's label, reach beyond the right edge of the plane.
-        let overhang =
-            widest(bars.map(|bar| &bar.label)).max(if x_axis.is_numeric() { X_LABEL_WIDTH_MIN / 2.0 } else { 0.0 });
+        // Two things can stick out on the right of the plane: the label at the end of a bar, and half of the last
+        // tick's label.
+        let tick_overhang = if x_axis.is_numeric() { X_LABEL_WIDTH_MIN / 2.0 } else { 0.0 };
+        let overhang = widest(bars.map(|bar| &bar.label)).max(tick_overhang);
         let right = self.width - overhang - 2.0 * GAP;
         let plane = Plane { rect: Rect::from_top_left(left, top, right - left, self.height - top), x, y };
 
@@ -139,7 +141,7 @@ impl Layout {
     /// Adds the names of the vertical axis's categories on the left of the plane, and returns the width that they take.
     fn add_rows(&mut self, names: &[String], usual_height: f64) -> f64 {
         let rows: Vec<_> = names.iter().map(|name| wrap_name(name, self.width * ROW_NAMES_FRACTION)).collect();
-        let right = GAP + widest(rows.iter().flatten());
+        let names_right_edge = GAP + widest(rows.iter().flatten());
         let line_count_max = rows.iter().map(Vec::len).max().unwrap_or(0);
         let tallest_name = as_length(line_count_max) * LINE + GAP;
         let spacing = (usual_height / as_length(rows.len())).clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX).max(tallest_name);
@@ -147,10 +149,10 @@ impl Layout {
             let top = self.height;
             // Centre the name vertically in its row.
             self.height += (spacing - as_length(row.len()) * LINE) / 2.0;
-            self.add_lines(row, right, Align::End);
+            self.add_lines(row, names_right_edge, Align::End);
             self.height = top + spacing;
         }
-        right + GAP
+        names_right_edge + GAP
     }
 
     /// Adds the names of the horizontal axis's categories below the plane. If not all fit, names are left out at
@@ -162,8 +164,8 @@ impl Layout {
         // The number of columns from one written name to the next.
         let stride = (1..names.len()).find(|stride| as_length(*stride) * spacing >= needed).unwrap_or(1);
         let mut bottom = top + LINE;
-        // A name is centred on its column, and may be `stride` columns wide. In the last `stride / 2` columns, a name
-        // would stick out on the right.
+        // A name is centred on its column, and may be `stride` columns wide. The last `stride / 2` columns get no
+        // name, because it would stick out on the right.
         let usable_columns = names.len() - stride / 2;
         for (index, name) in names.iter().enumerate().take(usable_columns).step_by(stride) {
             self.height = top;

@@ -12,6 +12,7 @@ use crate::graphics::scale::{dashes, height, line, opacity, radius, space, symbo
 use crate::graphics::{Ink, Item, Shape};
 use crate::layout::Point;
 use crate::{Rect, Tone};
+use consistory_kernel::ProcessId;
 
 /// The greatest number of lines from one fact.
 const LINES_MAX: usize = 4;
@@ -31,8 +32,8 @@ const RIGHT_FACT: usize = 1;
 /// Draws the outlines and the lines of an alert.
 pub(super) fn paint(canvas: &mut Canvas<'_>, alert: &Alert) {
     for (index, (anchor, tone)) in alert.marked.iter().enumerate() {
-        // A process gets the colour on its own border instead.
-        if !matches!(anchor, Anchor::Key(_)) {
+        // A process needs no outline, because its own border takes the colour.
+        if matches!(anchor, Anchor::Process(_)) {
             continue;
         }
         let Some(rect) = find(canvas, anchor) else { continue };
@@ -46,13 +47,18 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, alert: &Alert) {
         return;
     }
     let Some(conflict) = &alert.conflict else { return };
-    let [first, second] = &conflict.facts;
-    let actual = places(canvas, alert, second, Tone::Bad);
-    let mut expected = places(canvas, alert, first, Tone::Good);
-    // A place that has had both values shows only the later one.
+    let [left_fact, right_fact] = &conflict.facts;
+    let actual = places(canvas, alert, right_fact, Tone::Bad);
+    let mut expected = places(canvas, alert, left_fact, Tone::Good);
+    // If both facts name the same place, that place now shows the actual value. Only the right fact points to it.
     expected.retain(|place| !actual.contains(place));
-    connect(canvas, LEFT_FACT, first.tone, &expected);
-    connect(canvas, RIGHT_FACT, second.tone, &actual);
+    connect(canvas, LEFT_FACT, left_fact.tone, &expected);
+    connect(canvas, RIGHT_FACT, right_fact.tone, &actual);
+}
+
+/// Returns the processes that are drawn on a time axis. The list is empty if the diagram has no time axis.
+fn processes_on_time_axis<'a>(canvas: &'a Canvas<'_>) -> &'a [ProcessId] {
+    &canvas.routing.past.lanes
 }
 
 /// Returns the box of an anchor. A text that does not fit into its element may be drawn as a label beside the element.
@@ -73,15 +79,15 @@ fn find(canvas: &Canvas<'_>, anchor: &Anchor) -> Option<Rect> {
 /// only if there is no element.
 fn places(canvas: &Canvas<'_>, alert: &Alert, fact: &ConflictFact, tone: Tone) -> Vec<Rect> {
     let uses_marks = fact.evidence.is_empty();
-    let marks = alert.marked.iter().filter(|(_, mark_tone)| uses_marks && *mark_tone == tone);
-    let marked_anchors = marks.map(|(anchor, _)| anchor);
+    let marks = if uses_marks { &alert.marked[..] } else { &[] };
+    let marked_anchors = marks.iter().filter(|(_, mark_tone)| *mark_tone == tone).map(|(anchor, _)| anchor);
     let mut elements = Vec::new();
     let mut processes = Vec::new();
     for anchor in fact.evidence.iter().chain(marked_anchors) {
         let boxes = match anchor {
             Anchor::Key(_) => &mut elements,
             // Skip a process on a time axis. Its card is at the start of the axis, far from the time of the fact.
-            Anchor::Process(id) if canvas.routing.past.lanes.contains(id) => continue,
+            Anchor::Process(id) if processes_on_time_axis(canvas).contains(id) => continue,
             Anchor::Process(_) => &mut processes,
         };
         if let Some(rect) = find(canvas, anchor)
@@ -97,6 +103,7 @@ fn places(canvas: &Canvas<'_>, alert: &Alert, fact: &ConflictFact, tone: Tone) -
 }
 
 /// Draws the lines from a fact to `places`, if the view shows the conflict. `side` is [`LEFT_FACT`] or [`RIGHT_FACT`].
+/// If there are more than [`LINES_MAX`] places, no line is drawn.
 fn connect(canvas: &mut Canvas<'_>, side: usize, tone: Tone, places: &[Rect]) {
     let Some(fact) = canvas.find(&format!("conflict/{side}").into()) else { return };
     let ink = Ink::Tone(tone);
@@ -108,7 +115,9 @@ fn connect(canvas: &mut Canvas<'_>, side: usize, tone: Tone, places: &[Rect]) {
         let mut item = Item::new(&format!("evidence/{side}"), Rect::around_points(&points));
         let line = Shape::rounded_polyline(&points, radius::AREA).stroked(ink, line::THICK);
         // Among the trails of messages, a solid line would be mistaken for a trail.
-        let has_trails = !canvas.routing.past.lanes.is_empty() || !canvas.routing.featured.is_empty();
+        let has_time_axis = !processes_on_time_axis(canvas).is_empty();
+        let draws_message_paths = !canvas.routing.featured.is_empty();
+        let has_trails = has_time_axis || draws_message_paths;
         item.shapes.push(if has_trails { line.patterned(dashes::DOTTED) } else { line.faded(opacity::HALF) });
         item.shapes.extend(points.last().map(|end| Shape::circle(*end, symbol::SMALL_DOT).filled(ink)));
         canvas.routing.obstacles.add(&points);
@@ -127,7 +136,7 @@ fn route(canvas: &Canvas<'_>, fact: Rect, place: Rect) -> Option<Vec<Point>> {
     // The line must avoid cards and texts. A text inside an interval is an exception, because the interval hides any
     // line that passes behind it.
     let content_areas = &canvas.reserved.content;
-    let has_time_axis = !canvas.routing.past.lanes.is_empty();
+    let has_time_axis = !processes_on_time_axis(canvas).is_empty();
     let is_in_interval = |text: &Rect| has_time_axis && content_areas.iter().any(|area| area.contains(text.centre));
     let mut obstacles = node_cards;
     obstacles.extend(canvas.covered().iter().filter(|text| !is_in_interval(text)));
@@ -136,18 +145,20 @@ fn route(canvas: &Canvas<'_>, fact: Rect, place: Rect) -> Option<Vec<Point>> {
         let is_destination = obstacle.contains(place.centre) || card.contains(obstacle.centre);
         !is_destination && obstacle.top() > fact.bottom()
     });
-    // The line must also keep its distance from the other fact.
+    // The line must also keep its distance from the other fact. These are the keys of the left and the right fact.
     for key in ["conflict/0", "conflict/1"] {
         if let Some(other_fact) = canvas.find(&key.into())
             && other_fact != fact
         {
+            // A negative inset widens the box.
             obstacles.push(other_fact.inset(-height::ROW, 0.0));
         }
     }
 
     // The line passes behind these boxes only as a last resort.
     let mut soft_obstacles: Vec<Rect> = scene.clients.iter().filter_map(|client| canvas.card(client.id)).collect();
-    soft_obstacles.extend(content_areas.iter().filter(|area| area.gap(place) > 0.0));
+    let is_apart_from_place = |area: &&Rect| area.gap(place) > 0.0;
+    soft_obstacles.extend(content_areas.iter().filter(is_apart_from_place));
     let routes = routes(fact, place, card.expanded(space::S));
     let area = canvas.view().inset(space::S, 0.0);
     let is_possible = |route: &Vec<Point>| area.encloses(Rect::around_points(route)) && avoids(route, &obstacles);

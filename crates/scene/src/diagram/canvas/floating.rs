@@ -15,27 +15,33 @@ pub(super) struct Floating {
     /// The candidate positions, the best first.
     centres: Vec<Point>,
     is_required: bool,
-    /// The point to which a line leads from the label.
-    leader: Option<Point>,
+    /// The point at which the label's leader ends, or `None` if the label has no leader.
+    leader_end: Option<Point>,
 }
 
 impl Canvas<'_> {
     /// Queues a label, which [`Self::finish`] places at one of `centres`. If none of them is free, the label is left
     /// out. That is recorded as an omission if `is_required` is set.
     pub(crate) fn float(&mut self, key: &str, chip: Chip, centres: Vec<Point>, is_required: bool) {
-        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required, leader: None });
+        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required, leader_end: None });
     }
 
     /// Queues an optional label with a line to the point that it labels.
-    pub(crate) fn float_with_leader(&mut self, key: &str, chip: Chip, centres: Vec<Point>, leader: Point) {
-        self.floating.push(Floating { key: key.to_owned(), chip, centres, is_required: false, leader: Some(leader) });
+    pub(crate) fn float_with_leader(&mut self, key: &str, chip: Chip, centres: Vec<Point>, leader_end: Point) {
+        self.floating.push(Floating {
+            key: key.to_owned(),
+            chip,
+            centres,
+            is_required: false,
+            leader_end: Some(leader_end),
+        });
     }
 
     /// Places and draws all queued labels.
     pub(super) fn place_floating_labels(&mut self) {
         let mut floating = core::mem::take(&mut self.floating);
         // Required labels and labels with a leader choose their places first.
-        let can_wait = |label: &Floating| !label.is_required && label.leader.is_none();
+        let can_wait = |label: &Floating| !label.is_required && label.leader_end.is_none();
         floating.sort_by_key(can_wait);
         for label in &floating {
             self.place_floating(label);
@@ -43,24 +49,29 @@ impl Canvas<'_> {
     }
 
     fn place_floating(&mut self, label: &Floating) {
-        let chip_box = label.chip.rect_at(self, Point::default(), self.view.width - space::S);
+        // Measure the chip. Only the size of the box matters here, not its position.
+        let width_max = self.view.width - space::S;
+        let chip_box = label.chip.rect_at(self, Point::default(), width_max);
         let width = chip_box.width;
         // A label is a little flatter than an ordinary chip. A bare chip has no border, and is only as tall as its
         // text.
         let height = if label.chip.is_bare() { height::TEXT } else { chip_box.height - space::XXS };
-        // How far the label's centre can be from the view's centre while the label stays in view.
-        let reach = (self.view.width - width) / 2.0 - space::XXS;
+        // How far the label's centre can move sideways from the view's centre before the label leaves the view.
+        let offset_max = (self.view.width - width) / 2.0 - space::XXS;
         let moved_into_view = |centre: &Point| {
-            let x = self.view.centre.x + (centre.x - self.view.centre.x).min(reach).max(-reach);
+            let offset = centre.x - self.view.centre.x;
+            let x = self.view.centre.x + offset.min(offset_max).max(-offset_max);
             Rect { centre: Point { x, ..*centre }, width, height }
         };
+        // A place is "free" if the label covers no text or card there. It is "clear" if no line gets in the way either.
+        // Take the first clear place, or else the first free place.
         let mut free = label.centres.iter().map(moved_into_view).filter(|rect| self.is_free(*rect)).peekable();
         let first_free = free.peek().copied();
-        // A label with a box may cover one line: the one that it labels.
+        // A bare chip must not cover any line. Any other chip may cover one line, namely the line that it labels.
         let lines_under = |rect: &Rect| self.routing.obstacles.crossing(*rect);
         let is_clear = |rect: &Rect| if label.chip.is_bare() { lines_under(rect) == 0 } else { lines_under(rect) <= 1 };
         match free.find(is_clear).or(first_free) {
-            Some(rect) => self.paint_label(&label.key, &label.chip, rect, label.leader),
+            Some(rect) => self.paint_label(&label.key, &label.chip, rect, label.leader_end),
             None if label.is_required => self.omit(&label.key),
             None => {}
         }

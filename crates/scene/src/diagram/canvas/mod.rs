@@ -1,9 +1,12 @@
 //! The state that a diagram's elements share while they are drawn.
 //!
-//! A *card* is the box of a process, and its *face* is what is drawn on it. A *frame* is a larger box that extends a
-//! card. An *anchor* is a process or an item's key, to which arrows and regions refer. A *chip* is a small label. An
-//! *omission* is a text that was truncated or left out. A *region* is a shaded area behind a group of anchors. A
-//! *leader* is a line from a label to the point that the label describes.
+//! - A *card* is the box of a process. The card's *face* is what is drawn on it.
+//! - A *frame* is a larger box that extends a card.
+//! - An *anchor* is something that arrows and regions can refer to: a process, or an item with a certain key.
+//! - A *region* is a shaded area behind a group of anchors.
+//! - A *chip* is a small label.
+//! - A *leader* is a line from a label to the point that the label describes.
+//! - An *omission* is a text that was truncated or left out.
 
 mod floating;
 
@@ -20,7 +23,7 @@ use consistory_kernel::{MessageId, ProcessId};
 use floating::Floating;
 use std::collections::BTreeMap;
 
-/// The width of a digit.
+/// The width of one character of text, taken to be the width of a digit.
 pub(crate) const CHARACTER: f64 = 7.7;
 /// The height of a chip.
 pub(crate) const CHIP_HEIGHT: f64 = height::CHIP;
@@ -43,11 +46,11 @@ pub(crate) enum Layer {
 pub(crate) struct Slot {
     pub(crate) id: ProcessId,
     pub(crate) card: Rect,
-    /// Where its messages start and end.
+    /// Where the process's messages start and end.
     pub(crate) port: Port,
-    /// The box of its border.
+    /// The box around which the process's border is drawn.
     pub(crate) frame: Rect,
-    /// The colour of its border, or `None` for the colour of its role.
+    /// The colour of the border, or `None` for the colour of the process's role.
     pub(crate) tone: Option<Tone>,
     /// Replaces the data on the standard face. With `None`, the face shows the process's [`Card`] from the scene.
     pub(crate) content: Option<Card>,
@@ -93,9 +96,9 @@ pub(crate) struct Canvas<'a> {
     /// The boxes of all cards and frames. A region avoids the boxes that are not among its members.
     pub(crate) boxes: Vec<Rect>,
     pub(crate) reserved: Reserved,
-    /// Whether a block has chosen its narrow arrangement.
+    /// Whether a part of the diagram has switched to its narrow layout, because its wide layout did not fit.
     pub(crate) is_narrow: bool,
-    /// The lanes that respond to gestures.
+    /// The lanes of a space-time diagram that respond to the user's gestures. Each process has one lane.
     pub(crate) controls: Vec<LaneControl>,
     pub(crate) routing: Routing,
     pub(crate) vocabulary: Vocabulary,
@@ -109,7 +112,8 @@ pub(crate) struct Canvas<'a> {
     slots: Vec<Slot>,
     /// The points that were set with [`Self::set_port`].
     ports: Vec<(ProcessId, Point)>,
-    /// The box of each anchor, and the number of items that have used its key.
+    /// The box of each anchor, and the number of items that were added with the anchor's key. [`Self::add`] uses this
+    /// count to make repeated keys unique.
     anchors: BTreeMap<Anchor, (Rect, u32)>,
     items: Vec<(Layer, Item)>,
     floating: Vec<Floating>,
@@ -241,8 +245,8 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Returns the alert about a violation that the diagram shows. An outdated alert is shown only during a
-    /// walkthrough, whose caption may refer to it.
+    /// Returns the alert about a violation that the diagram shows. Normally, only a recent alert is shown. During a
+    /// walkthrough an older alert is shown too, because the caption may refer to it.
     pub(crate) fn alert(&self) -> Option<&'a Alert> {
         let diagram = self.diagram?;
         if self.step.caption().is_empty() { diagram.recent_alert() } else { diagram.alert.as_ref() }
@@ -315,7 +319,8 @@ impl<'a> Canvas<'a> {
         Rect { centre, width, height }
     }
 
-    /// Makes messages, arrows and regions treat `outline` as the box of `id`, the process that was placed last.
+    /// Makes messages, arrows and regions treat `outline` as the box of the process `id`. That process must be the most
+    /// recently placed.
     pub(crate) fn set_outline(&mut self, id: ProcessId, outline: Rect) {
         self.anchors.insert(id.into(), (outline, 0));
         if let Some(slot) = self.slots.last_mut() {
@@ -323,7 +328,7 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Draws the border of the process that was placed last around `frame`, in `tone` if there is one.
+    /// Makes the border of the most recently placed process go around `frame`. `tone` overrides the border's colour.
     pub(crate) fn set_frame(&mut self, frame: Rect, tone: Option<Tone>) {
         if let Some(slot) = self.slots.last_mut() {
             slot.frame = frame;
@@ -331,15 +336,15 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    /// Applies to the process that was placed last. Its messages then start and end only at one side of its box. `side`
-    /// points out of that side: for example, an upward direction selects the top edge.
+    /// Makes the messages of the most recently placed process start and end at one side of its box. `side` is a
+    /// direction: for example, an upward direction selects the top edge.
     pub(crate) fn set_side(&mut self, side: Point) {
         if let Some(slot) = self.slots.last_mut() {
             slot.port.side = Some(side);
         }
     }
 
-    /// Applies to the node that was placed last, and replaces the data on its face.
+    /// Replaces the data on the face of the most recently placed node.
     pub(crate) fn set_content(&mut self, content: Card) {
         if let Some(slot) = self.slots.last_mut() {
             slot.content = Some(content);
@@ -377,7 +382,8 @@ impl<'a> Canvas<'a> {
     pub(crate) fn is_free_except(&self, rect: Rect, id: Option<ProcessId>) -> bool {
         let cards = self.slots.iter().filter(|slot| Some(slot.id) != id).map(|slot| &slot.card);
         let mut others = self.covered.iter().chain(cards);
-        self.view.encloses(rect) && others.all(|other| rect.gap(*other) >= 1.0)
+        let gap_min = 1.0;
+        self.view.encloses(rect) && others.all(|other| rect.gap(*other) >= gap_min)
     }
 
     /// Records that a label was left out.
@@ -412,11 +418,13 @@ impl<'a> Canvas<'a> {
         boxes
     }
 
-    /// Places the floating labels, places the diagram's callouts within `area`, and marks what the alert refers to.
+    /// Completes the drawing. This adds everything that must fit around the elements: the clients' queues, the floating
+    /// labels, the callouts and the evidence of a violation. Callouts stay within `area`.
     pub(crate) fn finish(mut self, area: Rect) -> Painted {
         for queue in self.diagram.into_iter().flat_map(|diagram| &diagram.queues) {
             queue.paint(&mut self);
         }
+        // Label the clients that are on no side of a network partition.
         open_clients::explain(&mut self);
         self.covered.extend(self.fault_tags());
         self.place_floating_labels();
@@ -437,6 +445,7 @@ impl<'a> Canvas<'a> {
         let sides = self.sizing.scene.describe_sides();
         // Insert the sides of a partition at the start of the text alternative.
         self.description.splice(..0, sides.iter().map(self.translate));
+        // Apply the points from `set_port`. A port is a box, so each point becomes a box of size zero.
         for (id, centre) in &self.ports {
             if let Some(slot) = self.slots.iter_mut().find(|slot| slot.id == *id) {
                 slot.port = Rect::square(*centre, 0.0).into();

@@ -1,4 +1,4 @@
-//! Tells when an element scrolls into a part of the view.
+//! Reports when an element scrolls into or out of view.
 
 use js_sys::Array;
 use wasm_bindgen::JsCast;

@@ -1,4 +1,5 @@
-//! Decides what the cluster view dims, and tells the caption which of its words name something in the view.
+//! Decides which parts of the cluster view are dimmed. Also publishes the names of the things in the view, so that the
+//! caption can highlight those names.
 
 use super::{Shared, has_caption};
 use crate::store::Store;
@@ -25,9 +26,10 @@ pub(super) fn use_focus(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) -
     let is_at_step = is_paused && has_caption(store) && store.read(|session| session.is_at_step());
     let is_at_violation = is_paused && store.read(|session| session.is_at_violation());
     let has_focus = is_at_step || is_at_violation || pointed_targets.is_some();
+    // `Shared` compares by address, so the memo is recomputed whenever the figure or the scene is replaced.
     let inputs = has_focus.then(|| (Shared(figure.clone()), Shared(scene.clone()), is_at_step, pointed_targets));
     use_memo(inputs, |inputs| {
-        let Some((.., is_at_step, pointed_targets)) = inputs else { return Focus::default() };
+        let Some((_figure, _scene, is_at_step, pointed_targets)) = inputs else { return Focus::default() };
         let messages = store.read(|session| session.messages(is_paused));
         match pointed_targets {
             Some(targets) => Focus::of_targets(figure, &messages, targets),
@@ -40,7 +42,11 @@ pub(super) fn use_focus(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figure>) -
 /// Returns the processes and messages in the causal past or future of the event that the user points at.
 /// Returns `None` if the user points at no event.
 fn causally_related(store: &Store, scene: &Scene) -> Option<Vec<Target>> {
-    let Selection::Step(_) = store.read_view(|view| view.hovered)? else { return None };
+    let hovered = store.read_view(|view| view.hovered);
+    let is_event_hovered = matches!(hovered, Some(Selection::Step(_)));
+    if !is_event_hovered {
+        return None;
+    }
     // The cone holds the causal past and future of that event.
     let cone = store.cached_cone()?;
     let is_related = |step, id| cone.relation(step, id) != Relation::Concurrent;
@@ -60,6 +66,7 @@ pub(super) fn use_vocabulary(store: &Store, scene: &Rc<Scene>, figure: &Rc<Figur
     // The figure and the scene trigger the effect only while the run is paused.
     let paused_view = is_paused.then(|| (Shared(figure.clone()), Shared(scene.clone())));
     let step = store.read(|session| session.current_step());
+    // The effect also runs again when the figure first gets a width.
     let is_measured = figure.layout.width > 0.0;
     use_effect_with((paused_view, step, store.run_id(), store.language(), is_measured), {
         let store = store.clone();

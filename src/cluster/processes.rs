@@ -44,6 +44,7 @@ impl Processes<'_> {
         let open_menu = Callback::from(move |(node, button): (ProcessId, Element)| {
             let bounds = button.get_bounding_client_rect();
             let place = Point { x: bounds.left(), y: bounds.bottom() + MENU_GAP };
+            // `other` is set only in the menu of a link between two nodes.
             menu.set(Some(MenuTarget { node, other: None, place }));
         });
         let drag_offset = |id: ProcessId| match self.dragged {
@@ -64,6 +65,7 @@ impl Processes<'_> {
         }
     }
 
+    /// Renders what the figure draws on the card of a node or on the chip of a client.
     fn face(&self, id: ProcessId) -> Html {
         html! { <FaceView figure={self.figure.clone()} focus={self.focus.clone()} {id} /> }
     }

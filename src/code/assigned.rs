@@ -25,24 +25,26 @@ const PAUSE_MS: u32 = 600;
 #[hook]
 pub(super) fn use_assignment(workspace: &Workspace) -> Html {
     let assigned = use_context::<Assigned>();
+    // Outside an assignment, `on_change` is a callback that does nothing.
     let on_change = assigned.as_ref().map(|assigned| assigned.on_change.clone()).unwrap_or_default();
     let record = assigned.as_ref().map(|_| workspace.record().clone());
-    // A new best result is reported at once, and any other change after a pause in typing.
+    // When the best result changes, report it at once.
     use_effect_with(record.as_ref().map(|record| record.best), {
         let on_change = on_change.clone();
         move |_| on_change.emit(())
     });
+    // Report any change of the record, such as an edit of the program, once typing has paused.
     use_effect_with(record, move |_| {
         let pause = Timeout::new(PAUSE_MS, move || on_change.emit(()));
         move || drop(pause)
     });
     let bar = assigned.as_ref().map(|assigned| assigned.bar.clone());
-    use_effect_with(stages_before_failure(workspace), move |passed| {
+    use_effect_with(stages_before_failure(workspace), move |passed_stages| {
         // A failed test earns partial credit if at least one of its stages has passed.
         let Some(assigned) = assigned else { return };
-        let Some(passed) = passed.filter(|count| *count > 0) else { return };
+        let Some(passed_stages) = passed_stages.filter(|count| *count > 0) else { return };
         spawn_local(async move {
-            if let Some(grade) = partial_grade(assigned.challenge, passed).await {
+            if let Some(grade) = partial_grade(assigned.challenge, passed_stages).await {
                 assigned.on_partial.emit(grade);
             }
         });
@@ -81,8 +83,8 @@ pub(super) struct OnwardProps {
 #[component]
 pub(super) fn Onward(props: &OnwardProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let mut from_current = CHALLENGES.iter().skip_while(|challenge| Some(*challenge) != props.challenge);
-    let next = from_current.nth(1);
+    let current_index = CHALLENGES.iter().position(|challenge| Some(challenge) == props.challenge);
+    let next = current_index.and_then(|index| CHALLENGES.get(index + 1));
     let assigned = use_context::<Assigned>();
     html! {
         if let Some(assigned) = assigned {

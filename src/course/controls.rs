@@ -1,4 +1,4 @@
-//! The slider and the tasks of a lesson's step.
+//! The controls of a lesson's step: the slider that varies the step's run, and the tasks that the learner should do.
 
 use super::markup::inline;
 use super::progress::Record;
@@ -50,10 +50,11 @@ pub(super) fn tasks(store: &Store, step: &Step, done: &[bool], is_blurred: bool)
     })
 }
 
-/// Watches the run, and records each task once its condition holds. Without an `end`, nothing is recorded.
+/// Watches the run, and records each task as done once the task's condition holds.
 ///
-/// The conditions are checked only once the run has reached `end`, the time at which the step ends. Otherwise the
-/// learner could complete a task such as "no server leads" just by rewinding.
+/// `end` is the time at which the step ends. The conditions are checked only once the run has reached that time.
+/// Otherwise the learner could complete a task such as "no server leads" just by rewinding. If `end` is `None`, nothing
+/// is recorded.
 #[hook]
 pub(super) fn use_task_checks(store: &Store, step: &Step, record: &Record<LessonRecord>, end: Option<Time>) {
     let done = record.get().tasks;
@@ -61,8 +62,8 @@ pub(super) fn use_task_checks(store: &Store, step: &Step, record: &Record<Lesson
     let pending: Vec<_> = keyed.filter(|(key, _)| !done.contains(key)).collect();
     let store = store.clone();
     let record = record.clone();
-    // The old subscription must end before another step's run is opened. A memo drops it during the render, whereas an
-    // effect would drop it too late.
+    // The memo holds a subscription to the clock's ticks. The subscription must end before another step's run is
+    // opened. A memo is dropped during the render, which is early enough. An effect would be cleaned up too late.
     use_memo((pending, end), move |(pending, end)| {
         if pending.is_empty() {
             return None;
@@ -71,7 +72,7 @@ pub(super) fn use_task_checks(store: &Store, step: &Step, record: &Record<Lesson
         let pending = pending.clone();
         // Request a frame, so that the tasks are checked once even if the run is paused.
         store.request_frame();
-        // The closure below takes `store`, so the clock is borrowed from a clone.
+        // `store` moves into the closure below, so `clock()` must be called on a clone.
         let clock_owner = store.clone();
         Some(clock_owner.clock().subscribe_ticks(move |now| {
             for (key, task) in &pending {

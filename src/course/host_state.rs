@@ -16,7 +16,8 @@ thread_local! {
 
 /// Adds the answers in the URL to the learner's progress, if the course is embedded. Each state is added only once.
 pub(super) fn restore(store: &Store) {
-    let Some(state) = store.course().and_then(|fragment| host_state::in_address(&fragment)) else { return };
+    let Some(url_fragment) = store.course() else { return };
+    let Some(state) = host_state::in_address(&url_fragment) else { return };
     if store.settings().embedded {
         add(store, &state);
     }
@@ -32,8 +33,8 @@ pub(super) fn resume(store: &Store, state: &str) -> bool {
     let Some(current) = super::current_address(store) else { return true };
     let is_untouched = |page: &Address| host_state::of_page(&progress_before, page).is_empty();
     let page = match score::assigned(store) {
-        // The learner is in the assigned lesson, but has answered nothing during this visit. The assigned address is
-        // opened instead of the current step, so that the lesson continues at its first unfinished step.
+        // The learner is in the assigned lesson, but has answered nothing during this visit. Open the lesson by its
+        // assigned address, and not at the current step. The lesson then continues at its first unfinished step.
         Some(assigned @ Address::Document(..)) if assigned.key() == current.key() && is_untouched(&assigned) => {
             assigned
         }

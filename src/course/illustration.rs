@@ -25,10 +25,11 @@ pub(super) fn IllustrationView(IllustrationProps { illustration }: &Illustration
     let schematic = illustration.draw(f64::from(width) / scale, &|text| store.text(text));
     let view_box = format!("0 0 {:.0} {:.0}", schematic.width, schematic.height);
     let style = format!("min-width:{:.0}px;min-height:{:.0}px", schematic.width * scale, schematic.height * scale);
+    let is_measured = width > 0;
     let is_dimmed = false;
     html! {
         <div ref={node} class="course-illustration" tabindex="0" role="figure" aria-label={store.text(&illustration.title())}>
-            if width > 0 {
+            if is_measured {
                 <svg viewBox={view_box} ~style={style} aria-hidden="true" focusable="false">
                     { schematic.drawing.items.iter().map(|part| item(part, is_dimmed, None)).collect::<Html>() }
                 </svg>

@@ -21,7 +21,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// How many steps before the cursor, and how many after it, have a field.
+/// The form shows at most this many steps before the cursor, and as many after the cursor.
 const NEIGHBOURS: usize = 30;
 
 /// The texts that the user has changed, by the time of their step. An empty text deletes the step.
@@ -43,8 +43,8 @@ pub(super) fn CaptionForm() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let rows = use_memo((), |()| rows(store));
     let drafts = use_state_eq(Drafts::new);
-    // Whether saving deletes all steps whose text the user has not written.
-    let keeps_only_own = use_state_eq(|| false);
+    // The state of the checkbox. If it is checked, saving deletes all steps whose text the user has not written.
+    let deletes_unedited = use_state_eq(|| false);
 
     // `CustomText::typed` returns `None` for a blank text.
     let edit_of = |(time, text): (&Time, &String)| match CustomText::typed(store.language(), text) {
@@ -52,14 +52,15 @@ pub(super) fn CaptionForm() -> Html {
         None => CaptionEdit::Delete(*time),
     };
     let mut edits: Vec<_> = drafts.iter().map(edit_of).collect();
-    if *keeps_only_own {
+    if *deletes_unedited {
         edits.push(CaptionEdit::DeleteUnedited);
     }
+    // The argument of `save` is the dialog to open after saving, if any.
     let save = store.callback(move |store, next_dialog| spawn_local(apply(store.clone(), edits.clone(), next_dialog)));
-    let checkbox_setter = keeps_only_own.setter();
+    let checkbox_setter = deletes_unedited.setter();
     let onchange = Callback::from(move |event: Event| checkbox_setter.set(is_checked(&event)));
     html! {
-        <div class={classes!("caption-form", keeps_only_own.then_some("caption-only-own"))}>
+        <div class={classes!("caption-form", deletes_unedited.then_some("caption-only-own"))}>
             <p class="note">{ store.word("caption.how") }</p>
             <ol class="caption-rows">
                 for row in &*rows {
@@ -67,7 +68,7 @@ pub(super) fn CaptionForm() -> Html {
                 }
             </ol>
             <label class="caption-choice">
-                <input type="checkbox" checked={*keeps_only_own} {onchange} />
+                <input type="checkbox" checked={*deletes_unedited} {onchange} />
                 { store.word("caption.keep-own") }
             </label>
             <div class="actions">
@@ -116,11 +117,13 @@ fn generated_lines(store: &Store) -> Vec<WalkthroughLine> {
 
 /// Returns a row for each step around the cursor. Captions that have the same time are joined into one row.
 fn rows(store: &Store) -> Vec<Row> {
-    // Fast playback generates no steps. This call catches up by generating them as far as the cursor.
-    store.generated_position();
+    // No steps are generated during fast playback, so some may be missing. Asking for the position has the side effect
+    // of generating the missing steps. The position itself is not needed.
+    let _ = store.generated_position();
     let now = store.read(|session| session.now());
     let generated = generated_lines(store);
-    let captions = store.read_run(|run| run.step_captions(&generated, &|_, text| store.text(text))).unwrap_or_default();
+    let captions =
+        store.read_run(|run| run.step_captions(&generated, &|_language, text| store.text(text))).unwrap_or_default();
     let row_of = |lines: &[(Time, CustomText)]| {
         let (time, _) = lines[0];
         Row {
@@ -138,11 +141,12 @@ fn rows(store: &Store) -> Vec<Row> {
     }
     // Keep the row at the cursor and `NEIGHBOURS` rows on each side.
     rows.truncate(cursor_index + NEIGHBOURS + 1);
-    rows.split_off(cursor_index.saturating_sub(NEIGHBOURS))
+    let first_kept_index = cursor_index.saturating_sub(NEIGHBOURS);
+    rows.split_off(first_kept_index)
 }
 
-/// Copies the steps that the page shows into the run, and applies `edits` to them. Then opens the `next` dialog, if
-/// there is one.
+/// Saves the form. All steps, including the generated ones, are first stored in the run, so that `edits` can be applied
+/// to them. Then the `next` dialog is opened, if there is one.
 async fn apply(store: Store, edits: Vec<CaptionEdit>, next: Option<Dialog>) {
     let version = store.version();
     // The steps that the user has not edited are stored in English and Chinese. If the download of the Chinese texts

@@ -34,6 +34,7 @@ pub(super) fn bar_chart(store: &Store, chart: &BarChart) -> Html {
             </li>
         }
     };
+    // Draw every `stride`-th bar. The stride is at least 1 even for an empty chart, because `step_by(0)` panics.
     let stride = chart.bars.len().div_ceil(DRAWN_MAX).max(1);
     let bars = chart.bars.iter().step_by(stride);
     html! {

@@ -20,7 +20,7 @@ pub(super) struct ViewerProps {
     pub(super) node: ProcessId,
 }
 
-/// Returns a node's history up to the cursor, or `None` in a comparison.
+/// Returns a node's history up to the cursor. Returns `None` if the page shows a comparison instead of a single run.
 #[hook]
 pub(super) fn use_history(store: &Store, node: ProcessId) -> Rc<RefCell<Option<History>>> {
     let history =
@@ -38,7 +38,8 @@ pub(super) fn use_history(store: &Store, node: ProcessId) -> Rc<RefCell<Option<H
 pub(super) fn OwnView(&ViewerProps { node }: &ViewerProps) -> Html {
     let store = &use_store(WATCH);
     let history = use_history(store, node);
-    // A question may ask the learner what the node does with its next input. Such a question has a view of its own.
+    // A question may ask the learner what the node does with its next input. The figure then shows that input as it
+    // arrives, before the node has acted on it.
     let view_of = if store.is_at_decision() { History::view_of_decision } else { History::view };
     let view = store.read_run(|run| history.borrow().as_ref().map(|history| view_of(history, run))).flatten();
     view.map(|view| html! { <Figure {view} {node} /> }).unwrap_or_default()
@@ -97,6 +98,7 @@ fn compare(entries: &[Entry], name: &str, histories: &mut Vec<History>) -> Optio
         }
         _ => None,
     };
+    // `is_possible` says that the node can tell the two runs apart.
     let are_views_identical = distinction.as_ref().is_some_and(|distinction| !distinction.is_possible);
     if are_views_identical {
         views.truncate(1);
@@ -114,13 +116,14 @@ struct FigureProps {
 fn Figure(FigureProps { view, node }: &FigureProps) -> Html {
     let store = &use_store(Watch::VIEW);
     let element = use_node_ref();
-    let size @ (element_width, _) = use_size(&element);
+    let size = use_size(&element);
+    let (element_width, _height) = size;
     let width = f64::from(element_width) / use_font_scale(size);
     // Animations run only while paused: during playback the markup is replaced too often for one to finish.
     let is_paused = !store.read_view(|view| view.playing);
     let label = store.text(&Text::key("stage.view-as").with("node", Arg::Process(*node)));
     html! {
-        // The tab stop lets keyboard users scroll.
+        // `tabindex` makes the figure focusable, so that it can be scrolled with the keyboard.
         <section ref={element} class={classes!("node-figure", is_paused.then_some("node-figure-paused"))} aria-label={label} tabindex="0">
             if element_width > 0 {
                 { Html::from_html_unchecked(view.html(width, &|text| store.text(text)).into()) }

@@ -19,25 +19,25 @@ use yew::prelude::*;
 pub(super) fn toolbar(store: &Store, viewer: Viewer) -> Html {
     // The toolbar is empty while a question is open, because a look at the other nodes would give the answer away.
     let is_question_open = store.read_view(|view| view.question.is_some());
-    let is_single_run = store.read(|session| session.as_contest().is_none());
-    let toggled = Viewer { is_revealed: !viewer.is_revealed, ..viewer };
-    let has_actions = viewer.is_revealed && store.is_full_page();
+    let is_comparison = store.read(|session| session.as_contest().is_some());
+    let toggled_viewer = Viewer { is_revealed: !viewer.is_revealed, ..viewer };
+    let shows_action_buttons = viewer.is_revealed && store.is_full_page();
     let dialog_button = |title, dialog| button(store, "button", title, store.action(ViewChange::Open(dialog)));
     let leave = |store: &Store, _| store.view_as(None);
     html! {
         <div class="node-toolbar">
             if !is_question_open {
                 <label>{ store.word("node-view.view-as") }{ node_choices(store, viewer) }</label>
-                if is_single_run {
+                if !is_comparison {
                     <button type="button" class="button" aria-pressed={aria_bool(viewer.is_revealed)}
-                        onclick={store.callback(move |store, _| store.set_viewer(Some(toggled)))}>
+                        onclick={store.callback(move |store, _| store.set_viewer(Some(toggled_viewer)))}>
                         { store.word("node-view.reveal") }
                     </button>
                 }
-                if is_single_run && store.is_full_page() {
+                if !is_comparison && store.is_full_page() {
                     { play_button(store, viewer) }
                 }
-                if has_actions {
+                if shows_action_buttons {
                     <div class="node-actions">
                         { dialog_button("header.request", Dialog::Request) }
                         { dialog_button("header.faults", Dialog::Faults) }
@@ -52,8 +52,8 @@ pub(super) fn toolbar(store: &Store, viewer: Viewer) -> Html {
     }
 }
 
-/// Renders the button that starts a game in which the user makes the viewed node's decisions in this run, if the
-/// protocol has such a game.
+/// Renders the button that starts a game on this run. In the game, the user makes the viewed node's decisions. Renders
+/// nothing if the protocol has no such game.
 fn play_button(store: &Store, viewer: Viewer) -> Html {
     let protocol = store.read(|session| session.protocol());
     let node = store.process_name(viewer.node);
@@ -87,7 +87,8 @@ fn node_choices(store: &Store, viewer: Viewer) -> Html {
     choices(None, Some(store.word("node-view.view-as")), names, &store.process_name(viewer.node), onchange)
 }
 
-/// Returns the parent of the current branch. The parent shows the run without the user's action that forked it.
+/// Returns the parent of the current branch. A branch is created by an action of the user, so the parent shows how the
+/// run goes without that action.
 fn parent_branch(run: &LiveRun) -> Option<BranchId> {
     run.timeline().branches().find(|branch| branch.id == run.timeline().current())?.parent
 }

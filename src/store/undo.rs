@@ -17,6 +17,7 @@ pub(super) enum State {
     /// Another run, with all its branches.
     Run {
         session: Box<dyn Session>,
+        /// The user's original actions and the changed settings from which the run can be replayed.
         variation: Option<Variation>,
         /// Whether the run was replaced because a setting was changed.
         is_setting: bool,
@@ -77,13 +78,13 @@ impl Store {
         }
     }
 
-    /// Returns whether the last change is that a script has replaced the run.
+    /// Returns whether a script has replaced the run, and nothing has been changed, undone or redone since.
     pub(crate) fn is_replaced_by_script(&self) -> bool {
         let undo = self.0.undo.borrow();
         undo.replaced_at == Some(undo.revision)
     }
 
-    /// Returns whether the next change to redo is an action or a caption, and not a setting.
+    /// Returns whether Redo would bring back an action or a caption. Returns `false` if Redo would change a setting.
     pub(crate) fn has_undone_action(&self) -> bool {
         self.0.undo.borrow().later.last().is_some_and(|state| !matches!(state, State::Run { is_setting: true, .. }))
     }
@@ -91,9 +92,10 @@ impl Store {
     /// Undoes the last change, or with [`Direction::Forward`] redoes the next.
     pub(crate) fn undo(&self, direction: Direction) {
         let is_undo = direction == Direction::Back;
+        let reverse = if is_undo { Direction::Forward } else { Direction::Back };
         // Undo saves the present state for Redo, and Redo saves it for Undo.
         let save_for_reverse = |present| {
-            self.0.undo.borrow_mut().push(if is_undo { Direction::Forward } else { Direction::Back }, present);
+            self.0.undo.borrow_mut().push(reverse, present);
         };
         let state = self.0.undo.borrow_mut().stack(direction).pop();
         match state {
@@ -103,6 +105,7 @@ impl Store {
                     save_for_reverse(State::Actions(Box::new(run.checkpoint())));
                     run.restore(*checkpoint);
                 });
+                // Events before the cursor may have changed, so the page must be updated.
                 self.announce_new_past();
             }
             Some(State::Run { session, variation, is_setting }) => {
@@ -110,7 +113,8 @@ impl Store {
                 let has_own_history_entry = true;
                 let present_session = self.swap_run(session, has_own_history_entry);
                 save_for_reverse(State::Run { session: present_session, variation: present_variation, is_setting });
-                // The settings bar reports the replay as undone or redone.
+                // Record the restored run's settings, so that the settings bar can report the change as undone or
+                // redone.
                 if is_setting && let Some(variation) = variation {
                     self.remember(variation, is_undo);
                 }

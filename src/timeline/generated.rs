@@ -17,14 +17,17 @@ pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
     let now = store.read(|session| session.now());
     let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
     let current_step_time = position.current.as_ref().map_or(0, |step| step.time);
+    // How long the last step stays in the caption, in virtual time.
     let last_step_duration = last_step_virtual_duration(speed);
     let has_been_shown_long_enough = current_step_time + last_step_duration < now;
     let is_last_step = position.next.is_none();
-    let is_over = is_last_step && (position.is_past_end || has_been_shown_long_enough);
+    let has_pressed_next_at_end = position.is_past_end;
+    let is_over = is_last_step && (has_pressed_next_at_end || has_been_shown_long_enough);
 
-    // A diagram that shows a violation has its own sentence about it. Between steps, that sentence fits the picture
-    // better than an earlier step does. The caption's text is then `None`, so that the diagram's sentence is shown.
-    let is_between_steps = position.current.as_ref().is_none_or(|step| step.time < now) && !position.is_past_end;
+    // A diagram that shows a violation has its own sentence about the violation. While the cursor is between steps, the
+    // latest step describes an earlier moment, so the diagram's sentence is shown instead. To let that happen, the
+    // caption's text is `None`. During playback, however, a step stays in the caption until it is over.
+    let is_between_steps = position.current.as_ref().is_none_or(|step| step.time < now) && !has_pressed_next_at_end;
     let defers_to_diagram = is_between_steps && (is_over || !playing) && shows_violation(store);
 
     let step = if is_over || defers_to_diagram { None } else { position.current.as_ref() };
@@ -39,12 +42,14 @@ pub(crate) fn caption(store: &Store) -> Option<GeneratedCaption> {
     };
 
     let go = |direction| store.callback(move |store, _| store.move_by_generated_step(direction));
-    let can_go_back = now > 0 || position.number > 1 || position.is_past_end;
+    // Steps are numbered from 1.
+    let can_go_back = now > 0 || position.number > 1 || has_pressed_next_at_end;
     let has_ending_ahead = position.ending.is_some() && !is_over;
     let can_go_on = position.next.is_some() || has_ending_ahead;
     Some(GeneratedCaption {
         text,
         is_alert: step.is_some_and(Step::is_violation),
+        // The number of the shown step, and the number of steps that are known so far.
         position: step.map(|_| [position.number, position.count]),
         back: can_go_back.then(|| go(Direction::Back)),
         next: can_go_on.then(|| go(Direction::Forward)),

@@ -12,7 +12,7 @@ const BOLD_WEIGHT: u16 = 600;
 /// The CSS weight of all other text.
 const REGULAR_WEIGHT: u16 = 400;
 
-/// The values that painting an [`Item`] needs, in the order of its shapes and texts.
+/// An [`Item`]'s shapes and texts, converted to JavaScript values. Both lists have the same order as in the item.
 pub(super) struct Converted {
     shapes: Vec<ConvertedShape>,
     texts: Vec<ConvertedText>,
@@ -32,13 +32,13 @@ struct ConvertedText {
 
 impl Converted {
     pub(super) fn of(item: &Item, font_family: &str) -> Self {
-        let shape = |shape: &Shape| ConvertedShape {
+        let convert_shape = |shape: &Shape| ConvertedShape {
             path: Path2d::new_with_path_string(&shape.path).ok(),
             dashes: shape
                 .dashes
                 .map(|dashes| dashes.split(' ').map(JsValue::from_str).collect::<js_sys::Array>().into()),
         };
-        let text = |line: &TextLine| {
+        let convert_text = |line: &TextLine| {
             let weight = if line.font.is_bold { BOLD_WEIGHT } else { REGULAR_WEIGHT };
             let share_left_of_anchor = match line.align {
                 Align::Start => 0.0,
@@ -51,7 +51,10 @@ impl Converted {
                 left: line.baseline.x - share_left_of_anchor * line.font.width(&line.text),
             }
         };
-        Self { shapes: item.shapes.iter().map(shape).collect(), texts: item.texts.iter().map(text).collect() }
+        Self {
+            shapes: item.shapes.iter().map(convert_shape).collect(),
+            texts: item.texts.iter().map(convert_text).collect(),
+        }
     }
 }
 

@@ -1,5 +1,5 @@
-//! The page that is shown before any log is open. It explains how to open one, and how to make a Raft implementation
-//! print its state.
+//! The page that is shown before any log is open. It explains how to open a log, and how to make a Raft
+//! implementation print its state.
 
 use super::Files;
 use crate::code::with_code;
@@ -32,14 +32,14 @@ pub(super) struct IntroductionProps {
 #[component]
 pub(super) fn Introduction(IntroductionProps { open_button, on_read }: &IntroductionProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let field = use_node_ref();
+    let paste_field = use_node_ref();
     let snippet_index = use_state_eq(|| 0);
     let open_example = on_read.reform(|_| Ok(vec![LogFile::new("example.txt", EXAMPLE.into())?]));
     let open_pasted = on_read.reform({
-        let field = field.clone();
+        let paste_field = paste_field.clone();
         let name = store.word("log-page.pasted");
         move |_| {
-            let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+            let text = paste_field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             Ok(vec![LogFile::new(&name, text.into())?])
         }
     });
@@ -68,7 +68,7 @@ pub(super) fn Introduction(IntroductionProps { open_button, on_read }: &Introduc
                     </div>
                 </div>
                 { label(store, "copy-label", "log-pasted", "log-page.paste") }
-                <textarea ref={field} id="log-pasted" class="input copy-field" rows="5" wrap="off" spellcheck="false" />
+                <textarea ref={paste_field} id="log-pasted" class="input copy-field" rows="5" wrap="off" spellcheck="false" />
                 { button(store, "button", "log-page.check", open_pasted) }
                 <h2>{ "etcd" }</h2>
                 <p>{ store.word("log-page.etcd") }</p>

@@ -107,8 +107,8 @@ pub(super) fn LogPage() -> Html {
 /// another page, those files are read as soon as this page opens.
 #[hook]
 fn use_reader(store: &Store, on_read: Callback<Files>) -> Callback<Vec<File>> {
-    // The number of the latest request. The result of an older request is discarded, because the user has since chosen
-    // other files or left the page.
+    // Each request to read files gets a number, and `latest` holds the newest number. The result of an older request is
+    // discarded, because the user has since chosen other files or left the page.
     let latest = use_mut_ref(|| 0_u32);
     let on_files = Callback::from({
         let latest = latest.clone();
@@ -153,13 +153,14 @@ async fn read_all(files: Vec<File>) -> Files {
     Ok(logs)
 }
 
-/// Shows a run, and has captions generated for it (`Narrate`). A guard refuses every edit, because a logged run cannot
-/// be changed.
+/// Shows a run that was read from the logs. The user cannot edit such a run.
 fn open(store: &Store, run: &LoggedRun) -> Result<(), SessionError> {
+    // A guard returns the reason for refusing an edit. This guard refuses every edit.
     let guard: Guard = Rc::new(|_, _| Some(Text::key("workspace.fixed")));
     store.show_in_course(run.open()?);
     let allowed_actions = Vec::new();
     store.set_guard(Some((guard, allowed_actions)));
+    // Generate captions from the run's events.
     store.update_view(ViewChange::Narrate(store.run_id()));
     Ok(())
 }
@@ -183,7 +184,7 @@ fn run_choice(
 
 /// Says how many of several runs have a violation.
 fn totals(store: &Store, runs: &[LoggedRun]) -> Option<Html> {
-    let invalid = runs.iter().filter(|run| run.violation().is_some()).count();
-    let text = Text::key("log-page.totals").with("invalid", count(invalid)).with("count", count(runs.len()));
+    let violating_runs = runs.iter().filter(|run| run.violation().is_some()).count();
+    let text = Text::key("log-page.totals").with("invalid", count(violating_runs)).with("count", count(runs.len()));
     (runs.len() > 1).then(|| html! { <p class="note log-totals">{ store.text(&text) }</p> })
 }

@@ -16,8 +16,10 @@ use consistory_scene::Text;
 use consistory_session::words::args::plain;
 use yew::prelude::*;
 
-/// Renders the hand-in link and the button that saves it as a file. A learning platform that embeds the page may
-/// receive the score directly. In that case, only an assignment with programs has this section.
+/// Renders the hand-in link and the button that saves the link as a file.
+///
+/// A learning platform that embeds the page may receive the score directly. The section is then omitted, unless the
+/// assignment includes programs.
 pub(super) fn section(store: &Store, assignment: &Assignment, record: &AssignmentRecord) -> Html {
     let platform_receives_score = param("graded").is_some();
     if platform_receives_score && assignment.programs().next().is_none() {
@@ -30,14 +32,16 @@ pub(super) fn section(store: &Store, assignment: &Assignment, record: &Assignmen
     let is_short_enough = url.len() <= SAFE_LINK_LENGTH_MAX;
     let content = format!("{url}\n");
     let save = Callback::from(move |_| _ = download(&name, content.as_bytes(), "text/plain"));
+    let list_of_missing_programs = programs::unwritten(store, assignment);
+    let no_note = String::new();
     html! {
         <section class="course-hand-in">
             <h2>{ store.word("course.hand-in") }</h2>
             <p>{ store.word(if hand_in.is_empty() { "course.hand-in.empty" } else { "course.hand-in.says" }) }</p>
-            { programs::unwritten(store, assignment) }
+            { list_of_missing_programs }
             if !hand_in.is_empty() {
                 if is_short_enough {
-                    { copy_field("course-submission", ["course.submission", "share.copy-link"], String::new(), url) }
+                    { copy_field("course-submission", ["course.submission", "share.copy-link"], no_note, url) }
                 } else {
                     <p class="course-status">{ store.word("course.hand-in.long") }</p>
                 }
@@ -62,8 +66,8 @@ pub(in crate::course) fn HandInPage(HandInProps { packed }: &HandInProps) -> Htm
         Ok(hand_in) => hand_in,
         Err(problem) => return problem_page(store, &[problem], None),
     };
-    let name = Some(hand_in.title()).filter(|title| !title.trim().is_empty());
-    let name = name.unwrap_or_else(|| store.word("course.assignment"));
+    let hand_in_title = hand_in.title();
+    let name = if hand_in_title.trim().is_empty() { store.word("course.assignment") } else { hand_in_title };
     html! {
         <Page title={store.word("course.hand-in.opened")}>
             <p class="course-lead">{ store.text(&Text::key("course.hand-in.opened-says").with("title", plain(name))) }</p>

@@ -1,11 +1,11 @@
 //! An essay is a lesson shown as one page, with a section for each step. A section has a figure that plays the step's
 //! run. If the step asks the reader to predict what happens next, a second figure shows the outcome.
 //!
-//! A figure has a store of its own for as long as it is near the view, and simulates its run afresh from the lesson's
-//! scenario. It therefore shows the same run whichever way the reader scrolls.
+//! A figure has a store of its own while it is on the screen or a short scroll away. Each new store simulates the run
+//! afresh from the lesson's scenario, so a figure shows the same run whichever way the reader scrolls.
 //!
 //! `crates/pages` generates a static version of each essay, which needs no JavaScript. Each element must have the same
-//! size there as here, so that nothing moves when this version replaces it.
+//! size in the static and the interactive version, so that nothing moves when the interactive version takes over.
 
 mod figure;
 mod page;
@@ -38,7 +38,7 @@ fn body(lesson: &Rc<Lesson>, record: &Record<LessonRecord>, first: usize) -> Htm
                     record={record.clone()}
                     chosen={progress.answer(lesson, index)}
                     done_tasks={done_tasks(step, &progress)}
-                    is_first={index == first}
+                    is_opening_section={index == first}
                 />
             }
         </>

@@ -45,7 +45,7 @@ pub(super) struct SectionProps {
     pub(super) done_tasks: Vec<bool>,
     /// Whether the page opens at this section. The section is then live from the first render, because the size of its
     /// figure is needed at once.
-    pub(super) is_first: bool,
+    pub(super) is_opening_section: bool,
 }
 
 impl SectionProps {
@@ -54,15 +54,17 @@ impl SectionProps {
     }
 }
 
-/// The section of one step. Words in its texts link to things in a figure, through the store that is provided as their
-/// context. The texts up to the question get the first figure's store. The later texts get the second figure's store.
+/// The section of one step.
+///
+/// A word in a text, such as "n2", can be linked to that node in a figure. A text finds the figure's store in its Yew
+/// context. The texts up to the question get the first figure's store, and the later texts get the second figure's
+/// store.
 #[component]
 pub(super) fn Section(props: &SectionProps) -> Html {
-    // The store of the whole page. Each live figure has a separate store.
-    let page = &use_store(Watch::VIEW);
+    let page_store = &use_store(Watch::VIEW);
     let step = props.step();
     let node = use_node_ref();
-    let is_near = use_zone(&node, Zone::Near).unwrap_or(props.is_first);
+    let is_near = use_zone(&node, Zone::Near).unwrap_or(props.is_opening_section);
     let is_visible = use_zone(&node, Zone::Visible);
     use_effect_with(is_visible, {
         let record = props.record.clone();
@@ -73,14 +75,14 @@ pub(super) fn Section(props: &SectionProps) -> Html {
             }
         }
     });
-    // Once a section with sweeps has been near the view, it stays live. The sweeps use the last figure's store, and
+    // Once a section with sweeps has been near the view, it stays live. The sweeps share a figure's store, and
     // would lose their results if that store were dropped.
     let are_sweeps_loaded = use_latch(is_near && !step.sweeps.is_empty());
     let is_live = (is_near && step.shows_run()) || are_sweeps_loaded;
-    let first_store = use_figure_store(page, step, is_live);
-    let second_store = use_figure_store(page, step, is_live && Part::in_second_figure(step).is_some());
-    let column = if page.read_view(|view| view.layout) == Layout::Phone { Column::Narrow } else { Column::Wide };
-    let frame = use_frame(props, column, is_live);
+    let first_store = use_figure_store(page_store, step, is_live);
+    let second_store = use_figure_store(page_store, step, is_live && Part::in_second_figure(step).is_some());
+    let column = if page_store.read_view(|view| view.layout) == Layout::Phone { Column::Narrow } else { Column::Wide };
+    let viewport = use_viewport(props, column, is_live);
     let sequence = use_sequence(props, column, is_live);
 
     let prompt = use_node_ref();
@@ -88,19 +90,19 @@ pub(super) fn Section(props: &SectionProps) -> Html {
     let is_question_open = question == QuestionState::Open;
     let figure = |part: Part, store: &FigureStore| match store {
         Some(Ok(_)) => {
-            html! { <LiveFigure section={props.clone()} {frame} {part} {question} on_skip={on_skip.clone()} /> }
+            html! { <LiveFigure section={props.clone()} frame={viewport} {part} {question} on_skip={on_skip.clone()} /> }
         }
-        Some(Err(problem)) => figure::failed(page, problem),
-        None => figure::placeholder(page, step, part, frame),
+        Some(Err(problem)) => figure::failed(page_store, problem),
+        None => figure::placeholder(page_store, step, part, viewport),
     };
-    let first_context = store_or(&first_store, page);
+    let first_context = store_or(&first_store, page_store);
     let second_context = store_or(&second_store, &first_context);
     html! {
         <section ref={node} class="essay-step">
             <h2 tabindex="-1">{ &step.title }</h2>
             <ContextProvider<Store> context={first_context}>
                 { prose(&step.text) }
-                { step.staging.illustration.map(|illustration| figure::illustration(page, illustration, column)) }
+                { step.staging.illustration.map(|illustration| figure::illustration(page_store, illustration, column)) }
                 { Part::in_first_figure(step).map(|part| figure(part, &first_store)) }
                 <Prediction section={props.clone()} {prompt} />
             </ContextProvider<Store>>
@@ -112,7 +114,7 @@ pub(super) fn Section(props: &SectionProps) -> Html {
                 if let Some(question) = &step.question {
                     <div class={classes!("essay-conclusion", is_question_open.then_some("essay-blurred"))}>{ prose(&question.conclusion) }</div>
                 }
-                { controls::tasks(page, step, &props.done_tasks, is_question_open) }
+                { controls::tasks(page_store, step, &props.done_tasks, is_question_open) }
                 for sweep in &step.sweeps {
                     <div class={classes!("essay-sweep", is_question_open.then_some("essay-blurred"))}>
                         if are_sweeps_loaded {
@@ -140,11 +142,13 @@ fn use_question(props: &SectionProps, prompt: &NodeRef, is_section_visible: bool
     } else if props.step().question.is_some() && skipped.get() == Skipped::No {
         QuestionState::Open
     } else {
+        // The step has no question, or the reader has skipped it.
         QuestionState::Unasked
     };
     let update = use_force_update();
     let on_skip = Callback::from(move |()| {
-        if skipped.replace(Skipped::ByReader) != Skipped::ByReader {
+        if skipped.get() != Skipped::ByReader {
+            skipped.set(Skipped::ByReader);
             update.force_update();
         }
     });
@@ -196,17 +200,20 @@ fn use_figure_store(page: &Store, step: &Step, is_live: bool) -> Rc<FigureStore>
 /// Returns the viewport of a step's figure. A static essay already knows the viewport. In other essays, the viewport
 /// is computed when the figure first becomes live, shortly before it scrolls into view.
 #[hook]
-fn use_frame(props: &SectionProps, column: Column, is_live: bool) -> Viewport {
-    let sizes = use_context::<KnownSizes>();
-    let frame = use_memo(column, |_| {
-        let mut sizes = sizes.iter().flat_map(|sizes| sizes.figures.iter());
-        let known = sizes.find(|(index, known_column, _)| *index == props.index && *known_column == column);
-        known.map(|(.., viewport)| OnceCell::from(*viewport)).unwrap_or_default()
+fn use_viewport(props: &SectionProps, column: Column, is_live: bool) -> Viewport {
+    let known_sizes = use_context::<KnownSizes>();
+    // The cell stays empty until the viewport is known.
+    let viewport = use_memo(column, |_| {
+        let mut figures = known_sizes.iter().flat_map(|sizes| sizes.figures.iter());
+        match figures.find(|(index, known_column, _)| *index == props.index && *known_column == column) {
+            Some((.., known_viewport)) => OnceCell::from(*known_viewport),
+            None => OnceCell::new(),
+        }
     });
     if is_live {
-        frame.get_or_init(|| column.viewport_of(props.step()));
+        viewport.get_or_init(|| column.viewport_of(props.step()));
     }
-    frame.get().copied().unwrap_or(column.viewport())
+    viewport.get().copied().unwrap_or(column.viewport())
 }
 
 /// A step's sequence diagram, or the size to reserve for it until it has been computed.
@@ -220,7 +227,7 @@ struct SequenceSlot {
 
 impl SequenceSlot {
     /// Draws the diagram while the section is live. Otherwise returns an empty picture of the same size.
-    /// `store` translates the diagram's texts, so the step's run must be open in it while the section is live.
+    /// `store` translates the diagram's texts. While the section is live, `store` must hold the step's run.
     fn draw(&self, store: &Store) -> Schematic {
         match self.sequence.get().and_then(Option::as_ref) {
             Some(sequence) if self.is_live => sequence.draw(self.width, &|text| store.text(text)),
@@ -245,7 +252,7 @@ fn use_sequence(props: &SectionProps, column: Column, is_live: bool) -> Sequence
 #[derive(PartialEq, Properties)]
 struct PredictionProps {
     section: SectionProps,
-    /// Receives the question's heading.
+    /// Is attached to the question's heading, so that the section can tell when the reader scrolls past the question.
     prompt: NodeRef,
 }
 

@@ -5,7 +5,7 @@ use crate::browser::visibility::VisibilityObserver;
 use web_sys::{Element, ScrollBehavior, ScrollToOptions};
 use yew::prelude::*;
 
-/// A part of the view.
+/// An area of the page, defined relative to the view.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Zone {
     /// The view, and what a short scroll brings into it.
@@ -26,6 +26,7 @@ impl Zone {
             Self::Near => "50% 0%",
             Self::Visible => "0%",
             Self::Middle => "-10% 0% -35%",
+            // A margin of a thousand screens reaches the end of any essay.
             Self::Ahead => "0% 0% 100000%",
         }
     }
@@ -48,7 +49,7 @@ pub(super) fn use_zone(node: &NodeRef, zone: Zone) -> Option<bool> {
 }
 
 /// Scrolls down until the bottom of an element is in view. `scrollIntoView` would also scroll the page that embeds
-/// the essay.
+/// the essay. Returns `None` if the element has no document.
 pub(super) fn scroll_down_to(element: &Element, behavior: ScrollBehavior) -> Option<()> {
     let root = element.owner_document()?.document_element()?;
     let scroller = scroller(element);

@@ -38,7 +38,9 @@ pub(in crate::course) fn Games() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let item = |topic: Topic| {
         let summary = summary_of(topic.protocol()).map(|summary| store.text(&summary));
-        html! { <li><h2>{ link(store, "", &random_game_address(topic), protocol_name(store, topic).into()) }</h2><p>{ summary }</p></li> }
+        let no_class = "";
+        let game_link = link(store, no_class, &random_game_address(topic), protocol_name(store, topic).into());
+        html! { <li><h2>{ game_link }</h2><p>{ summary }</p></li> }
     };
     html! {
         <Page title={store.word("course.games")}>
@@ -62,8 +64,9 @@ pub(in crate::course) fn OwnGamePage(OwnGameProps { game }: &OwnGameProps) -> Ht
     // `loading_page` is the placeholder to show until the protocol has been downloaded.
     let loading_page = use_protocols(store, vec![game.topic.protocol()]);
     let is_loaded = loading_page.is_none();
-    let exercises = use_memo((game.clone(), is_loaded), |(game, _)| {
-        if !is_loaded {
+    // `exercises` is `None` until the protocol is loaded. It holds an error if no game can be made from the run.
+    let exercises = use_memo((game.clone(), is_loaded), |(game, is_loaded)| {
+        if !*is_loaded {
             return None;
         }
         // The game is played as a quiz with a single exercise.

@@ -20,9 +20,9 @@ pub(crate) use submit::submit;
 use yew::prelude::*;
 
 /// The greatest number of lines that a prompt shows at once.
-const ROWS_MAX: usize = 8;
-/// The least width of a column, in pixels, that has room for typing. A narrower prompt widens while it has any text.
-const ROOMY_WIDTH: f64 = 240.0;
+const LINES_MAX: usize = 8;
+/// The width that a prompt needs for typing, in pixels. A narrower prompt expands while it contains any text.
+const TYPING_WIDTH: f64 = 240.0;
 
 /// The least width at which the script button shows its name instead of an icon.
 const LABELLED_WIDTH: f64 = 340.0;
@@ -42,7 +42,7 @@ pub(crate) fn Prompts() -> Html {
         let _ = stylesheets::adopt(include_str!("../../../styles/prompts.css"));
     });
     let EditorBoxes(boxes) = use_context().expect("the cluster view provides the boxes of its editors");
-    // The prompts stand side by side. `row` is the box around all of them.
+    // The prompts stand side by side in a row. `row` is the bounding box of all prompts.
     let row = boxes.iter().map(|(_, rect)| *rect).reduce(Rect::union).unwrap_or_default();
     let last_client = boxes.last().map(|(client, _)| *client);
     let prompt = |&(client, rect): &(ProcessId, Rect)| {
@@ -55,7 +55,8 @@ pub(crate) fn Prompts() -> Html {
 struct PromptProps {
     client: ProcessId,
     rect: Rect,
-    /// The box around all prompts. A prompt widens to it while its text or message needs the room.
+    /// The bounding box of all prompts. A prompt expands to the width of this box while its text or message needs the
+    /// room.
     row: Rect,
     /// Whether this prompt has the button that opens the script dialog.
     opens_script: bool,
@@ -68,12 +69,13 @@ fn Prompt(&PromptProps { client, rect, row, opens_script }: &PromptProps) -> Htm
     let field = use_memo(store.clone(), |store| Field::new(store.clone(), client, redraw));
     let client_text = |key| store.text(&Text::key(key).with("client", Arg::Process(client)));
     let text = field.text();
-    let rows = text.split('\n').count().min(ROWS_MAX);
-    let is_roomy = rect.width >= ROOMY_WIDTH;
-    let is_cramped = !is_roomy && !text.is_empty();
-    let is_wide = rows > 1 || is_cramped;
+    let line_count = text.split('\n').count().min(LINES_MAX);
+    let has_room_for_typing = rect.width >= TYPING_WIDTH;
+    let text_needs_room = !has_room_for_typing && !text.is_empty();
+    let is_expanded = line_count > 1 || text_needs_room;
     let status = field.status();
     let is_refused = matches!(status, Status::Refused(_));
+    // A message with the class `sr-only` is invisible, but screen readers announce it.
     let (class, message) = match status {
         Status::Idle => ("sr-only", String::new()),
         Status::Loading => ("prompt-message", store.word("app.loading")),
@@ -88,16 +90,16 @@ fn Prompt(&PromptProps { client, rect, row, opens_script }: &PromptProps) -> Htm
     let style =
         format!("{};--row-left:{:.0}px;--row-width:{:.0}px", style_of(rect), row.left() - rect.left(), row.width);
     html! {
-        <div class={classes!("prompt", is_wide.then_some("prompt-wide"))} ~{style} role="group" aria-label={store.process_name(client)}>
+        <div class={classes!("prompt", is_expanded.then_some("prompt-wide"))} ~{style} role="group" aria-label={store.process_name(client)}>
             <p {class} aria-live="polite">{ message }</p>
             <div class="prompt-field" onmousedown={field.on(|field, event| field.keep_focus(&event))}>
                 <span aria-hidden="true">{ store.process_name(client) }{ ">" }</span>
                 <textarea
                     ref={&field.node}
-                    rows={rows.to_string()}
+                    rows={line_count.to_string()}
                     aria-label={client_text("sql.prompt.label")}
                     aria-invalid={is_refused.then_some("true")}
-                    placeholder={if is_roomy { store.word("sql.prompt.placeholder") } else { "SQL".to_owned() }}
+                    placeholder={if has_room_for_typing { store.word("sql.prompt.placeholder") } else { "SQL".to_owned() }}
                     title={store.word("sql.prompt.help")}
                     wrap="off"
                     spellcheck="false"

@@ -11,10 +11,12 @@ use consistory_session::what_if::{Changes, Control, ControlKind};
 use std::cell::Cell;
 use yew::prelude::*;
 
-/// The greatest number of values that each get a button.
+/// A setting with more values than this is never shown as a row of buttons.
 const BUTTONS_MAX: usize = 5;
-/// A value's label of at least this length, such as "round robin", is understood without the setting's name. A shorter
-/// one, such as "random", is not.
+/// This many buttons with narrow labels fit even in a compact bar.
+const SMALL_BUTTONS_MAX: usize = 4;
+/// A label with at least this many Latin characters, such as "round robin", is understood without the setting's name.
+/// A shorter label, such as "random", needs the name.
 const SELF_EXPLANATORY_LABEL: u32 = 8;
 /// The estimated width of a Latin character, in CSS pixels.
 const CHARACTER_WIDTH: f64 = 7.0;
@@ -37,8 +39,9 @@ fn labels(store: &Store, control: &Control) -> Vec<String> {
 
 /// Chooses the widget for a setting whose values have these labels.
 fn widget(kind: ControlKind, labels: &[String], is_compact: bool) -> Widget {
-    // Up to four buttons with narrow labels fit even in a compact bar. They are also preferred to a slider.
-    let has_small_buttons = labels.len() < BUTTONS_MAX && labels.iter().all(|label| text_width(label) <= NARROW_LABEL);
+    // A few small buttons are preferred to both a slider and a list.
+    let has_small_buttons =
+        labels.len() <= SMALL_BUTTONS_MAX && labels.iter().all(|label| text_width(label) <= NARROW_LABEL);
     let has_room_for_buttons = labels.len() <= BUTTONS_MAX && !is_compact;
     if kind == ControlKind::Switch {
         Widget::Switch
@@ -59,24 +62,25 @@ fn list_shows_name(labels: &[String], is_compact: bool) -> bool {
     !is_compact || labels.iter().all(|label| text_width(label) < SELF_EXPLANATORY_LABEL)
 }
 
-/// Estimates the width of a setting.
+/// Estimates the width of a setting, including its name, in CSS pixels.
 pub(super) fn width(store: &Store, control: &Control, is_compact: bool) -> f64 {
     let padded = |text: &String| f64::from(text_width(text)) * CHARACTER_WIDTH + PADDING;
     let labels = labels(store, control);
-    let widest = labels.iter().map(padded).fold(0.0, f64::max);
-    let field = match widget(control.kind, &labels, is_compact) {
+    let widest_label = labels.iter().map(padded).fold(0.0, f64::max);
+    let widget_width = match widget(control.kind, &labels, is_compact) {
         Widget::Buttons => labels.iter().map(padded).sum(),
-        Widget::Slider => TRACK_WIDTH + widest,
+        Widget::Slider => TRACK_WIDTH + widest_label,
         // No name is shown, so the list is the whole setting.
-        Widget::List if !list_shows_name(&labels, is_compact) => return widest + PADDING,
-        Widget::Switch | Widget::List => widest,
+        Widget::List if !list_shows_name(&labels, is_compact) => return widest_label + PADDING,
+        Widget::Switch | Widget::List => widest_label,
     };
-    padded(&short(store, &control.label)) + field
+    padded(&short(store, &control.label)) + widget_width
 }
 
 /// Replays the run with the value that has this index, unless the run already has that value.
 fn choose(store: &Store, control: &Control, index: usize, trigger: Trigger) {
-    // A replay that is being computed may be about to change the value, so choosing the current value counts then.
+    // While a replay is being computed, the current value is about to be replaced. Choosing the current value again
+    // must then start a replay too, so that the user can return to it.
     let is_already_shown = index == control.current && store.replay_status() != ReplayStatus::Computing;
     if let Some(value) = control.values.get(index)
         && !is_already_shown
@@ -89,7 +93,7 @@ fn choose(store: &Store, control: &Control, index: usize, trigger: Trigger) {
 #[derive(PartialEq, Properties)]
 pub(super) struct SettingProps {
     pub(super) control: Control,
-    /// Whether room is short, so that a drop-down list replaces a row of wide buttons.
+    /// Whether the bar has little room. A drop-down list then replaces a row of wide buttons.
     pub(super) is_compact: bool,
 }
 
@@ -153,7 +157,8 @@ struct SliderProps {
 /// The state of a slider's thumb.
 #[derive(Default)]
 struct Thumb {
-    /// The id of the run in which the current drag began. It lets Undo take back all replays of the drag at once.
+    /// The id of the run that was shown when the current drag began. A drag causes many replays. They all carry this
+    /// id, so that Undo can take them back in one step.
     drag_start_run: Cell<Option<u32>>,
     /// The index of the value that the user has dragged the thumb to, until its replay has been computed.
     index: Cell<Option<usize>>,

@@ -30,33 +30,31 @@ pub(super) struct Table<'a> {
 impl Table<'_> {
     /// Renders the rows of one setting.
     ///
-    /// Usually every group has a row for the run on the screen. Only the first group spells out that run's outcome. In
-    /// later groups, a row with the same outcome gets a short remark instead.
+    /// Usually every group has a row for the run on the screen. That run's outcome is spelled out only in the first
+    /// group. In later groups, each row with that outcome gets a short remark instead.
     pub(super) fn group(&self, group: &Group, is_first: bool) -> Html {
         let store = self.store;
         // A combined table has a row for each pair of values of two settings. The run on the screen occurs only once
         // in such a table, so nothing is repeated.
         let is_combined = group.shared.is_some();
-        let repeats_current_run = !is_first && !is_combined;
-        let current_row = if repeats_current_run { group.rows.iter().find(|row| row.is_current()) } else { None };
-        let outcome_in_first_group = current_row.and_then(|row| self.results.of(&row.changes)?.ok());
+        let is_current_run_listed_above = !is_first && !is_combined;
+        // The outcome that this group does not spell out again.
+        let outcome_listed_above = if is_current_run_listed_above {
+            let current_row = group.rows.iter().find(|row| row.is_current());
+            current_row.and_then(|row| self.results.of(&row.changes)?.ok())
+        } else {
+            None
+        };
         let remark = |text: String| html! { <span class="outcome-costs">{ text }</span> };
         let is_repeat =
-            |outcome: &Outcome| outcome_in_first_group.as_ref().is_some_and(|first| first.is_same_result(outcome));
+            |outcome: &Outcome| outcome_listed_above.as_ref().is_some_and(|above| above.is_same_result(outcome));
         let content = |row: &Row| match self.results.of(&row.changes) {
             Some(Ok(outcome)) if !is_repeat(&outcome) => self.outcome(&outcome),
             Some(Ok(_)) => remark(store.word(if row.is_current() { "what-if.current" } else { "what-if.same" })),
             Some(Err(problem)) => remark(store.text(&problem.text)),
             None => remark(store.word("what-if.computing")),
         };
-        let notice = |row: &Row| {
-            let notices = self.results.of(&row.changes)?.ok()?.notices;
-            notices.into_iter().find(|notice| notice.subject == group.control.name).map(|notice| notice.effect)
-        };
-        // A notice explains why the setting does not have its usual effect. If every row has a notice, that is why the
-        // rows do not differ. The last row's notice is then shown above them all.
-        let notices_if_all_have_one: Option<Vec<Text>> = group.rows.iter().map(notice).collect();
-        let common_notice = notices_if_all_have_one.and_then(|mut notices| notices.pop());
+        let common_notice = self.common_notice(group);
         let title = title(store, group);
         html! {
             <div role="group" aria-label={title.clone()}>
@@ -71,22 +69,39 @@ impl Table<'_> {
         }
     }
 
-    /// Renders an outcome's findings and costs. A run that lasts longer than the shortest gets a remark, because it had
-    /// more time to send messages.
+    /// Returns the notice to show above a group's rows.
+    ///
+    /// A notice explains why a setting does not have its usual effect in a run. Returns `None` unless every row has a
+    /// notice about the group's setting. The last row's notice then stands for all rows.
+    fn common_notice(&self, group: &Group) -> Option<Text> {
+        let mut last_notice = None;
+        for row in &group.rows {
+            let outcome = self.results.of(&row.changes)?.ok()?;
+            let notice = outcome.notices.into_iter().find(|notice| notice.subject == group.control.name)?;
+            last_notice = Some(notice.effect);
+        }
+        last_notice
+    }
+
+    /// Renders an outcome's findings and costs.
     fn outcome(&self, outcome: &Outcome) -> Html {
         let store = self.store;
-        let longer =
-            (Some(outcome.end) != self.end).then(|| Text::key("what-if.longer").with("time", Arg::Time(outcome.end)));
+        // A run that lasts longer than the shortest run gets a remark, because it had more time to send messages.
+        let lasts_longer = Some(outcome.end) != self.end;
+        let duration_remark = lasts_longer.then(|| Text::key("what-if.longer").with("time", Arg::Time(outcome.end)));
         // `unreached` lists the liveness properties that do not hold yet. Such a property is mentioned only if another
         // row has reached it.
         let is_reached_elsewhere = |name: &&Text| self.outcomes.iter().any(|other| !other.unreached.contains(name));
         let unreached = outcome.unreached.iter().filter(is_reached_elsewhere);
         let unreached = unreached.map(|name| Text::key("what-if.not-yet").with("property", nested(name.clone())));
         let has_damage = outcome.findings.iter().any(|finding| finding.severity == Severity::Damage);
+        // If one of the user's actions could not be applied, the run may be undamaged only because a fault is missing.
+        let is_safe = outcome.has_all_actions && !has_damage;
+        let safe_class = if outcome.findings.is_empty() { "outcome-good" } else { "outcome-safe" };
         html! {
             <>
-                if outcome.has_all_actions && !has_damage {
-                    <span class={if outcome.findings.is_empty() { "outcome-good" } else { "outcome-safe" }}>{ store.word("what-if.good") }</span>
+                if is_safe {
+                    <span class={safe_class}>{ store.word("what-if.good") }</span>
                 }
                 for finding in &outcome.findings {
                     { self.finding(finding) }
@@ -95,7 +110,7 @@ impl Table<'_> {
                     for cost in &outcome.costs {
                         { self.cost(cost) }
                     }
-                    for remark in longer.into_iter().chain(unreached) {
+                    for remark in duration_remark.into_iter().chain(unreached) {
                         <span>{ store.text(&remark) }</span>
                     }
                 </span>
@@ -163,6 +178,7 @@ fn row_item(store: &Store, row: &Row, content: Html) -> Html {
 
 /// Opens the run on the screen beside a replay of it with these changes.
 async fn open_side_by_side(store: Store, changes: Changes) {
+    // The variation holds the user's original actions and the settings that have been changed since.
     let Some(variation) = store.variation() else { return };
     let version = store.version();
     let is_wanted = || store.version() == version;
@@ -177,6 +193,7 @@ async fn open_side_by_side(store: Store, changes: Changes) {
             store.show_run(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
         }
         Some((Err(problem), _) | (_, Err(problem))) => store.show_problem(problem),
+        // The run on the screen has changed in the meantime, so a replay was abandoned.
         None => {}
     }
 }

@@ -27,7 +27,7 @@ struct Editor {
 
 impl Editor {
     /// Returns a callback that applies `change` to a copy of the statements, and emits the changed reading.
-    fn on<E: 'static>(self: &Rc<Self>, change: impl Fn(&mut Vec<Line>, E) + 'static) -> Callback<E> {
+    fn callback<E: 'static>(self: &Rc<Self>, change: impl Fn(&mut Vec<Line>, E) + 'static) -> Callback<E> {
         let editor = self.clone();
         self.on_change.reform(move |event| {
             let mut next = editor.reading.clone();
@@ -37,10 +37,11 @@ impl Editor {
     }
 }
 
-/// Renders the list. `faulty` is the index of a statement that is refused.
+/// Renders the list. `faulty` is the index of the statement that has an error, if any.
 pub(super) fn list(store: &Store, reading: &Reading, faulty: Option<usize>, on_change: &Callback<Reading>) -> Html {
     let editor = Rc::new(Editor { reading: reading.clone(), on_change: on_change.clone() });
-    let add = editor.on(|lines, _| lines.push(Line::new(lines, FIRST_SESSION, "BEGIN".to_owned())));
+    // `Line::new` needs the existing lines to choose an unused id.
+    let add = editor.callback(|lines, _| lines.push(Line::new(lines, FIRST_SESSION, "BEGIN".to_owned())));
     html! {
         <>
             <p id="script-statements">{ store.word("sql.script.statements") }</p>
@@ -54,6 +55,7 @@ pub(super) fn list(store: &Store, reading: &Reading, faulty: Option<usize>, on_c
     }
 }
 
+/// Renders one statement: the choice of its session, its text, and the buttons that move or remove it.
 fn line(store: &Store, editor: &Rc<Editor>, index: usize, is_faulty: bool) -> Html {
     let lines = &editor.reading.lines;
     let Line { id, session, text, .. } = &lines[index];
@@ -61,9 +63,10 @@ fn line(store: &Store, editor: &Rc<Editor>, index: usize, is_faulty: bool) -> Ht
     // The list of choices always includes the statement's own session, even if its number is above the limit.
     let last_session = Reading::SESSIONS_MAX.max(*session);
     let sessions = (1..=last_session).map(|number| (number.to_string(), format!("T{number}"))).collect();
-    let on_session = editor
-        .on(move |lines, event: Event| lines[index].session = input_value(&event).parse().unwrap_or(FIRST_SESSION));
-    let oninput = editor.on(move |lines, event: InputEvent| {
+    let on_session = editor.callback(move |lines, event: Event| {
+        lines[index].session = input_value(&event).parse().unwrap_or(FIRST_SESSION);
+    });
+    let oninput = editor.callback(move |lines, event: InputEvent| {
         lines[index].text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
     });
     // The sessions T1 to T4 are indented by 0 to 3 steps. Any later session is indented like T4.
@@ -93,9 +96,9 @@ fn line(store: &Store, editor: &Rc<Editor>, index: usize, is_faulty: bool) -> Ht
                 value={text.clone()}
                 {oninput}
             />
-            { control("sql.script.earlier", UP_ICON, index > 0, editor.on(move |lines, _| lines.swap(index - 1, index))) }
-            { control("sql.script.later", DOWN_ICON, index + 1 < lines.len(), editor.on(move |lines, _| lines.swap(index, index + 1))) }
-            { control("sql.script.remove", REMOVE_ICON, is_removable, editor.on(move |lines, _| drop(lines.remove(index)))) }
+            { control("sql.script.earlier", UP_ICON, index > 0, editor.callback(move |lines, _| lines.swap(index - 1, index))) }
+            { control("sql.script.later", DOWN_ICON, index + 1 < lines.len(), editor.callback(move |lines, _| lines.swap(index, index + 1))) }
+            { control("sql.script.remove", REMOVE_ICON, is_removable, editor.callback(move |lines, _| drop(lines.remove(index)))) }
         </li>
     }
 }

@@ -8,6 +8,7 @@ use anyhow::{Context, Result, ensure};
 use crate::process;
 use crate::tools::{Source, Tool, debian};
 
+// `printing` names a program and the text that its `--version` prints once the tool is installed.
 const POSTGRES: Tool = Tool::new("postgresql", "18.6", &[Source::Conda]).printing("postgres", "18.6");
 const MYSQL: Tool = Tool::new("mysql", "8.4.2", &[Source::Conda]).printing("mysqld", "8.4.2");
 const ETCD: Tool = Tool::new("etcd", "3.4.16", &[Source::Conda]).printing("etcd", "3.4.16");
@@ -34,6 +35,7 @@ fn compare(engine: &str, find_programs: fn() -> Result<PathBuf>, arguments: &[Os
     ensure!(cfg!(unix), "the comparison needs Linux or macOS");
     ensure!(arguments.len() <= 2, "expected the number of scripts and perhaps the first seed, or a folder");
     let mut command = process::cargo(["run", "--package=consistory-database-tests", "--", engine]);
+    // The first argument is treated as a path only to test whether it names a folder. A count is passed on unchanged.
     let count_or_folder = PathBuf::from(arguments.first().cloned().unwrap_or("1000".into()));
     let count_or_folder =
         if count_or_folder.is_dir() { std::path::absolute(count_or_folder)? } else { count_or_folder };
@@ -65,5 +67,6 @@ fn mysql_programs() -> Result<PathBuf> {
 }
 
 fn folder_of(program: &Path) -> PathBuf {
+    // Removing the file name leaves the folder.
     program.with_file_name("")
 }

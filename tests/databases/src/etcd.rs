@@ -14,7 +14,7 @@ use tempfile::TempDir;
 
 const MEMBERS: usize = 3;
 const DEADLINE: Duration = Duration::from_secs(30);
-/// etcd's heartbeat interval. A member may last have heard from its leader this long before the fault.
+/// etcd's heartbeat interval. The leader's last heartbeat may be sent up to this long before a fault.
 const HEARTBEAT: Duration = Duration::from_millis(100);
 
 /// A leader, as `etcdctl endpoint status` reports it.
@@ -55,7 +55,7 @@ pub(crate) fn check(programs: &Path, folder: &Path) -> Result<()> {
         let mut cluster = Cluster::new(programs, logger, folder)?;
         let leaders = cluster.kill_and_pause()?;
         // Dropping the processes kills them, so that their logs are complete.
-        cluster.processes = Default::default();
+        cluster.processes = [const { None }; MEMBERS];
         println!("--logger {logger}");
         compare(&read(&cluster.logs)?, &leaders, resolution)?;
     }
@@ -91,9 +91,9 @@ fn compare(run: &LoggedRun, leaders: &[Leader], resolution: Duration) -> Result<
             "another member was the leader"
         );
         ensure!(tenure.voters.len() > MEMBERS / 2, "a vote is missing");
-        // The time without a leader, according to the logs. It should lie between one heartbeat and the measured
-        // failover, allowing for the last heartbeat and for rounded timestamps. The first leader is exempt, because no
-        // fault came before it.
+        // `vacancy` is the time without a leader, according to the logs. It must last at least one heartbeat interval.
+        // It may exceed the measured failover by one heartbeat interval, plus the rounding of the timestamps. The first
+        // leader is exempt, because no fault came before it.
         let vacancy = Duration::from_micros(tenure.vacancy.map_or(0, |(_, length)| length));
         let plausible = HEARTBEAT..=leader.failover + HEARTBEAT + resolution;
         ensure!(index == 0 || plausible.contains(&vacancy), "the time without a leader is not within {plausible:?}");
@@ -144,8 +144,10 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// Polls the members other than `failed` until one says that it is the leader. The new leader must report a higher
-    /// term than `failed`, because it briefly still reports its predecessor's term.
+    /// Polls the members in turn until one says that it is the leader. The `failed` leader is not asked.
+    ///
+    /// A new leader briefly still reports its predecessor's term. Polling therefore continues until the reported term
+    /// is higher than the term of `failed`.
     fn await_leader(&self, failed: Option<&Leader>) -> Result<Leader> {
         let start = Instant::now();
         let members = (0..MEMBERS).filter(|member| failed.is_none_or(|failed| failed.member != *member));

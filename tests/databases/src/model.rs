@@ -18,7 +18,8 @@ const STATEMENT_TIME: Time = 50 * MS;
 pub(crate) struct Model {
     world: AnyWorld,
     pub(crate) states: States,
-    /// Each blocked transaction, with the transaction that it waits for.
+    /// Each blocked transaction, with the transaction that it waits for. A transaction is identified by the [`Fact`]
+    /// that names it in the simulator's notes.
     pub(crate) waits: Vec<(Fact, Fact)>,
     /// Whether each client's last statement is a `delete`.
     is_deleting: [bool; CLIENTS],
@@ -39,14 +40,15 @@ impl Model {
     /// `off`, and says whether predicate locks cover whole index pages.
     pub(crate) fn new(engine: Engine, level: &str, create: Option<&str>, page_locks: &str) -> Self {
         let mut setup = SPEC.defaults();
-        setup.clients = CLIENTS.try_into().expect("they are few");
+        setup.clients = CLIENTS.try_into().expect("there are only a few clients");
+        // The engine, the level and `page_locks` are parameters that each offer a list of named choices. Each of the
+        // three names below occurs in one of those lists, which identifies its parameter. The only other parameter with
+        // such a list is `server_details`, which keeps its default.
         let chosen_names = [engine.id(), level, page_locks];
-        // Several parameters offer a list of named choices. Among each parameter's choices, select the one whose name
-        // is in `chosen_names`. The parameter `server_details` keeps its default.
         for parameter in SPEC.parameters().into_iter().filter(|parameter| parameter.name != "server_details") {
             let ParameterKind::Choice(choices) = parameter.kind else { continue };
-            let chosen = (0..).zip(choices).find(|(_, choice)| chosen_names.contains(&choice.name));
-            let (index, _) = chosen.expect("every choice is given");
+            let position = choices.iter().position(|choice| chosen_names.contains(&choice.name));
+            let index = position.expect("every choice is given").try_into().expect("there are only a few choices");
             parameter.set(&mut setup.config, &Setting::Number(index));
         }
         let world = setup.world(&mut Journal::disabled()).expect("the setup is valid");
@@ -99,19 +101,25 @@ impl Model {
         Console::new(&self.world).is_in_transaction(process(client))
     }
 
-    /// Returns the clients' states after each statement, until a blocked client would have to send one.
+    /// Runs a schedule, and returns the clients' states after each statement. Stops early if the next statement belongs
+    /// to a client that is blocked.
     pub(crate) fn run(schedule: &Schedule, page_locks: &str) -> Vec<States> {
         let mut model = Self::new(schedule.engine, schedule.level, schedule.create, page_locks);
-        let execute = |statement: &Statement| {
-            (model.states[statement.client] != State::Blocked).then(|| model.execute(statement).states.clone())
-        };
-        schedule.statements.iter().map_while(execute).collect()
+        let mut states = Vec::new();
+        for statement in &schedule.statements {
+            if model.states[statement.client] == State::Blocked {
+                break;
+            }
+            states.push(model.execute(statement).states.clone());
+        }
+        states
     }
 
     /// Sends a statement, and updates the clients' states and what is known about their transactions. Returns the
     /// updated model.
     pub(crate) fn execute(&mut self, statement: &Statement) -> &Self {
-        let mut journal = Journal::from_step(StepId(self.world.steps().0));
+        let next_step: StepId = self.world.steps();
+        let mut journal = Journal::from_step(next_step);
         let client = process(statement.client);
         let op = SPEC.parse_op(&statement.text).expect("the statement is valid");
         let position = Console::new(&self.world).position();
@@ -122,13 +130,13 @@ impl Model {
         self.is_deleting[statement.client] = statement.text.to_ascii_lowercase().starts_with("delete");
         for event in journal.operations() {
             if let OperationStage::Ended(Outcome::Ok(reply)) = &event.stage {
-                self.states[event.client.index() - 1] = State::Rows(INSPECTOR.reply_text(reply));
+                self.states[client_index(event.client)] = State::Rows(INSPECTOR.reply_text(reply));
             }
         }
         let entries = Console::new(&self.world).entries_since(position);
         self.access = entries.iter().find(|entry| entry.client == client).and_then(|entry| entry.access.clone());
         for entry in entries {
-            let state = &mut self.states[entry.client.index() - 1];
+            let state = &mut self.states[client_index(entry.client)];
             match &entry.response {
                 Response::Error(message) => *state = State::error(message),
                 Response::Selected(rows) if self.reports_row_counts => {
@@ -152,7 +160,7 @@ impl Model {
         for note in journal.notes() {
             match (note.key, &journal.facts_of(note)[..]) {
                 ("isolation.begins", [(_, Fact::Process(client)), (_, txn), _]) => {
-                    self.transactions[client.index() - 1] = Some(*txn);
+                    self.transactions[client_index(*client)] = Some(*txn);
                 }
                 ("isolation.waits", [(_, waiter), (_, holder)]) => self.waits.push((*waiter, *holder)),
                 ("isolation.commits" | "isolation.aborts", [(_, txn)]) => {
@@ -176,5 +184,10 @@ impl Model {
 
 /// Returns the process of the client with this index. Process 0 is the database.
 fn process(client: usize) -> ProcessId {
-    ProcessId(u16::try_from(client + 1).expect("they are few"))
+    ProcessId(u16::try_from(client + 1).expect("there are only a few clients"))
+}
+
+/// Returns the index of the client that runs as this process. This is the inverse of [`process`].
+fn client_index(process: ProcessId) -> usize {
+    process.index() - 1
 }

@@ -10,15 +10,16 @@ use consistory_sql::Script;
 
 /// The statement that creates the table on the server.
 pub(crate) const SERVER_TABLE: &str = "create table numbers (k int primary key, v bigint)";
-/// The statement that creates the table in the simulator.
+/// The statement that creates the same table in the simulator's syntax: the key `k` is an integer, and `v` is the
+/// value.
 pub(crate) const SIMULATOR_TABLE: &str = "create numbers k int v";
 /// These keys sort differently as integers and as texts.
 const KEYS: [&str; 5] = ["-1", "2", "3", "10", "11"];
 const COMPARISONS: [&str; 6] = ["<", "<=", ">", ">=", "=", "<>"];
 
 impl Random {
-    /// Translates `sql`. Returns the statement first in the simulator's syntax, and then in the server's. A write is
-    /// extended so that it returns the changed rows.
+    /// Translates `sql`. Returns the statement first in the simulator's syntax, and then in the server's. A write gets
+    /// a `RETURNING` clause where needed, so that both sides report the changed rows.
     pub(crate) fn translated(&self, sql: &str) -> (String, String) {
         let script = Script::read(&format!("{SERVER_TABLE};\nT1: {sql}"), consistory_sql::Engine::Postgres).expect(sql);
         let is_write = ["insert", "update", "delete"].iter().any(|verb| sql.starts_with(verb));
@@ -70,8 +71,11 @@ impl Random {
             2..=3 => format!("k {} {key}", self.pick(&COMPARISONS)),
             4..=5 => format!("k in ({key}, {})", self.pick(&KEYS)),
             6 => format!("k between {key} and 10"),
+            // Divisibility by 2 or 3.
             7 => format!("{} % {} = 0", self.pick(&["k", "v", "v"]), 2 + self.below(2)),
+            // The second value is 19, 20 or 21.
             8 => format!("v in (10, {})", 19 + self.below(3)),
+            // A comparison with 0, 10, 20 or 30.
             _ => format!("v {} {}", self.pick(&COMPARISONS), 10 * self.below(4)),
         }
     }

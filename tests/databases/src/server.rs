@@ -50,7 +50,8 @@ pub(crate) trait Server {
 /// What a schedule has done on the server.
 #[derive(Default)]
 pub(crate) struct Outcome {
-    /// The clients' states after each statement. The list ends early if a blocked client is next to send one.
+    /// The clients' states after each statement. The list ends early if the next statement belongs to a client
+    /// that is blocked.
     pub(crate) states: Vec<States>,
     /// The index of the first statement after which there was a deadlock that the server did not detect.
     pub(crate) missed_deadlock: Option<usize>,
@@ -80,7 +81,7 @@ pub(crate) fn roll_back(server: &mut dyn Server, states: &mut States) -> Result<
     // A blocked client cannot send anything. It gets its turn once another client's rollback has unblocked it.
     while let Some(client) = states.iter().position(|state| !matches!(state, State::Blocked | State::Unused)) {
         execute(server, states, client, "rollback")?;
-        // Mark the client as finished, so that the loop skips it.
+        // Reset the client to `Unused`, so that the loop does not pick it again.
         states[client] = State::Unused;
     }
     Ok(())

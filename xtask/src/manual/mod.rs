@@ -1,7 +1,7 @@
 //! Builds the manual: the documents of `docs/SUMMARY.md` as searchable pages with live figures.
 //!
-//! The documents are written for GitHub. `mdbook` gets a copy of them in the repository's layout, so the links between them
-//! need no change. Its output is then adapted to the site, by [`links`] and [`scripts`].
+//! The documents are written for GitHub. They are copied for `mdbook` with the same paths as in the repository, so the
+//! links between them need no change. [`links`] and [`scripts`] then adapt `mdbook`'s output to the site.
 
 mod links;
 mod scripts;
@@ -92,11 +92,12 @@ fn clear_preview_folder() -> Result<PathBuf> {
     Ok(site)
 }
 
-/// Copies `docs/` and the chapters outside it, and moves the table of contents to the top folder. Fails if a page of
-/// `docs/` is missing from the table of contents.
+/// Copies `docs/` and the chapters outside it into the folder `to`. The table of contents becomes `to/SUMMARY.md`.
+/// Fails if a page of `docs/` is missing from the table of contents.
 fn copy_documents(repository: &Path, to: &Path) -> Result<()> {
     let mut chapters = Vec::new();
-    // Copy the chapter that each Markdown link leads to, and make the link relative to the top folder.
+    // A Markdown link has the form `[title](link)`. Copy the chapter that each link leads to. Also make the link
+    // relative to `to`, so that `page.md` becomes `docs/page.md`.
     let summary = replace_between(&read_text(&repository.join(SUMMARY))?, "](", ")", |link| {
         let path = resolve(SUMMARY, link).with_context(|| format!("{SUMMARY}: {link} is outside the repository"))?;
         copy(&repository.join(&path), &to.join(&path))?;

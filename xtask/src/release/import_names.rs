@@ -51,6 +51,7 @@ impl Reencode for Renamer {
     ) -> Result<(), reencode::Error<Self::Error>> {
         for import in section.into_imports() {
             let import = import?;
+            // This import's index is the number of imports that have been written so far.
             let index = imports.len();
             let name = self.rename(import.name, index).map_err(reencode::Error::UserError)?;
             imports.import(import.module, &name, self.entity_type(import.ty)?);

@@ -6,7 +6,8 @@ pub(super) const PATH: &str = "docs/tutorials/your-first-protocol.md";
 
 /// The languages of the blocks that quote the example's files.
 const QUOTED_LANGUAGES: [&str; 3] = ["rust", "yaml", "scenario"];
-/// The file that the tutorial may omit. It tests the command rather than the protocol, so the reader need not write it.
+/// The file that the tutorial may omit. It tests the example's command line rather than the protocol, so the reader
+/// need not write it.
 const NOT_SHOWN: &str = "examples/mutex/tests/command.rs";
 /// The line number of a violation that concerns the whole file.
 const WHOLE_FILE: usize = 0;
@@ -41,10 +42,10 @@ mod tests {
 
     #[test]
     fn outdated_and_omitted_code_is_reported() {
-        let check = |tutorial| lines(&check(tutorial, &[("lib.rs", "mod a;\n\nmod b;\n".to_owned())]));
-        assert_eq!(check("```rust\nmod a;\n```\n```sh\nls\n```\n```rust\nmod b;\n```"), [0; 0]);
+        let reported_lines = |tutorial| lines(&check(tutorial, &[("lib.rs", "mod a;\n\nmod b;\n".to_owned())]));
+        assert_eq!(reported_lines("```rust\nmod a;\n```\n```sh\nls\n```\n```rust\nmod b;\n```"), Vec::<usize>::new());
         // `mod c;` is not in the example, which is reported without a line (0). Line 3, `mod b;`, is not in the
         // tutorial.
-        assert_eq!(check("```rust\nmod a;\n```\n```rust\nmod c;\n```"), [0, 3]);
+        assert_eq!(reported_lines("```rust\nmod a;\n```\n```rust\nmod c;\n```"), [0, 3]);
     }
 }

@@ -1,8 +1,13 @@
 //! Scripts and typed statements: their results, their errors, and their links.
 //!
-//! Beside SQL, the scripts use the simulator's short statements, such as `read KEY`, `add KEY AMOUNT` and
-//! `insert KEY VALUE`. A mark such as `T1:` names the session that runs them. An expected text lists the statements'
-//! results, separated by ` | `.
+//! In addition to SQL, the scripts use the simulator's short statements, such as `read KEY`, `add KEY AMOUNT` and
+//! `insert KEY VALUE`.
+//!
+//! A "mark" such as `T1:` names the session that runs a statement. A mark on a line of its own is a "heading", and
+//! applies to the statements below it. A statement after the setup that no mark applies to runs in an additional
+//! session.
+//!
+//! An expected text lists the statements' results, separated by ` | `. A row may be written as `key=value`.
 
 use crate::support::{check_script, english, overrides, report, results_from};
 use consistory_kernel::ProcessId;
@@ -19,7 +24,7 @@ fn check(settings: &str, statements: &str, expected: &str) {
     check_script(settings, &format!("{SETUP}{statements}"), expected);
 }
 
-/// Returns the sessions of the statements after the setup.
+/// Returns the session number of each statement in `text`. The statements run after [`SETUP`].
 fn sessions(text: &str) -> Vec<u16> {
     let script = Script::read(&format!("{SETUP}{text}"), Engine::MySql).expect(text);
     script.statements().iter().map(|statement| statement.client.0).collect()
@@ -83,8 +88,12 @@ fn sessions_are_marked_in_several_ways() {
                 T1： begin; commit -- T2 goes on\rread x — Either.\nread x;\n-- T2\ncommit;\n```";
     let script = Script::read(text, Engine::Postgres).unwrap();
     let clients: Vec<u16> = script.statements().iter().map(|statement| statement.client.0).collect();
-    // `T1s wait` is no mark, so the `insert` and the first `begin` are setup. `Either` stands for an extra session,
-    // number 3, which also gets the unmarked `read x`.
+    // The statements are assigned as follows:
+    // - `insert` and the first `begin` belong to the setup and are not listed, because `T1s wait` is not a mark.
+    // - `select` runs in session 2.
+    // - The second `begin` and the first `commit` run in session 1.
+    // - Both `read x` run in the additional session 3. The first is marked `Either`, and the second has no mark.
+    // - The last `commit` runs in session 2.
     assert_eq!(clients, [2, 1, 1, 3, 3, 2]);
 }
 
@@ -162,7 +171,8 @@ fn a_comment_that_only_mentions_a_session_is_no_mark_and_gets_a_note() {
     }
     // `user 1` and `user 2` are customers in the data, and not sessions.
     assert_eq!(sessions("read 2; -- user 1 pays\nread 10; -- user 2 is paid"), [1, 1]);
-    // A comment that names two sessions is no heading, so the last, unmarked `read` gets the extra session 3.
+    // The comment `T1, T2: both read` names two sessions, so it assigns no statement to either of them. The last `read`
+    // has no mark of its own, and therefore runs in the additional session 3.
     assert_eq!(sessions("-- T1, T2: both read\nread 2; -- T2\n/*\nmysql> select 1;\n| 1 |\n*/\nread 2;"), [2, 3]);
     // The two comments only introduce the sessions. The setup below them is not assigned to T2.
     let legend = format!("-- T1: the buyer\n-- T2: the seller\n{SETUP}read 2; -- T1");
@@ -247,7 +257,9 @@ fn mysql_commits_implicitly_and_autocommit_can_be_switched_off() {
 #[test]
 fn a_known_difference_gets_a_note_beside_its_result() {
     let on_stock = |text: &str| format!("{SETUP}{text}");
+    // T1 reads one key, and T2 inserts a neighbouring key.
     let inserts = on_stock("T1: begin; read 4\nT2: begin; insert 5 1");
+    // T2 updates every row, and must wait for the row that T1 has locked.
     let scan = on_stock("T1: begin; add 10 1\nT2: update stock set amount = 0");
     let mysql = "engine=mysql level=repeatable-read";
     let simplified = "engine=mysql level=repeatable-read server_details=off";
@@ -266,7 +278,9 @@ fn a_known_difference_gets_a_note_beside_its_result() {
             "page_locks",
         ),
         ("server_details=off", "", scan, "UPDATE stock SET amount=0", "scan_order"),
+        // Item 2 already has the amount 6, so the second update changes nothing.
         (simplified, mysql, on_stock("T1: update 10 8\nT1: update 2 6"), "UPDATE stock SET amount=6", "same_value"),
+        // In an `AUTO_INCREMENT` column, a real server would replace the key 0 with a generated key.
         (simplified, mysql, on_stock("T1: insert 0 1"), "INSERT INTO stock VALUES (0", "generated_key"),
     ] {
         let Report { rows, notes, .. } = report(affected, &text);
@@ -318,6 +332,8 @@ fn each_engine_sets_levels_in_its_own_way() {
 
 #[test]
 fn mysql_locks_only_the_ranges_of_a_condition() {
+    // T1 deletes the rows that match the condition, and keeps its transaction open. T2 then writes to the table. The
+    // result `waits` shows that T2 has run into one of T1's locks.
     for (condition, second_session, expected) in [
         ("item in (-1, 10)", "add 2 1; insert 5 0; add 10 1", "2 rows | 1 row | 1 row | waits"),
         ("item < 10", "add 10 1; insert 5 0", "2 rows | 1 row | waits"),
@@ -332,8 +348,11 @@ fn mysql_locks_only_the_ranges_of_a_condition() {
 
 #[test]
 fn an_insert_of_several_rows_resumes_or_fails_as_a_whole() {
-    let script = |end| {
-        format!("T1: begin; insert 4 0\nT2: begin; insert into stock values (3, 1), (4, 1)\nT1: {end}\nT2: read 3..4")
+    // T2 inserts the keys 3 and 4. It must wait at key 4 until T1, which has inserted that key too, commits or aborts.
+    let script = |commit_or_abort| {
+        format!(
+            "T1: begin; insert 4 0\nT2: begin; insert into stock values (3, 1), (4, 1)\nT1: {commit_or_abort}\nT2: read 3..4"
+        )
     };
     check("engine=postgres", &script("abort"), "1 row | waits | 2 rows | 3=1 4=1");
     check(
@@ -368,14 +387,14 @@ fn an_error_names_the_refused_construct_and_its_line() {
         ("create table b (a point)", "The type point is not"),
         ("create trigger a after insert on stock for each row execute function f()", "“CREATE TRIGGER” is not"),
         ("create table stock (a int)", "each with its own name"),
-        // Four more tables make five.
+        // This creates the tables `a`, `b`, `c` and `d`. Together with `stock`, there are five tables.
         (&"abcd".chars().map(|name| format!("create table {name} (a int);")).collect::<Vec<_>>().concat(), "at most 4"),
         ("start transaction with consistent snapshot, read only", "read only” is not"),
         ("set autocommit = 0", "PostgreSQL refuses"),
         ("T5: begin", "T1 to T4"),
         (&format!("delete from stock where {}1", "(".repeat(9_000)), "too complex"),
         (&format!("delete from stock where 1{}", "+1".repeat(9_000)), "too complex"),
-        // With the two statements of the setup, these are one too many.
+        // Together with the two statements of the setup, the script has 201 statements.
         (&"begin;".repeat(199), "200 statements"),
     ] {
         let script = Script::read(&format!("{SETUP}{statement}"), Engine::Postgres);
@@ -400,13 +419,13 @@ fn typed_statements_have_their_results_at_once_and_replay_under_other_settings()
     enter(&mut session, 2, "commit; -- T1");
     let link = session.link(ViewState::default(), codec());
     let failure = "ERROR: could not serialize access due to concurrent update | ROLLBACK";
-    for (engine, ending, is_lost) in [("mysql", "1 row", true), ("postgres", failure, false)] {
+    for (engine, t2_results, is_update_lost) in [("mysql", "1 row", true), ("postgres", failure, false)] {
         let settings = overrides(&format!("engine={engine} level=repeatable-read"));
         let mut replay = open_with(Source::Address(&link), &settings).unwrap().session;
         replay.apply(Command::Seek { to: session.now() }).unwrap();
-        assert_eq!(results_from(&mut *replay, start), format!("10 | 10 | 1 row | waits | {ending}"));
+        assert_eq!(results_from(&mut *replay, start), format!("10 | 10 | 1 row | waits | {t2_results}"));
         let lost = replay.checks().into_iter().find(|check| check.id == "lost-update").unwrap();
-        assert_eq!(lost.state == consistory_scene::CheckState::Reached, is_lost);
+        assert_eq!(lost.state == consistory_scene::CheckState::Reached, is_update_lost);
     }
 }
 
@@ -429,8 +448,8 @@ fn the_input_history_omits_duplicates_and_returns_to_the_unsent_draft() {
     for input in ["a", "b", "a"] {
         history.push(input);
     }
-    // The user presses Up three times, each time with the previous result in the field, and then Down three times. An
-    // empty text means that there is no further input.
+    // The user types "draft", presses Up three times, and then presses Down three times. `previous` receives the text
+    // that is in the field when Up is pressed. An empty result means that the history has no further entry.
     let after_up = ["draft", "a", "b"].map(|in_field| history.previous(&mut recall, in_field).unwrap_or_default());
     assert_eq!(after_up, ["a", "b", ""]);
     let after_down: [String; 3] = std::array::from_fn(|_| history.next(&mut recall).unwrap_or_default());

@@ -9,7 +9,8 @@ use std::time::Duration;
 /// The speed of a reader who skims, in pixels per second.
 const SCROLL_SPEED: f64 = 400.0;
 
-/// The frames are recorded in this many parts, because the whole essay would exceed the time limit of one script.
+/// The frames are recorded in this many parts. Recording the whole scroll at once would exceed the time limit for a
+/// script in the browser.
 const RECORDED_PARTS: u32 = 4;
 
 /// A script for the page that lists the essays. It returns two values:
@@ -17,16 +18,19 @@ const RECORDED_PARTS: u32 = 4;
 /// 1. The size of the largest essay after gzip, including its style sheets, font and script.
 /// 2. The URL of the essay with the most figures, which counts as the longest essay.
 const SURVEY: &str = "const done = arguments[0];
-    const packed = async (url) =>
+    const gzipSize = async (url) =>
       (await new Response((await fetch(url)).body.pipeThrough(new CompressionStream('gzip'))).blob()).size;
     const measure = async ({ href }) => {
       const page = new DOMParser().parseFromString(await (await fetch(href)).text(), 'text/html');
-      const assets = [...page.querySelectorAll('[rel=stylesheet], [rel=preload], script')].map((one) => one.href ?? one.src);
-      const sizes = await Promise.all([href, ...assets].map(packed));
+      const assets = [...page.querySelectorAll('[rel=stylesheet], [rel=preload], script')].map((tag) => tag.href ?? tag.src);
+      const sizes = await Promise.all([href, ...assets].map(gzipSize));
       return { href, bytes: sizes.reduce((sum, size) => sum + size), figures: page.querySelectorAll('figure').length };
     };
-    Promise.all([...document.querySelectorAll('article a')].map(measure)).then((all) =>
-      done([Math.max(...all.map((one) => one.bytes)), all.sort((one, other) => other.figures - one.figures)[0].href]));";
+    Promise.all([...document.querySelectorAll('article a')].map(measure)).then((essays) => {
+      const largestBytes = Math.max(...essays.map((essay) => essay.bytes));
+      const [longest] = essays.sort((one, other) => other.figures - one.figures);
+      done([largestBytes, longest.href]);
+    });";
 
 /// Starts to scroll to the end. Returns the seconds that this takes.
 const SCROLL: &str = "const speed = arguments[0];
@@ -50,6 +54,7 @@ const RECORD_SHIFTS: &str = "window.shift = 0;
 /// needs when it is opened alone in the simulator.
 pub(crate) fn read() {
     let site = sites::with_essays(None);
+    // Print the download sizes for both languages. Only the English essay is scrolled.
     survey(&site.address(), "zh");
     let longest = survey(&site.address(), "en");
     println!("\nThe longest essay is {longest}");

@@ -5,17 +5,17 @@ use crate::print;
 use consistory_browser_tests::{Browser, Engine, Page, scenarios, sites};
 use std::time::Duration;
 
-/// A protocol slower than this is measured several times, because the cause may be chance: the browser's JIT
-/// compiler delays some frames.
+/// If a protocol's first measurement exceeds this time, the protocol is measured again. A slow result may be chance,
+/// because the browser's JIT compiler delays some frames.
 const REPEATED_ABOVE_MS: f64 = 80.0;
-/// How often a slow protocol is measured. The median of the samples is its time.
+/// The number of measurements of a slow protocol. Their median is reported.
 const SAMPLES: usize = 5;
 /// How many of the slowest protocols are printed.
 const SLOWEST_PRINTED: usize = 5;
 
-/// Opens each protocol in a newly loaded page, and calls `time`, which returns milliseconds. Prints the median over
+/// Opens each protocol in a newly loaded page, and calls `measure_ms` on that page. Prints the median over
 /// all protocols, and the times of the slowest protocols.
-pub(crate) fn for_each_protocol(name: &str, time: impl Fn(&Browser) -> f64) {
+pub(crate) fn for_each_protocol(name: &str, measure_ms: impl Fn(&Browser) -> f64) {
     let site = sites::cacheable();
     let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(20));
     let mut protocols: Vec<String> =
@@ -27,7 +27,7 @@ pub(crate) fn for_each_protocol(name: &str, time: impl Fn(&Browser) -> f64) {
         loads += 1;
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&{loads}#/p/{protocol}", site.address()));
         wait_for(&browser, ".setting");
-        let milliseconds = time(&browser);
+        let milliseconds = measure_ms(&browser);
         page.assert_no_errors();
         milliseconds
     };
@@ -53,7 +53,7 @@ pub(crate) fn open_introduction(browser: &Browser) {
     browser.call_on("#scenario-menu button", "click()");
 }
 
-/// Moves the cursor to four fifths of the run.
+/// Drags the time slider from its middle to four fifths of the run.
 pub(crate) fn seek_late(browser: &Browser) {
     browser.settle();
     browser.drag_along("slider", "Simulation time", [0.5, 0.8]);

@@ -5,16 +5,18 @@ use crate::print;
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
-/// Types a script into a prompt, waits 300 ms, and presses Enter. Returns the milliseconds from then until the diagram
-/// has painted the text `last`, which is a part of the script's last statement.
-const TIME_SCRIPT: &str = "const [text, last, done] = arguments, field = document.querySelector('.prompt textarea');
+/// Types the SQL `text` into a prompt, waits 300 ms, and presses Enter. Returns the milliseconds from then until the
+/// diagram has painted `marker`. The marker is a text that occurs only at the end of the SQL.
+///
+/// An animation frame's callback runs before the frame is painted. The final `setTimeout` waits for the painting.
+const TIME_SCRIPT: &str = "const [text, marker, done] = arguments, field = document.querySelector('.prompt textarea');
     field.focus();
     field.value = text;
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));
     setTimeout(() => {
       const start = performance.now();
       field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true }));
-      const isShown = () => document.querySelector('.drawing').textContent.includes(last);
+      const isShown = () => document.querySelector('.drawing').textContent.includes(marker);
       const check = () => (isShown() ? setTimeout(() => done(performance.now() - start)) : requestAnimationFrame(check));
       requestAnimationFrame(check);
     }, 300);";
@@ -65,18 +67,18 @@ pub(crate) fn in_page() {
     // Wait until the service worker has stored the page's offline copy. Before that, the browser's start-up keeps
     // another CPU core busy, which would distort the times.
     browser.execute_async("const done = arguments[0]; navigator.serviceWorker.ready.then(() => done());", &[]);
-    let enter = |text: &str, last: &str| {
-        browser.execute_async(TIME_SCRIPT, &[json!(text), json!(last)]).as_f64().expect("milliseconds")
+    let enter = |text: &str, marker: &str| {
+        browser.execute_async(TIME_SCRIPT, &[json!(text), json!(marker)]).as_f64().expect("milliseconds")
     };
     for rows in [100, 250, 500, 1_000] {
         let time = |round: usize| {
             // The script ends with reads of a row that does not exist. Its id is new in each round, so the condition
             // appears in the diagram only once this round's script has run.
             let absent_id = 10 * rows + round;
-            let last = format!("id={absent_id}");
+            let marker = format!("id={absent_id}");
             // The script has 30 statements: four transactions of six statements each, and then six reads.
-            let reads = format!("T1: SELECT n FROM a WHERE {last};\n").repeat(6);
-            enter(&format!("{}{}{reads}", setup(rows), transactions().repeat(2)), &last)
+            let reads = format!("T1: SELECT n FROM a WHERE {marker};\n").repeat(6);
+            enter(&format!("{}{}{reads}", setup(rows), transactions().repeat(2)), &marker)
         };
         let mut times: Vec<f64> = (0..ROUNDS).map(time).collect();
         times.sort_by(f64::total_cmp);
@@ -85,7 +87,7 @@ pub(crate) fn in_page() {
             let level = ["Read committed", "Repeatable read"][round % 2];
             browser.execute_async(TIME_REPLAY, &[json!(level)]).as_f64().expect("milliseconds")
         };
-        // One more round makes the number of switches even, so that they end at "Repeatable read".
+        // `ROUNDS` is odd. The level is switched `ROUNDS + 1` times, so that it ends at "Repeatable read".
         let mut times: Vec<f64> = (0..=ROUNDS).map(replay).collect();
         times.sort_by(f64::total_cmp);
         print(&format!("sql_replay_ms_{rows}"), times[ROUNDS / 2], "ms for 30 statements");
@@ -93,8 +95,8 @@ pub(crate) fn in_page() {
     for rows in [10, 100] {
         // As above, a final read of a row that does not exist shows that the script has run.
         let absent_id = 10 * rows;
-        let last = format!("id={absent_id}");
-        enter(&format!("{}{}T2: SELECT n FROM a WHERE {last}", setup(rows), transactions()), &last);
+        let marker = format!("id={absent_id}");
+        enter(&format!("{}{}T2: SELECT n FROM a WHERE {marker}", setup(rows), transactions()), &marker);
         browser.call_on(".prompt-script", "click()");
         wait_for(&browser, ".script-actions");
         // Two transactions of six statements can be interleaved in 924 ways (12 choose 6).

@@ -10,6 +10,7 @@ pub(crate) fn page_draws_it_and_finds_its_counterexample(engine: Engine) {
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     page.wait_for_role("n1", "Idle");
+    // The page has started. Now open a scenario at a time when n1 holds the lock.
     page.set_fragment("#/p/mutex/tie?t=40ms");
     page.wait_for_role("n1", "Has lock");
     assert_eq!(browser.execute("return document.body.textContent.includes('Waits for')", &[]), true);

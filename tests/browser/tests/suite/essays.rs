@@ -77,7 +77,8 @@ fn wait_for_cards(browser: &Browser, expected: [usize; 3]) {
         .wait_until(format!("{expected:?} cards"), || (browser.execute(counts, &[]) == json!(expected)).then_some(()));
 }
 
-/// A figure can be played with, and changed by its slider. The page drops a figure that is scrolled far out of view.
+/// The reader can change a figure's run with the slider and by crashing a node. The page drops a figure that is
+/// scrolled far out of view.
 pub(crate) fn figures_are_played_varied_and_dropped(engine: Engine) {
     let text = LESSON.replace("FILLER", &"A paragraph.\n\n".repeat(60));
     let allows_other_origins = true;
@@ -89,6 +90,7 @@ pub(crate) fn figures_are_played_varied_and_dropped(engine: Engine) {
         Page::open(&browser, &format!("{}?lang=en#/course/read?url={}lesson.md", site.address(), host.address()));
     wait_for_cards(&browser, [3, 0, 0]);
     wait_for_text(&browser, ".essay-tasks li", "Not done yet");
+    // Move the slider from three to five servers. With five, the write commits although two servers have crashed.
     browser.focus("slider", "Servers*");
     browser.press_key(&Key::Right);
     wait_for_cards(&browser, [5, 0, 0]);
@@ -100,7 +102,9 @@ pub(crate) fn figures_are_played_varied_and_dropped(engine: Engine) {
     // The last section has two figures of three nodes: the situation, which ends at 182 ms, and the outcome, at 185 ms.
     wait_for_cards(&browser, [0, 0, 6]);
     wait_for_text(&browser, ".readout", "182.0");
+    // The word "n2" in the text is linked to the figure.
     wait_for_text(&browser, ".prose .linked", "n2");
+    // Give the wrong answer. The page explains it, and scrolls to the outcome.
     browser.click("button", "Yes");
     wait_for_text(&browser, ".course-feedback", "It has won no election.");
     wait_for_text(&browser, ".essay-outcome .readout", "185.0");
@@ -110,10 +114,12 @@ pub(crate) fn figures_are_played_varied_and_dropped(engine: Engine) {
     wait_for_condition(&browser, &format!("{OUTCOME_OF_N1}.includes('Crashed')"));
     browser.call_on(".essay-outcome .essay-actions > [aria-disabled=false]", "click()");
     wait_for_condition(&browser, &format!("{OUTCOME_OF_N1}.includes('Leader')"));
-    assert_eq!(accessibility_violations(&browser), [""; 0]);
+    assert_eq!(accessibility_violations(&browser), Vec::<String>::new());
 
+    // Back at the top, the first figure is created again with three servers.
     browser.call_on("h1", "scrollIntoView()");
     wait_for_cards(&browser, [3, 0, 0]);
+    // The step-by-step form of the lesson knows the answer that was given in the essay.
     browser.click("link", "Go step by step");
     browser.click("button", "3. Restart (answered wrongly)");
     page.assert_no_errors();
@@ -131,6 +137,7 @@ pub(crate) fn a_reader_who_scrolls_past_a_question_sees_its_outcome(engine: Engi
     };
     wait_for_condition(&browser, &format!("{section}?.querySelector('.card')"));
     scroll_to(".essay-question", "center");
+    // The outcome's figure is drawn, but it is `inert` while the question is open.
     wait_for_condition(&browser, &format!("{section}.querySelector('.essay-outcome [inert] .card')"));
     let before = browser.execute(&format!("return {section}.querySelector('figure').textContent"), &[]);
     let before = before.as_str().expect("text");
@@ -155,15 +162,17 @@ pub(crate) fn static_essay_comes_alive_in_place(engine: Engine) {
         // Choose the first option of the first question, and wait for the verdict.
         browser.call_on(".course-option", "click()");
         browser.wait_for_element(".course-verdict");
-        let loaded =
-            strings(&browser.execute("return performance.getEntriesByType('resource').map((one) => one.name)", &[]));
-        // The page downloads one protocol, none of the course's code, and the Chinese texts only if it needs them.
+        let downloaded_urls = strings(
+            &browser.execute("return performance.getEntriesByType('resource').map((entry) => entry.name)", &[]),
+        );
+        // The page downloads one protocol, none of the course's code, and the Chinese texts only if it needs them. Each
+        // of these is a separate file, which is recognised by a part of its name.
         let chinese_downloads = usize::from(language == "zh");
-        let count = |part: &str| loaded.iter().filter(|name| name.contains(part)).count();
-        assert_eq!(count("-protocol_"), 1);
-        assert_eq!(count("-course."), 0);
-        assert_eq!(count("-chinese."), chinese_downloads);
-        assert_eq!(browser.execute_async(HAS_OTHER_LESSONS, &[json!(loaded)]), false);
+        let downloads_named = |part: &str| downloaded_urls.iter().filter(|url| url.contains(part)).count();
+        assert_eq!(downloads_named("-protocol_"), 1);
+        assert_eq!(downloads_named("-course."), 0);
+        assert_eq!(downloads_named("-chinese."), chinese_downloads);
+        assert_eq!(browser.execute_async(HAS_OTHER_LESSONS, &[json!(downloaded_urls)]), false);
 
         browser.execute_async(SHOW_STILL_BODY, &[]);
         let still = geometry(&browser);
@@ -171,7 +180,8 @@ pub(crate) fn static_essay_comes_alive_in_place(engine: Engine) {
         // selector that matches too little.
         assert!(live.len() > 40 && live.len() == still.len(), "{live:?} {still:?}");
         assert!(live.iter().zip(&still).all(|(live, still)| (live - still).abs() < 1.0), "{live:?} {still:?}");
-        // The chosen option, number 0, has been saved. Clear the storage for the next language.
+        // Read the browser's storage, and clear it for the next language. The saved progress must say that the question
+        // "majority" was answered with its first option, which has the index 0.
         let progress = browser.execute("const kept = { ...localStorage }; localStorage.clear(); return kept", &[]);
         assert!(progress["consistory.course.progress"].as_str().unwrap().contains(r#""answers":{"majority":0}"#));
     }

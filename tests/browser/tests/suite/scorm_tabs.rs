@@ -1,9 +1,12 @@
 //! Tests that an old tab with a SCORM package does not overwrite newer work from another tab or device.
 //!
-//! The script object `platform` imitates a learning platform, and its frames stand for browser tabs. Each case starts
-//! with the old tab open on the device "first", having saved the score 5 and the state "old". Newer work has the score
-//! 38 and the state "new". The platform's `suspend_data` holds the score, the status and the state. A tab on the
-//! device "second" shares no browser storage with the old tab.
+//! The script object `platform` imitates a learning platform, and its frames stand for browser tabs. The platform's
+//! `suspend_data` holds the learner's score, status and state. The state is a text that encodes the answers.
+//!
+//! There are two devices, a laptop and a phone. Only tabs on the same device share browser storage.
+//!
+//! Each case starts with the old tab open on the laptop. That tab has saved the score 5 and the state "old". Newer work
+//! has the score 38 and the state "new".
 //!
 //! Scripts that are polled end with `|| null`, because `wait_until` keeps waiting only while there is no value.
 
@@ -18,11 +21,15 @@ const NEW: usize = 1;
 /// The index of the tab that is opened third.
 const NEWEST: usize = 2;
 
+// The names that `platform` has for the two devices.
+const LAPTOP: &str = "first";
+const PHONE: &str = "second";
+
 pub(crate) fn old_tab_keeps_newer_work(engine: Engine) {
     let site = sites::embeddable();
     let browser = Browser::start(engine);
-    let no_rules = "";
-    let _platform = open_assignment(&browser, &site.address(), no_rules);
+    let no_assignment_rules = "";
+    let _platform_server = open_assignment(&browser, &site.address(), no_assignment_rules);
     // The package's launcher normally loads the simulator's page, which reports the learner's work. The cases send
     // those reports themselves. Stopping the server keeps the page from loading, which makes the cases faster.
     drop(site);
@@ -34,7 +41,7 @@ pub(crate) fn old_tab_keeps_newer_work(engine: Engine) {
         lowered_score_is_restored,
         review_without_a_better_score_sends_none,
         deleted_attempt_stays_deleted,
-        restored_page_saves_nothing,
+        cached_page_saves_nothing,
     ];
     for case in cases {
         browser.execute("platform.stored = {}; platform.launch()", &[]);
@@ -49,13 +56,13 @@ pub(crate) fn old_tab_keeps_newer_work(engine: Engine) {
 }
 
 fn closing_sends_nothing(browser: &Browser) {
-    do_newer_work(browser, "second");
+    do_newer_work(browser, PHONE);
     close(browser, OLD);
     assert_stored(browser, 38, "new");
 }
 
 fn replaced_tab_saves_nothing(browser: &Browser) {
-    do_newer_work(browser, "first");
+    do_newer_work(browser, LAPTOP);
     work(browser, OLD, 10, "further");
     assert_stored(browser, 38, "new");
     wait_for_notice(browser, "replaced");
@@ -65,8 +72,8 @@ fn replaced_tab_saves_nothing(browser: &Browser) {
 
 fn unsaved_work_moves_to_the_new_tab(browser: &Browser) {
     fail_to_save(browser);
-    open_tab(browser, NEW, "first");
-    set_condition(browser, "working");
+    open_tab(browser, NEW, LAPTOP);
+    accept_saves_again(browser);
     let is_saved = "return platform.stored.suspend_data === '10 incomplete unsaved' || null";
     browser.wait_until("the save", || browser.execute(is_saved, &[]).as_bool());
     assert_stored(browser, 10, "unsaved");
@@ -77,19 +84,19 @@ fn unsaved_work_moves_to_the_new_tab(browser: &Browser) {
 fn unsaved_work_yields_to_another_device(browser: &Browser) {
     fail_to_save(browser);
     close(browser, OLD);
-    set_condition(browser, "working");
-    do_newer_work(browser, "second");
-    open_tab(browser, NEWEST, "first");
+    accept_saves_again(browser);
+    do_newer_work(browser, PHONE);
+    open_tab(browser, NEWEST, LAPTOP);
     assert_stored(browser, 38, "new");
 }
 
-/// The old tab cannot know about the second device, and overwrites the better score. The next visit from the second
-/// device restores that score.
+/// The old tab cannot know about the work on the phone, and overwrites the better score. The next visit from the phone
+/// restores that score.
 fn lowered_score_is_restored(browser: &Browser) {
-    do_newer_work(browser, "second");
+    do_newer_work(browser, PHONE);
     work(browser, OLD, 10, "further");
     assert_stored(browser, 10, "further");
-    open_tab(browser, NEWEST, "second");
+    open_tab(browser, NEWEST, PHONE);
     assert_stored(browser, 38, "further");
 }
 
@@ -98,7 +105,7 @@ fn review_without_a_better_score_sends_none(browser: &Browser) {
     close(browser, OLD);
     browser.execute("platform.stored['core.lesson_status'] = 'completed'; platform.launch()", &[]);
     wait_for_notice(browser, "completed");
-    open_tab(browser, NEW, "second");
+    open_tab(browser, NEW, PHONE);
     work(browser, NEW, 38, "new");
     work(browser, OLD, 5, "practice");
     assert_eq!(browser.execute("return platform.stored['core.score.raw']", &[]), json!("38"));
@@ -107,13 +114,14 @@ fn review_without_a_better_score_sends_none(browser: &Browser) {
 fn deleted_attempt_stays_deleted(browser: &Browser) {
     close(browser, OLD);
     browser.execute("platform.stored = {}", &[]);
-    open_tab(browser, NEW, "second");
-    open_tab(browser, NEWEST, "first");
+    open_tab(browser, NEW, PHONE);
+    open_tab(browser, NEWEST, LAPTOP);
     // The score -1 means that there is none yet.
     assert_eq!(browser.execute("return platform.stored.suspend_data", &[]), json!("-1 incomplete"));
 }
 
-fn restored_page_saves_nothing(browser: &Browser) {
+/// The Back button shows the page of the finished visit again from the browser's cache, with outdated values.
+fn cached_page_saves_nothing(browser: &Browser) {
     close(browser, OLD);
     browser.execute("platform.goBack()", &[]);
     wait_for_notice(browser, "restored");
@@ -133,6 +141,11 @@ fn do_newer_work(browser: &Browser, device: &str) {
     assert_stored(browser, 38, "new");
 }
 
+fn accept_saves_again(browser: &Browser) {
+    set_condition(browser, "working");
+}
+
+/// Makes the platform refuse all saves, and then does some work in the old tab.
 fn fail_to_save(browser: &Browser) {
     set_condition(browser, "refusing");
     work(browser, OLD, 10, "unsaved");

@@ -30,7 +30,8 @@ pub(super) struct Table {
     /// The columns of each unique index.
     unique: Vec<&'static str>,
     generates_ids: bool,
-    /// The further terms that make an `ORDER BY` deterministic if `id` is not the primary key.
+    /// Columns to append to an `ORDER BY`, so that the order is deterministic. Empty if `id` is the primary key,
+    /// because every order already includes `id`.
     tie_breakers: &'static str,
 }
 
@@ -52,8 +53,12 @@ impl Random {
             "id {id_type}, a int {a_constraint}, b int, s varchar(5) {s_constraint}, \
              n decimal(5,2) DEFAULT 10 {n_constraint}, f boolean DEFAULT true, d date"
         )];
-        let mut unique = if key.is_empty() { Vec::new() } else { vec![key] };
-        definitions.extend(unique.iter().map(|key| format!("PRIMARY KEY ({key})")));
+        let mut unique = Vec::new();
+        if !key.is_empty() {
+            unique.push(key);
+            definitions.push(format!("PRIMARY KEY ({key})"));
+        }
+        // Draw up to three secondary indexes, which start with the columns `a`, `b` and `s`.
         let mut indexes = String::new();
         for columns in [self.pick(&["a", "a", ""]), self.pick(&["b", "b, a", "", ""]), self.pick(&["s", "", ""])] {
             let index = format!("{name}_{}", columns.replace(", ", "_"));
@@ -147,30 +152,32 @@ impl Random {
     fn insert_target_and_rows(&mut self, table: &Table) -> String {
         let has_id = !table.generates_ids || self.below(2) == 0;
         let count = if self.below(4) == 0 { 2 } else { 1 };
-        let mut row = |_| {
+        let mut rows = Vec::new();
+        for _ in 0..count {
             let id = if has_id { format!("{}, ", self.pick(&NUMBERS)) } else { String::new() };
             let a = if self.below(12) == 0 { "NULL" } else { self.pick(&NUMBERS) };
-            format!("({id}{a}, {}, {})", self.pick(&["1", "3", "4", "5", "NULL"]), self.pick(&TEXTS))
-        };
-        let rows: Vec<String> = (0..count).map(&mut row).collect();
+            let b = self.pick(&["1", "3", "4", "5", "NULL"]);
+            let s = self.pick(&TEXTS);
+            rows.push(format!("({id}{a}, {b}, {s})"));
+        }
         format!("{} ({}a, b, s) VALUES {}", table.name, if has_id { "id, " } else { "" }, rows.join(", "))
     }
 
     fn upsert(&mut self, table: &Table) -> String {
-        let rows = self.insert_target_and_rows(table);
+        let table_and_rows = self.insert_target_and_rows(table);
         let name = table.name;
         match (self.engine, self.below(5)) {
-            (Engine::MySql, 0) => format!("REPLACE INTO {rows}"),
+            (Engine::MySql, 0) => format!("REPLACE INTO {table_and_rows}"),
             // `INSERT IGNORE` would store 0 for a `NULL` in a `NOT NULL` column, which is not simulated.
-            (Engine::MySql, 1) => format!("INSERT IGNORE INTO {}", rows.replace("NULL", "7")),
+            (Engine::MySql, 1) => format!("INSERT IGNORE INTO {}", table_and_rows.replace("NULL", "7")),
             (Engine::MySql, _) => {
                 format!(
-                    "INSERT INTO {rows} ON DUPLICATE KEY UPDATE {}",
+                    "INSERT INTO {table_and_rows} ON DUPLICATE KEY UPDATE {}",
                     self.pick(&["n = n + 1", "b = VALUES(b)", "a = VALUES(a)"])
                 )
             }
             (Engine::Postgres, choice) if choice == 0 || table.unique.is_empty() => {
-                format!("INSERT INTO {rows} ON CONFLICT DO NOTHING")
+                format!("INSERT INTO {table_and_rows} ON CONFLICT DO NOTHING")
             }
             (Engine::Postgres, choice) => {
                 let target = self.pick(&table.unique);
@@ -180,7 +187,7 @@ impl Random {
                     3 => format!("UPDATE SET b = excluded.b WHERE {name}.a < excluded.a"),
                     _ => "UPDATE SET a = excluded.a".to_owned(),
                 };
-                format!("INSERT INTO {rows} ON CONFLICT ({target}) DO {action}")
+                format!("INSERT INTO {table_and_rows} ON CONFLICT ({target}) DO {action}")
             }
         }
     }

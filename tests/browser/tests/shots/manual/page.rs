@@ -10,8 +10,8 @@ use super::camera::{Camera, WINDOW};
 const PARTS: [(&str, u32); 6] =
     [(".header", 36), (".toolbar", 50), (".stage", 36), (".step", 76), (".transport", 73), (".side", 50)];
 
-/// Outlines and numbers [`PARTS`].
-const NUMBER_PARTS: &str = "arguments[0].forEach(([selector, percent], index) => {
+/// A script that draws an outline with a number around each of the [`PARTS`].
+const DRAW_NUMBERED_OUTLINES: &str = "arguments[0].forEach(([selector, percent], index) => {
       const { left, top, width, height } = document.querySelector(selector).getBoundingClientRect();
       document.body.insertAdjacentHTML('beforeend', `
         <div style='position: fixed; z-index: 1000; border: 2px solid var(--ink); border-radius: 6px;
@@ -41,6 +41,6 @@ fn parts() {
     camera.open("#/p/raft/log-replication?t=355ms", WINDOW).show_panel("Events");
     camera.browser.wait_for_element(".event");
     camera.browser.settle();
-    camera.browser.execute(NUMBER_PARTS, &[json!(PARTS)]);
+    camera.browser.execute(DRAW_NUMBERED_OUTLINES, &[json!(PARTS)]);
     camera.take("page-parts", ".app");
 }

@@ -9,7 +9,8 @@ const QUANTISATION_SPEED: i32 = 3;
 
 /// Draws a circle at the mouse pointer, which screenshots leave out. The circle is a popover, so that it can appear
 /// above the page's menus. Hiding and showing the popover on every move brings it to the front. The circle stays hidden
-/// while the pointer is at the window's left edge.
+/// while the pointer is at the window's left edge, where the camera parks it. The margin of -17px is half of the
+/// circle's outer size, and centres the circle on the pointer.
 const DRAW_POINTER: &str = "const pointer = document.createElement('div');
     pointer.popover = 'manual';
     pointer.style.cssText = `margin: -17px; padding: 0; width: 28px; height: 28px; box-sizing: content-box;
@@ -51,7 +52,7 @@ impl<'b> Recording<'b> {
         let info = reader.next_frame(&mut pixels).expect("an image");
         assert_eq!(info.color_type, png::ColorType::Rgb);
         // A GIF stores its size in 16 bits, which is enough for any window.
-        let [width, height] = [info.width, info.height].map(|length| u16::try_from(length).expect("a window"));
+        let [width, height] = [info.width, info.height].map(|length| u16::try_from(length).expect("the size fits"));
         self.frames
             .push(gif::Frame { delay, ..gif::Frame::from_rgb_speed(width, height, &pixels, QUANTISATION_SPEED) });
     }
@@ -59,11 +60,11 @@ impl<'b> Recording<'b> {
     /// Returns the GIF, which repeats.
     pub(super) fn finish(self) -> Vec<u8> {
         let first = &self.frames[0];
-        let mut encoder = gif::Encoder::new(Vec::new(), first.width, first.height, &[]).expect("a header");
-        encoder.set_repeat(gif::Repeat::Infinite).expect("an extension");
+        let mut encoder = gif::Encoder::new(Vec::new(), first.width, first.height, &[]).expect("the header is written");
+        encoder.set_repeat(gif::Repeat::Infinite).expect("the repeat setting is written");
         for frame in &self.frames {
-            encoder.write_frame(frame).expect("a frame");
+            encoder.write_frame(frame).expect("the frame is written");
         }
-        encoder.into_inner().expect("a trailer")
+        encoder.into_inner().expect("the end of the GIF is written")
     }
 }

@@ -1,5 +1,5 @@
-//! Word lists that let a user type a whole question as a search query. Filler words carry little meaning, and synonyms
-//! stand for each other.
+//! Word lists that let a user type a whole question as a search query. There are lists of filler words, such as
+//! "what" and "does", and a list of synonyms.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -14,8 +14,10 @@ const ENGLISH_FILLER: &str = "\
     those to us use used using versus vs want was way we went were what when where whether which while who why will \
     with work works would you your";
 
-/// Chinese filler words. The first match wins, so a word comes before its own prefixes. Text is split wherever a
-/// filler occurs, so no filler may be part of a technical term. For example, 会 ("will") would split 会话 ("session").
+/// Chinese filler words. The first match wins, so a longer word such as 怎么样 must come before its prefix 怎么.
+///
+/// Text is split wherever a filler occurs, so no filler may be part of a technical term. For example,
+/// 会 ("will") would split 会话 ("session").
 const CHINESE_FILLER: &[&str] = &[
     "分布式",
     "为什么",
@@ -68,7 +70,7 @@ const CHINESE_FILLER: &[&str] = &[
 ];
 
 /// Each string is a group of synonyms, separated by spaces. A Chinese synonym must have at most two characters, because
-/// the search index has no longer Chinese words.
+/// the search index splits Chinese text into words of that length or less.
 const SYNONYMS: &[&str] = &[
     "crash crashes die dies died dead down fail fails killed outage",
     "lose loses losing lost loss drop dropped disappear disappeared missing",
@@ -114,7 +116,7 @@ pub(super) fn is_filler(word: &str) -> bool {
     ALL.contains(word)
 }
 
-/// Returns the other words for the same thing.
+/// Returns the synonyms of `word`, without `word` itself.
 pub(super) fn synonyms(word: &str) -> impl Iterator<Item = &'static str> {
     let groups = SYNONYMS.iter().map(|group| group.split(' '));
     let groups_with_word = groups.filter(move |group| group.clone().any(|member| member == word));

@@ -17,8 +17,8 @@ use crate::{
     Reason, Step, TransactionId, Violation,
 };
 
-/// The most transactions that [`minimized`] accepts. A larger proof is reported as it is.
-const MINIMIZED_MAX: usize = 200;
+/// A proof with more transactions than this is reported without being minimised.
+const TRANSACTIONS_TO_MINIMIZE_MAX: usize = 200;
 
 /// The value of `Operation::ended` for an operation that has not ended.
 const NOT_ENDED: u32 = u32::MAX;
@@ -43,7 +43,8 @@ pub(crate) fn first_violation(
     ended.sort_unstable_by_key(|operation| operation.ended);
     // Looks for an anomaly in the history up to the moment at which the operation `ended[last]` ended.
     let find_until = |last: usize, search: Option<&Budget<'_>>| {
-        // For the last operation to end, use the whole history. A cut there would drop any operation invoked later.
+        // For the last operation to end, use the whole history. Cutting the history at that operation's end would drop
+        // the unfinished operations that were invoked later.
         let is_whole_history = last + 1 == ended.len();
         let prefix = if is_whole_history { case.history } else { &case.history.until(ended[last].ended) };
         let finding = find(Case { history: prefix, ..case }, isolation, search)?;
@@ -52,8 +53,10 @@ pub(crate) fn first_violation(
     };
     let mut last = ended.len().checked_sub(1).ok_or(Reason::Empty)?;
     let Some(mut finding) = find_until(last, Some(budget))? else { return Ok(None) };
-    // Searching version orders is expensive. Allow that search in the prefixes only if it found the anomaly above.
-    let search = (finding.extra_check == Some(ExtraCheck::VersionOrders)).then_some(budget);
+    // Searching version orders is expensive. If the whole history's anomaly was found without that search, then the
+    // prefixes are checked without the search too.
+    let needed_search = finding.extra_check == Some(ExtraCheck::VersionOrders);
+    let search = needed_search.then_some(budget);
     // Narrow `earliest..=last` down to the shortest prefix with an anomaly. An anomaly is usually certain once its
     // transactions have ended, so the prefix that stops there is a good guess. Rounds alternate between guessing and
     // bisecting, so that bad guesses cannot make the loop slow.
@@ -75,8 +78,14 @@ pub(crate) fn first_violation(
         }
     }
     let Finding { anomaly, transactions, extra_check } = finding;
-    let last = case.history.id_of(ended[last]);
-    Ok(Some(Violation { name: isolation.name_of(&anomaly), anomaly, transactions, last, extra_check }))
+    let last_transaction = case.history.id_of(ended[last]);
+    Ok(Some(Violation {
+        name: isolation.name_of(&anomaly),
+        anomaly,
+        transactions,
+        last: last_transaction,
+        extra_check,
+    }))
 }
 
 /// Returns any anomaly that a model forbids in a whole history, with the transactions that prove it.
@@ -88,8 +97,8 @@ pub(crate) fn any_violation(
     if let Some(finding) = find(case, isolation, Some(budget))? {
         return Ok(Some((finding.anomaly, finding.transactions)));
     }
-    // Only read uncommitted allows reads that contradict each other about the order of writes. Without that order,
-    // write cycles cannot be ruled out.
+    // Two reads may contradict each other about the order of writes. Every level except `ReadUncommitted` forbids that.
+    // `ReadUncommitted` forbids cycles of writes, but these cannot be ruled out while the order of writes is unknown.
     let has_contradictory_reads = |dependencies: Dependencies<'_>| {
         dependencies.found.anomalies.iter().any(|anomaly| anomaly.phenomenon == Phenomenon::IncompatibleOrder)
     };
@@ -109,6 +118,7 @@ fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Re
     // Anomalies that need no cycle, such as aborted reads, are already known and take precedence.
     let forbidden = dependencies.found.anomalies.iter().filter(|anomaly| forbids(anomaly.phenomenon));
     let without_cycle = forbidden.min_by_key(|anomaly| anomaly.phenomenon).cloned();
+    // Session order is also stored as real-time edges, between the transactions of one process.
     let has_real_time = order != Order::None;
     if let Some(anomaly) = without_cycle.or_else(|| most_severe(&dependencies.found, &forbids, has_real_time)) {
         let extra_check = extra_check(case.history, level, &anomaly);
@@ -139,10 +149,11 @@ fn find(case: Case<'_>, isolation: Isolation, search: Option<&Budget<'_>>) -> Re
 fn minimized(case: Case<'_>, isolation: Isolation, finding: &Finding, budget: &Budget<'_>) -> Option<Finding> {
     let index = |id: &TransactionId| if let TransactionId::Committed(index) = id { Some(*index) } else { None };
     let members: Vec<usize> = finding.transactions.iter().filter_map(index).collect();
-    if members.len() > MINIMIZED_MAX {
+    if members.len() > TRANSACTIONS_TO_MINIMIZE_MAX {
         return None;
     }
-    // This proof concerns only lists and registers, so no read returns a sum of several additions.
+    // `with_sums` would add every transaction that has incremented a counter. This proof concerns only lists and
+    // registers, so those transactions are not needed.
     let with_sums = false;
     let members_and_their_writers = relevant(case.history.operations(), &members, with_sums);
     // Repeats the search. Only the transactions in `strict` must behave as recorded. All other transactions may take
@@ -161,9 +172,11 @@ fn extra_check(history: &History, level: Level, anomaly: &Anomaly) -> Option<Ext
     let has_lists = all.flat_map(actions).any(|action| matches!(action, Action::Append(..)));
     let is_ignored_by_elle = |step: &Step| {
         let target = history.transaction(step.to);
-        // Elle ignores unknown outcomes, and reads that are not a transaction's first access to their key.
+        let evidence = &step.tie;
+        // Elle ignores a transaction whose outcome is unknown. Elle also ignores a read if the same transaction has
+        // accessed the key before.
         target.outcome == Outcome::Unknown
-            || matches!(&step.tie, Evidence::Read { key, value } if first_read(target, key) != Some(value))
+            || matches!(evidence, Evidence::Read { key, value } if first_read(target, key) != Some(value))
     };
     match (anomaly.phenomenon, anomaly.steps.as_slice()) {
         // These two anomalies lie within the accesses of a single transaction.
@@ -194,8 +207,8 @@ impl Dependencies<'_> {
         if !self.is_traceable {
             return Err(Reason::Ambiguous);
         }
-        let has_unordered_versions = !self.found.open.is_empty();
-        if isolation.level == Level::ConsistentView && has_unordered_versions {
+        let unordered_versions = &self.found.open;
+        if isolation.level == Level::ConsistentView && !unordered_versions.is_empty() {
             // Consistent view has no search of its own, so borrow the search of the stronger snapshot isolation. That
             // search may find a cycle which consistent view allows. The result is then undecided.
             let mut budget = *budget;
@@ -213,6 +226,8 @@ impl Dependencies<'_> {
         if !model.is_at_least(Model::SnapshotIsolation) {
             return Ok(None);
         }
+        // Under snapshot isolation, a transaction reads at its start and writes at its end. Under the stronger models,
+        // a transaction takes effect at a single instant.
         let shape = if model == Model::SnapshotIsolation { Shape::Snapshots } else { Shape::Instants };
         let mut budget = *budget;
         // Try to extend the known part of the version order to a complete order.
@@ -244,12 +259,13 @@ impl Finding {
         Self { transactions: anomaly.transactions(), anomaly, extra_check }
     }
 
+    /// Replaces the id of every transaction that the finding mentions.
     fn renumbered(mut self, new_id: impl Fn(TransactionId) -> TransactionId) -> Self {
         for step in &mut self.anomaly.steps {
             step.from = new_id(step.from);
             step.to = new_id(step.to);
-            if let Evidence::Overwrote { told_by, .. } = &mut step.tie {
-                *told_by = told_by.map(&new_id);
+            if let Evidence::Overwrote { told_by: reader, .. } = &mut step.tie {
+                *reader = reader.map(&new_id);
             }
         }
         Self { transactions: self.transactions.into_iter().map(new_id).collect(), ..self }

@@ -1,5 +1,5 @@
-//! Reconstructs logs from their sends and polls. The operations are processed in the order in which they ended, so each
-//! anomaly is reported at the first operation that reveals it.
+//! Reconstructs logs such as Kafka's from a history of sends and polls. Each key has its own log. The operations are
+//! processed in the order in which they ended, so each anomaly is reported at the first operation that reveals it.
 //!
 //! A record becomes known when a poll returns it, or when its send is acknowledged with an offset.
 
@@ -23,7 +23,7 @@ struct Log<'h> {
     entries: BTreeMap<i64, Entry>,
     /// The offsets at which each message has been seen.
     offsets: BTreeMap<Value, Vec<i64>>,
-    /// The ranges of offsets that polls have passed over, keyed by [`Gap::end`].
+    /// The ranges of offsets that polls have skipped, keyed by [`Gap::end`].
     gaps: BTreeMap<i64, Gap>,
     /// For each producer, the offset of its last acknowledged message and the index of that send.
     last_sent: BTreeMap<u64, (i64, usize)>,
@@ -37,7 +37,8 @@ struct Entry {
     first_poll: Option<usize>,
 }
 
-/// The offsets `start..end`, which the operation `poll` has passed over.
+/// The offsets `start..end`, which the operation `poll` has skipped. A poll that returns the offsets 1 and 4 has
+/// skipped `2..4`.
 #[derive(Clone, Copy)]
 struct Gap {
     start: i64,
@@ -49,7 +50,8 @@ struct Gap {
 
 type Checked = Result<(), Box<Anomaly>>;
 
-/// Builds an [`Anomaly`], and returns it as an error.
+/// Builds an [`Anomaly`], and returns it as an error. `operations` are the indices of the operations that show the
+/// anomaly. `last` is the index of the operation whose end has revealed the anomaly.
 fn anomaly<T>(kind: Kind, record: &Record, operations: &[usize], last: usize) -> Result<T, Box<Anomaly>> {
     Err(Box::new(Anomaly { kind, record: record.clone(), operations: operations.to_vec(), last }))
 }
@@ -62,7 +64,7 @@ impl<'h> Logs<'h> {
     /// Returns the first anomaly. Records that no poll has returned are not reported here, but by [`Self::unpolled`].
     pub fn check(operations: &'h [Operation]) -> Result<Self, Box<Anomaly>> {
         let mut logs = Self { operations, by_key: BTreeMap::new() };
-        let mut ends = Vec::new();
+        let mut end_times = Vec::new();
         for (index, operation) in operations.iter().enumerate() {
             for Access(request) in &operation.accesses {
                 if let Request::Send { key, message, .. } = request {
@@ -70,11 +72,11 @@ impl<'h> Logs<'h> {
                 }
             }
             if let Some(instant) = operation.ended() {
-                ends.push((instant, index));
+                end_times.push((instant, index));
             }
         }
-        ends.sort_unstable();
-        for (_, index) in ends {
+        end_times.sort_unstable();
+        for (_, index) in end_times {
             logs.observe(index)?;
         }
         Ok(logs)
@@ -152,7 +154,7 @@ impl<'h> Logs<'h> {
             }
         }
         // Check the gaps last. Offsets in the order 1, 3, 2 leave a gap too, but must be reported as a wrong order.
-        gaps.into_iter().try_for_each(|(key, gap)| self.log(key).pass_over(key, gap))
+        gaps.into_iter().try_for_each(|(key, gap)| self.log(key).add_gap(key, gap))
     }
 }
 
@@ -172,15 +174,15 @@ impl Log<'_> {
     }
 
     /// Notes that a message is at an offset that was not known before. Fails if the message is now in the log more
-    /// often than it was sent, or if a poll has passed over this offset.
+    /// often than it was sent, or if a poll has skipped this offset.
     fn add_offset(&mut self, record: &Record, operation: usize) -> Checked {
         let offsets = self.offsets.entry(record.message.clone()).or_default();
         let send_count = self.sends.get(&record.message).map_or(0, Vec::len);
-        if let Some(&other) = offsets.first()
-            && offsets.len() >= send_count
-        {
-            let first = self.entries[&other].source;
-            return anomaly(Kind::Duplicate(other), record, &[first, operation], operation);
+        // Each send of a message explains one copy in the log. This record is a duplicate if no send is left for it.
+        let is_every_send_used = offsets.len() >= send_count;
+        if is_every_send_used && let Some(&first_offset) = offsets.first() {
+            let first_source = self.entries[&first_offset].source;
+            return anomaly(Kind::Duplicate(first_offset), record, &[first_source, operation], operation);
         }
         offsets.push(record.offset);
         // Gaps are keyed by their ends, so this is the first gap that ends at or after the offset.
@@ -195,15 +197,15 @@ impl Log<'_> {
     fn acknowledge(&mut self, record: &Record, send: usize, producer: u64) -> Checked {
         self.add(record, send)?;
         match self.last_sent.insert(producer, (record.offset, send)) {
-            Some((previous, earlier)) if previous >= record.offset => {
-                anomaly(Kind::NonmonotonicSend(previous), record, &[earlier, send], send)
+            Some((previous_offset, previous_send)) if previous_offset >= record.offset => {
+                anomaly(Kind::NonmonotonicSend(previous_offset), record, &[previous_send, send], send)
             }
             _ => Ok(()),
         }
     }
 
     /// Notes a gap, which must not contain any known record.
-    fn pass_over(&mut self, key: &Value, gap: Gap) -> Checked {
+    fn add_gap(&mut self, key: &Value, gap: Gap) -> Checked {
         if let Some((&offset, entry)) = self.entries.range(gap.start..gap.end).next() {
             let record = Record::new(key.clone(), offset, entry.message.clone());
             return anomaly(gap.kind(), &record, &[entry.source, gap.poll], gap.poll);
@@ -231,10 +233,10 @@ impl Log<'_> {
             return Ok(());
         }
         let record = Record::new(key.clone(), offset, message.clone());
-        let poll = self.entries[&offset].source;
+        let source = self.entries[&offset].source;
         match begun.next() {
-            Some(send) => anomaly(Kind::AbortedRead, &record, &[send, poll], current),
-            None => anomaly(Kind::GarbageRead, &record, &[poll], current),
+            Some(send) => anomaly(Kind::AbortedRead, &record, &[send, source], current),
+            None => anomaly(Kind::GarbageRead, &record, &[source], current),
         }
     }
 }

@@ -13,7 +13,7 @@ pub(crate) fn find(id: &str) -> Option<&'static AnySpec> {
     all().find(|spec| spec.id == id)
 }
 
-/// Lists the ids, for an error message.
+/// Returns the ids of all protocols, separated by commas, for an error message.
 pub(crate) fn listed() -> String {
     protocol_ids().collect::<Vec<_>>().join(", ")
 }

@@ -15,8 +15,8 @@ pub(crate) fn text_of(loaded: &Loaded) -> Option<&str> {
     Path::new(name).extension()?.eq_ignore_ascii_case("sql").then_some(text)
 }
 
-/// Parses a script, and returns it with `overrides` plus two defaults: `engine` is detected from the text, and `level`
-/// is the default isolation level of that engine's real server.
+/// Parses a script. Also returns a copy of `overrides` with defaults for two settings. The default for `engine` is
+/// detected from the text. The default for `level` is the default isolation level of that engine's real server.
 pub(crate) fn read(text: &str, overrides: &Overrides) -> Result<(Script, Overrides), SessionError> {
     let parsed = if overrides.settings.iter().any(|(name, _)| name == "engine") {
         let engine = Engine::of(&overrides.settings);
@@ -50,10 +50,11 @@ pub(crate) fn open(text: &str, overrides: &Overrides) -> Result<(Opened<LiveRun>
 /// If `loaded` is a script, converts it into an equivalent scenario and prints a summary of how it was interpreted.
 /// Any other input is returned unchanged.
 pub(crate) fn as_scenario(loaded: Loaded, overrides: &Overrides) -> Result<Loaded, CliError> {
-    let (Loaded::Text { name, .. }, Some(text)) = (&loaded, text_of(&loaded)) else { return Ok(loaded) };
+    let Loaded::Text { name, .. } = &loaded else { return Ok(loaded) };
+    let Some(text) = text_of(&loaded) else { return Ok(loaded) };
     // The scenario must contain the whole script, so `--until` does not apply to this run.
-    let without_end = Overrides { until: None, ..overrides.clone() };
-    let (opened, report) = open(text, &without_end).map_err(|problem| loaded.error_for(&problem, overrides))?;
+    let without_until = Overrides { until: None, ..overrides.clone() };
+    let (opened, report) = open(text, &without_until).map_err(|problem| loaded.error_for(&problem, overrides))?;
     note(&english(&report.summary()));
     let run: &dyn Session = &opened.session;
     Ok(Loaded::Text { name: name.clone(), text: run.scenario_text() })

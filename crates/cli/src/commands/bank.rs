@@ -38,6 +38,7 @@ pub(crate) fn execute(arguments: &QuestionBank) -> Result<Status, CliError> {
     let error = |problem| CliError::new(format!("{option_at_fault}: {}", message(&problem)));
     let mut bank = Bank::new(&arguments.topics, arguments.variants, &seed).map_err(error)?;
     let translations = [WORDS, GAME_WORDS].concat();
+    // If a text is about a simulated run, then that run supplies the names of the processes.
     let translate = |run: Option<&dyn Session>, text: &Text| {
         let process_name = |id| run.map(|run| run.names().name(id)).unwrap_or_default();
         sentence_with(arguments.language.into(), &translations, text, &process_name)

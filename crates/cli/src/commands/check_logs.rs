@@ -44,20 +44,20 @@ pub(crate) fn execute(arguments: &CheckLogs) -> Result<Status, CliError> {
 
 /// Reads the files. If they are too large together, none is read.
 fn read(paths: &[String]) -> Result<RaftLogs, CliError> {
-    let refusal = |problem: SessionError| CliError::new(english(&problem.text));
+    let to_cli_error = |problem: SessionError| CliError::new(english(&problem.text));
     let sizes = paths.iter().filter_map(|path| std::fs::metadata(path).ok()).map(|metadata| metadata.len());
     if sizes.sum::<u64>() > RaftLogs::BYTES_MAX as u64 {
-        return Err(refusal(RaftLogs::too_large()));
+        return Err(to_cli_error(RaftLogs::too_large()));
     }
     let mut remaining = RaftLogs::BYTES_MAX;
     let mut files = Vec::new();
     for path in paths {
         // Standard input has no size in advance, so read one byte past the limit to detect too much input.
         let (name, bytes) = read_at_most(path, remaining as u64 + 1)?;
-        remaining = remaining.checked_sub(bytes.len()).ok_or_else(|| refusal(RaftLogs::too_large()))?;
-        files.push(LogFile::new(&name, bytes).map_err(refusal)?);
+        remaining = remaining.checked_sub(bytes.len()).ok_or_else(|| to_cli_error(RaftLogs::too_large()))?;
+        files.push(LogFile::new(&name, bytes).map_err(to_cli_error)?);
     }
-    RaftLogs::read(files).map_err(refusal)
+    RaftLogs::read(files).map_err(to_cli_error)
 }
 
 fn status(runs: &[LoggedRun]) -> Status {
@@ -95,9 +95,9 @@ fn output_lines(logs: &RaftLogs) -> Vec<String> {
     let common: BTreeSet<&String> = notes[0].iter().filter(applies_to_all).collect();
     let mut lines = Vec::new();
     for (run, notes) in logs.runs.iter().zip(&notes) {
-        let sizes =
+        let counts =
             format!("nodes: {}, records: {}, leaders: {}", run.names().nodes(), run.records(), run.tenures().len());
-        lines.push(format!("{:<9}  {} ({sizes})", run_verdict(run), run.name()));
+        lines.push(format!("{:<9}  {} ({counts})", run_verdict(run), run.name()));
         let is_only_run = logs.runs.len() == 1;
         let details = match run.violation() {
             Some(violation) => violation_lines(violation),
@@ -120,14 +120,21 @@ fn alias_lines(run: &LoggedRun) -> Vec<String> {
     node_ids(run).filter_map(|id| Some(format!("{} is {}", run.names().name(id), run.alias(id)?))).collect()
 }
 
-/// Lists a run's leaders. The leaders of a whole test suite would make the output too long, so with several runs only
-/// etcd's leaders are listed. They are recognised by `tenure.clock`, the wall-clock time that etcd logs.
+/// Returns a line for each of a run's leaders.
+///
+/// Several runs usually come from a test suite, and listing all their leaders would make the output too long. So if
+/// there are several runs, leaders are listed only for the runs of etcd.
 fn leader_lines(run: &LoggedRun, is_only_run: bool) -> Vec<String> {
-    let tenures: Vec<&Tenure> = run.tenures().iter().filter(|tenure| is_only_run || tenure.clock.is_some()).collect();
+    // `clock` is the wall-clock time of the election. Only the logs of etcd have this time.
+    let is_from_etcd = |tenure: &Tenure| tenure.clock.is_some();
+    let tenures: Vec<&Tenure> = run.tenures().iter().filter(|tenure| is_only_run || is_from_etcd(tenure)).collect();
     let (earlier, recent) = tenures.split_at(tenures.len().saturating_sub(TENURES_MAX));
     let line = |tenure: &&Tenure| {
         let text = english(&tenure.text(run.names()));
-        tenure.clock.as_ref().map_or_else(|| timed(tenure.time, &text), |clock| format!("{clock}  {text}"))
+        match &tenure.clock {
+            Some(clock) => format!("{clock}  {text}"),
+            None => timed(tenure.time, &text),
+        }
     };
     let omitted = (!earlier.is_empty()).then(|| format!("Earlier leaders, which --json lists: {}", earlier.len()));
     omitted.into_iter().chain(recent.iter().map(line)).collect()

@@ -13,9 +13,11 @@ use serde_json::{Value, json};
 /// The table shortens setup statements to this many characters.
 const SETUP_LENGTH: usize = 80;
 
-/// The results of a script, as JSON (`value`) and as text. They are added to the usual report of a run.
+/// The results of a script. They are added to the usual report of a run.
 pub(super) struct Results {
+    /// The results as JSON.
     pub(super) value: Value,
+    /// The same results as a table with a summary.
     pub(super) text: String,
     /// Whether the script probably lacks the marks (such as `T1:`) that assign statements to sessions, so that
     /// nothing ran concurrently.
@@ -50,7 +52,7 @@ fn results(report: &Report, run: &dyn Session) -> Results {
         let session = if row.is_setup { "setup".to_owned() } else { session_name(row.entry.client) };
         let sql = &row.entry.sql;
         let result = english(&describe(&row.entry.response));
-        let row_notes: Vec<&String> = row.notes.iter().map(|note| &notes[*note]).collect();
+        let row_notes: Vec<&String> = row.notes.iter().map(|index| &notes[*index]).collect();
         let used_index = row.entry.access.as_ref().and_then(|access| access.index.as_ref());
         statements.push(json!({
             "session": session,
@@ -66,7 +68,7 @@ fn results(report: &Report, run: &dyn Session) -> Results {
             _ => result,
         };
         // Append the numbers of the row's footnotes, which count from 1.
-        result_cell.extend(row.notes.iter().map(|note| format!(" [{}]", note + 1)));
+        result_cell.extend(row.notes.iter().map(|index| format!(" [{}]", index + 1)));
         let statement = if row.is_resumed {
             "… resumes".to_owned()
         } else if row.is_setup {
@@ -76,7 +78,7 @@ fn results(report: &Report, run: &dyn Session) -> Results {
         };
         lines.push((session, vec![statement, result_cell]));
     }
-    // The protocol declares each anomaly as something that sometimes happens. Keep those that happened in this run.
+    // The protocol has a `Sometimes` check for each anomaly. The check is `Reached` if this run has the anomaly.
     let mut anomalies = run.checks();
     anomalies.retain(|check| check.expectation == Expectation::Sometimes && check.state == CheckState::Reached);
     let mut summary = Vec::new();

@@ -1,4 +1,6 @@
-//! `grade` with a programming challenge.
+//! Tests `consistory grade` with a programming challenge.
+//!
+//! The exit status is 1 if a submission fails, 2 if the arguments are invalid, and 3 if a result is undecided.
 
 use crate::command::{consistory, run_cli, temp_file};
 
@@ -23,6 +25,7 @@ fn programs_in_files_and_links_are_graded_by_running_them() {
 
 #[test]
 fn invalid_arguments_name_a_remedy() {
+    // Each case has the id of a challenge with any further options, and a part of the expected error message.
     for (arguments, expected) in [
         // There is no such challenge.
         ("rat", "one of echo, "),
@@ -44,6 +47,5 @@ fn a_slow_submission_does_not_keep_the_others_from_being_graded() {
     let right = temp_file("graded-beside-slow.js", ECHO);
     let output = consistory(["grade", &slow, &right, "--from", "#/code/challenge/echo", "--csv"]);
     let rows: Vec<&str> = output.out.lines().skip(1).collect();
-    // The status 3 means "undecided".
     assert!(output.status == 3 && rows[0].contains(",undecided,") && rows[1].contains(",yes,"), "{}", output.out);
 }

@@ -75,26 +75,27 @@ struct Report {
 }
 
 impl Input {
-    /// Reads a file, or standard input for `-`. If `is_notes` is set, the file is treated as course notes. Otherwise
-    /// its code blocks decide whether it is course notes.
-    fn read(argument: &str, is_notes: bool) -> Result<Self, CliError> {
+    /// Reads a file, or standard input for `-`. With `force_notes`, the file is treated as course notes. Otherwise the
+    /// file's code blocks decide whether it contains course notes.
+    fn read(argument: &str, force_notes: bool) -> Result<Self, CliError> {
         // Read one byte past the limit, to detect a file that is too large.
         let (name, bytes) = read_at_most(argument, notes::FILE_MAX as u64 + 1)?;
-        if bytes.len() > notes::FILE_MAX {
-            if is_notes || notes::is_notes(&String::from_utf8_lossy(&bytes)) {
-                let mebibytes_max = notes::FILE_MAX / (1024 * 1024);
-                return Err(CliError::new(format!(
-                    "{name}: larger than {mebibytes_max} MiB; split the notes into several files."
-                )));
-            }
-        } else if let Ok((text, _encoding)) = spreadsheet::decode(&bytes, None) {
-            // The decoder for spreadsheets detects the encoding of any text file, such as UTF-16.
+        let is_too_large = bytes.len() > notes::FILE_MAX;
+        if is_too_large && (force_notes || notes::is_notes(&String::from_utf8_lossy(&bytes))) {
+            let mebibytes_max = notes::FILE_MAX / (1024 * 1024);
+            return Err(CliError::new(format!(
+                "{name}: larger than {mebibytes_max} MiB; split the notes into several files."
+            )));
+        }
+        // First try the file as course notes. The decoder for spreadsheets is used because it detects the encoding of
+        // any text file, such as UTF-16.
+        if !is_too_large && let Ok((text, _encoding)) = spreadsheet::decode(&bytes, None) {
             let text = text.replace("\r\n", "\n").replace('\r', "\n");
-            if is_notes || notes::is_notes(&text) {
+            if force_notes || notes::is_notes(&text) {
                 return Ok(Self { name, text, is_notes: true });
             }
         }
-        // Treat the file as a lesson or a challenge. `decode` fails if the encoding is wrong, or if the file exceeds
+        // Any other file is a lesson or a challenge. `decode` fails if the encoding is wrong, or if the file exceeds
         // the size limit for lessons and challenges.
         Ok(Self { text: decode(&name, &bytes)?, name, is_notes: false })
     }
@@ -159,6 +160,7 @@ fn near_miss_count(challenge: &Challenge) -> usize {
 /// if it is neither a Markdown file nor a link into the course.
 pub(crate) fn challenge_criteria(argument: &str) -> Result<Option<Criteria>, CliError> {
     let is_markdown = Path::new(argument).extension().is_some_and(|extension| extension.eq_ignore_ascii_case("md"));
+    // A mail filter may have wrapped the link in a URL of its own.
     let link = unwrapped(argument);
     let (name, text) = if is_markdown && is_file(argument) {
         read(argument)?
@@ -214,7 +216,7 @@ fn describe(name: &str, problem: &SessionError) -> String {
     }
 }
 
-/// Renders a problem of the course in English.
+/// Translates an error of the course crate into English.
 pub(crate) fn message(problem: &SessionError) -> String {
     // Process ids count from 0, but the names of nodes count from `n1`.
     sentence_with(Language::English, &WORDS, &problem.text, &|id| format!("n{}", id.0 + 1))

@@ -2,7 +2,7 @@
 
 use consistory_grading::programs::Load;
 
-/// Returns the result of `work`, which gets a function that loads scripts.
+/// Calls `work` and returns its result. The argument of `work` is a function that loads a script into the engine.
 ///
 /// If a script takes too long to handle an event, the call of `work` is abandoned and `work` starts over. So `work`
 /// must not have side effects such as printing.
@@ -13,7 +13,7 @@ pub(crate) fn with_engine<T: Send + 'static>(work: impl Fn(Load<'_>) -> T + Send
     Supervised::run(move |engine| work(&|source| Script::new(source, engine.clone())))
 }
 
-/// Returns the result of `work`, which gets a function that refuses every script.
+/// Calls `work` and returns its result. The argument of `work` is a function that fails to load any script.
 #[cfg(not(feature = "javascript"))]
 pub(crate) fn with_engine<T>(work: impl Fn(Load<'_>) -> T) -> T {
     let text = "this build has no JavaScript engine; install it with its default features";

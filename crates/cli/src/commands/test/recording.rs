@@ -36,6 +36,7 @@ impl Recording {
 
 /// Checks that a file can be written, and leaves it as it was.
 pub(super) fn check_writable(path: &Path) -> Result<(), CliError> {
+    // `drop` closes the file again.
     let result = match File::create_new(path).map(drop) {
         // The file did not exist before, so remove it again.
         Ok(()) => fs::remove_file(path),

@@ -21,11 +21,12 @@ impl Assignment {
     /// 2. the assignment itself, if it has programming challenges
     /// 3. its only challenge
     ///
-    /// `None` means that it has several challenges, of which the caller must choose one.
+    /// Returns `None` if the assignment has several challenges. The caller must then choose one.
     ///
     /// # Errors
     ///
-    /// If the chosen item is not a challenge or a programming challenge, or if the assignment has nothing to grade.
+    /// If the assignment has nothing to grade, or if the chosen item cannot be graded. Only challenges and programming
+    /// challenges can be chosen.
     pub fn graded_page(&self, chosen: Option<usize>) -> Result<Option<Address>, SessionError> {
         if let Some(index) = chosen {
             let item =
@@ -49,6 +50,7 @@ impl Assignment {
 fn may_be_challenge(item: &Address) -> bool {
     match item {
         Address::Document(Origin::Challenge(_) | Origin::Url(_), _) => true,
+        // A packed document is contained in the link itself, so it can be parsed right away.
         Address::Document(origin @ Origin::Packed(_), _) => {
             let text = origin.text(Language::English).and_then(Result::ok);
             let is_lesson = text.is_some_and(|text| matches!(Document::parse(&text), Ok(Document::Lesson(_))));

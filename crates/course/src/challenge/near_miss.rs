@@ -11,9 +11,10 @@ use consistory_session::{LiveRun, Session};
 const EVENTS_MAX: usize = 5_000;
 
 impl Challenge {
-    /// Returns the comment of the near miss that has the same events as `run`, in the same order. Only their times may
-    /// differ. It would not be enough that both fail the same goals, since the comment describes how the run went.
-    /// This moves the run's cursor.
+    /// Returns the comment of the near miss that has the same events as `run`, in the same order. The times of the
+    /// events may differ. This method moves the run's cursor.
+    ///
+    /// The comment describes how the near miss went. It might not fit a run that merely fails the same goals.
     pub(super) fn comment_on(&self, grader: &Grader, run: &mut LiveRun) -> Option<String> {
         let end = Moment::after(grader.criteria().until?);
         let attempt_events = events(run, end)?;

@@ -7,6 +7,7 @@ use consistory_session::words::args::plain;
 /// Returns a noun phrase for what an expectation measures. If no phrase is listed here, the result quotes the
 /// expectation without its number.
 pub(super) fn quantity(protocol: &str, expectation: &str) -> Text {
+    // The keywords `not` and `metric` do not affect which quantity is measured.
     let mut words: Vec<&str> =
         expectation.split_whitespace().filter(|word| !["not", "metric"].contains(word)).collect();
     // The last word is the number.

@@ -81,6 +81,7 @@ impl HandInGrader {
                 Text::key("course.hand-in.no-item").with("max", count(assignment.items.len())),
             ));
         }
+        // `handed_out` removes any learner's seed, position and results from the assignment.
         Ok(Self { assignment: assignment.handed_out(), items })
     }
 
@@ -104,8 +105,8 @@ impl HandInGrader {
         self.items.iter().filter_map(program).collect()
     }
 
-    /// Grades a submission. `programs` has the test result of each of its [programs](Self::programs), in the same
-    /// order.
+    /// Grades a submission. `programs` has one gradebook row for each program that [`Self::programs`] has returned,
+    /// in the same order.
     pub fn grade(&self, submission: &Submission, programs: Vec<Row>) -> GradedHandIn {
         let mut responses = Vec::new();
         // If the test of one program has reached no verdict, the whole hand-in stays ungraded.
@@ -149,18 +150,18 @@ impl HandInGrader {
         let mut results = Vec::new();
         for item in &self.items {
             let work = &hand_in.items[item.index];
-            // The result for an item without any work. The methods `reported` and `replayed` turn it into a result with
-            // a score.
-            let missing = ItemResult::missing(item.index + 1, item.title.clone());
+            // Start with a result that has no score. `reported` adds a score from the student's page, and `replayed`
+            // adds the score of a replay.
+            let unscored = ItemResult::missing(item.index + 1, item.title.clone());
             if *work == Work::default() {
-                results.push(missing);
+                results.push(unscored);
                 continue;
             }
             results.push(match (&item.task, &work.attempt) {
                 (Task::Lesson(text), _) => {
                     let Ok(Document::Lesson(lesson)) = &Document::parse(text) else { continue };
                     responses.extend(wrong_answers::in_lesson(item.index, &item.title, lesson, &work.lesson_record()));
-                    missing.reported(self.lesson_percent(item.index, lesson, work))
+                    unscored.reported(self.lesson_percent(item.index, lesson, work))
                 }
                 (Task::Quiz(quiz), _) => self.quiz_result(item, quiz, work, responses)?,
                 (Task::Challenge(challenge, grader), Some(attempt)) => {
@@ -168,15 +169,15 @@ impl HandInGrader {
                     if let Ok(outcome) = &outcome {
                         responses.extend(wrong_answers::in_challenge(item.index, &item.title, challenge, outcome));
                     }
-                    missing.replayed(outcome)
+                    unscored.replayed(outcome)
                 }
                 (Task::Program(_), Some(_)) => {
                     // `programs` has one row for each program that was handed in, in the order of the items.
-                    programs.next().map_or(missing.clone(), |row| missing.replayed(row.outcome))
+                    programs.next().map_or(unscored.clone(), |row| unscored.replayed(row.outcome))
                 }
-                (Task::Challenge(..) | Task::Program(_), None) => missing,
+                (Task::Challenge(..) | Task::Program(_), None) => unscored,
                 (Task::Unread, _) => {
-                    let mut result = missing.reported(work.percent);
+                    let mut result = unscored.reported(work.percent);
                     result.remarks.push(Text::key("course.hand-in.unread"));
                     result
                 }
@@ -193,6 +194,7 @@ impl HandInGrader {
         if self.assignment.counts_first_answers(index) && lesson.questions() > 0 {
             percent(&record.first_answers())
         } else {
+            // `work.percent` is the best score that the student's page has recorded.
             percent(&record).max(work.percent)
         }
     }
@@ -208,13 +210,22 @@ impl HandInGrader {
         let plan = student_quiz.plan()?.into_iter().enumerate();
         let exercises: Vec<Exercise> =
             plan.map(|(index, topic)| student_quiz.exercise(index, topic)).collect::<Result<_, _>>()?;
-        let first = work.quiz.first_answers();
+        let first_answers = work.quiz.first_answers();
         let is_shared_by_class = work.seed.is_none();
-        responses.extend(wrong_answers::in_quiz(item.index, &item.title, &exercises, &first, is_shared_by_class));
-        let record = if self.assignment.counts_first_answers(item.index) { &first } else { &work.quiz };
+        responses.extend(wrong_answers::in_quiz(
+            item.index,
+            &item.title,
+            &exercises,
+            &first_answers,
+            is_shared_by_class,
+        ));
+        let record = if self.assignment.counts_first_answers(item.index) { &first_answers } else { &work.quiz };
         let percent = Grade::from(record.score(&exercises)).percent;
-        // A hand-in has only the answers from the latest attempt at the quiz. Unless the rules count only one attempt,
-        // an earlier one may have been better, so the best percentage that the student's page recorded counts too.
+        // A hand-in has only the answers from the latest attempt at the quiz. An earlier attempt may have been better,
+        // so the best score that the student's page has recorded (`work.percent`) normally counts too.
+        //
+        // The exception is a quiz that counts only first answers, and that repeats the same exercises in a retake.
+        // A retake cannot improve that score.
         let rules = &self.assignment.rules;
         let counts_one_attempt = rules.contains(&Rule::FirstAnswers) && !rules.contains(&Rule::NewExercises);
         let percent = if counts_one_attempt { percent } else { percent.max(work.percent) };

@@ -1,8 +1,9 @@
 //! Draws three runs of the Byzantine generals problem with one traitor among three generals, after Figures 1 and 2 of
 //! Lamport, Shostak and Pease (1982).
 //!
-//! The figure shows what is sent but not what is decided, so that a lesson can ask for the decisions. If a lieutenant
-//! receives the same messages in two runs, and so cannot tell them apart, a line (a "link") joins its two boxes.
+//! The figure shows what is sent but not what is decided, so that a lesson can ask for the decisions. A lieutenant who
+//! receives the same messages in two runs cannot tell these runs apart. A line, called a link, then joins the
+//! lieutenant's box in one run to the same lieutenant's box in the other run.
 
 use super::{NARROW_WIDTH, Translate, VALUE_TONES};
 use consistory_scene::figure::schematic::{Label, Schematic, Style};
@@ -29,6 +30,10 @@ const LABEL_FONT: f64 = 13.0;
 const ARROW_THICKNESS: f64 = 2.0;
 /// The distance of a run's name from the edges of its frame.
 const NAME_INSET: f64 = 17.0;
+/// The vertical distance of a report's arrow from the centres of the lieutenants' boxes.
+const REPORT_OFFSET: f64 = (NODE_HEIGHT + MARGIN) / 4.0;
+/// When the frames are stacked, the label of a link is this far from the centre, on the side where the link runs.
+const LINK_LABEL_OFFSET: f64 = 17.0;
 /// The room below a frame for the label of a link.
 const LINK_HEIGHT: f64 = 42.0;
 /// The height of a run's frame when the frames stand side by side.
@@ -73,6 +78,7 @@ struct Run {
 }
 
 impl Run {
+    /// Returns what the commander tells a lieutenant. A traitorous commander gives the two lieutenants opposite orders.
     fn order_to(self, lieutenant: usize) -> Order {
         if self.traitor == COMMANDER && lieutenant != LIEUTENANTS[0] { self.order.opposite() } else { self.order }
     }
@@ -138,7 +144,7 @@ fn side(lieutenant: usize) -> f64 {
 impl Pane {
     /// Returns the box of a general. The commander is at the top, and the lieutenants are in the bottom corners.
     fn box_of(&self, general: usize) -> Rect {
-        // The largest distances by which a box can move from the centre of the frame.
+        // The offsets from the frame's centre at which a box is `MARGIN` away from the frame's edge.
         let max_x = (self.frame.width - NODE_WIDTH) / 2.0 - MARGIN;
         let max_y = (self.frame.height - NODE_HEIGHT) / 2.0 - MARGIN;
         let offset = if general == COMMANDER {
@@ -187,7 +193,7 @@ impl Pane {
         } else {
             // A report goes horizontally from one lieutenant to the other. One report runs above the boxes' centres and
             // the other below, so that they do not overlap.
-            let y = sender.y + side(to) * (NODE_HEIGHT + MARGIN) / 4.0;
+            let y = sender.y + side(to) * REPORT_OFFSET;
             [Point { x: sender.x + half_width, y }, Point { x: receiver.centre.x - half_width, y }]
         };
         let tone = VALUE_TONES[message.order as usize];
@@ -207,8 +213,7 @@ impl Pane {
         let is_stacked = there.top() > here.bottom();
         let label_centre = if is_stacked {
             schematic.link(&[start, Point { y: there.top(), ..start }]);
-            // The label is shifted slightly towards the side on which the line runs.
-            Point { x: self.frame.centre.x + side(lieutenant) * NAME_INSET, y }
+            Point { x: self.frame.centre.x + side(lieutenant) * LINK_LABEL_OFFSET, y }
         } else {
             let end = Point { x: there.centre.x, ..start };
             let [left, right] = [start, end].map(|point| Point { y: y + MARGIN, ..point });

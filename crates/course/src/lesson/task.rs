@@ -58,11 +58,12 @@ impl Task {
         let text = block.plain();
         let mut lines = text.lines().map(str::trim).zip(block.line + 1..).filter(|(line, _)| !line.is_empty());
         // The first line is the label, in Markdown.
-        let source = lines.next().map(|(first, line)| {
+        let label_source = lines.next().map(|(first, line)| {
+            // `prepare` needs the label's position, so that problems get the line numbers of the whole document.
             let lines_before = line - 1;
             Syntax::Extended.prepare(first, lines_before, remarks)
         });
-        let blocks = markdown::blocks(source.as_deref().unwrap_or_default(), Syntax::Extended, problems, remarks);
+        let blocks = markdown::blocks(label_source.as_deref().unwrap_or_default(), Syntax::Extended, problems, remarks);
         let label = blocks.first().map(label_markup).unwrap_or_default();
         let mut task = Self { label, expectations: Vec::new(), solution: Vec::new(), line: block.line };
         for (text, line) in lines {
@@ -91,43 +92,51 @@ impl Task {
     }
 
     /// Checks that the task is not already done in the `unchanged` run, and that the author's solution, if there is
-    /// one, solves it. Returns the problem otherwise.
+    /// one, solves the task. Returns the problem, or `None` if the task is fine.
     pub(super) fn check(&self, step: &Step, unchanged: &LiveRun) -> Option<SessionError> {
         let text = match self.unmet(unchanged) {
             Err(error) => error.text,
             Ok(unmet) if unmet.is_empty() => Text::key("course.problem.task-done"),
             Ok(_) if self.solution.is_empty() => return None,
             Ok(_) => {
-                let reason = match self.solve(step).and_then(|run| self.unmet(&run)) {
-                    // If no expectation is unmet, the solution works, and `?` returns `None`.
-                    Ok(unmet) => unmet.into_iter().next()?,
-                    Err(error) => error,
-                };
+                let reason = self.why_solution_fails(step)?;
                 Text::key("course.problem.task-unsolved").with("reason", nested(reason.text))
             }
         };
         Some(problem(self.line, text))
     }
 
-    /// Performs the author's solution, and returns the resulting run. Whatever their order in the solution, this first
-    /// moves the slider, then appends the statements, and then changes the settings.
+    /// Performs the author's solution, and returns the reason why it fails. Returns `None` if the solution works.
+    fn why_solution_fails(&self, step: &Step) -> Option<SessionError> {
+        match self.solve(step).and_then(|run| self.unmet(&run)) {
+            Ok(unmet) => unmet.into_iter().next(),
+            Err(error) => Some(error),
+        }
+    }
+
+    /// Performs the author's solution, and returns the resulting run.
+    ///
+    /// A solution has three kinds of action, which are always performed in this order: moving the step's slider,
+    /// appending statements to the scenario, and changing settings.
     fn solve(&self, step: &Step) -> Result<LiveRun, SessionError> {
         let unavailable =
             |action: &str| SessionError::new(Text::key("course.problem.task-control").with("action", plain(action)));
-        let mut position = None;
+        let mut slider_position = None;
         let mut statements = String::new();
         let mut settings = Vec::new();
         for action in &self.solution {
             match action.split_once(' ') {
                 Some(("slider", value)) => {
                     let mut values = step.slider.iter().flat_map(|slider| &slider.values);
-                    position = Some(values.position(|offered| offered == value).ok_or_else(|| unavailable(action))?);
+                    slider_position =
+                        Some(values.position(|offered| offered == value).ok_or_else(|| unavailable(action))?);
                 }
                 Some(("setting", setting)) => settings.push(setting),
                 _ => statements.extend([action, "\n"]),
             }
         }
-        let (run, _) = step.whole_clip(position).followed_by(&statements).open_at_end()?;
+        // A clip is the part of a scenario that a step shows. The solution's statements continue the clip.
+        let (run, _) = step.whole_clip(slider_position).followed_by(&statements).open_at_end()?;
         if settings.is_empty() {
             return Ok(run);
         }
@@ -137,7 +146,8 @@ impl Task {
             let (name, value) = offered.ok_or_else(|| unavailable(setting))?;
             changes = changes.with(name, value);
         }
-        // Repeat the run's actions under the changed settings.
+        // Repeat the run's actions under the changed settings. The replay is a future, which `complete` runs to its
+        // end.
         let actions = Actions::of(&run);
         let replay = actions.replay(&changes, Position::of(&run));
         Ok(complete(replay)?.run)

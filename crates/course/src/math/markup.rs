@@ -16,8 +16,8 @@ const ATTRIBUTES: &str = "display displaystyle scriptlevel mathvariant form stre
                           lspace rspace minsize maxsize accent accentunder linethickness width height depth";
 
 /// Maps each value that the converter writes in a `style` (with its spaces removed), `class` or `notation` attribute to
-/// our CSS class. `None` means that the value needs no class, because the class of another value already has its
-/// effect.
+/// our CSS class. `None` means that the value needs no class of its own. For example, the class for `padding-top:0`
+/// also takes care of `padding-bottom:0`.
 const CLASSES: [(&str, Option<&str>); 40] = [
     ("text-align:left", Some("tex-left")),
     ("text-align:right", Some("tex-right")),
@@ -167,7 +167,8 @@ impl Rewritten {
     }
 }
 
-/// Returns the element to write. Chromium lacks `menclose`, so its lines are drawn by the style sheet in all browsers.
+/// Returns the name of the element to write. Chromium does not support `menclose`, which strikes through its content.
+/// So `menclose` is replaced by `mrow` in all browsers, and the style sheet draws the stroke.
 fn element(name: &str) -> &str {
     if name == "menclose" { "mrow" } else { name }
 }

@@ -28,9 +28,9 @@ pub(super) const STEPS_MAX: StepId = StepId(20_000);
 /// The seed with which a step is repeated, to see whether its outcome is random.
 const OTHER_SEED: u32 = 1;
 
-/// A step of the node, with what is asked about it.
+/// A step of the node that the learner plays, together with the question about that step.
 pub(super) struct Decision {
-    /// The point of the run just before the step.
+    /// The point of the run just before the step. An [`End`] is a time and a number of executed steps.
     pub(super) before: End,
     /// The point of the run just after the step.
     pub(super) after: End,
@@ -85,7 +85,7 @@ enum Subject {
     Rule { mutant: u8, line: usize },
     /// The branch that starts at this line.
     Branch { line: usize },
-    /// None of the branches of the condition at this line.
+    /// The case in which the `if` at this line takes none of its branches.
     NoBranch { line: usize },
 }
 
@@ -159,7 +159,8 @@ pub(super) fn find(
             received.clear();
             steps_while_crashed.push(rerun.world().steps());
         }
-        let world_before = is_immediate_input_of(rerun.world(), &record, node).then(|| rerun.world().clone());
+        let world_before =
+            is_input_without_delayed_effects(rerun.world(), &record, node).then(|| rerun.world().clone());
         let mut journal = Journal::tracing();
         if !rerun.step(&mut journal) {
             break;
@@ -180,18 +181,19 @@ pub(super) fn find(
         let last_branching = decisions.iter().rposition(|decision| !decision.has_mutant_options());
         decisions.remove(last_branching.unwrap_or(decisions.len() - 1));
     }
-    let mut previous = StepId(0);
+    // The node has restarted if it was down at some step between the previous decision and this decision.
+    let mut previous_end = StepId(0);
     for decision in &mut decisions {
-        decision.has_restarted =
-            steps_while_crashed.iter().any(|step| (previous..decision.before.steps).contains(step));
-        previous = decision.after.steps;
+        let since_previous = previous_end..decision.before.steps;
+        decision.has_restarted = steps_while_crashed.iter().any(|step| since_previous.contains(step));
+        previous_end = decision.after.steps;
     }
     decisions
 }
 
 /// Returns whether a step delivers a message or a timer to `node`, and has all its effects at once. With a slow disk,
 /// some effects come later.
-fn is_immediate_input_of(world: &AnyWorld, record: &StepRecord, node: ProcessId) -> bool {
+fn is_input_without_delayed_effects(world: &AnyWorld, record: &StepRecord, node: ProcessId) -> bool {
     record.actor == node
         && matches!(record.kind, StepKind::Deliver | StepKind::Timer)
         && world.process(node).is_some_and(|process| process.disk_delay == 0)
@@ -213,9 +215,11 @@ impl Step<'_> {
         }
         let step = self.world.steps();
         let time = self.record.time;
-        // `before` must lie just before this step. Seeking to a time executes all steps at that time, so `before` is
-        // normally one microsecond earlier than the step. That does not work if the previous step happened at the same
-        // time. In that case, `before` has the step's own time, and its number of steps tells the seek where to stop.
+        // Find the point at which the run is paused for the question. Seeking to this step's time would also execute
+        // this step, so the pause is normally one microsecond earlier.
+        //
+        // If the previous step has the same time as this step, then an earlier pause would miss the previous step. The
+        // pause then keeps this step's time, and the number of steps tells the seek where to stop.
         let previous = step.0.checked_sub(1).and_then(|previous| self.timeline.record(StepId(previous)));
         let is_simultaneous = previous.is_some_and(|previous| previous.time == time);
         let before = End { time: if is_simultaneous { time } else { time.saturating_sub(1) }, steps: step };
@@ -344,27 +348,31 @@ impl Step<'_> {
         InputKind { kind: self.record.kind, detail: self.record.detail }
     }
 
+    /// Returns the sentence that states the rule which a mutant disables.
     fn rule_statement(&self, mutant: u8) -> Option<Text> {
         let info = self.timeline.spec.mutants.get(usize::from(mutant))?;
-        consistory_session::words::rule_key(info.says).map(Text::key)
+        let description_key = info.says;
+        consistory_session::words::rule_key(description_key).map(Text::key)
     }
 }
 
-/// Finds the line that is responsible for a mutant's outcome, among the `lines` that the mutant affects. The first
-/// choice is a condition whose result differs between the `right` and the `wrong` execution. The second choice is any
-/// statement among the `lines`. Returns `None` if there is neither.
+/// Finds the line that is responsible for a mutant's outcome, among the `lines` that the mutant affects. `real` has the
+/// executions of the real step, and `mutated` has the executions of the same step with the mutant.
+///
+/// The first choice is a condition whose result differs between the two steps. The second choice is any statement among
+/// the `lines`. Returns `None` if there is neither.
 fn responsible_line(
     lines: &[usize],
-    right: &[Option<Execution<'_>>],
-    wrong: &[Option<Execution<'_>>],
+    real: &[Option<Execution<'_>>],
+    mutated: &[Option<Execution<'_>>],
 ) -> Option<usize> {
     // Whether the condition at a line was true. `None` if the line is a statement or was not executed.
     let condition_result = |executions: &[Option<Execution<'_>>], line: usize| executions[line].as_ref()?.has_held;
-    let is_reversed = |line: &&usize| {
-        condition_result(right, **line).is_some_and(|held| condition_result(wrong, **line) != Some(held))
+    let has_different_result = |line: &&usize| {
+        condition_result(real, **line).is_some_and(|result| condition_result(mutated, **line) != Some(result))
     };
-    let is_statement = |line: &&usize| condition_result(right, **line).is_none();
-    lines.iter().find(is_reversed).or_else(|| lines.iter().find(is_statement)).copied()
+    let is_statement = |line: &&usize| condition_result(real, **line).is_none();
+    lines.iter().find(has_different_result).or_else(|| lines.iter().find(is_statement)).copied()
 }
 
 impl Subject {

@@ -1,8 +1,11 @@
-//! Quotes a protocol's pseudocode in English and Chinese, with the values of one step.
+//! Quotes a protocol's pseudocode for a game, in English and Chinese. The game asks the learner what a node does in one
+//! step of a run, and offers several options. The options and the explanation quote lines of the pseudocode.
 //!
-//! Lines are given by their indices. An `executions` slice says for each line how the step executed it, if at all. A
-//! marker is the name by which the protocol's `trace!` calls refer to a line. A mutant disables one rule of the
-//! protocol.
+//! - A line is identified by its index.
+//! - An `executions` slice has an item for each line. The item has the values with which the step executed the line.
+//!   The item is `None` if the step did not reach the line.
+//! - A marker is the name by which the protocol's `trace!` calls refer to a line.
+//! - A mutant disables one rule of the protocol.
 
 use super::list::listing_sources;
 use super::question::joined;
@@ -78,7 +81,9 @@ impl Pseudocode {
             Some(values) => text!("game.detailed", subject = code, details = values),
             None => code,
         };
-        match execution.and_then(|execution| execution.has_held) {
+        // The result is `None` if the line is not a condition.
+        let condition_result = execution.and_then(|execution| execution.has_held);
+        match condition_result {
             Some(true) => text!("game.holds", line = quoted),
             Some(false) => text!("game.fails", line = quoted),
             None => text!("game.decides", line = quoted),
@@ -145,7 +150,8 @@ impl Pseudocode {
         }
         let taken = all.iter().position(|action| Some(action) == taken_action.as_ref());
         let has_else = branching.lines.last().is_some_and(|last| lines[*last].kind == LineKind::Else);
-        // A single action needs "none" as a second option, even if every branch performs it.
+        // Without an `else`, the step may perform none of the actions. "None" is also offered if there is only one
+        // action, because a question needs at least two options.
         let is_optional = !has_else || all.len() == 1;
         (!all.is_empty()).then_some(Actions { all, taken, is_optional })
     }
@@ -174,6 +180,7 @@ impl Pseudocode {
         if template.is_empty() {
             return None;
         }
+        // Start with the text before the first `{}`. Then append each value, followed by the text after its `{}`.
         let mut pieces = template.split("{}");
         let mut text = Text::plain(pieces.next()?);
         for (piece, value) in pieces.zip(execution.values) {

@@ -9,7 +9,7 @@ const BYTE_ORDER_MARK: char = '\u{FEFF}';
 /// The parts of a file, with Unix line endings.
 pub(crate) struct ScenarioFile {
     pub(crate) script: String,
-    /// Empty if it has not been written yet.
+    /// The golden transcript. It is empty if none has been recorded yet.
     pub(crate) transcript: String,
     line_ending: &'static str,
 }
@@ -25,7 +25,7 @@ impl ScenarioFile {
         }
     }
 
-    /// Returns the file's text with another transcript, and the line endings that it had.
+    /// Returns the file's text with its transcript replaced. The text keeps the file's original line endings.
     pub(crate) fn with_transcript(&self, transcript: &str) -> String {
         format!("{}{SEPARATOR}\n{transcript}", self.script).replace('\n', self.line_ending)
     }

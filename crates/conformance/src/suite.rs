@@ -28,7 +28,8 @@ impl Suite {
         Self { spec, folder, implications: &[], pictures: None, is_strict: false }
     }
 
-    /// Also requires each violation to show two conflicting facts, and its diagram and narration to agree with the run.
+    /// Adds two requirements for each violation. The diagram must show two conflicting facts. The diagram and the
+    /// narration must also agree with the run.
     #[must_use]
     pub fn strict(self) -> Self {
         Self { is_strict: true, ..self }
@@ -59,7 +60,7 @@ impl Pictures {
 pub fn run(suites: &[Suite], check: fn(&Suite) -> Vec<String>) {
     let mut report = Vec::new();
     for suite in suites {
-        // If the protocol panics, the test's output ends with its id.
+        // If a protocol panics, this line tells the reader of the test's output which protocol it was.
         println!("checking {}", suite.spec.id);
         report.extend(check(suite).iter().map(|defect| format!("{}: {defect}", suite.spec.id)));
     }

@@ -3,8 +3,8 @@
 //! A card is the box that represents a process. A view is one of the sizes in [`VIEWS`]. A frame is a box around the
 //! state of one process.
 //!
-//! A quick test run checks only a sample of the cases, which the functions of `sampling` select. Their argument `turn`
-//! shifts the sample, so that different calls cover different cases.
+//! A quick test run checks only a sample of the cases, such as every third view. A number called `turn` decides which
+//! case the sample starts with. Different calls pass different turns, so that together they cover more cases.
 
 use super::labels::Labels;
 use super::violations;
@@ -20,7 +20,7 @@ use consistory_session::words::Language;
 use consistory_session::{Command, EditCommand, LiveRun, Session, open_scenario, scenarios_of};
 use std::collections::BTreeSet;
 
-pub(super) const MISSING_DIAGRAM: &str = "return a diagram of the nodes' state from `Render::diagram`";
+pub(super) const DIAGRAM_ADVICE: &str = "return a diagram of the nodes' state from `Render::diagram`";
 pub(super) const ROOM_ADVICE: &str = "shorten the texts, or rearrange `Render::diagram`";
 
 /// The greatest height of a diagram that may scroll, as a multiple of its viewport's height.
@@ -31,16 +31,26 @@ const LABELLED_EVENTS: usize = 30;
 const DEFECTS_MAX: usize = 8;
 /// The number of nodes in the largest cluster whose cards are checked.
 const LARGE_CLUSTER: u16 = 24;
+/// A cluster of unusual size is checked at this many instants.
+const CLUSTER_INSTANTS: u16 = 40;
+/// The time between two of those instants.
+const CLUSTER_INTERVAL: Time = 67 * MS;
 /// A run is divided into this many equal parts, and is checked at their boundaries.
 const RUN_PARTS: Time = 6;
 /// A diagram may be too tall by this many pixels, to allow for rounding.
 const HEIGHT_TOLERANCE: f64 = 0.5;
 
-/// Checks every scenario: nothing is truncated, overlaps or moves, a partition can be drawn, a violation shows its
-/// evidence, the labels of messages show their content, and screen readers get a description.
+/// Checks the diagram of every scenario for these requirements:
+///
+/// - Nothing is truncated, nothing overlaps, and no card moves.
+/// - A partition can be drawn.
+/// - A violation shows its evidence.
+/// - The labels of messages show their content.
+/// - Screen readers get a description.
 pub fn diagrams_are_legible_throughout_every_scenario(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
     let mut labels = Labels::default();
+    // The lines that screen readers get at the end of the first checked scenario.
     let mut description = None;
     for (index, item) in sampling::of(scenarios_of(suite.spec.id)).into_iter().enumerate() {
         let session = &mut open_listed(item).session;
@@ -59,8 +69,8 @@ pub fn diagrams_are_legible_throughout_every_scenario(suite: &Suite) -> Vec<Stri
 
         seek(session, until);
         if description.is_none() {
-            let (_, page) = VIEWS[0];
-            description = Some(figure(session, None, page, Language::Chinese).drawing.description);
+            let (_name, viewport) = VIEWS[0];
+            description = Some(figure(session, None, viewport, Language::Chinese).drawing.description);
         }
         if session.main_finding().is_some() {
             defects.extend(violations::scenario_defects(suite, item));
@@ -69,7 +79,7 @@ pub fn diagrams_are_legible_throughout_every_scenario(suite: &Suite) -> Vec<Stri
     match description {
         None => defects.push("no diagram was checked; add a scenario with a small cluster".to_owned()),
         // A description of a single line cannot cover the state of the nodes.
-        Some(lines) if lines.len() < 2 => defects.push(format!("screen readers get only {lines:?}; {MISSING_DIAGRAM}")),
+        Some(lines) if lines.len() < 2 => defects.push(format!("screen readers get only {lines:?}; {DIAGRAM_ADVICE}")),
         Some(_) => {}
     }
     defects.extend(labels.defects(suite.spec.id));
@@ -89,12 +99,13 @@ pub fn diagrams_place_every_process_in_any_cluster(suite: &Suite) -> Vec<String>
         for statement in ["inject-faults"].into_iter().chain(workload) {
             session.apply(Command::Edit(EditCommand::Statement(statement.to_owned()))).expect(statement);
         }
-        // Look at the run 40 times, 67 ms apart, and use the next view each time.
-        let instants = (0..40).zip(VIEWS.into_iter().cycle());
-        // Each cluster size has its own seed. Shift the sample by 9 instants per seed, so that the samples differ.
+        // Use the next view at each instant.
+        let instants = (0..CLUSTER_INSTANTS).zip(VIEWS.into_iter().cycle());
+        // Each cluster size has its own seed. Each seed starts its sample 9 instants later than the previous seed, so
+        // that the sizes are checked at different instants.
         let turn = 9 * seed;
         for (index, (view, viewport)) in sampling::in_turn(turn, instants) {
-            session.apply(Command::Advance { to: u64::from(index) * 67 * MS }).expect("time passes");
+            session.apply(Command::Advance { to: u64::from(index) * CLUSTER_INTERVAL }).expect("time passes");
             let figure = figure(&*session, Some(ProcessId(index % nodes)), viewport, Language::English);
             if !has_separate_cards(&figure.layout) {
                 defects.push(format!("nodes={nodes} seed={seed}, {view}: give each card a place in `Render::diagram`"));
@@ -134,8 +145,9 @@ fn layout_defects(session: &mut LiveRun, is_first: bool, labels: &mut Labels) ->
         let mut selections = vec![None, Some(node)];
         // If both selections give the same diagram, check it only once.
         selections.dedup_by_key(|selected| session.diagram(*selected));
+        let turn = index;
         for selected in selections {
-            defects.extend(view_defects(session, selected, is_first, &initial_layouts, index));
+            defects.extend(view_defects(session, selected, is_first, &initial_layouts, turn));
         }
         for _ in 0..LABELLED_EVENTS {
             labels.record(session);
@@ -149,13 +161,10 @@ fn layout_defects(session: &mut LiveRun, is_first: bool, labels: &mut Labels) ->
 /// Returns the times of a run's walkthrough steps, and further times at equal intervals over the run.
 fn instants(session: &dyn Session) -> BTreeSet<Time> {
     let until = session.timeline_outline().until;
-    session
-        .story()
-        .lines
-        .iter()
-        .map(|line| line.time)
-        .chain((0..=RUN_PARTS).map(|part| until * part / RUN_PARTS))
-        .collect()
+    let walkthrough = session.story();
+    let step_times = walkthrough.lines.iter().map(|line| line.time);
+    let evenly_spaced_times = (0..=RUN_PARTS).map(|part| until * part / RUN_PARTS);
+    step_times.chain(evenly_spaced_times).collect()
 }
 
 /// Returns the diagram's defects at the run's current time, in a sample of the views and languages.
@@ -185,7 +194,9 @@ fn view_defects(
                 let must_fit = is_first && !view.ends_with("phone");
                 let height_max = viewport.height * if must_fit { 1.0 } else { SCROLLING_MAX };
                 if figure.layout.height > height_max + HEIGHT_TOLERANCE {
-                    defects.push(format!("{view}: {:.0} px tall, not {height_max:.0}", figure.layout.height));
+                    let height = figure.layout.height;
+                    defects
+                        .push(format!("{view}: the diagram is {height:.0} px tall, but the limit is {height_max:.0}"));
                 }
             }
         });
@@ -206,7 +217,8 @@ fn partition_defects(session: &dyn Session) -> BTreeSet<String> {
     if nodes.len() < 2 {
         return defects;
     }
-    for (view, viewport) in sampling::in_turn(nodes.len(), VIEWS) {
+    let turn = nodes.len();
+    for (view, viewport) in sampling::in_turn(turn, VIEWS) {
         let figure = figure(session, None, viewport, Language::English);
         let boxes: Vec<_> = uncrossable_boxes(&figure).collect();
         for count in BTreeSet::from([1, nodes.len() / 2]) {

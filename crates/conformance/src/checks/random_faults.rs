@@ -1,7 +1,9 @@
 //! Soak tests: many runs with random faults and without a mutant, in which every property must hold.
 //!
-//! A `Sometimes` property is a situation that some run must reach. An edit is an injected fault, repair or request. A
-//! protocol promises a property only under certain conditions. Outside these conditions, the property is "excused".
+//! - A `Sometimes` property is a situation that some run must reach.
+//! - An edit is an injected fault, repair or request.
+//! - A protocol promises a property only under certain assumptions. When an assumption does not hold, the property is
+//!   "excused", which means that it is not evaluated.
 
 use crate::scenarios::open_listed;
 use crate::suite::Suite;
@@ -55,7 +57,8 @@ pub fn properties_hold_and_are_reached_under_random_faults(suite: &Suite) -> Vec
     }
     let has_faults_or_requests = spec.has_clients() || spec.failure_model() != FailureModel::Nothing;
     if has_faults_or_requests && edits <= EDITS_PER_RUN_MIN * seeds {
-        defects.push(format!("{seeds} runs have only {edits} actions; list statements in `Spec::RANDOM_COMMANDS`"));
+        let advice = "list statements in `Spec::RANDOM_COMMANDS`";
+        defects.push(format!("{seeds} runs have only {edits} faults, repairs and requests; {advice}"));
     }
     if seeds >= SEEDS_TO_REACH {
         defects.extend(unreached(spec, reached));
@@ -63,15 +66,19 @@ pub fn properties_hold_and_are_reached_under_random_faults(suite: &Suite) -> Vec
     defects
 }
 
+/// Describes a property that the runs have evaluated too rarely.
 fn describe_rare(coverage: &PropertyCoverage, seeds: u64) -> String {
     let PropertyCoverage { id, runs, evaluated, excused, reasons, .. } = coverage;
+    // The oracle is the protocol's end-to-end check of a run. Its coverage is reported like a property's.
     let advice = if *id == ORACLE {
-        "implement `Spec::oracle`, and let it decide most runs"
+        "implement `Spec::oracle`, and make it give a verdict on most runs"
     } else {
-        "report its result also when it holds, and list the statements that exercise it in `Spec::RANDOM_COMMANDS`"
+        "make the monitor report the property even when it holds, and list the statements that exercise the property \
+         in `Spec::RANDOM_COMMANDS`"
     };
     format!(
-        "`{id}` is evaluated {evaluated} times in {runs} of {seeds} runs, and excused {excused} times {reasons:?}; {advice}"
+        "`{id}` is evaluated in {runs} of {seeds} runs ({evaluated} times in all), and is skipped {excused} times \
+         because an assumption does not hold (reasons: {reasons:?}); {advice}"
     )
 }
 
@@ -83,8 +90,9 @@ fn unreached(spec: &AnySpec, mut reached: u64) -> Vec<String> {
         if property.expectation != Expectation::Sometimes {
             continue;
         }
+        let property_bit = 1 << number;
         // Opening a scenario runs it, so open only as many as are needed.
-        while reached & (1 << number) == 0 {
+        while reached & property_bit == 0 {
             let Some(item) = unopened.next() else {
                 defects.push(format!("nothing reaches `{}`; add a scenario that does", property.id));
                 break;

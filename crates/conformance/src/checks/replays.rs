@@ -13,11 +13,11 @@ use consistory_session::{Session, ViewState, codec, open, scenario};
 /// The number of runs to replay.
 const SEEDS: u64 = 60;
 
-const ADVICE: &str = "Take time and randomness only from `Cx`, iterate over no `HashMap` or `HashSet`, and parse each \
-    operation and statement as it is printed.";
+const ADVICE: &str = "Take time and randomness only from `Cx`, and do not iterate over a `HashMap` or `HashSet`. \
+    Make sure that the protocol can parse each operation and statement that it prints.";
 
-/// Replays runs with random faults in all three ways. A text and a link must also preserve the cursor, which is the
-/// time that the run currently shows.
+/// Creates runs with random faults, and replays each run from its tape, its text and its link. A text and a link must
+/// also preserve the cursor, which is the time that the run currently shows.
 pub fn a_tape_a_text_and_a_link_give_the_same_run(suite: &Suite) -> Vec<String> {
     for seed in 1..=sampling::count(SEEDS) {
         if let Err(defect) = check_run(&faulty_run(suite.spec, seed), seed) {
@@ -34,8 +34,8 @@ fn never_stop(_: &AnyWorld) -> bool {
 
 /// Returns a run with random faults, a mutant and lost disks, to cover everything that a run can contain.
 fn faulty_run(spec: &'static AnySpec, seed: u64) -> Run {
-    // A mutant disables one rule of the protocol. The seeds cycle through the choices: 0 means no mutant, and n means
-    // the nth mutant.
+    // A mutant disables one rule of the protocol. Successive seeds enable each mutant in turn. `choice` is 0 for no
+    // mutant, 1 for the first mutant, and so on. The mask has one bit for each mutant.
     let choice = u32::try_from(seed % (spec.mutants.len() as u64 + 1)).expect("few mutants");
     let mutant_mask = if choice == 0 { 0 } else { 1 << (choice - 1) };
     let mut injector = FaultInjector::new(spec, seed, mutant_mask, DiskFaults::SometimesLost);
@@ -78,7 +78,7 @@ fn check_tape(run: &Run, seed: u64, digest: u64) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks at three times that `reopen` gives the same run with the same cursor.
+/// Moves the cursor to three different times. At each, `reopen` must give the same run with the same cursor.
 fn check_cursors(
     format: &str,
     session: &mut dyn Session,

@@ -1,7 +1,8 @@
 //! Checks that each parameter and each fault of a clock or a disk changes some run.
 //!
 //! A protocol can declare exceptions with notes (`Spec::setting_notes`). A note may say that a setting is ignored, and
-//! then the setting must not change any run. A note may also say that a parameter's value is limited to another value.
+//! then the setting must not change any run. A note may also say that a parameter is limited, which means that the
+//! protocol uses the limit in place of the chosen value.
 
 use crate::random_run::RandomRun;
 use crate::suite::Suite;
@@ -18,8 +19,8 @@ const SEEDS_FOR_EFFECT: u64 = 1_000;
 /// The number of seeds for which an ignored or limited setting must not change the run.
 const SEEDS_FOR_NO_EFFECT: u64 = 2;
 
-/// The faults of clocks and disks, which not every protocol reacts to. Each has its keyword, an example, and a neutral
-/// form that changes nothing. `?` stands for a node.
+/// The faults of clocks and disks, which not every protocol reacts to. Each tuple has the fault's keyword, a statement
+/// that injects the fault, and a neutral statement with the amount zero. `?` stands for a node.
 const STATEMENTS: &[(&str, &str, &str)] = &[
     ("jump", "jump ? +700ms", "jump ? +0ms"),
     ("skew", "skew ? +40%", "skew ? +0%"),
@@ -63,7 +64,8 @@ pub fn a_statement_takes_effect_unless_a_note_says_otherwise(suite: &Suite) -> V
     defects
 }
 
-/// Where a note says that a parameter is limited to some value, checks that setting that value gives the same run.
+/// Checks the notes that limit a parameter. If a note says that the value 9 is limited to 5, then the values 9 and 5
+/// must give the same run.
 pub fn a_limited_parameter_acts_like_its_limit(suite: &Suite) -> Vec<String> {
     let mut defects = Vec::new();
     for parameter in suite.spec.parameters() {
@@ -114,22 +116,28 @@ pub fn notes_name_parameters_and_statements_that_exist(suite: &Suite) -> Vec<Str
 }
 
 /// Returns values to try for a parameter: typically its minimum, a value well above `default`, and a small value. The
-/// exact factors and offsets are arbitrary.
+/// exact factors and offsets are arbitrary. All values are kept within the parameter's range.
 fn samples(parameter: &AnyParameter, default: &Setting) -> Vec<Setting> {
     match (parameter.kind, default) {
         (ParameterKind::Number(min, max), Setting::Number(default)) => {
-            [min, (2 * default + 3).min(max), (min + 1).min(max)].map(Setting::Number).to_vec()
+            let large = (2 * default + 3).min(max);
+            let small = (min + 1).min(max);
+            [min, large, small].map(Setting::Number).to_vec()
         }
         (ParameterKind::Duration(min, max), Setting::Duration(default)) => {
-            [min, (10 * default + 100 * MS).min(max), (default / 10).max(20 * MS).clamp(min, max)]
-                .map(Setting::Duration)
-                .to_vec()
+            let long = (10 * default + 100 * MS).min(max);
+            // A tenth of the default, but at least 20 ms.
+            let short = (default / 10).max(20 * MS).clamp(min, max);
+            [min, long, short].map(Setting::Duration).to_vec()
         }
         (ParameterKind::Range(_, max), Setting::Range(low, high)) => {
-            vec![Setting::Range((3 * low).min(max), (3 * high + 10 * MS).min(max))]
+            let raised_low = (3 * low).min(max);
+            let raised_high = (3 * high + 10 * MS).min(max);
+            vec![Setting::Range(raised_low, raised_high)]
         }
-        // A ratio is in parts per million.
+        // A ratio is in parts per million. The middle value is half of the maximum, but at most 50%.
         (ParameterKind::Ratio(max), _) => [0, max.min(1_000_000) / 2, max].map(Setting::Ratio).to_vec(),
+        // The value of a choice is the index of an option. Try every option.
         (ParameterKind::Choice(choices), _) => (0..).take(choices.len()).map(Setting::Number).collect(),
         // The only remaining kind of parameter is a latency.
         _ => vec![Setting::Latency(Some(Latency::Constant(37 * MS)))],
@@ -152,9 +160,10 @@ fn configurations(spec: &'static AnySpec) -> Vec<(String, AnySetup)> {
     for parameter in spec.parameters() {
         let default = parameter.get(&defaults.config);
         let values = samples(&parameter, &default).into_iter().filter(|value| *value != default);
+        let switches_to_or_from_zero = |value: &Setting| is_zero(value) != is_zero(&default);
         let values: Vec<_> = match parameter.kind {
             ParameterKind::Choice(_) => values.collect(),
-            _ => values.filter(|value| is_zero(value) != is_zero(&default)).take(1).collect(),
+            _ => values.filter(switches_to_or_from_zero).take(1).collect(),
         };
         for value in values {
             let text = format!("{}={}", parameter.name, value_text(parameter.kind, &value));

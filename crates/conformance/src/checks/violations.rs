@@ -1,11 +1,12 @@
-//! Checks that the diagram shows every violation that a disabled rule causes: with a sentence from the protocol, and
-//! with the evidence marked.
+//! Checks how the diagram shows a violation. The protocol must explain the violation in a sentence, and must mark the
+//! evidence. Run the tests with `--nocapture` to read these sentences.
 //!
-//! A mutant disables one rule. An alert is the protocol's explanation of a violation. It may include a conflict: a box
-//! that shows two contradictory facts side by side. `--nocapture` prints the sentences.
+//! A mutant disables one rule of the protocol, and declares which property it thereby breaks (`breaks`). An alert is
+//! the protocol's explanation of a violation. An alert may include a conflict: a box that shows two contradictory facts
+//! side by side.
 
 use super::agreement::Viewer;
-use super::diagrams::{MISSING_DIAGRAM, ROOM_ADVICE};
+use super::diagrams::{DIAGRAM_ADVICE, ROOM_ADVICE};
 use crate::figures::{LANGUAGES, VIEWS, sampled_views, with_wording};
 use crate::scenarios::{open_printed, seek};
 use crate::suite::Suite;
@@ -24,8 +25,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The number of runs with random faults for each mutant.
 const SEEDS: u64 = 30;
 
-/// Checks that the protocol has an alert for the violations in random runs of each mutant. Like a user's own run, such
-/// a run is not minimal, and may violate another property before the one that the mutant names.
+/// Checks that the protocol has an alert for the violations in random runs of each mutant. Like a user's own run, a
+/// random run is not minimal. It may first violate a different property than the mutant declares.
 pub fn violations_under_random_faults_have_their_own_sentence(suite: &Suite) -> Vec<String> {
     let spec = suite.spec;
     // Returns the id of the violated property. It is `None` if the run has only reached a resource limit, which the
@@ -36,12 +37,13 @@ pub fn violations_under_random_faults_have_their_own_sentence(suite: &Suite) -> 
     let mut first_seeds = BTreeMap::new();
     for (number, mutant) in spec.mutants.iter().enumerate() {
         let is_expected = |violation: &Violation| property_of(violation) == Some(mutant.breaks);
+        let mutant_mask = 1 << number;
         for seed in 1..=sampling::count(SEEDS) {
-            let mut injector = FaultInjector::new(spec, seed, 1 << number, DiskFaults::Kept);
+            let mut injector = FaultInjector::new(spec, seed, mutant_mask, DiskFaults::Kept);
             injector.inject(&|world: &AnyWorld| world.violations().iter().any(is_expected));
             let violations = injector.world().violations().to_vec();
             let run = injector.into_run();
-            // Check up to two violations: the run's first one, and the next one that breaks the mutant's own property.
+            // Check the run's first violation. Also check the next violation of the property that the mutant declares.
             let later_expected = violations.iter().skip(1).find(|violation| is_expected(violation));
             for violation in [violations.first(), later_expected].into_iter().flatten() {
                 let Some(property) = property_of(violation) else { continue };
@@ -58,7 +60,8 @@ pub fn violations_under_random_faults_have_their_own_sentence(suite: &Suite) -> 
     first_seeds.into_iter().map(describe).collect()
 }
 
-/// Returns what is wrong with the way that a mutant's counterexample, given as a scenario, is shown.
+/// Checks how the diagram shows a mutant's counterexample, and returns the defects. `text` is the counterexample's
+/// scenario.
 pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &str) -> Vec<String> {
     let name = format!("{}.{}", suite.spec.id, mutant.id);
     if let Some(pictures) = &suite.pictures {
@@ -68,18 +71,18 @@ pub(super) fn counterexample_defects(suite: &Suite, mutant: &MutantInfo, text: &
     let shown_property = session.main_finding().expect("the cursor is after the violation").property;
     if shown_property != mutant.breaks {
         return vec![format!(
-            "{name}: the diagram shows a violation of `{shown_property}`; let the mutant name that property"
+            "{name}: the diagram shows a violation of `{shown_property}`; declare that the mutant breaks that property"
         )];
     }
     defects(suite, &name, &session)
 }
 
-/// Returns what is wrong with the way that a scenario's violation is shown, if it has one.
+/// Checks how the diagram shows a scenario's violation, and returns the defects. A scenario without a violation passes.
 pub(super) fn scenario_defects(suite: &Suite, item: &GalleryItem) -> Vec<String> {
     at_violation(item.text()).map(|session| defects(suite, item.id, &session)).unwrap_or_default()
 }
 
-/// Opens a scenario right after the violation that the diagram shows, if it has one.
+/// Opens a scenario right after the violation that the diagram shows. Returns `None` if there is no violation.
 fn at_violation(text: &str) -> Option<LiveRun> {
     let mut session = open_printed(text).session;
     let until = session.timeline_outline().until;
@@ -89,16 +92,17 @@ fn at_violation(text: &str) -> Option<LiveRun> {
     Some(session)
 }
 
-/// Returns what is wrong with the way that the violation at the cursor is shown, and prints its sentence.
+/// Checks how the diagram shows the violation at the cursor, and returns the defects. Also prints the alert's sentence.
 fn defects(suite: &Suite, name: &str, session: &LiveRun) -> Vec<String> {
-    let Some(diagram) = session.diagram(None) else { return vec![MISSING_DIAGRAM.to_owned()] };
+    let Some(diagram) = session.diagram(None) else { return vec![DIAGRAM_ADVICE.to_owned()] };
     let mut problems = BTreeSet::from_iter(unmet_implications(suite, session));
     let sentence = diagram.alert_sentence().expect("a violated property has an alert");
     if protocol_alert(session).is_none() {
         problems.insert("the sentence names no evidence; return an alert from `Render::violation`".to_owned());
     }
     let snapshot = Snapshot::of(session, None);
-    // A quick test run checks only a sample of the views. The number of the current event varies this sample.
+    // A quick test run checks only a sample of the views. `turn` decides where the sample starts. It is the number of
+    // the current event, so that different violations are checked in different views.
     let turn = session.step().0 as usize;
     for language in LANGUAGES {
         with_wording(session, language, |wording| {

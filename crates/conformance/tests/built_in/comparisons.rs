@@ -12,7 +12,7 @@ fn every_comparison_opens_and_replays() {
     for item in comparisons() {
         let (_, text) = find(item.id).expect("it is listed");
         let comparison = Comparison::parse(text).unwrap_or_else(|error| panic!("{}: {error:?}", item.id));
-        assert_eq!(comparison.print(), text, "{} is written as it is printed", item.id);
+        assert_eq!(comparison.print(), text, "the file of {} must be formatted as `print` formats it", item.id);
         let protocols: Vec<&str> =
             comparison.contestants.iter().map(|contestant| contestant.protocol.as_str()).collect();
         assert_eq!(protocols, item.protocols);
@@ -27,9 +27,9 @@ fn every_comparison_opens_and_replays() {
         let contest = session.as_contest().expect("a comparison");
         for entry in contest.entries() {
             // `left_out` counts the steps of the script that do not apply to this protocol.
-            assert!(entry.left_out < comparison.script.len(), "{}: a participant skips every step", item.id);
+            assert!(entry.left_out < comparison.script.len(), "{}: a contestant skips every step", item.id);
         }
-        session.apply(Command::Seek { to: comparison.until }).expect("its end");
+        session.apply(Command::Seek { to: comparison.until }).expect("the run has an end");
         assert_eq!(crate::pinned_digests::check(&address, session.digest()), Ok(()));
         let contest = session.as_contest().expect("a comparison");
         for entry in contest.entries() {
@@ -41,7 +41,7 @@ fn every_comparison_opens_and_replays() {
             } else {
                 operations.ok + operations.failed + operations.unknown + operations.pending
             };
-            assert!(work > 0, "{}: no work reaches {:?}", item.id, entry.name);
+            assert!(work > 0, "{}: the contestant {:?} does no work", item.id, entry.name);
         }
         checked += 1;
     }

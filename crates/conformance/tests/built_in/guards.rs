@@ -53,8 +53,8 @@ fn steps_of(item: &GalleryItem) -> Vec<Step> {
 
 /// Returns the lines that belong to the same instant as the `say` with this index.
 ///
-/// To find the start, go back to the nearest line that lets time pass or that is another `say`. The lines end with the
-/// expectations that directly follow this `say`.
+/// The range extends backwards from the `say` until it includes a line that lets time pass, or an earlier `say`. The
+/// range extends forwards over the `expect` statements that directly follow the `say`.
 fn instant_of<'l, 't>(lines: &'l [Line<'t>], say: usize) -> &'l [Line<'t>] {
     let is_start = |index: &usize| {
         let line = &lines[*index];
@@ -103,12 +103,13 @@ fn fewer_than_a_tenth_of_the_steps_are_remarks() {
 #[test]
 fn a_step_gives_its_caption_exactly_the_values_that_it_needs() {
     let is_mismatched = |step: &Step| {
+        // A placeholder in a caption looks like `%{name}`.
         let parts = template(Language::English, &step.key).expect(&step.key).split("%{").skip(1);
         let placeholders = parts.filter_map(|part| part.split_once('}')).map(|(name, _)| name.to_owned());
         step.values != placeholders.collect()
     };
     let mismatched: Vec<String> = all_steps().filter(is_mismatched).map(|step| step.key).collect();
-    assert_none("have other values than their captions have placeholders", &mismatched);
+    assert_none("supply values that do not match their caption's placeholders", &mismatched);
 }
 
 /// Returns whether the diagram shows a message of this kind: in flight in the foreground, or named in one of its texts,
@@ -119,6 +120,7 @@ fn is_drawn(run: &dyn Session, kind: &str) -> bool {
     let figure = snapshot.figure(Viewport::new(1_440.0, 646.0), &wording);
     let layer = snapshot.messages(&figure, &wording);
     let mut prominent = layer.tracks.iter().filter(|track| !track.is_background);
+    // The item `note` is the sentence that accompanies the diagram. A message that is named only there is not drawn.
     let mut texts = figure.items().filter(|item| item.key != "note").flat_map(|item| &item.texts);
     prominent.any(|track| track.message.flight.name == Text::plain(kind))
         || texts.any(|line| line.text.split(' ').any(|word| word.eq_ignore_ascii_case(kind)))
@@ -136,6 +138,7 @@ fn a_message_that_a_caption_names_is_drawn_at_that_step() {
             let caption = template(Language::English, &step.key).expect(&step.key);
             let words: Vec<&str> = caption.split(|character: char| !character.is_ascii_alphanumeric()).collect();
             let is_named = |kind: &str| words.contains(&kind) || words.contains(&format!("{kind}s").as_str());
+            // A caption may name a message in order to say that it is absent. The step then has a guard that denies it.
             for kind in kinds.iter().filter(|kind| is_named(kind) && !step.denies(kind)) {
                 let run = run.get_or_insert_with(|| open_address(&format!("#/p/{}", item.id)).session);
                 // The step is missing if an unmet expectation has ended the walkthrough early. Another test reports

@@ -59,8 +59,15 @@ fn a_leader_is_elected_although_heartbeats_are_more_frequent_than_round_trips() 
 #[test]
 fn duplicates_do_not_multiply_while_a_replica_catches_up() {
     check_one_shard(
-        "set latency=const:2ms\ncrash x3\nworkload c1 write=1 think=1ms count=3000\nrun 60s\nset duplicate=100% reorder=100% latency=1ms..40ms\nrestart x3\nrun 20s\n\
-         expect stores x3 x 3000\nexpect metric messages ..25000",
+        "set latency=const:2ms\n\
+         crash x3\n\
+         workload c1 write=1 think=1ms count=3000\n\
+         run 60s\n\
+         set duplicate=100% reorder=100% latency=1ms..40ms\n\
+         restart x3\n\
+         run 20s\n\
+         expect stores x3 x 3000\n\
+         expect metric messages ..25000",
     );
 }
 
@@ -84,8 +91,10 @@ fn a_run_that_stalls_offers_backoff_and_then_commits() {
 #[test]
 fn backoff_is_not_offered_where_it_would_not_help() {
     for (fault, outcome) in [
+        // The shard of y has no majority, so longer timeouts cannot help.
         ("crash y1\ncrash y2", "pending"),
         ("partition {y1} {y2} {y3}", "pending"),
+        // The network was slow for a while, but is fast again.
         (
             "set heartbeat=10ms latency=const:25ms\nclient c1 txn write x 1, write y 1\nrun 5s\nset latency=const:5ms",
             "ok",
@@ -113,7 +122,7 @@ fn a_transaction_keeps_its_locks_during_its_commit_wait() {
 }
 
 /// The injected faults skew the clocks by more than Spanner assumes. The violated check must name this broken
-/// assumption, which it does in its field `beyond`.
+/// assumption. A check's field `beyond` describes the conditions under which the protocol fails by design.
 #[test]
 fn an_injected_skew_is_named_as_the_broken_assumption() {
     let checks = run("inject-faults\nrun 12s").checks();

@@ -1,8 +1,9 @@
 //! Checks that a frame shows the run's majorities, votes, committed entries and waiting requests correctly.
 //!
-//! A card is the box that represents a process, and its face is what is drawn in that box. A side is one of the groups
-//! into which a partition divides the nodes. A quorum is drawn as a row of seats, and each vote or replica of an entry
-//! fills one seat.
+//! - A frame is what the page shows while the run is paused at one instant.
+//! - A card is the box that represents a process. The card's face is what is drawn in that box.
+//! - A side is one of the groups into which a partition divides the nodes.
+//! - A quorum is drawn as a row of seats. Each vote fills one seat, and so does each replica of a log entry.
 
 use super::{Defects, Frame};
 use consistory_kernel::{ProcessId, ProcessStatus};
@@ -23,11 +24,11 @@ pub(super) fn defects(run: &LiveRun, frame: &Frame, previous: Option<&Frame>, wo
     report("a request does not show on its client", hidden_request(run, frame, wording).map(wording.name));
     report("the description disagrees with an entry", misdescribed_entry(frame, wording));
     if let Some(previous) = previous.filter(|previous| differs_by_fault(previous, frame)) {
-        // After a violation, two entries may be committed at one index.
+        // Skip this check after a violation, because two different entries may then be committed at one index.
         if run.timeline().world().violations().is_empty() {
             report("a fault makes a committed entry look uncommitted", uncommitted_entry(previous, frame));
         }
-        report("a fault takes back a vote or a copy", emptied_seat(previous, frame));
+        report("a fault removes a vote or a replica from a drawn quorum", emptied_seat(previous, frame));
     }
     defects
 }
@@ -47,7 +48,8 @@ fn is_wrong_side_title(text: &Text, scene: &Scene) -> bool {
         Some(Arg::Number(number)) => usize::try_from(*number).unwrap_or(0),
         _ => 0,
     });
-    // The title counts only voters, so its side may have more running nodes than `count`.
+    // The title's numbers count only the nodes that vote. So the title's side must have `count` running voters, and may
+    // also have any number of the cluster's non-voters.
     let non_voters = scene.cards.len().saturating_sub(total);
     let running = |side: &[ProcessId]| side.iter().filter(|id| scene.status(**id) == Some(Status::Up)).count();
     let plausible_sizes = count..=count + non_voters;
@@ -66,7 +68,7 @@ fn hidden_request(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> Option
     let is_hidden = |id: &ProcessId| {
         let Some(client) = world.client(*id) else { return false };
         let items = frame.figure.face(*id).into_iter().flat_map(|face| &face.drawing.items);
-        // A small card has no room for these words. It draws an hourglass instead, and has the words in its tooltip
+        // A small card has no room for "waits for". It draws an hourglass instead, and has the words in its tooltip
         // (`title`). The first shape is the card's outline, so a second shape is the hourglass.
         let has_hourglass = |item: &Item| {
             item.shapes.len() > 1 && item.title.as_ref().is_some_and(|title| title.contains(waiting_words))
@@ -74,7 +76,7 @@ fn hidden_request(run: &LiveRun, frame: &Frame, wording: &Wording<'_>) -> Option
         let texts: Vec<&str> = items.clone().flat_map(|item| &item.texts).map(|line| &*line.text).collect();
         let queued = format!("+{}", client.queue.len());
         let shows_queue = client.queue.is_empty() || texts.iter().any(|text| text.contains(&queued));
-        // An ellipsis also counts as a sign of waiting.
+        // A card can show that its client waits in three ways: with an hourglass, with an ellipsis, or in words.
         let shows_wait = client.pending.is_none()
             || items.clone().any(has_hourglass)
             || texts.iter().any(|text| text.contains('…') || text.contains(waiting_words));
@@ -106,7 +108,9 @@ fn misdescribed_entry(frame: &Frame, wording: &Wording<'_>) -> Option<String> {
         let is_committed = is_described("figure.committed") || is_described("figure.committed-untold");
         let is_uncommitted =
             ["figure.uncommitted", "figure.replaced", "figure.discarded"].into_iter().any(is_described);
-        let is_wrong = if is_dashed(item) { is_committed && !is_uncommitted } else { is_uncommitted && !is_committed };
+        let is_only_committed = is_committed && !is_uncommitted;
+        let is_only_uncommitted = is_uncommitted && !is_committed;
+        let is_wrong = if is_dashed(item) { is_only_committed } else { is_only_uncommitted };
         is_wrong.then_some(entry)
     })
 }

@@ -1,12 +1,15 @@
 //! What figures show after faults and violations that occur in no scenario of the gallery.
 //!
 //! `step(scenario, n, viewport)` lays out step n of a scenario's walkthrough. `Picture::after` lays out the end of a
-//! script. Processes are numbered from 0. An entry's key is `log/{process}/{index}`. A conflict is the box that
-//! explains a violation with two contradictory facts, `conflict/0` and `conflict/1`.
+//! script.
+//!
+//! Process ids count from 0, so n1 is usually process 0. Some protocols put other processes before n1. A log entry's
+//! key is `log/{process}/{index}`. A conflict is the box that explains a violation with two contradictory facts,
+//! `conflict/0` and `conflict/1`.
 
 use super::picture::{DESKTOP, PHONE, Picture};
 use super::{page, step, texts};
-use consistory_kernel::ProcessId;
+use consistory_kernel::{MS, ProcessId};
 use consistory_scene::figure::{Figure, Ink, MessageContext, MessageLayer};
 use consistory_scene::{Rect, Tone};
 use consistory_session::words::Language;
@@ -49,12 +52,12 @@ fn a_joining_server_does_not_move_the_committed_line_back() {
     // The key of a committed line is `boundary/{id of its process}/…`.
     let lines = picture.figure.items().filter_map(|item| item.key.strip_prefix("boundary/"));
     let owners: Vec<&str> = lines.filter_map(|rest| rest.split('/').next()).collect();
-    // The line must belong to process 3, which is n3, and not to the joining n2.
+    // The line must belong to n3, and not to the joining n2. In this protocol, n3 is process 3.
     assert!(!owners.is_empty() && owners.iter().all(|owner| *owner == "3"), "{owners:?}");
 }
 
-/// A partition is drawn as a band along the time axis. The band must be longer if a restart happens before the
-/// partition heals, so that the restart is drawn within the band.
+/// A partition is drawn as a band along the time axis. If a node restarts during the partition, the band must stretch
+/// to contain the restart. So that band is longer than the band of a partition that heals before the restart.
 #[test]
 fn a_healed_partition_still_spans_the_restarts_during_it() {
     let width = |actions: &str| {
@@ -106,10 +109,13 @@ fn a_message_that_was_sent_out_of_view_starts_on_the_lane_of_its_sender() {
     let drawing = &picture.figure.drawing;
     // `[1 0 0]` is the vector clock of the first send.
     assert!(!picture.says("[1 0 0]"), "the first send is out of view");
+    // A trail is the line that a past message has left. Each trail must start in its sender's lane.
     for trail in &drawing.past().trails {
         let [start, _] = trail.ends;
         let [sender, _] = trail.processes;
-        let distance = |node: &u16| (picture.card(*node).centre.x - start.x * drawing.scale).abs();
+        // On a phone the lanes are vertical, so each lane has the x coordinate of its node's card.
+        let start_x = start.x * drawing.scale;
+        let distance = |node: &u16| (picture.card(*node).centre.x - start_x).abs();
         let nearest = (0..3).min_by(|one, other| distance(one).total_cmp(&distance(other)));
         assert_eq!(nearest.map(ProcessId), Some(sender), "{trail:?}");
     }
@@ -192,7 +198,8 @@ fn an_entry_that_was_chosen_in_two_rounds_stays_solid_after_a_crash() {
 
 #[test]
 fn a_leader_shows_its_role_and_its_term_even_with_little_height() {
-    let session = super::paused_at("raft/figure-8", 480_000);
+    let session = super::paused_at("raft/figure-8", 480 * MS);
+    // Each case has the height of the viewport, and the text that shows the term at that height.
     for (height, term) in [(180.0, "term 5"), (270.0, "5")] {
         let figure = super::figure(&*session, None, page(390.0, height), Language::English);
         let leader = &figure.face(ProcessId(4)).expect("n5 has a card").drawing.items[0];
@@ -304,7 +311,8 @@ fn the_bracket_of_a_quorum_is_an_obstacle_for_the_label_of_a_partition() {
     let text = "protocol paxos\nset nodes=3\nclient c1 via n1 propose 7\nat 200ms partition {n3} {n1 n2}\nrun 10ms";
     let picture = Picture::after(text, DESKTOP);
     let Figure { layout, drawing, .. } = &picture.figure;
-    let obstacles = MessageLayer::obstacles(&[], &MessageContext::new(layout, drawing, &|_| String::new()));
+    let no_messages = [];
+    let obstacles = MessageLayer::obstacles(&no_messages, &MessageContext::new(layout, drawing, &|_| String::new()));
     let bracket = picture.item("bracket/0");
     // Obstacles are the boxes that labels avoid. The bracket's line must be covered by many small obstacles. Shrink the
     // bracket's box to the middle half of its height, and count the obstacles there.
@@ -327,11 +335,12 @@ fn a_partition_moves_its_sides_apart_in_a_row_and_in_a_ring() {
     for protocol in ["abd", "swim"] {
         let whole = format!("protocol {protocol}\nset nodes=5\nrun 1ms");
         let divided = format!("{whole}\npartition {{n1}} {{n2 n3 n4 n5}}\nrun 1ms");
+        // Measure the distance from n1 to n2, without and with the partition. It must grow by more than 15%.
         let [before, after] = [whole, divided].map(|text| {
             let picture = Picture::after(&text, DESKTOP);
-            let [one, other] = [0, 1].map(|node| picture.card(node).centre);
+            let [n1, n2] = [0, 1].map(|node| picture.card(node).centre);
             // The cards of ABD are in a row, and those of SWIM in a ring.
-            if protocol == "abd" { other.x - one.x } else { other.y - one.y }
+            if protocol == "abd" { n2.x - n1.x } else { n2.y - n1.y }
         });
         assert!(after > 1.15 * before, "{protocol}: {before}, then {after}");
     }
@@ -380,6 +389,7 @@ fn only_a_lease_that_ends_beyond_the_time_axis_has_a_continuation_mark() {
     assert!((100..1_000).step_by(50).any(is_continued));
 }
 
+/// The three broadcasts are m1, m2 and m3. The second broadcast depends on the first, and is concurrent with the third.
 #[test]
 fn a_broadcast_is_not_said_to_have_waited_for_a_concurrent_one() {
     let text = "protocol broadcast

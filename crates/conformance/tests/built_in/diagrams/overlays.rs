@@ -21,14 +21,14 @@ fn states(figure: &Figure) -> Vec<&str> {
     faces.filter_map(|face| face.drawing.items[0].texts.last()).map(|line| &*line.text).collect()
 }
 
-/// Returns the pairs of nodes that lines of one kind connect. For the kind `trail/`, the key `trail/n1-n4` gives
-/// `n1-n4`. A key with a further `/` belongs to a part of a line, and is skipped.
-fn lines<'a>(figure: &'a Figure, kind: &str) -> Vec<&'a str> {
-    figure.items().filter_map(|item| item.key.strip_prefix(kind)).filter(|ends| !ends.contains('/')).collect()
+/// Finds the lines whose keys start with `prefix`, and returns the two nodes that each line connects. For the prefix
+/// `trail/`, the key `trail/n1-n4` gives `n1-n4`. A key with a further `/` belongs to a part of a line, and is skipped.
+fn lines<'a>(figure: &'a Figure, prefix: &str) -> Vec<&'a str> {
+    figure.items().filter_map(|item| item.key.strip_prefix(prefix)).filter(|ends| !ends.contains('/')).collect()
 }
 
 #[test]
-fn swim_shows_one_probe_and_each_opinion_of_its_target() {
+fn swim_shows_one_probe_and_what_each_node_believes_about_the_probed_node() {
     for view in VIEWS {
         let (figure, layer) = step("swim/one-probe", 2, view);
         assert_eq!(texts(&figure, "trail/"), ["1. Ping"]);
@@ -45,8 +45,9 @@ fn swim_shows_one_probe_and_each_opinion_of_its_target() {
 }
 
 #[test]
-fn other_traffic_is_left_out_of_a_paused_step() {
+fn a_step_of_a_walkthrough_does_not_draw_unrelated_messages() {
     let (_, layer) = step("swim/one-probe", 1, DESKTOP);
+    // `marks` receives the messages that are drawn. Pretend that every message has travelled halfway.
     let mut marks = Vec::new();
     let halfway = 0.5;
     layer.marks(|_| halfway, &mut marks);
@@ -91,12 +92,15 @@ fn a_lookup_travels_along_a_labelled_finger() {
 fn the_length_of_a_bar_is_proportional_to_the_xor_distance() {
     let (figure, _) = step("kademlia/ever-closer", 4, DESKTOP);
     assert_eq!(texts(&figure, "subtree/"), ["bucket 000x", "bucket 01xx", "bucket 1xxx"]);
-    // Processes 4, 5 and 6 are at the distances 4, 2 and 1. The distance is the third text on a card. It is written at
-    // the end of the bar, so its position tells where the bar ends.
-    let bar_end = |id| figure.face(ProcessId(id)).expect("a card").drawing.items[0].texts[2].baseline.x;
-    let [end_of_4, end_of_2, end_of_1] = [4, 5, 6].map(bar_end);
-    let unit = end_of_2 - end_of_1;
-    assert!(unit > 0.0 && (end_of_4 - end_of_2 - 2.0 * unit).abs() < 0.1);
+    // The distance is the third text on a card. It is written at the end of the bar, so its position tells where the
+    // bar ends.
+    let bar_end = |id| figure.face(id).expect("a card").drawing.items[0].texts[2].baseline.x;
+    let at_distance_4 = bar_end(ProcessId(4));
+    let at_distance_2 = bar_end(ProcessId(5));
+    let at_distance_1 = bar_end(ProcessId(6));
+    let one_unit = at_distance_2 - at_distance_1;
+    let two_units = at_distance_4 - at_distance_2;
+    assert!(one_unit > 0.0 && (two_units - 2.0 * one_unit).abs() < 0.1);
 }
 
 #[test]

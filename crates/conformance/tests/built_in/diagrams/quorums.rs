@@ -29,10 +29,11 @@ fn nodes_above(figure: &Figure, key: &str) -> Vec<u16> {
 
 #[test]
 fn quorums_are_brackets_whose_overlap_is_named() {
-    // The nodes of the earlier and the later quorum. The first node of the later one is in both.
-    for (id, earlier, later) in
-        [("abd/majorities-overlap", &[1, 2, 3][..], &[3, 4, 5][..]), ("paxos/chosen-value-survives", &[1, 2], &[2, 3])]
-    {
+    // Each case has a scenario, the nodes of the earlier quorum, and the nodes of the later quorum. The quorums overlap
+    // in one node, which is `later[0]`.
+    let cases: [(&str, &[u16], &[u16]); 2] =
+        [("abd/majorities-overlap", &[1, 2, 3], &[3, 4, 5]), ("paxos/chosen-value-survives", &[1, 2], &[2, 3])];
+    for (id, earlier, later) in cases {
         for viewport in [DESKTOP, PHONE] {
             let (figure, _) = step(id, 6, viewport);
             assert_eq!(nodes_above(&figure, "bracket/0"), earlier, "{id}");
@@ -93,6 +94,7 @@ fn only_the_current_phase_has_arrows_and_they_are_straight() {
 #[test]
 fn no_partition_line_separates_an_operation_from_its_node() {
     let (figure, _) = step("quorum-store/siblings", 1, PHONE);
+    // The sides of the partition, one microsecond after the start of the run.
     let groups = &super::paused_at("quorum-store/siblings", 1).scene().groups;
     let (_, card) = figure.layout.cards[1];
     // The stem is the line from the operation to the card of its coordinator.
@@ -104,7 +106,7 @@ fn no_partition_line_separates_an_operation_from_its_node() {
 #[test]
 fn a_card_counts_only_the_votes_that_have_arrived() {
     // The card of process 2 has a row of votes for each value. A row lists its voters, followed by its label.
-    let tally = |number| step_texts("majority-vote/deciding-vote", number, DESKTOP, "seats/2/");
-    assert_eq!(tally(2), ["tally for 7", "tally for 8"]);
-    assert_eq!(tally(3), ["n1", "tally for 7", "n3", "tally for 8"]);
+    let tally_at_step = |number| step_texts("majority-vote/deciding-vote", number, DESKTOP, "seats/2/");
+    assert_eq!(tally_at_step(2), ["tally for 7", "tally for 8"]);
+    assert_eq!(tally_at_step(3), ["n1", "tally for 7", "n3", "tally for 8"]);
 }

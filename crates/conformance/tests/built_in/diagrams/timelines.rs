@@ -5,6 +5,7 @@
 
 use super::{page, step, texts};
 use consistory_conformance::figures::{VIEWS, figure};
+use consistory_kernel::MS;
 use consistory_scene::Rect;
 use consistory_scene::figure::{Figure, Item, Partition, Viewport};
 use consistory_session::words::Language;
@@ -40,6 +41,7 @@ fn a_message_in_flight_crosses_the_present_from_lane_to_lane() {
         let write = layer.tracks.iter().find(|track| track.message.flight.letter == 'W').expect(view);
         let [sent, received] = [0.0, 1.0].map(|part| write.route.at(part));
         assert!((sent.x..received.x).contains(&bounds(&figure, "leases/present").centre.x), "{view}");
+        // The write is sent at the moment when its sender's pause ends.
         assert_aligned(sent.x, bounds(&figure, "paused").right());
         assert_aligned(received.y, figure.layout.rect(write.message.flight.to).expect(view).centre.y);
     }
@@ -49,11 +51,11 @@ fn a_message_in_flight_crosses_the_present_from_lane_to_lane() {
 fn labels_of_past_events_end_before_the_present() {
     for (view, viewport) in VIEWS {
         let (figure, _) = step("leases/fenced", 3, viewport);
+        // A trail is the line that a past message has left.
         let trails = figure.drawing.items.iter().map(|item| &*item.key).filter(|key| key.contains("/trail/"));
-        // A trail is the line that a past message has left. `bounds` accepts a key as well as a text.
         let rejection_label = "rejected: 1 < 2";
-        for key in trails.chain([rejection_label]) {
-            assert!(bounds(&figure, key).right() <= bounds(&figure, "leases/present").left(), "{view}: {key}");
+        for name in trails.chain([rejection_label]) {
+            assert!(bounds(&figure, name).right() <= bounds(&figure, "leases/present").left(), "{view}: {name}");
         }
     }
 }
@@ -100,12 +102,13 @@ fn spanner_step(number: usize, viewport: Viewport) -> Figure {
 fn the_clock_slides_past_a_timestamp_that_stands_still() {
     for viewport in [DESKTOP, PHONE] {
         let figures = [2, 3, 4].map(|number| spanner_step(number, viewport));
-        let [assigned, waiting, passed] = figures.each_ref().map(|figure| bounds(figure, "clock"));
-        let timestamp = assigned.right();
+        // The clock's interval when the timestamp is chosen, during the commit wait, and after the wait.
+        let [at_choice, during_wait, after_wait] = figures.each_ref().map(|figure| bounds(figure, "clock"));
+        let timestamp = at_choice.right();
         for figure in &figures {
             assert_aligned(bounds(figure, "s = 180").centre.x, timestamp);
         }
-        assert!(waiting.left() < timestamp && timestamp < passed.left());
+        assert!(during_wait.left() < timestamp && timestamp < after_wait.left());
     }
 }
 
@@ -124,7 +127,7 @@ fn a_timestamp_keeps_its_label_when_another_is_close() {
 
 #[test]
 fn ticks_are_translated() {
-    let figure = figure(&*super::paused_at("leases/late-write", 300_000), None, DESKTOP, Language::Chinese);
+    let figure = figure(&*super::paused_at("leases/late-write", 300 * MS), None, DESKTOP, Language::Chinese);
     assert_eq!(texts(&figure, "leases/tick/")[0], "0 毫秒");
 }
 

@@ -67,18 +67,20 @@ impl Peers {
     }
 
     fn columns(&self, sizing: &Sizing<'_>, total_width: f64) -> Columns {
-        let frames = self.frames.len().max(1);
-        // Two cards are stacked if they do not fit side by side. An abridged diagram has no height to spare for that.
-        if frames == 2 && self.width(sizing) > total_width && !sizing.is_abridged {
+        let frame_count = self.frames.len().max(1);
+        // Two cards are stacked if they do not fit side by side. They are never stacked in an abridged diagram, which
+        // is the short form for views with little height.
+        if frame_count == 2 && self.width(sizing) > total_width && !sizing.is_abridged {
             return Columns { count: 1, width: (total_width - GAP).min(STACKED_WIDTH_MAX), gap: 0.0 };
         }
         // The frames are divided evenly among the fewest rows that hold them.
         let columns_max = floor_count((total_width + GAP) / (WIDTH_MIN + GAP)).max(1);
-        let rows = frames.div_ceil(columns_max);
-        let count = frames.div_ceil(rows);
+        let rows = frame_count.div_ceil(columns_max);
+        let count = frame_count.div_ceil(rows);
         let gap_count = as_length(count - 1);
         let width_with_gap = |gap: f64| (total_width - gap_count * gap) / as_length(count);
-        // A card widens into the preferred gap if its content needs that, but always leaves a small gap.
+        // Ideally, the cards leave `MESSAGE_GAP` between them. If their content needs more width, the gap shrinks, but
+        // not below `2 * GAP`.
         let preferred = width_with_gap(MESSAGE_GAP).max(self.frame_width(sizing));
         let width = preferred.min(WIDTH_MAX).min(width_with_gap(2.0 * GAP));
         let spare_width = total_width - as_length(count) * width;
@@ -91,7 +93,10 @@ impl Peers {
         let height = self.frames.iter().map(|frame| frame.least_height(sizing, columns.width)).fold(0.0, f64::max);
         // Spare height is shared in proportion to how much each band may grow, so that all bands reach their greatest
         // height together.
-        let growing = |least, growth_max| Length::growing(least, growth_max).by_at_most(growth_max);
+        let growing = |least, growth_max| {
+            let weight = growth_max;
+            Length::growing(least, weight).by_at_most(growth_max)
+        };
         let is_stacked = self.frames.len() == 2 && columns.count == 1;
         // If the cards are stacked, clients 0, 2, 4 and so on go above the cards, and clients 1, 3, 5 go below.
         let client_step = if is_stacked { 2 } else { 1 };
@@ -169,12 +174,14 @@ impl Element for Peers {
                     }
                 }
                 Band::Clients(ids) => {
-                    // The row of clients has two places even if the cards are stacked. A lone client then sits on the
-                    // left, and leaves the right free for its messages.
-                    let places_min = self.frames.len().min(2);
-                    let places = ids.len().max(count).max(places_min);
-                    let pitch = if places == count { width + gap } else { rect.width / as_length(places) };
-                    for (id, centre) in ids.iter().zip(centres(strip, places, pitch)) {
+                    // The row of clients is divided into at least two columns, even if the cards are stacked. A lone
+                    // client then sits in the left column, and leaves the right column free for its messages.
+                    let columns_min = self.frames.len().min(2);
+                    let client_columns = ids.len().max(count).max(columns_min);
+                    // The clients line up with the cards if both have the same number of columns.
+                    let pitch =
+                        if client_columns == count { width + gap } else { rect.width / as_length(client_columns) };
+                    for (id, centre) in ids.iter().zip(centres(strip, client_columns, pitch)) {
                         canvas.place(
                             *id,
                             Rect { centre, width: (pitch - GAP).min(client::WIDTH).min(width), height: ROW },

@@ -33,8 +33,8 @@ const FONT_PER_HEIGHT: f64 = 0.6;
 const TEXT_EMS_MIN: f64 = 1.4;
 /// The padding that is added to that width, in ems.
 const PADDING_EMS: f64 = 0.3;
-/// Keeps tiles with short texts narrow. A cell's width is limited to this factor times the width of the text in the
-/// largest font. The text's first em is not counted.
+/// Keeps tiles with short texts narrow. For each em by which a text is wider than one em, a cell may be this many ems
+/// wide. For example, a text of 3 ems allows a cell of 7 ems, measured in the largest font.
 const CELL_WIDTH_PER_TEXT_WIDTH: f64 = 3.5;
 /// The greatest ratio of a cell's height to its width.
 const CELL_ASPECT_MAX: f64 = 2.2;
@@ -44,7 +44,7 @@ const TILE_ASPECT_MAX: f64 = 1.4;
 const HEIGHT_SHARE_MAX: f64 = 0.8;
 /// A link between distant tiles runs above them. Its distance from the tiles is this fraction of their top margin.
 const RISE_SHARE: f64 = 0.8;
-/// The width that the element asks for each column, in characters.
+/// The preferred width of a column, in characters.
 const COLUMN_CHARACTERS: f64 = 4.0;
 
 impl Chip {
@@ -84,7 +84,8 @@ impl Chip {
             Some(_) | None => &self.text,
         });
         let text_height = rect.height - if has_tag { TAG_HEIGHT } else { 0.0 };
-        // A chip without a box uses the regular font. A limit of 0 achieves that, by ruling out every bold font below.
+        // The text gets the largest bold font that fits, or the regular font if no bold font fits. A chip without a box
+        // must use the regular font, so its size limit is 0.
         let size_max = if self.is_bare() { 0.0 } else { size_max.min(FONT_PER_HEIGHT * text_height) };
         // The text needs a quarter of an em as padding.
         let fits = |font: &Font| font.size <= size_max && font.width(&text) + font.size / 4.0 <= room;
@@ -94,7 +95,9 @@ impl Chip {
         if self.is_struck() {
             // A slightly rising line strikes the text through.
             let reach = (font.width(&text) / 2.0 + space::M).min(room / 2.0);
-            let ends = [-1.0, 1.0].map(|side| Point { x: side * reach, y: y + 1.0 - side * font.size / 4.0 });
+            let middle_y = y + 1.0;
+            let rise = font.size / 4.0;
+            let ends = [Point { x: -reach, y: middle_y + rise }, Point { x: reach, y: middle_y - rise }];
             item.shapes.push(Shape::line(
                 &ends,
                 ink,
@@ -142,7 +145,8 @@ impl Tiles {
 /// Draws a link: straight between neighbouring tiles, and otherwise at the distance `rise` above the tiles.
 fn paint_link(canvas: &mut Canvas<'_>, keys: &[String; 2], rise: f64) {
     let [Some(from), Some(to)] = keys.each_ref().map(|key| canvas.find(&key.as_str().into())) else { return };
-    let are_neighbours = to.top() < from.bottom() && from.gap(to) < from.width;
+    let are_in_same_row = to.top() < from.bottom();
+    let are_neighbours = are_in_same_row && from.gap(to) < from.width;
     let [above_from, above_to] = [from, to].map(|end| Point { y: to.top() - rise, ..end.centre });
     let points = if are_neighbours {
         vec![from.right_middle(), to.left_middle()]
@@ -172,6 +176,7 @@ impl Element for Tiles {
         let ems = |chip: &Chip| Font::bold(1.0).width(&canvas.translate(&chip.text));
         let widest_ems =
             self.chips.iter().filter(|chip| !chip.is_bare()).map(ems).fold(TEXT_EMS_MIN, f64::max) + PADDING_EMS;
+        // The two pitches are the width and the height of a cell.
         let pitch_across = (rect.width / as_length(self.columns))
             .min(WIDTH_MAX)
             .min((widest_ems - 1.0) * CELL_WIDTH_PER_TEXT_WIDTH * font_size::DISPLAY);
@@ -185,12 +190,15 @@ impl Element for Tiles {
             .min(HEIGHT_SHARE_MAX * pitch_down)
             .min(TILE_ASPECT_MAX * width);
         let margin = ((pitch_down - height) / 2.0).min(TITLE_HEIGHT);
+        let font_size_max = width / widest_ems;
         let mut described = Vec::new();
         for (index, chip) in self.chips.iter().enumerate() {
             let x = rect.centre.x + from_middle(index % self.columns, self.columns, pitch_across);
-            let y = rect.centre.y + (as_length(index / self.columns) - (self.rows() - 1.0) / 2.0) * pitch_down;
+            let row = as_length(index / self.columns);
+            let middle_row = (self.rows() - 1.0) / 2.0;
+            let y = rect.centre.y + (row - middle_row) * pitch_down;
             let key = chip.key.as_deref().unwrap_or("tile");
-            let item = chip.tile(canvas, key, Rect { centre: Point { x, y }, width, height }, width / widest_ems);
+            let item = chip.tile(canvas, key, Rect { centre: Point { x, y }, width, height }, font_size_max);
             described.extend(item.title.clone());
             canvas.add(Layer::Content, item);
             if let Some(title) = &chip.title

@@ -1,7 +1,8 @@
 //! Turns what a diagram has painted into the drawings and faces of a figure.
 //!
 //! A *face* is everything that is drawn on the box of a node or a client. A *slot* is the place of one process in the
-//! diagram, with whatever the diagram has drawn on it.
+//! diagram, with whatever the diagram has drawn on it. If the diagram has drawn nothing there, the process gets the
+//! *standard face*, which shows its name and its state.
 
 use super::face::{Boxed, Face};
 use super::{Drawing, Vocabulary};
@@ -53,10 +54,10 @@ impl Finisher<'_> {
     /// Returns the face of the process in a slot.
     fn face(&self, slot: &mut Slot) -> Face {
         let Sizing { scene, variant, zoom, .. } = self.sizing;
-        let rect = slot.card.scaled(zoom);
+        let zoomed_box = slot.card.scaled(zoom);
         let scale = self.scale;
-        // `zoom` enlarges the diagram, but must not enlarge the text on a standard face. A standard face is therefore
-        // laid out in a box that is `zoom` times larger, and drawn at a scale that is `zoom` times smaller.
+        // `zoom` enlarges the whole diagram, but the text on a standard face must keep its size. The face is therefore
+        // laid out in a box that is already enlarged by `zoom`, and `zoom` is taken out of the face's scale.
         let standard_scale = scale / zoom;
         // The tone in which a violation marks the process, if any.
         let mark = slot.tone;
@@ -66,12 +67,12 @@ impl Finisher<'_> {
             // A node on whose card the diagram has drawn nothing gets the standard face.
             (Some(card), _) if slot.face.is_empty() => {
                 let card = if self.has_badges { card } else { &Card { badge: Text::plain(""), ..card.clone() } };
-                Boxed { card, rect, outline: slot.frame.scaled(zoom), variant, mark }
+                Boxed { card, rect: zoomed_box, outline: slot.frame.scaled(zoom), variant, mark }
                     .face(standard_scale, self.translate)
             }
             // A client always gets the standard face. The diagram's items are added to it as small labels.
             (_, Some(client)) => {
-                let mut items = vec![pill::draw(client, rect, mark, self.translate)];
+                let mut items = vec![pill::draw(client, zoomed_box, mark, self.translate)];
                 // The diagram's items keep their size, and move to the corresponding places in the larger box.
                 items.extend(slot.face.drain(..).map(|item| item.moved_to(item.bounds.scaled(zoom).centre)));
                 Face::new(slot.id, items, None, standard_scale)

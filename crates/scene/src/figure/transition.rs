@@ -23,7 +23,7 @@ pub struct Sprite<'a> {
     pub item: &'a Item,
     /// Where its origin is, in CSS pixels.
     pub origin: Point,
-    /// The size of its unit in CSS pixels.
+    /// The factor that converts the item's coordinates to CSS pixels.
     pub scale: f64,
     /// Its opacity.
     pub opacity: f64,
@@ -41,11 +41,11 @@ enum Motion {
     Fall,
 }
 
-/// A slot (the place of a log entry) or a seat (the place of a quorum's member), with the size of its unit in CSS
-/// pixels.
+/// A slot (the place of a log entry) or a seat (the place of a quorum's member).
 #[derive(Clone, Debug, PartialEq)]
 struct Place {
     item: Item,
+    /// The factor that converts the item's coordinates to CSS pixels.
     scale: f64,
 }
 
@@ -82,8 +82,8 @@ impl Transition {
             if is_filled {
                 add(Motion::Land, new);
             }
-            // Only log entries fall away. A quorum's seats become empty because the quorum is over, not because its
-            // members were removed. An entry is recognised by its `subject`: entries are clickable, and seats are not.
+            // Only log entries fall away. A seat does not, because it merely becomes empty when its quorum is no
+            // longer needed. Entries are clickable and seats are not, so only an entry has a `subject`.
             let was_entry = was_filled && old.subject.is_some();
             if was_entry {
                 add(Motion::Fall, old);
@@ -133,7 +133,7 @@ impl Transition {
     }
 }
 
-/// Returns a figure's slots and seats, each with the size of its unit.
+/// Returns a figure's slots and seats, each with the scale of its drawing.
 fn places(figure: &Figure) -> impl Iterator<Item = (&Item, f64)> {
     figure
         .drawings()

@@ -161,9 +161,9 @@ mod tests {
     }
 
     #[test]
-    fn characters_outside_the_face_have_room_in_system_fonts() {
+    fn characters_that_the_typeface_lacks_have_room_in_system_fonts() {
         assert!(FONT.width("日志，") >= 30.0);
-        // Noto Color Emoji has 1.245 em, and the widest of these letters has 0.79 em in DejaVu Sans.
+        // An emoji is 1.245 em wide in Noto Color Emoji. The widest of the letters is 0.79 em wide in DejaVu Sans.
         assert!(FONT.advance('🙂') >= 12.45 && FONT.advance('✅') >= 12.45);
         assert!(FONT.width("ŁÓД") >= 3.0 * 7.9);
     }

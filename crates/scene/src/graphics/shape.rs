@@ -93,10 +93,12 @@ impl Shape {
 
     /// Creates a clockwise arc through three points. Consecutive points must be at most half a turn apart.
     pub(crate) fn arc([start, middle, end]: [Point; 3], radius: f64) -> Self {
+        // The arguments of an arc command that runs clockwise to `point`.
         let to = |point: Point| [radius, radius, 0.0, 0.0, 1.0, point.x, point.y];
         Self::of(&[("M", &[start.x, start.y]), ("A", &to(middle)), ("A", &to(end))])
     }
 
+    /// Creates a cubic Bézier curve from its start, its two control points and its end.
     pub(crate) fn curve([a, b, c, d]: [Point; 4]) -> Self {
         Self::of(&[("M", &[a.x, a.y]), ("C", &[b.x, b.y, c.x, c.y, d.x, d.y])])
     }
@@ -131,7 +133,7 @@ impl Shape {
             let at = corner[1];
             // The rounding extends toward each neighbouring point, but at most halfway. This returns where it ends.
             let rounding_end = |neighbour: Point| at.toward(neighbour, (radius / at.distance(neighbour)).min(0.5));
-            // The rounding is a quadratic Bézier curve. `quadratic` returns the four points of the equal cubic curve.
+            // The rounding is a quadratic Bézier curve. `quadratic` converts it to the four points of a cubic curve.
             let [start, first, second, end] = quadratic(rounding_end(corner[0]), at, rounding_end(corner[2]));
             command(&mut shape.path, "L", &[start.x, start.y]);
             command(&mut shape.path, "C", &[first.x, first.y, second.x, second.y, end.x, end.y]);
@@ -172,7 +174,7 @@ impl Shape {
     #[doc(hidden)]
     pub fn arrowhead_corners(before: Point, tip: Point, size: f64) -> [Point; 3] {
         let back = tip.toward(before, size / tip.distance(before).max(TOLERANCE));
-        // The offset from the middle of the head's base to one of its corners.
+        // The offset from the middle of the head's base to one of its corners. It is perpendicular to the arrow.
         let x = (tip.y - back.y) * ARROWHEAD_SPREAD;
         let y = (back.x - tip.x) * ARROWHEAD_SPREAD;
         [back.moved(x, y), tip, back.moved(-x, -y)]

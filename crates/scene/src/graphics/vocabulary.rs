@@ -37,8 +37,8 @@ pub struct Vocabulary {
 pub(crate) struct Phrase {
     /// The name in lower case.
     text: String,
-    /// The name's colour in a text. It is `None` for a common word, such as "follower". A common word is not coloured,
-    /// but still keeps its targets from being dimmed.
+    /// The name's colour in a text. It is `None` for a common word, such as "follower". A common word is not coloured.
+    /// It still counts as a mention, so its targets are not dimmed with the rest of the figure.
     tone: Option<Tone>,
     /// The highest rank among the targets. The target with that rank determines the tone.
     rank: u32,
@@ -85,8 +85,8 @@ impl Vocabulary {
             if matches!(card.status, Status::Up | Status::Paused) {
                 let tone = (card.emphasis != Emphasis::Plain).then_some(card.tone);
                 self.insert(&translate(&card.role), tone, ORDINARY_RANK, target.clone());
-                // An untranslated badge, such as a bare number, is left out because it would match unrelated numbers in
-                // the text.
+                // The badge is the node's epoch, such as "term 2". A badge without a translation key may be a bare
+                // number. Such a badge is left out, because it would match unrelated numbers in the text.
                 if !card.badge.is_plain() {
                     self.add(&translate(&card.badge), card.tone, target);
                 }
@@ -182,7 +182,7 @@ fn word_continues(edge: Option<char>, beyond: &mut dyn Iterator<Item = char>) ->
     edge.is_some_and(is_alphanumeric) && next.is_some_and(is_alphanumeric)
 }
 
-/// Returns whether a caption contains a name, in any case.
+/// Returns whether a caption contains a name, ignoring upper and lower case.
 pub(crate) fn mentions(caption: &str, name: &str) -> bool {
     !name.is_empty() && occurrences(&caption.to_ascii_lowercase(), &name.to_ascii_lowercase()).next().is_some()
 }

@@ -21,7 +21,7 @@ impl Lanes {
         self.ticks.push((position, label));
     }
 
-    /// Names a part of the axis, such as a phase or a wait. It extends the previous part if that has the same name.
+    /// Names a part of the axis, such as a phase or a wait. Consecutive parts with the same name are merged.
     pub fn period(&mut self, during: Range<u64>, name: Chip) {
         match self.periods.last_mut() {
             Some((previous, previous_name)) if *previous_name == name => previous.end = during.end,
@@ -60,14 +60,16 @@ impl Lanes {
         for (index, (during, name)) in self.periods.iter().enumerate() {
             let start = geometry.x(during.start);
             // The last period may not have ended yet, so it is widened to fit its name.
-            let width_min = if index + 1 == self.periods.len() { name.short_width(canvas) + space::XS } else { 0.0 };
+            let is_last = index + 1 == self.periods.len();
+            let width_min = if is_last { name.short_width(canvas) + space::XS } else { 0.0 };
             let end = geometry.x(during.end).max(start + width_min).min(geometry.plot.right());
             let room = Rect::around_points(&[point(start, 1.0), point(end, AXIS_HEIGHT)]);
             if name.short_width(canvas) + space::XXS <= room.width {
                 let mut item = Item::new(&format!("period/{index}/bracket"), room);
                 let bracket = Bracket::new([], name.text.clone(), name.tone);
                 let bracket_ends = [room.left() + space::XXS, room.right() - space::XXS];
-                // `lines` puts the bracket's long side at y = `depth`. Subtracting `depth` moves it onto the axis.
+                // A bracket is normally drawn at the distance `depth` from what it encloses. This bracket must lie on
+                // the axis, so every point is moved up by `depth`.
                 let depth = space::L;
                 let onto_axis = |x: f64, y: f64| point(x, y - depth);
                 item.shapes = bracket.lines(&[bracket_ends], depth, &onto_axis);
@@ -83,9 +85,9 @@ impl Lanes {
             return;
         }
         let top = Point { x: geometry.x(now), y: geometry.plot.top() - geometry.thickness / 2.0 - space::XS };
-        let line = [top, Point { y: geometry.plot.bottom(), ..top }];
-        let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&line));
-        item.shapes.push(Shape::line(&line, Ink::LineStrong, line::THIN));
+        let ends = [top, Point { y: geometry.plot.bottom(), ..top }];
+        let mut item = Item::new(&format!("{}/present", self.key), Rect::around_points(&ends));
+        item.shapes.push(Shape::line(&ends, Ink::LineStrong, line::THIN));
         // An axis of rounds is filled with the names of periods, so the name of the present goes above the lanes.
         let y = if self.has_rounds { top.y - AXIS_HEIGHT / 2.0 } else { geometry.plot.bottom() + AXIS_HEIGHT / 2.0 };
         let has_room_for_name = y - AXIS_HEIGHT / 2.0 >= rect.top();

@@ -1,4 +1,5 @@
-//! Draws the lines across the lanes: cuts, recovery lines and the present.
+//! Draws *cuts*: lines across the lanes, such as a snapshot's cut or a recovery line. Each point of a cut is a lane
+//! and a time.
 
 use super::Lanes;
 use super::geometry::Geometry;
@@ -37,7 +38,7 @@ impl Lanes {
                 let offsets = [(sideways, 0.0), (-sideways, 0.0), (0.0, -space::XL), (0.0, space::XL)];
                 let around = |at: Point| offsets.map(|(x, y)| Point { x: at.x + x, y: at.y + y });
                 let centres = [first, last].into_iter().chain(midpoints).flat_map(around);
-                // Places above the lanes are tried last, because the view's buttons may be there.
+                // Places above the lanes are tried last, because the page's buttons may cover them.
                 let (above, within): (Vec<Point>, Vec<Point>) = centres.partition(|centre| centre.y < rect.top());
                 let is_required = true;
                 canvas.float(&format!("{key}/label"), label.clone(), [within, above].concat(), is_required);

@@ -28,6 +28,7 @@ const INSET: f64 = space::S;
 const CHIPS_SHARE: f64 = 0.125;
 
 impl Lanes {
+    /// Returns whether any lane's card holds chips.
     pub(super) fn holds_chips(&self) -> bool {
         self.rows.iter().any(|row| row.held.is_some())
     }
@@ -36,15 +37,20 @@ impl Lanes {
     /// two lanes.
     pub(super) fn head_size(&self, sizing: &Sizing<'_>, width: f64, pitch: f64) -> Rect {
         let (card_width, card_height) = sizing.card();
+        // The diagram gives the width of its labels as a number of characters.
+        let label_width = f64::from(self.characters) * CHARACTER;
         let width_of = |head: &Head| match head {
             Head::Card(_) => card_width,
-            Head::Label(_) => f64::from(self.characters) * CHARACTER,
+            Head::Label(_) => label_width,
         };
         if !self.holds_chips() {
-            Rect::from_top_left(0.0, 0.0, self.lines.heads.iter().map(width_of).fold(0.0, f64::max), card_height)
+            let widest = self.lines.heads.iter().map(width_of).fold(0.0, f64::max);
+            Rect::from_top_left(0.0, 0.0, widest, card_height)
         } else if pitch >= STACKED_PITCH {
+            // The chips are below the name.
             Rect::from_top_left(0.0, 0.0, (CHIPS_SHARE * width).max(client::WIDTH_MIN), STACKED_PITCH - space::XXS)
         } else {
+            // The chips are beside the name.
             let chips_width = (CHIPS_SHARE * width).max(client::WIDTH_MIN - space::XXL);
             Rect::from_top_left(0.0, 0.0, NAME_WIDTH + chips_width, NAME_HEIGHT)
         }
@@ -56,7 +62,8 @@ impl Lanes {
             let room = Rect { centre: geometry.grid.at(lane, geometry.head.centre.x), ..geometry.head };
             heads.push(row.paint(canvas, head, &format!("{}/head/{lane}", self.key), room));
         }
-        self.lines.paint(canvas, &geometry.grid, Item::new(&self.key, rect), &|lane| heads[lane].right_middle());
+        let line_start = |lane: usize| heads[lane].right_middle();
+        self.lines.paint(canvas, &geometry.grid, Item::new(&self.key, rect), &line_start);
         if let Some(bracket) = &self.quorum {
             let inner_brackets = 0;
             bracket.paint(canvas, &self.lines.processes().collect::<Vec<_>>(), inner_brackets, DEPTH_MIN);
@@ -125,6 +132,7 @@ impl Row {
 fn paint_chips(canvas: &mut Canvas<'_>, key: &str, chips: &[Chip], rect: Rect) {
     canvas.anchor(key, rect);
     for (index, (chip, chip_box)) in chips.iter().zip(rect.columns(chips.len(), space::XXS)).enumerate() {
+        // A bare chip has no box, so it needs only the width of its shortest text. Other chips also need padding.
         let needed_width = if chip.is_bare() { chip.short_width(canvas) } else { chip.least_width(canvas) };
         let chip = if needed_width <= chip_box.width { chip } else { &chip.without_text() };
         chip.paint(canvas, &format!("{key}/{index}"), chip_box, Align::Middle);
@@ -133,9 +141,9 @@ fn paint_chips(canvas: &mut Canvas<'_>, key: &str, chips: &[Chip], rect: Rect) {
 
 /// Draws a padlock as a narrow loop, whose lower part is hidden by a filled body.
 fn padlock(centre: Point, ink: Ink) -> [Shape; 2] {
-    let radius = space::M;
-    let bounds = Rect::square(centre, radius);
-    let shackle = Shape::rounded(Rect { width: radius, ..bounds }, space::XS).stroked(ink, line::REGULAR);
+    let half_size = space::M;
+    let bounds = Rect::square(centre, half_size);
+    let shackle = Shape::rounded(Rect { width: half_size, ..bounds }, space::XS).stroked(ink, line::REGULAR);
     let body = Shape::rounded(bounds.bottom_part(space::L), space::XXS).filled(ink);
     [shackle, body]
 }

@@ -44,7 +44,7 @@ impl Lanes {
         self.spans.push(Span { lane, during, chip, kind: SpanKind::Labelled });
     }
 
-    /// Adds an amount of time as a bar below a lane. A text that does not fit goes beside it.
+    /// Adds an interval, drawn as a bar below the lane. A text that does not fit goes beside it.
     pub fn bar(&mut self, lane: usize, during: Range<u64>, chip: Chip) {
         self.spans.push(Span { lane, during, chip, kind: SpanKind::Bar });
     }
@@ -78,7 +78,8 @@ impl Lanes {
             }
             drawn.push(Rect { height: rect.height - space::XXS, ..rect });
         }
-        // Labels must not cover the intervals. The intervals may overlap each other, so their boxes are reserved last.
+        // The intervals' boxes are reserved, so that no label covers them. This happens only after all intervals are
+        // drawn, because intervals are allowed to overlap each other.
         for rect in drawn {
             canvas.cover(rect);
             canvas.reserved.content.push(rect);
@@ -87,9 +88,13 @@ impl Lanes {
 }
 
 impl Span {
+    fn is_bar(&self) -> bool {
+        self.kind == SpanKind::Bar
+    }
+
     fn hides_end_of(&self, earlier: &Self) -> bool {
-        let is_on_same_row =
-            self.lane == earlier.lane && (self.kind == SpanKind::Bar) == (earlier.kind == SpanKind::Bar);
+        // Bars have a row of their own below the lane.
+        let is_on_same_row = self.lane == earlier.lane && self.is_bar() == earlier.is_bar();
         let overlaps = self.during.start < earlier.during.end && earlier.during.start < self.during.end;
         is_on_same_row && overlaps && earlier.during.end <= self.during.end
     }
@@ -97,7 +102,7 @@ impl Span {
     fn rect(&self, geometry: &Geometry) -> Rect {
         let extent =
             Rect::around_points(&[self.during.start, self.during.end].map(|time| geometry.at((self.lane, time))));
-        let y = if self.kind == SpanKind::Bar { geometry.thickness + space::XXS } else { 0.0 };
+        let y = if self.is_bar() { geometry.thickness + space::XXS } else { 0.0 };
         Rect {
             width: extent.width.max(WIDTH_MIN),
             height: geometry.thickness,
@@ -108,14 +113,14 @@ impl Span {
     /// Draws the chip, and returns whether its text had room. The chip is not animated, since its edges stand for
     /// times.
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, rect: Rect) -> bool {
-        // The chip shows its full text if that fits, and otherwise its shortest form. The full text may use less
-        // padding than usual.
-        let full_width = self.chip.natural_width(canvas) - space::S;
-        let least_width = self.chip.least_width(canvas);
-        let padded_text_width = if full_width <= rect.width { full_width } else { least_width };
-        let text_box = Rect { width: padded_text_width - space::S, height: rect.height / 2.0, ..rect };
-        let has_room =
-            canvas.translate(&self.chip.text).is_empty() || (least_width <= rect.width && canvas.is_free(text_box));
+        // The chip can show its full text or a shorter text. These are the widths that the two texts need.
+        let width_for_full_text = self.chip.natural_width(canvas) - space::S;
+        let width_for_short_text = self.chip.least_width(canvas);
+        let used_width = if width_for_full_text <= rect.width { width_for_full_text } else { width_for_short_text };
+        // The text itself, without the padding around it, must not overlap anything that is already drawn.
+        let text_box = Rect { width: used_width - space::S, height: rect.height / 2.0, ..rect };
+        let is_empty = canvas.translate(&self.chip.text).is_empty();
+        let has_room = is_empty || (width_for_short_text <= rect.width && canvas.is_free(text_box));
         let chip = if has_room { &self.chip } else { &self.chip.without_text() };
         if chip.mention.is_some() {
             // A chip that a caption can refer to is dimmed while the caption is about something else. Without a
@@ -138,22 +143,24 @@ impl Span {
     /// Writes the text beside the interval.
     fn label(&self, canvas: &mut Canvas<'_>, geometry: &Geometry, key: &str, rect: Rect) {
         let chip = &self.chip;
+        // A text that is wider than a third of the plot is replaced by its shorter form.
         let is_long = chip.natural_width(canvas) > geometry.plot.width / 3.0;
         let text = if is_long { chip.shorter.as_ref().unwrap_or(&chip.text) } else { &chip.text };
         let label = Chip::from(text.clone()).tone(chip.tone).strong();
-        let aside = rect.width / 2.0 + label.natural_width(canvas) / 2.0 + space::L;
+        // The label can go beside, above or below the interval. These offsets are measured from the interval's centre.
+        let sideways = rect.width / 2.0 + label.natural_width(canvas) / 2.0 + space::L;
         let vertical = geometry.label_offset() - space::XS;
         // This offset aligns the label's right edge with the interval's end. The label then stays clear of a vertical
         // line there, such as a deadline.
         let right_aligned = (rect.width - label.natural_width(canvas)) / 2.0 - space::XS;
         let offsets = [
-            (aside, 0.0),
-            (-aside, 0.0),
+            (sideways, 0.0),
+            (-sideways, 0.0),
             (0.0, -vertical),
             (0.0, vertical),
             (right_aligned, -vertical),
-            (aside, -vertical),
-            (-aside, -vertical),
+            (sideways, -vertical),
+            (-sideways, -vertical),
         ];
         let centres = offsets.map(|(x, y)| rect.translated(Point { x, y }).centre);
         let within_plot = centres.into_iter().filter(|centre| centre.x > geometry.plot.left());

@@ -1,4 +1,4 @@
-//! [`Boundary`]: the line across the logs after the committed entries.
+//! [`Boundary`]: a vertical line across the logs that shows where the committed entries end.
 
 use super::Slots;
 use crate::diagram::canvas::{Canvas, Layer};
@@ -16,6 +16,7 @@ const GAP: f64 = 7.0;
 pub struct Boundary {
     /// The node whose committed entries end here.
     pub(super) owner: ProcessId,
+    /// The index of the first entry after the line.
     end: u32,
     /// What the entries before the line are called, such as "committed".
     before: Text,
@@ -44,21 +45,21 @@ impl Boundary {
 
     /// Draws the line from the top to the bottom of `extent`, and returns its box, or `None` if it is not drawn.
     ///
-    /// The labels have the font size `size`. They go into `labels`, a strip at the top or the bottom of `extent`.
+    /// The labels are written into `label_strip`, which is at the top or the bottom of `extent`.
     ///
-    /// During a partition, each side has a title that says whether it has a majority. `labels` then starts to the right
-    /// of that title, and so may start to the right of the line.
+    /// During a partition, each side has a title that says whether the side has a majority. The labels may have to
+    /// share a line of text with the title. In that case, `label_strip` starts where the title ends.
     pub(super) fn paint(
         &self,
         canvas: &mut Canvas<'_>,
         slots: &Slots,
         first_index: u32,
         extent: Rect,
-        labels: Rect,
-        size: f64,
+        label_strip: Rect,
+        label_size: f64,
     ) -> Option<Rect> {
-        let is_after_entry = self.end > first_index;
-        if self.name.is_none() && !is_after_entry {
+        let has_earlier_entries = self.end > first_index;
+        if self.name.is_none() && !has_earlier_entries {
             return None;
         }
         let x = slots.edge(self.end);
@@ -66,37 +67,37 @@ impl Boundary {
         let key = format!("boundary/{}", self.owner.0);
         let mut item = Item::at(&key, Rect { centre: Point { x, ..extent.centre }, width: line::HEAVY, ..extent });
         let name = self.name.as_ref().map(|name| canvas.translate(name)).unwrap_or_default();
-        let before = canvas.translate(&self.before);
-        let bold = Font::bold(size);
-        let is_below = labels.centre.y > extent.centre.y;
-        let label_y = if is_below { labels.centre.y } else { labels.top() + size / 2.0 + space::XXS };
+        let earlier_entries = canvas.translate(&self.before);
+        let bold = Font::bold(label_size);
+        let is_below = label_strip.centre.y > extent.centre.y;
+        let label_y = if is_below { label_strip.centre.y } else { label_strip.top() + label_size / 2.0 + space::XXS };
         // The item's coordinates are relative to the middle of the line.
         let y = label_y - extent.centre.y;
-        let has_room_before = |width: f64| x - width - GAP >= labels.left();
+        let fits_left_of_line = |width: f64| x - width - GAP >= label_strip.left();
         // If the side's title reaches beyond the line, the name starts after that title.
-        let name_offset = (labels.left() - x).max(GAP);
-        let name_fits_after_line = x + name_offset + bold.width(&name) <= labels.right();
-        if name_fits_after_line {
-            let before_label = format!("← {before}");
-            let font = if name.is_empty() { bold } else { Font::sized(size) };
-            if is_after_entry && has_room_before(font.width(&before_label)) {
-                item.write(before_label, Point { x: -GAP, y }, font, Align::End, ink);
+        let name_offset = (label_strip.left() - x).max(GAP);
+        let name_fits_right_of_line = x + name_offset + bold.width(&name) <= label_strip.right();
+        if name_fits_right_of_line {
+            let left_label = format!("← {earlier_entries}");
+            let font = if name.is_empty() { bold } else { Font::sized(label_size) };
+            if has_earlier_entries && fits_left_of_line(font.width(&left_label)) {
+                item.write(left_label, Point { x: -GAP, y }, font, Align::End, ink);
             }
             item.write(name.clone(), Point { x: name_offset, y }, bold, Align::Start, ink);
-        } else if has_room_before(bold.width(&name)) {
+        } else if fits_left_of_line(bold.width(&name)) {
             item.write(name.clone(), Point { x: -GAP, y }, bold, Align::End, ink);
         }
         // If the side's title reaches beyond the line, the line starts below the title.
-        let title_height = if x < labels.left() { size + space::S } else { 0.0 };
+        let title_height = if x < label_strip.left() { label_size + space::S } else { 0.0 };
         let top = title_height - extent.height / 2.0;
         let ends = [top, extent.height / 2.0].map(|y| Point { x: 0.0, y });
-        let thickness = if size > font_size::SMALL { line::HEAVY } else { line::THICK };
+        let thickness = if label_size > font_size::SMALL { line::HEAVY } else { line::THICK };
         item.shapes.push(Shape::line(&ends, ink, thickness));
         let bounds = item.bounds;
         canvas.add(Layer::Above, item);
         canvas.describe(name.clone());
         let words: Vec<String> =
-            self.mention.iter().map(|words| canvas.translate(words)).chain([name, before]).collect();
+            self.mention.iter().map(|words| canvas.translate(words)).chain([name, earlier_entries]).collect();
         canvas.vocabulary.add_all(&words.join("|"), Tone::Good, &Target::Item(key));
         Some(bounds)
     }

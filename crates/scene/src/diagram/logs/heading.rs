@@ -1,8 +1,10 @@
-//! Draws the part of a log's card that is not the log: its border, name, role, epoch and timer. The *badge* is the
-//! epoch in words, such as "term 2". The *dial* of a card on a ring is the epoch's number inside a circular timer.
+//! Draws the *heading* of a node's card in a diagram of logs. The heading is everything except the log: the border, and
+//! the node's name, role, epoch and timer.
 //!
-//! A *fact* is a short remark on the node's state. A *tag* is a small pill on the top edge of the card. A *step* of a
-//! walkthrough may hide details, such as timers.
+//! - The *badge* is the epoch in words, such as "term 2".
+//! - The *dial* is the epoch's number inside a circular timer. Cards have a dial if they are arranged in a ring.
+//! - A *fact* is a short remark on the node's state.
+//! - A *tag* is a small rounded label on the top edge of the card.
 
 use super::{Logs, Remark};
 use crate::diagram::canvas::Canvas;
@@ -14,13 +16,13 @@ use crate::{Arg, Card, Emphasis, Rect, Status, Text, TimerArc, Tone};
 
 /// The length of a timer's bar.
 const BAR_LENGTH: f64 = 52.0;
-/// The least width of a small heading whose role is beside its name.
+/// A small heading shows the role beside the name if the heading is at least this wide.
 const ONE_LINE_WIDTH: f64 = 140.0;
-/// The least width of a large heading on a ring. A large heading has a larger dial, and its role beside its name.
+/// From this width on, a heading on a ring gets a larger dial, and shows the role beside the name.
 const LARGE_RING_HEADING_WIDTH: f64 = 160.0;
-/// The least width at which a heading on a ring has the largest texts.
+/// From this width on, a heading on a ring uses the largest fonts.
 const LARGEST_RING_HEADING_WIDTH: f64 = 200.0;
-/// The least height of a small heading whose lines are spaced out.
+/// From this height on, a heading has more space between its lines.
 const TALL_HEADING: f64 = 3.0 * height::LINE;
 
 /// A card whose heading is being drawn. Coordinates are relative to its centre.
@@ -77,6 +79,7 @@ impl<'c, 'a> Heading<'c, 'a> {
     pub(super) fn small(mut self, area: Rect) {
         let is_role_beside_name = area.width >= ONE_LINE_WIDTH;
         let is_role_below_name = !is_role_beside_name && area.height >= 2.0 * height::LINE;
+        // The heading has up to three lines: the name, the role and the timer's bar. An unused line has height 0.
         let role_height = if is_role_below_name { font_size::NAME } else { 0.0 };
         let has_bar = area.height >= height::ROW + role_height && self.shown_timer().is_some();
         let bar_height = if area.height >= TALL_HEADING { space::XL } else { space::M };
@@ -89,8 +92,8 @@ impl<'c, 'a> Heading<'c, 'a> {
         } else if is_role_beside_name {
             // The role goes between the name and the badge.
             let badge_width = Font::REGULAR.width(&self.canvas.translate(&self.card.badge));
-            let room =
-                Rect { height: area.height - space::S, ..rest }.with_right(rest.right() - badge_width - space::XL);
+            let role_limit = rest.right() - badge_width - space::XL;
+            let room = Rect { height: area.height - space::S, ..rest }.with_right(role_limit);
             let role_end = self.write_role(room.translated(Point { x: space::XS, y: 0.0 }), font_size::BODY);
             rest = rest.with_left(role_end + space::L);
         }
@@ -125,7 +128,7 @@ impl<'c, 'a> Heading<'c, 'a> {
     }
 
     /// Draws the heading of a card on a ring in `area`: name and role, with `fact` below them and the dial at the
-    /// right. A heading of one line writes its role into `role_line`, if there is one.
+    /// right. If `area` has room for only one line, the role goes into `role_line` instead.
     ///
     /// Returns `fact` if it did not fit, so that the caller can show it as a tag.
     pub(super) fn with_dial<'f>(
@@ -137,14 +140,16 @@ impl<'c, 'a> Heading<'c, 'a> {
     ) -> Option<&'f Remark> {
         let is_large = area.width >= LARGE_RING_HEADING_WIDTH;
         let diameter = if is_large { height::TALL } else { (area.height - space::S).min(height::CHIP + space::XXS) };
+        // The dial is in the top right corner, one pixel away from the edges.
         let dial = area.expanded(-1.0).right_part(diameter).top_part(diameter);
         let left_of_dial = area.with_right(dial.left() - space::S);
         let line_height = if area.height >= TALL_HEADING { height::LINE + 1.0 } else { font_size::NAME };
         let has_two_lines = !is_large && area.height >= 2.0 * height::TEXT;
+        // If the name's line is the only line of text, it is about as tall as the dial.
         let name_line = left_of_dial.top_part(if has_two_lines { line_height } else { diameter + space::XXS });
-        // The unused room below the texts, for the fact.
+        // The fact will go into `below`. This area shrinks if the role takes a second line.
         let mut below = area.with_top(name_line.bottom());
-        // The room after the name, for a word such as "term". Its width is 0 unless the heading has two lines.
+        // A word such as "term" may go into `after_name`. Only a heading with two lines has room there.
         let mut after_name = name_line.right_part(0.0);
         if is_large {
             self.write_name_and_role(name_line, area.width >= LARGEST_RING_HEADING_WIDTH);
@@ -214,8 +219,8 @@ impl<'c, 'a> Heading<'c, 'a> {
         self.canvas.add_to_face(self.card.id, Item { key: "role".to_owned(), ..tag });
     }
 
-    /// Writes a fact in a line, and returns `true`. Returns `false` without writing if the fact is too long, or if it
-    /// has a countdown, whose bar needs a tag.
+    /// Writes a fact in a line, and returns `true`. Returns `false` without writing if the fact is too long. A fact
+    /// with a countdown is not written either, because only a tag can show the countdown's bar.
     fn write_fact(&mut self, fact: &Remark, line: Rect) -> bool {
         let text = self.canvas.translate(&fact.text);
         let size = if line.width >= LARGEST_RING_HEADING_WIDTH { font_size::BODY } else { font_size::SMALL };
@@ -228,7 +233,7 @@ impl<'c, 'a> Heading<'c, 'a> {
         fits
     }
 
-    /// Returns the timer of a row, unless a step of the walkthrough leaves it out.
+    /// Returns the node's timer, unless the current step of the walkthrough hides timers.
     fn shown_timer(&self) -> Option<&'c TimerArc> {
         if self.canvas.step.keeps("timers") { self.card.timer.as_ref() } else { None }
     }
@@ -297,19 +302,20 @@ impl<'c, 'a> Heading<'c, 'a> {
 /// Draws a node's faults, and a fact, as tags on the top edge of its card. Returns the x coordinate after the last tag.
 pub(super) fn paint_tags(canvas: &mut Canvas<'_>, card: &Card, fact: Option<&Remark>, rect: Rect) -> f64 {
     let faults = card.health.labels().into_iter().map(|fault| Remark::new(fault.text, Tone::Bad));
-    let mut left = rect.left() + space::L;
+    let mut next_tag_left = rect.left() + space::L;
     let mut tags_end = rect.left();
     for remark in faults.chain(fact.cloned()) {
         let text = canvas.translate(&remark.text);
-        let mut item = tag(text.clone(), remark.tone, left, rect.top() - space::XS);
+        let mut item = tag(text.clone(), remark.tone, next_tag_left, rect.top() - space::XS);
         if let Some(remaining_fraction) = remark.remaining() {
             let inner = item.bounds.centred().expanded(-1.0);
             let bar = Shape::rounded(inner.left_part(remaining_fraction * inner.width), inner.height / 2.0);
             item.shapes.push(bar.shaded(Ink::Tone(remark.tone), opacity::PALE));
         }
-        left = item.bounds.right() + space::XS;
+        next_tag_left = item.bounds.right() + space::XS;
+        // A tag that would stick out of the view is only described, not drawn.
         if item.bounds.right() <= canvas.view().right() {
-            tags_end = left + space::XS;
+            tags_end = next_tag_left + space::XS;
             canvas.cover(item.bounds);
             canvas.add_to_face(card.id, Item { key: format!("tag/{}", remark.text.key), ..item });
         }

@@ -1,4 +1,7 @@
 //! Connects each waiting client to the entry that it waits for.
+//!
+//! The connection is a *detour*, which is a path with corners. A detour reaches the first row of logs from above, and
+//! any other row from the right.
 
 use super::Detours;
 use super::{Entry, Log, Logs, Slots};
@@ -14,16 +17,16 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
     let mut in_first_row = Vec::new();
     for client in &canvas.sizing.scene.clients {
         let Some((log, entry)) = awaited_entry(canvas, logs, client) else { continue };
-        let (Some(pill), Some(row)) = (canvas.card(client.id), canvas.card(log.id)) else { continue };
-        let is_above_rows = pill.bottom() <= detours.first_row.top();
+        let (Some(client_box), Some(row)) = (canvas.card(client.id), canvas.card(log.id)) else { continue };
+        let is_above_rows = client_box.bottom() <= detours.first_row.top();
         if !is_above_rows || !slots.indices.contains(&entry.index) {
             continue;
         }
         let detour = if row == detours.first_row {
             in_first_row.push((client.id, slots.middle(entry.index)));
-            detours.above(slots.middle(entry.index), pill)
+            detours.above(slots.middle(entry.index), client_box)
         } else {
-            detours.right(row, pill)
+            detours.right(row, client_box)
         };
         // Once the entry is committed, the response takes the line's place.
         if let Some(detour) = detour
@@ -46,7 +49,7 @@ pub(super) fn paint(canvas: &mut Canvas<'_>, logs: &Logs, slots: &Slots, detours
 fn awaited_entry<'a>(canvas: &Canvas<'_>, logs: &'a Logs, client: &Client) -> Option<(&'a Log, &'a Entry)> {
     let operation = client.operations.last().filter(|last| last.state == OperationState::Pending)?;
     let command = canvas.translate(&operation.label);
-    // The first of an entry's words is its command.
+    // `words` returns the entry's texts, and the command comes first.
     let has_command = |entry: &&Entry| entry.words(canvas.translator()).first() == Some(&command);
     let mut leaders = logs.logs.iter().filter(|log| log.leads(canvas));
     leaders.find_map(|log| Some((log, log.entries.iter().rfind(has_command)?)))

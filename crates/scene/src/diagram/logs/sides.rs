@@ -7,12 +7,13 @@ use crate::graphics::{Font, Ink, Item};
 use crate::{Arg, Rect, Scene, Status, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// With more sides than this, the cards stay in place.
+/// If a partition has more sides than this, the processes are not grouped by side.
 const SIDES_MAX: usize = 3;
 
 /// The processes, grouped by their side of a partition. Without a partition there is one side, which has only the logs.
 pub(super) struct Sides<'a> {
-    /// The clients and the nodes without a log that belong to no side. Without a partition, these are all of them.
+    /// The clients and the nodes without a log that belong to no side. Without a partition, this list has every
+    /// client and every node without a log.
     pub(super) neutral: Vec<ProcessId>,
     pub(super) all: Vec<Side<'a>>,
 }
@@ -57,7 +58,8 @@ impl<'a> Sides<'a> {
         self.all.len() > 1
     }
 
-    /// Returns the index of the first side with the most logs. That side is not tinted.
+    /// Returns the index of the side with the most logs, or of the first such side in a tie. The other sides get a
+    /// tinted background.
     pub(super) fn largest(&self) -> usize {
         // `max_by_key` returns the last of equal maxima, so the order is reversed.
         (0..self.all.len()).rev().max_by_key(|index| self.all[*index].logs.len()).unwrap_or(0)
@@ -78,7 +80,7 @@ impl Side<'_> {
         let number = |count: usize| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
         let is_majority = 2 * running > total;
         let are_all_running = running == voters().count();
-        // If verdicts are hidden, the title gives only the numbers.
+        // The *verdict* says whether the side has a majority. If the figure hides it, the title gives only the numbers.
         let hides_verdict = canvas.sizing.verdicts == Verdicts::Hidden;
         let (key, tone) = match (is_majority, are_all_running) {
             (_, true) if hides_verdict => ("figure.side-size", Tone::Neutral),

@@ -15,7 +15,7 @@ use core::ops::Range;
 const COUNT_MIN: u32 = 5;
 /// The greatest distance between two slots.
 const PITCH_MAX: f64 = 148.0;
-/// The ratio of the pitch to the gap between two entries.
+/// The pitch is about this many times as wide as the gap between two entries.
 const PITCH_PER_GAP: f64 = 14.0;
 
 /// A window of consecutive indices, at equal distances.
@@ -29,7 +29,8 @@ pub(crate) struct Slots {
 }
 
 impl Slots {
-    /// Returns how many slots to show in a width, if `wanted` slots would be useful and each needs `pitch_min`.
+    /// Returns how many slots to show. The caller would like `wanted` slots, but they must fit into `width`, and each
+    /// slot needs a width of `pitch_min`.
     pub(super) fn count(wanted: u32, width: f64, pitch_min: f64) -> u32 {
         let most = u32::try_from(floor_count(width / pitch_min)).unwrap_or(u32::MAX);
         wanted.clamp(COUNT_MIN, Logs::WINDOW).min(most).max(1)
@@ -93,6 +94,7 @@ impl Slots {
                 None if canvas.mark(key.as_str()) == Some(Tone::Bad) => {
                     violated_slot(&key, rect, canvas.translate(&Text::key("conflict.log.missing")))
                 }
+                // An empty slot is marked if the node is up and lacks a committed entry.
                 None => match logs.committed(index) {
                     Some(committed) if !is_down => committed.missing(&key, rect, self.label, canvas.translator()),
                     _ => empty_slot(&key, rect),
@@ -106,8 +108,13 @@ impl Slots {
         canvas.describe(described.join("; "));
     }
 
-    /// Draws an entry: dashed until it is committed, and filled once its node knows that. On a node that is down, all
-    /// entries are pale, and every committed entry is filled whether the node knew it or not.
+    /// Draws an entry in a style that shows its state:
+    ///
+    /// - An uncommitted entry has a dashed outline.
+    /// - A committed entry has a solid outline.
+    /// - A committed entry is also filled once its node knows that it is committed.
+    ///
+    /// On a node that is down, all entries are pale, and all committed entries are filled.
     fn entry(&self, canvas: &Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry, rect: Rect) -> Item {
         let is_down = canvas.is_down(log.id);
         let draw = |entry: &Entry| entry.item(&Entry::key(log.id, entry.index), rect, self.label, canvas.translator());
@@ -121,14 +128,15 @@ impl Slots {
                 remark_on(&mut item, self.label, &[word("figure.untold")]);
             }
             State::Replaced => {
-                // A leader's entry is only called conflicting, not replaced. If a safety rule is disabled, the leader
-                // may still overwrite the committed entry.
+                // A follower's entry is labelled "replaced", or "conflicts" if that fits better. A leader's entry is
+                // never labelled "replaced": with a safety rule disabled, it may still overwrite the committed entry.
                 let [replaced, conflicts] = [word("figure.replaced"), word("figure.conflicts")];
                 let wordings: &[String] = if log.leads(canvas) { &[conflicts] } else { &[replaced, conflicts] };
                 remark_on(&mut item, self.label, wordings);
                 outline_in_red(&mut item);
                 return item;
             }
+            // Conflicts between uncommitted entries are marked only if the walkthrough's step asks for them.
             State::Uncommitted if canvas.step.adds("conflicts") && conflicts_with_leader(canvas, logs, log, entry) => {
                 remark_on(&mut item, self.label, &[word("figure.conflicts")]);
                 outline_in_red(&mut item);
@@ -171,10 +179,7 @@ impl State {
             Self::Committed
         } else if logs.has_committed_copy(entry) {
             Self::CommittedUnknowingly
-        } else if logs
-            .known_committed(entry.index)
-            .is_some_and(|other| !other.is_compacted && !entry.has_command_of(other))
-        {
+        } else if is_other_command_committed(logs, entry) {
             Self::Replaced
         } else {
             Self::Uncommitted
@@ -192,6 +197,12 @@ impl State {
     }
 }
 
+/// Returns whether a different command is known to be committed at an entry's index.
+fn is_other_command_committed(logs: &Logs, entry: &Entry) -> bool {
+    let committed = logs.known_committed(entry.index);
+    committed.is_some_and(|committed| !committed.is_compacted && !entry.has_command_of(committed))
+}
+
 /// Returns whether a leader has another entry at the index of a follower's entry.
 fn conflicts_with_leader(canvas: &Canvas<'_>, logs: &Logs, log: &Log, entry: &Entry) -> bool {
     let leaders = logs.logs.iter().filter(|other| other.leads(canvas));
@@ -207,8 +218,9 @@ fn add_to_vocabulary(canvas: &mut Canvas<'_>, logs: &Logs, log: &Log, entry: &En
     // "term 2" means the nodes in that term, so only the command is linked to the entry.
     let linked_words = if logs.label == EntryLabel::Epoch { &words[..] } else { &words[..1] };
     let target = Target::Item(key.to_owned());
-    // A word that names several entries takes the colour of the one with the highest rank. A higher index ranks higher,
-    // and at the same index the leader's entry does. Ranks 0 and 1 are left for other targets.
+    // A word may name several entries. The word then takes the colour of the entry with the highest rank. Later entries
+    // rank higher, and a leader's entry ranks above a follower's entry at the same index. Index 0 has ranks 2 and 3,
+    // index 1 has ranks 4 and 5, and so on. Ranks 0 and 1 are for things that are not entries.
     let follower_rank = 2 + 2 * entry.index;
     let rank = if log.leads(canvas) { follower_rank + 1 } else { follower_rank };
     // The translation of the position lists several phrases, separated by `|`.

@@ -13,12 +13,16 @@ use consistory_kernel::ProcessId;
 
 /// The height of the line with the name.
 const NAME_HEIGHT: f64 = height::LINE;
-/// The height of the line with the identifier.
+/// The height of the line with the node's number.
 const NUMBER_HEIGHT: f64 = font_size::HEADLINE + space::S;
 /// The height of the line with the state.
 const STATE_HEIGHT: f64 = height::CHIP;
 /// The space between a card's border and its lines.
 const INSET: f64 = 5.0;
+/// The radius of the corners of a square that replaces a disc.
+const SQUARE_CORNER_RADIUS: f64 = 5.0;
+/// The radius of a card's timer.
+const TIMER_RADIUS: f64 = 5.0;
 /// The least diameter of a disc that has a number below its name.
 const TWO_LINES_DIAMETER: f64 = 2.0 * height::LINE;
 /// The greatest font size on a disc, relative to its diameter.
@@ -52,7 +56,7 @@ impl Peer {
         Self { tone: (tone != Tone::Neutral).then_some(tone), ..self }
     }
 
-    /// Adds an identifier in large type.
+    /// Adds a number in large type, such as the node's identifier.
     #[must_use]
     pub fn number(self, number: u32) -> Self {
         Self { number: Some(number), ..self }
@@ -70,8 +74,8 @@ impl Peer {
         Self { is_angular: true, ..self }
     }
 
-    /// Adds a line for the node's state. Pass a plain text for the node's own state, or a chip for something that the
-    /// node believes. A disc has no room for this line, and is filled in the chip's tone instead.
+    /// Adds a line for the node's state. The state is either a text, such as "leads", or a chip, which can have a
+    /// coloured box. A disc has no room for this line, so the whole disc is filled in the chip's tone instead.
     #[must_use]
     pub fn state(self, state: impl Into<Chip>) -> Self {
         Self { state: Some(state.into()), ..self }
@@ -83,7 +87,7 @@ impl Peer {
         Self { mention: Some(words), ..self }
     }
 
-    /// Returns the box of its card, around the origin.
+    /// Returns the box that the node needs as a card. The box is centred on the origin.
     pub(super) fn card_box(&self, width: f64) -> Rect {
         let number = if self.number.is_some() { NUMBER_HEIGHT } else { 0.0 };
         Rect { width, height: NAME_HEIGHT + number + STATE_HEIGHT + space::XL, ..Rect::default() }
@@ -103,7 +107,7 @@ impl Peer {
         };
         let ink = tone.map_or(card.name_ink(), Ink::Upon);
         let radius = match (is_disc(rect), self.is_angular) {
-            (true, true) => INSET,
+            (true, true) => SQUARE_CORNER_RADIUS,
             (true, false) => rect.width / 2.0,
             (false, _) => radius::CARD,
         };
@@ -141,9 +145,12 @@ impl Peer {
         let diameter = item.bounds.width;
         let large = Font::bold(font_size::at_most(FONT_PER_DIAMETER * diameter));
         let number = self.number.map(|number| number.to_string()).unwrap_or_default();
-        match [large, Font::BOLD].into_iter().find(|font| font.width(&number) < diameter - space::M) {
+        // The number uses the large font if it fits, and otherwise the small bold font.
+        let number_font = [large, Font::BOLD].into_iter().find(|font| font.width(&number) < diameter - space::M);
+        match number_font {
             Some(font) if !number.is_empty() && diameter >= TWO_LINES_DIAMETER => {
-                // The name is above the number. Each moves by half the other's height, which centres the pair.
+                // The name and the number are centred as a pair. The name moves up by half the number's height, plus a
+                // gap of one pixel. The number moves down by half the name's height.
                 write_centred(item, card.name.clone(), -font.size / 2.0 - 1.0, Font::REGULAR, ink);
                 write_centred(item, number, Font::REGULAR.size / 2.0, font, ink);
             }
@@ -155,6 +162,7 @@ impl Peer {
         let inner = item.bounds.centred().expanded(-INSET);
         let font = if self.number.is_some() { Font::REGULAR } else { Font::HEADING };
         let y = inner.top() + NAME_HEIGHT / 2.0;
+        // Returns the width that is left if the name and the value share the line.
         let spare = |value: &str| inner.width - font.width(&card.name) - Font::BOLD.width(value);
         if let Some(value) = self.value.as_ref().filter(|value| spare(value) > INSET) {
             // A quarter of the spare width goes to each end of the line, and the rest between the name and the value.
@@ -170,7 +178,7 @@ impl Peer {
         if card.timer.is_some() && canvas.step.keeps("timers") {
             // The timer is on the corner, which leaves the whole line to the name and the value.
             let corner = item.bounds.centred().expanded(-space::XS).corner();
-            let timer = TimerMark::new(Rect::square(corner, INSET).translated(item.origin), Tone::Neutral);
+            let timer = TimerMark::new(Rect::square(corner, TIMER_RADIUS).translated(item.origin), Tone::Neutral);
             item.shapes.push(Shape::circle(corner, space::L).filled(Ink::Card));
             item.shapes.push(timer.track(item.origin));
             canvas.set_timer(self.id, timer);
@@ -217,7 +225,8 @@ pub(super) fn place_blank(canvas: &mut Canvas<'_>, card: &Card, rect: Rect, radi
     item.shapes.push(border(&Card { emphasis, ..card.clone() }, local, radius, mark.or(fill)));
     if card.status == Status::Crashed {
         let scale = 1.0;
-        item.shapes.extend(circled_cross(local.expanded(-space::XS).corner(), symbol::ARROWHEAD, scale));
+        let cross_size = symbol::ARROWHEAD;
+        item.shapes.extend(circled_cross(local.expanded(-space::XS).corner(), cross_size, scale));
     }
     item
 }

@@ -1,6 +1,8 @@
 //! [`ProcessLines`]: the parts that [`super::Lanes`] and [`super::SpaceTime`] share. Each process has a *lane*, a line
 //! along which time runs. This module draws the lanes, the partitions between them and the trails of past messages. It
 //! also lets the user issue requests by gestures on a lane.
+//!
+//! "Along" is the direction of time, and "across" is the direction from lane to lane.
 
 mod partitions;
 mod trails;
@@ -41,7 +43,7 @@ impl ProcessLines {
         self.heads.iter().enumerate().filter_map(card)
     }
 
-    /// Returns the process that heads a lane.
+    /// Returns the process of a lane, or `None` if the lane starts with a label instead of a card.
     pub(super) fn process(&self, lane: usize) -> Option<ProcessId> {
         if let Head::Card(id) = self.heads.get(lane)? { Some(*id) } else { None }
     }

@@ -30,7 +30,7 @@ pub struct DrawnPast {
     pub trails: Vec<DrawnTrail>,
 }
 
-/// The trail of a message on a time axis, in the units of its drawing.
+/// The trail of a message on a time axis. Its coordinates are in the drawing's units.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct DrawnTrail {
@@ -103,8 +103,11 @@ impl ProcessLines {
     /// Returns the point on a band at which a partition stops a message. The point is as near as possible to the time
     /// coordinate `along`. Returns `None` if no band separates the sender from the receiver.
     ///
-    /// If several bands separate them, a message in flight prefers the current partition. Ties go to the band that is
-    /// nearest in time, and then to the band that is nearest to the sender.
+    /// If several bands separate the two, one band is chosen by these criteria, in this order:
+    ///
+    /// 1. For a message in flight, the band of the current partition.
+    /// 2. The band that is nearest in time.
+    /// 3. The band that is nearest to the sender.
     fn stopping_point(
         &self,
         canvas: &Canvas<'_>,
@@ -131,7 +134,8 @@ impl ProcessLines {
         Some(grid.point(on_band(band), band.across))
     }
 
-    /// Makes a message in flight travel along the axis.
+    /// Registers the line along which a message in flight is animated, and the point at which a partition would stop
+    /// the message.
     pub(in crate::diagram) fn add_flight(
         &self,
         canvas: &mut Canvas<'_>,
@@ -157,6 +161,7 @@ impl ProcessLines {
     ) -> [Point; 2] {
         let [start, destination] = message_line.ends;
         let is_in_flight = false;
+        // `None` means that the trail ends on the way, between the lanes.
         let end = match loss {
             Loss::Partition => {
                 self.stopping_point(canvas, grid, message_line, grid.along_of(destination), is_in_flight)
@@ -165,11 +170,14 @@ impl ProcessLines {
             Loss::Network => None,
         };
         let mut ends = [start, end.unwrap_or_else(|| LaneGrid::lost_on_way(start, destination))];
+        // The trail must not pass through a band that separates the sender from the receiver.
         for band in self.separating(canvas, grid, message_line) {
             let [from, to] = ends;
             ends = match band.crossing(grid, ends) {
+                // A partition has stopped the message, so the trail ends on the band.
                 Some(fraction) if loss == Loss::Partition => [from, from.toward(to, fraction)],
-                // A cross on the band's line would suggest that the partition caused the loss.
+                // The network has lost the message. A cross on the band would blame the partition, so the trail is
+                // shortened.
                 _ if loss == Loss::Network && band.line.distance(to) < symbol::CROSS => {
                     [from, LaneGrid::lost_on_way(from, to)]
                 }
@@ -185,9 +193,10 @@ impl ProcessLines {
 
     /// Draws the background of a delivered message's arrow, and returns the point at which the arrow must start.
     ///
-    /// A message may be delivered after a partition that separated its ends, for example because it was sent again.
-    /// Then a dotted line shows it waiting on the sender's lane until the partition has ended. If the arrow crosses the
-    /// band of a partition between other processes, the band gets a gap there.
+    /// A message may be delivered after a partition between its sender and its receiver, for example because it was
+    /// sent again. A dotted line then shows the message waiting on the sender's lane until the partition has ended.
+    ///
+    /// If the arrow crosses the band of a partition between other processes, the band gets a gap there.
     pub(in crate::diagram) fn paint_arrow_background(
         &self,
         canvas: &mut Canvas<'_>,

@@ -1,4 +1,4 @@
-//! [`Coordinator`]: the operation that a node runs on the replicas.
+//! [`Coordinator`]: a node that coordinates an operation on the replicas, such as a quorum read.
 //!
 //! The replicas' cards form a *row*. Each operation is a box in a horizontal *strip* above that row.
 
@@ -37,7 +37,8 @@ impl Coordinator {
         Self { node, chip, client }
     }
 
-    /// Returns the role that makes the node's messages start and end at the operation.
+    /// Returns the node's [`Role`] as a coordinator. The messages of that role start and end at the operation's box
+    /// instead of the node's card.
     pub fn role(&self) -> Role {
         Role::new(self.node, self.key())
     }
@@ -58,7 +59,8 @@ impl Coordinator {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        // A dotted line joins the operation to its waiting client.
+        // A dotted line joins the operation to its waiting client. The line is left out if a property has just been
+        // violated.
         if let Some(client) = self.client.and_then(|client| canvas.card(client))
             && !canvas.routing.is_at_violation
         {
@@ -82,7 +84,8 @@ impl Coordinator {
         let link = Shape::line(&ends, Ink::LineStrong, line::REGULAR).patterned(dashes::DOTTED);
         canvas.add(Layer::Lines, Item::new(&format!("{}/node", self.key()), Rect::around_points(&ends)).with(link));
         canvas.owner = None;
-        // No partition line may pass between the operation and its node.
+        // No partition line may pass between the operation and its node. The operation and the space between the two
+        // are therefore reserved as parts of the node.
         let centre_line = rect.expanded(-HEIGHT / 2.0);
         let between = Rect::around_points(&[centre_line.nearest(card.centre), card.centre]);
         canvas.reserved.content.push(rect);
@@ -95,6 +98,7 @@ impl Coordinator {
 fn own_side(canvas: &Canvas<'_>, node: ProcessId, card: Rect, mut strip: Rect) -> Rect {
     let others = canvas.sizing.scene.cards.iter().filter(|other| canvas.routing.separates(node, other.id));
     for other in others.filter_map(|other| canvas.card(other.id)) {
+        // The part stops a little before the other card, but always includes the node's own card.
         strip = if other.centre.x < card.centre.x {
             let limit = card.left().min(other.right() + 2.0 * GAP);
             strip.with_left(strip.left().max(limit))
@@ -118,7 +122,9 @@ pub(super) fn paint_all(canvas: &mut Canvas<'_>, coordinators: &[Coordinator], s
         // If its side of the partition is too narrow, the operation may use the whole strip.
         let side = if side.width >= width.min(WIDTH_MIN) { side } else { strip };
         let width = width.min(side.width);
-        Rect { centre: side.inset(width / 2.0, 0.0).nearest(Point { x, ..strip.centre }), width, ..strip }
+        // The operation stays within `side` if its centre is at least half its width away from both ends.
+        let allowed_centres = side.inset(width / 2.0, 0.0);
+        Rect { centre: allowed_centres.nearest(Point { x, ..strip.centre }), width, ..strip }
     };
     let preferred_boxes = coordinators.iter().enumerate().map(preferred_box);
     let boxes = preferred_boxes.zip(coordinators).collect();

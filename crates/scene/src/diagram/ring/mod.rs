@@ -24,7 +24,7 @@ use core::f64::consts::TAU;
 
 /// The least radius of a ring of dots: in the regular diagram, and in the abridged one for small views.
 const RADIUS_MIN: (f64, f64) = (92.0, 68.0);
-/// The radius in a block that is too small for the ring.
+/// A ring of dots never shrinks below this radius, however little room it has.
 const CRAMPED_RADIUS: f64 = 24.0;
 /// The least diameter of a node.
 const DIAMETER_MIN: f64 = 26.0;
@@ -32,7 +32,7 @@ const DIAMETER_MIN: f64 = 26.0;
 const DIAMETER_MAX: f64 = 42.0;
 /// With more nodes than this, the nodes are drawn as dots, and their cards are placed below the diagram.
 const DISCS_MAX: usize = 24;
-/// The side of the square that a ring of discs asks for: in the regular diagram, and in the abridged one.
+/// The preferred width and height of a ring of discs: in the regular diagram, and in the abridged one.
 const SQUARE_SIDE: (f64, f64) = (400.0, 220.0);
 /// The horizontal and vertical margin around a ring of dots, which holds the dots' labels.
 const DOT_LABEL_MARGIN: Point = Point { x: 30.0, y: height::ROW };
@@ -44,6 +44,10 @@ const TICKS_MAX: u32 = 128;
 const CAPACITY_MIN: usize = 12;
 /// The discs are sized as if the circle had to hold this many more nodes, which leaves room between them.
 const SPARE_PLACES: usize = 6;
+/// An arc is this many times as thick as a line with the same stroke.
+const ARC_THICKENING: f64 = space::M;
+/// The radius of a dot with a label, which is larger than a plain dot.
+const LABELLED_DOT_RADIUS: f64 = symbol::ARROWHEAD;
 /// The width of the text in the centre, relative to the radius.
 const CENTRE_TEXT_WIDTH: f64 = 0.8;
 
@@ -181,7 +185,9 @@ impl Ring {
     /// Returns the least radius at which the nodes fit.
     fn least_radius(&self) -> f64 {
         if self.has_discs() {
-            (as_length(self.nodes.len().max(CAPACITY_MIN)) * SEPARATION * DIAMETER_MIN / TAU).ceil()
+            // Each disc needs `SEPARATION` times its diameter of the circumference.
+            let circumference = as_length(self.nodes.len().max(CAPACITY_MIN)) * SEPARATION * DIAMETER_MIN;
+            (circumference / TAU).ceil()
         } else {
             CRAMPED_RADIUS
         }
@@ -191,8 +197,10 @@ impl Ring {
         let is_wide = self.has_discs() && rect.width >= rect.height + LABELS_WIDTH;
         let label_margin = if is_wide { ROW / 2.0 } else { 0.0 };
         let outer_radius = (rect.width / 2.0).min(rect.height / 2.0 - label_margin);
-        let diameter = (TAU * outer_radius / (as_length(self.nodes.len() + SPARE_PLACES) * SEPARATION))
-            .clamp(DIAMETER_MIN, DIAMETER_MAX);
+        // The discs are as large as the circumference allows. Each disc needs `SEPARATION` times its diameter.
+        let circumference = TAU * outer_radius;
+        let diameters_needed = as_length(self.nodes.len() + SPARE_PLACES) * SEPARATION;
+        let diameter = (circumference / diameters_needed).clamp(DIAMETER_MIN, DIAMETER_MAX);
         let radius = if self.has_discs() {
             outer_radius - diameter / 2.0
         } else {
@@ -211,13 +219,17 @@ impl Ring {
     fn paint_circle(&self, canvas: &mut Canvas<'_>, circle: &Circle) {
         let mut item = Item::new("ring", circle.bounds());
         item.shapes.push(circle.arc(0.0, 1.0).stroked(Ink::LineStrong, line::THIN));
-        let tick =
-            |index: u32| [-space::XS, space::XS].map(|outward| circle.at(index * (u32::MAX / self.ticks), outward));
+        // A tick is a short line across the circle. The ticks divide the positions evenly.
+        let tick = |index: u32| {
+            let position = index * (u32::MAX / self.ticks);
+            [-space::XS, space::XS].map(|outward| circle.at(position, outward))
+        };
         item.shapes.push(Shape::segments((0..self.ticks).map(tick)).stroked(Ink::LineStrong, line::THIN));
         for Arc { from, to, stroke } in &self.arcs {
+            // Angles are measured in turns, so 1 is the full circle.
             let start = circle.turn(*from);
             let span = if from == to { 1.0 } else { (circle.turn(*to) - start).rem_euclid(1.0) };
-            item.shapes.push(stroke.apply(circle.arc(start, span)).thickened(space::M));
+            item.shapes.push(stroke.apply(circle.arc(start, span)).thickened(ARC_THICKENING));
         }
         canvas.add(Layer::Lines, item);
     }
@@ -232,8 +244,9 @@ impl Ring {
                 paint_dot(canvas, circle, *position, peer.tone.unwrap_or(Tone::Muted), Some(&peer.id.into()));
             }
             for Tag { label: tag, .. } in self.tags.iter().filter(|tag| tag.node == peer.id) {
-                let places =
-                    circle.places(*position, tag.rect_at(canvas, disc.centre, f64::MAX), disc.width / 2.0 + space::XXS);
+                let tag_box = tag.rect_at(canvas, disc.centre, f64::MAX);
+                let clearance = disc.width / 2.0 + space::XXS;
+                let places = circle.places(*position, tag_box, clearance);
                 canvas.describe(tag.describe(canvas));
                 canvas.float_with_leader(&format!("ring/tag/{}", peer.id.0), tag.clone(), places, disc.centre);
             }
@@ -300,8 +313,7 @@ impl Ring {
 fn paint_dot(canvas: &mut Canvas<'_>, circle: &Circle, position: u32, tone: Tone, label: Option<&Chip>) {
     let at = circle.at(position, 0.0);
     let key = format!("ring/dot/{position}");
-    // A labelled dot is larger than a plain dot.
-    let radius = if label.is_some() { symbol::ARROWHEAD } else { symbol::DOT };
+    let radius = if label.is_some() { LABELLED_DOT_RADIUS } else { symbol::DOT };
     let mut item = Item::new(&key, Rect::square(at, symbol::DOT));
     item.shapes.push(Shape::circle(at, radius).filled(Ink::Tone(tone)).stroked(Ink::Paper, line::THIN));
     canvas.add(Layer::Content, item);
@@ -323,7 +335,8 @@ impl Element for Ring {
 
     fn height(&self, sizing: &Sizing<'_>, width: f64) -> f64 {
         if self.has_discs() {
-            return sizing.abridge(SQUARE_SIDE).min(width).max(2.0 * self.least_radius() + DIAMETER_MIN);
+            let height_min = 2.0 * self.least_radius() + DIAMETER_MIN;
+            return sizing.abridge(SQUARE_SIDE).min(width).max(height_min);
         }
         let radius = sizing.abridge(RADIUS_MIN).min(width / 2.0 - DOT_LABEL_MARGIN.x).max(CRAMPED_RADIUS);
         2.0 * (radius + DOT_LABEL_MARGIN.y)
@@ -341,6 +354,7 @@ impl Element for Ring {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let circle = self.circle(rect);
+        // Messages travel inside the circle.
         canvas.traffic = Some(circle.bounds());
         if self.has_discs() {
             canvas.routing.label_height = Some(height::CHIP + space::XXS);

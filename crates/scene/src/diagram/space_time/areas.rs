@@ -15,8 +15,8 @@ use core::ops::Range;
 
 /// The margin of an area around events.
 const MARGIN: f64 = space::S;
-/// A cut's line crosses each lane at a right angle. It keeps that direction for this distance on both sides of the
-/// lane, so that it does not run into the lane's events.
+/// A cut's line crosses each lane at a right angle, so that the line does not run into the lane's events. The line may
+/// bend only at this distance from the lane.
 const EVENT_CLEARANCE: f64 = 20.0;
 
 /// A division of every lane into a past, which is shaded, and a future.
@@ -43,35 +43,36 @@ impl Cut {
 
     pub(super) fn paint(&self, canvas: &mut Canvas<'_>, grid: &Grid) {
         let key = "lanes/cut";
-        // Each lane is the middle of a strip that is `grid.pitch` wide. This returns a point on each side of the lane,
-        // at the distance `inset` from the strip's edge.
-        let flanks = |lane: usize, along: f64, inset: f64| {
+        // Each lane is the middle of a strip that is `grid.pitch` wide. This returns two points, one on each edge of
+        // the strip. `inset` moves both points from the edges toward the lane.
+        let beside_lane = |lane: usize, along: f64, inset: f64| {
             [-1.0, 1.0].map(|side| grid.point(along, grid.across(lane) + side * (grid.pitch / 2.0 - inset)))
         };
-        // Returns each lane's index, with the coordinate at which the cut crosses that lane.
-        let lanes = || self.ends.iter().map(|end| grid.before(*end)).enumerate();
+        // A *crossing* is a lane's index, and the coordinate at which the cut crosses that lane.
+        let crossings = || self.ends.iter().map(|end| grid.before(*end)).enumerate();
         let is_in_view = |(_, along): &(usize, f64)| *along > grid.along.start + MARGIN;
-        // On some lanes the cut may lie before the visible part of the axis. Those lanes are usually left out. A line
-        // must not break off, however, so it crosses all lanes if the diagram has scrolled and any of it is in view.
-        let crosses_all_lanes = self.line.is_some() && grid.shown.start > 0 && lanes().any(|lane| is_in_view(&lane));
-        let shaded = || lanes().filter(|lane| crosses_all_lanes || is_in_view(lane));
+        // A lane is normally shaded only if its crossing is in view. In a scrolled diagram, that could break the cut's
+        // line into pieces. There, all lanes are shaded as soon as one crossing is in view.
+        let has_scrolled = grid.shown.start > 0;
+        let shades_all_lanes = self.line.is_some() && has_scrolled && crossings().any(|crossing| is_in_view(&crossing));
+        let shaded = || crossings().filter(|crossing| shades_all_lanes || is_in_view(crossing));
         let Some((first_lane, first_along)) = shaded().next() else { return };
         let Some((last_lane, last_along)) = shaded().next_back() else { return };
         // A line slants from one lane to the next, so its corners are near the lanes. Without a line, the edge of the
         // shading is a staircase, whose corners are midway between the lanes.
         let corner_inset = if self.line.is_some() { (grid.pitch / 2.0 - EVENT_CLEARANCE).max(0.0) } else { 0.0 };
-        let [edge_start, _] = flanks(first_lane, first_along, 0.0);
-        let [_, edge_end] = flanks(last_lane, last_along, 0.0);
+        let [edge_start, _] = beside_lane(first_lane, first_along, 0.0);
+        let [_, edge_end] = beside_lane(last_lane, last_along, 0.0);
         let mut edge = vec![edge_start];
-        for (lane, along) in lanes().take(last_lane + 1).skip(first_lane) {
-            edge.extend(flanks(lane, along, corner_inset));
+        for (lane, along) in crossings().take(last_lane + 1).skip(first_lane) {
+            edge.extend(beside_lane(lane, along, corner_inset));
         }
         edge.push(edge_end);
         // Consecutive points within half a pixel of each other are merged.
         edge.dedup_by(|one, other| Rect::square(*one, 0.5).contains(*other));
         // The shaded past reaches from the cut's edge back to the start of the lanes.
-        let [first_corner, _] = flanks(first_lane, grid.along.start, 0.0);
-        let [_, last_corner] = flanks(last_lane, grid.along.start, 0.0);
+        let [first_corner, _] = beside_lane(first_lane, grid.along.start, 0.0);
+        let [_, last_corner] = beside_lane(last_lane, grid.along.start, 0.0);
         let outline = [&[first_corner], &edge[..], &[last_corner]].concat();
         let mut item = Item::new(key, Rect::around_points(&outline));
         item.shapes.push(shade(Shape::rounded_polyline(&outline, radius::AREA), self.label.tone));
@@ -95,7 +96,7 @@ impl Cut {
             } else {
                 [grid.along.start + half_label_length, along - half_label_length]
             };
-            centres.extend(places.into_iter().flat_map(|along| flanks(lane, along, inset)));
+            centres.extend(places.into_iter().flat_map(|along| beside_lane(lane, along, inset)));
         }
         // As a last resort, the label goes on a lane, just after the cut.
         centres.extend(shaded().map(|(lane, along)| grid.point(along + half_label_length - MARGIN, grid.across(lane))));
@@ -151,7 +152,9 @@ impl SpaceTime {
         // A band spans all lanes, from `first_edge` to `last_edge`. If the lanes run to the right, the band also covers
         // the headings above them.
         let first_edge = grid.across(0) - grid.pitch / 2.0 - if grid.is_downward { 0.0 } else { HEADINGS_HEIGHT };
-        let last_edge = grid.across(self.lines.heads.len()) - grid.pitch / 2.0;
+        let lane_after_last = self.lines.heads.len();
+        let last_edge = grid.across(lane_after_last) - grid.pitch / 2.0;
+        // Phase 0 lasts from position 0 to position 1, and so on.
         for (position, Phase { name, .. }) in (0..).zip(&self.phases) {
             let key = format!("lanes/phase/{position}");
             canvas.vocabulary.add(&canvas.translate(name), Tone::Neutral, Target::Item(key.clone()));

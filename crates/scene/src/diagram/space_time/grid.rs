@@ -67,15 +67,15 @@ impl Deref for Grid {
 impl Grid {
     pub(super) fn new(diagram: &SpaceTime, canvas: &Canvas<'_>, rect: Rect) -> Self {
         let is_downward = diagram.is_downward(rect.width);
-        let lanes = as_length(diagram.lines.heads.len().max(1));
+        let lane_count = as_length(diagram.lines.heads.len().max(1));
         let headings = if diagram.phases.is_empty() { 0.0 } else { HEADINGS_HEIGHT };
         let breadth_max = if is_downward { rect.width } else { rect.height - headings };
-        let pitch = (breadth_max / lanes).min(PITCH_MAX);
+        let pitch = (breadth_max / lane_count).min(PITCH_MAX);
         let (width, height) = canvas.sizing.card();
         let width = width.min(CARD_WIDTH_MAX);
         let mut card = Rect::from_top_left(rect.left(), rect.top(), width, height);
         let mut event_size_max = Rect { width: EVENT_WIDTH_MAX, height: pitch - GAP, ..rect };
-        let breadth = lanes * pitch;
+        let breadth = lane_count * pitch;
         let plot = if is_downward {
             card.width = width.min(pitch - GAP);
             event_size_max.width = pitch - GAP;
@@ -115,15 +115,17 @@ impl Grid {
         // `cell` is the width (x) and height (y) that one event would get if all positions were in view.
         let cell = self.point(length / to_f64(diagram.last + 1), self.pitch);
         self.zoom = (cell.x / ZOOM_THRESHOLD.x).min(cell.y / ZOOM_THRESHOLD.y).clamp(1.0, ZOOM_MAX);
-        // The distance between positions must fit the longest of the events that could be in view.
-        let oldest = diagram.present.saturating_sub(floor_count(length / STEP_MIN) as u64);
-        let recent = diagram.events.iter().filter(|event| event.position() >= oldest);
+        // The positions must be far enough apart for the longest event. Events that are too old to be in view, even at
+        // the least distance between positions, are ignored.
+        let positions_max = floor_count(length / STEP_MIN) as u64;
+        let oldest_position = diagram.present.saturating_sub(positions_max);
+        let recent = diagram.events.iter().filter(|event| event.position() >= oldest_position);
         let longest = recent.map(|event| self.length_of(event.size(canvas, self))).fold(STEP_MIN, f64::max);
-        let fitting = floor_count(length / (longest + GAP)).max(2) as u64;
-        let count = fitting.min(diagram.last + 1);
-        // The view ends one position after the present, or later if there is room to spare.
-        let newest = (diagram.present + 1).min(diagram.last);
-        let first = (newest + 1).saturating_sub(count);
+        let positions_that_fit = floor_count(length / (longest + GAP)).max(2) as u64;
+        let count = positions_that_fit.min(diagram.last + 1);
+        // The view scrolls just far enough to include the position after the present.
+        let next_position = (diagram.present + 1).min(diagram.last);
+        let first = (next_position + 1).saturating_sub(count);
         self.shown = first..first + count;
         self.step = length / to_f64(count);
         self.origin = self.along.start + self.step / 2.0;
@@ -147,7 +149,9 @@ impl Grid {
         };
         let mut place = self.along.start + margin(0);
         let total_weight: f64 = diagram.phases.iter().map(|phase| f64::from(phase.weight)).sum();
-        let length_per_weight = (self.along.end - margin(diagram.last) - GAP - place) / total_weight.max(1.0);
+        // The phases share the length from the first place to the last place, in proportion to their weights.
+        let last_place = self.along.end - margin(diagram.last) - GAP;
+        let length_per_weight = (last_place - place) / total_weight.max(1.0);
         self.places.push(place);
         for phase in &diagram.phases {
             place += length_per_weight * f64::from(phase.weight);
@@ -165,7 +169,7 @@ impl Grid {
         place.unwrap_or(self.origin + (to_f64(position) - to_f64(self.shown.start)) * self.step)
     }
 
-    /// Returns the place in the plot between a position and the previous one.
+    /// Returns the coordinate halfway between a position and the previous position. The result is limited to the plot.
     pub(super) fn before(&self, position: u64) -> f64 {
         self.clipped(self.place(position) - self.step / 2.0)
     }
@@ -201,8 +205,8 @@ impl Grid {
         let label_height = if label.is_bare() { height::TEXT } else { height::CHIP };
         let x = rect.width / 2.0 + label.natural_width(canvas) / 2.0 + GAP;
         let y = rect.height / 2.0 + label_height / 2.0 + space::XS;
-        // Both offsets point away from the middle of the plot. The pixel that is subtracted breaks a tie: a box in the
-        // exact middle gets its label above it.
+        // Both offsets point away from the middle of the plot. One pixel is subtracted so that a box in the exact
+        // middle gets its label above it.
         let x = x.copysign(rect.centre.x - self.plot.centre.x);
         let y = y.copysign(rect.centre.y - self.plot.centre.y - 1.0);
         let offsets = if self.is_downward {

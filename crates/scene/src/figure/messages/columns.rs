@@ -4,6 +4,8 @@
 //! A *slot* is the place of one entry in a row. A *pill* is a process without a row, such as a client. A *hub* is a
 //! node that talks to all others, such as a leader. A *detour* is a path with corners between a row and a pill.
 //! Positions on a path are fractions of its length, from 0 at the sender to 1 at the receiver.
+//!
+//! A *routine* message, such as a heartbeat, is drawn less prominently and does not slow down to be read.
 
 use super::tracks::{Motion, Span};
 use crate::diagram::routing::Columns;
@@ -15,13 +17,16 @@ use crate::message::Extent;
 use crate::{Delivery, LogContent, Message, Rect, Route, Tone};
 use consistory_kernel::ProcessId;
 
-/// Messages to and from a client use two parallel lanes. This is each lane's distance from the middle, in unscaled CSS
-/// pixels.
+/// Messages to and from a client run on two parallel lines. This is the distance of each line from the middle of the
+/// client's pill, in unscaled CSS pixels.
 const LANE_OFFSET: f64 = 9.0;
 /// The part of a detour along which a label travels. It stops short of both ends, so the label stays off the boxes.
 const DETOUR_TRAVEL: Span = Span { start: 0.05, end: 0.95 };
 /// The number of parallel routes that fit into the width of a node's pill.
 const LANES_PER_PILL: f64 = 7.0;
+
+/// Stands for the last visible slot, because an index beyond the visible slots is clamped to them.
+const LAST_SLOT: u32 = u32::MAX;
 
 /// The ends of a message between a pill and a row.
 #[derive(Clone, Copy)]
@@ -51,8 +56,8 @@ impl Columns {
         }
         // This is 1 for a message that goes down, and -1 for one that goes up.
         let direction = distance.signum();
-        // The product is negative if the two ends are on opposite sides of the row. Comparing with -1 rather than 0
-        // keeps rounding errors from counting the sender's or the receiver's own row.
+        // A row is between the two ends if one end is above the row and the other end is below it. The product of the
+        // two distances is then negative. For the ends' own rows the product is about 0, so the threshold is -1.
         let is_between = |row: &Rect| (row.centre.y - from.centre.y) * (row.centre.y - to.centre.y) < -1.0;
         let passes_rows = layout.cards.iter().any(|(_, card)| is_between(card));
         let pill_link = ends.into_iter().find(|id| !self.rows.contains(id)).map(|pill| PillLink {
@@ -72,8 +77,11 @@ impl Columns {
         };
         let x = match (pill_link, &message.content) {
             (Some(link), _) => self.x_at_pill(link, direction, layout)?,
+            // A routine message between two rows follows the layout's usual route.
             (None, _) if is_routine => layout.route(flight.from, flight.to)?.at(0.0).x,
+            // A message about the log runs in the column of its index.
             (None, Some(content)) => self.middle(content) * layout.scale,
+            // Any other message runs between two columns. The two directions are a little apart.
             (None, None) => (self.between_columns(ends) - direction * LANE_OFFSET / 2.0) * layout.scale,
         };
         // The path runs from centre to centre. `edges` is the span of it that is outside both boxes.
@@ -83,9 +91,10 @@ impl Columns {
         // The message slows down in the middle of the gap beside `label_end`.
         let slow_point = if label_end == flight.from { edges.start + half_gap } else { edges.end - half_gap };
         let has_entries = message.content.as_ref().is_some_and(|content| !content.entries.is_empty());
-        let is_to_slot = message.content.as_ref().is_some_and(|content| content.extent == Extent::Index) && !is_routine;
+        let is_about_one_index = message.content.as_ref().is_some_and(|content| content.extent == Extent::Index);
+        let points_at_slot = is_about_one_index && !is_routine;
         // An arrow that is about a slot reaches into the rows, up to their slots.
-        let reach = if has_entries || is_to_slot { as_fraction(self.inset * layout.scale) } else { 0.0 };
+        let reach = if has_entries || points_at_slot { as_fraction(self.inset * layout.scale) } else { 0.0 };
         Some(Motion {
             path: Path::Curve(Route::straight(Point { x, ..from.centre }, Point { x, ..to.centre })),
             arrow: Span { start: edges.start - reach, end: edges.end + reach },
@@ -110,8 +119,8 @@ impl Columns {
                 let (_, entry_x) = self.requests.iter().find(|(client, _)| *client == link.pill)?;
                 self.detours.above(*entry_x, pill)?
             }
-            // A new request that went straight down would point at an older entry. It heads for the next free slot
-            // instead.
+            // The client is above slots that are already filled. A request that went straight down would point at an
+            // older entry, so the request heads for the next free slot instead.
             (true, false) if is_first_row && pill.centre.x < self.slots.edge(self.next_index) => {
                 self.detours.above(self.slots.middle(self.next_index), pill)?
             }
@@ -160,9 +169,8 @@ impl Columns {
         match content.extent {
             Extent::Index => None,
             Extent::Onward => {
-                // An index beyond the visible slots, such as `u32::MAX`, stands for the last one.
                 let left = self.slots.edge(content.index.min(self.slots.indices.end - 1)) + space::S;
-                let right = self.slots.edge(u32::MAX);
+                let right = self.slots.edge(LAST_SLOT);
                 let corners = [(left, self.inset), (left, self.inset / 2.0), (right, self.inset / 2.0)];
                 let bracket = Shape::rounded_polyline(&corners.map(|(x, depth)| point(x, depth)), self.inset / 2.0);
                 Some(bracket.stroked(Ink::Tone(message.tone()), line::HEAVY * layout.scale))
@@ -182,7 +190,7 @@ impl Columns {
     fn middle(&self, content: &LogContent) -> f64 {
         match content.extent {
             Extent::Index => self.slots.middle(content.index),
-            Extent::Onward => f64::midpoint(self.slots.middle(content.index), self.slots.middle(u32::MAX)),
+            Extent::Onward => f64::midpoint(self.slots.middle(content.index), self.slots.middle(LAST_SLOT)),
             Extent::Cut => self.slots.edge(content.index + 1),
         }
     }
@@ -228,13 +236,13 @@ impl Columns {
     /// Returns the x coordinate for a message that concerns no particular log index, such as a vote. Such a message
     /// runs on the edge between two columns. A node's links are spread over the edges, so that they overlap less.
     fn between_columns(&self, ends: [ProcessId; 2]) -> f64 {
-        // A link's number is the sum of its two row indices, modulo the number of rows. The links of one node thus get
-        // different numbers. Link 0 is the rightmost.
+        // Each link between two rows gets a number: the sum of the two row indices, modulo the number of rows. With
+        // three rows, the links 0-1, 0-2 and 1-2 get the numbers 1, 2 and 0. A node's links never share a number.
         let index_sum: usize = ends.iter().filter_map(|id| self.rows.iter().position(|row| row == id)).sum();
         let link = index_sum % self.rows.len();
         let inner_edges = self.slots.indices.len().saturating_sub(1).max(1);
-        // Each link gets an equal share of the edges, and takes the edge in the middle of that share. The formula is
-        // `(link + 0.5) * inner_edges / rows` in integers.
+        // The edges are divided evenly among the link numbers, starting at the right. A link takes the edge in the
+        // middle of its share. This computes `(link + 0.5) * inner_edges / rows` in integers.
         let edges_from_right = (2 * link + 1) * inner_edges / (2 * self.rows.len());
         let edge = inner_edges - edges_from_right;
         self.slots.left + as_length(edge) * self.slots.pitch

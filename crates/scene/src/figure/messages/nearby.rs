@@ -1,4 +1,5 @@
-//! Lists the places near a message in a still picture, which are the candidates for its label or its dot.
+//! Finds places for a message's label or dot in a picture that is not animated. A message is drawn as a *dot* at its
+//! current position, but the dot may be moved to avoid obstacles.
 //!
 //! A *track* is a message with its path. A position on that path is given as a *fraction* of the way, from 0 to 1.
 
@@ -13,12 +14,12 @@ const PLACES: u32 = 40;
 const DOT_OFFSET_MAX: u32 = 30;
 /// If a message will be lost, its label is at this fraction of the way to the cross that marks the loss.
 const LOST_LABEL_FRACTION: f64 = 0.45;
-/// A value for `reach` that is large enough to include every position on a route.
+/// A search distance that includes every position on a route. The distance is a fraction of the route.
 const WHOLE_ROUTE: f64 = 1.0;
 /// The least gap between a dot and an obstacle.
 const DOT_GAP: f64 = 0.5;
 
-/// Converts the fractions of [`nearby_fractions`] to points on the track's arrow.
+/// Returns the points on a track's arrow at which its label may be placed. See [`nearby_fractions`] for their order.
 pub(super) fn nearby(track: &Track, time: Time, reach: f64) -> impl Iterator<Item = Point> + use<> {
     let path = track.motion.path;
     nearby_fractions(track, time, reach).map(move |fraction| path.at(fraction))

@@ -61,7 +61,7 @@ pub(super) fn of(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> impl
     tokens.map(move |token| if is_held { with_held_outline(token, tone) } else { token })
 }
 
-/// Returns a pill with only the tick or cross of a response, for use when another label already names its kind.
+/// Returns a small pill that shows only a response's outcome: ✓ or ✗. Returns `None` for a message without an outcome.
 pub(super) fn outcome(message: &Message, tone: Tone, cx: &MessageContext<'_>) -> Option<Token> {
     (message.flight.sign != Sign::None).then(|| pill(message, "", tone, cx))
 }
@@ -140,7 +140,8 @@ fn entries_token(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> T
     let cell = |(position, entry): (usize, &&Entry)| {
         let is_committed =
             entry.is_committed || cx.diagram.routing.committed.iter().any(|other| entry.is_copy_of(other));
-        (*entry).clone().committed(is_committed).item("token", rect(position), slots.label, cx.translate)
+        let entry = (*entry).clone().committed(is_committed);
+        entry.item("token", rect(position), slots.label, cx.translate)
     };
     let mut items: Vec<Item> = shown.iter().enumerate().map(cell).collect();
     let text = items.iter().flat_map(|item| &item.texts).map(|line| line.text.as_str()).collect::<Vec<_>>().join(", ");
@@ -155,7 +156,7 @@ fn entries_token(entries: &[Entry], slots: &Slots, cx: &MessageContext<'_>) -> T
     Token { is_aligned, ..token(text, items, cx) }
 }
 
-/// Adds the dashed outline of a message that is held.
+/// Adds a dashed outline, which shows that the message is held in place until it is released.
 fn with_held_outline(mut token: Token, tone: Tone) -> Token {
     let unscaled_bounds = token.bounds.scaled(1.0 / token.drawing.scale);
     let mut item = Item::at("held", unscaled_bounds);

@@ -1,5 +1,7 @@
-//! Draws what surrounds the rows of logs: the indices, the brackets, the arrows of a replication chain, the *seats* (a
-//! quorum as circles that its members fill) and the *facts* (short remarks on a node's state).
+//! Draws what surrounds the rows of logs: indices, brackets, the arrows of a replication chain, seats and facts.
+//!
+//! A quorum is drawn as a row of circles, called *seats*. Each node that joins the quorum fills one seat. A *fact* is a
+//! short remark on a node's state.
 
 use super::{MEDIUM_ROW, Rows, SEATS_GAP};
 use crate::diagram::bracket;
@@ -31,8 +33,9 @@ impl Rows<'_> {
             let height = SEATS_GAP - space::L;
             let is_last = position + 1 == self.logs.logs.len();
             let top = if is_last { card.top() - height - space::M } else { card.bottom() + space::XXS };
-            // The seats may reach beyond the heading.
-            let place = Rect::from_top_left(card.left() + space::XXS, top, self.heading_width + SEATS_GAP, height);
+            // The seats may be somewhat wider than the heading.
+            let width_max = self.heading_width + SEATS_GAP;
+            let place = Rect::from_top_left(card.left() + space::XXS, top, width_max, height);
             if canvas.is_free(place) {
                 let seat_radius = space::XL;
                 let seats_width = seats.size(canvas, seat_radius, place.width).width;
@@ -71,7 +74,8 @@ impl Rows<'_> {
             // The arrow leaves one card to the left, runs along the margin, and enters the next card. Arrows that go
             // down are nearer to the cards than those that go up, so that they do not overlap.
             let direction = (to.centre.y - from.centre.y).signum();
-            // Each end is a little off its card's middle, so that a card's incoming and outgoing arrows stay apart.
+            // Each end is moved from its card's middle by a fifth of the card's height. This keeps a card's incoming
+            // and outgoing arrows apart.
             let start = Point { x: from.left() - 1.0, y: from.centre.y + direction * from.height / 5.0 };
             let end = Point { x: to.left() - space::XXS, y: to.centre.y - direction * to.height / 5.0 };
             let margin_left = from.left() - depth;
@@ -99,28 +103,33 @@ impl Rows<'_> {
 
 pub(super) fn paint_facts(canvas: &mut Canvas<'_>, log: &Log, area: Rect) {
     let font = Font::sized(if area.height >= MEDIUM_ROW { font_size::BODY } else { font_size::SMALL });
-    let shown = log.facts.iter().filter(|fact| fact.detail.is_none_or(|detail| canvas.step.keeps(detail)));
-    if let Some((fact, filled_fraction)) = shown.clone().find_map(|fact| Some((fact, fact.remaining()?))) {
+    // A fact may belong to an optional detail of the figure. A step of the walkthrough can hide such details.
+    let visible = log.facts.iter().filter(|fact| fact.detail.is_none_or(|detail| canvas.step.keeps(detail)));
+    if let Some((fact, filled_fraction)) = visible.clone().find_map(|fact| Some((fact, fact.remaining()?))) {
         return paint_countdown(canvas, log, fact, filled_fraction, area);
     }
     let line_count = if area.height >= 2.0 * height::TEXT + space::XXS { 2 } else { 1 };
-    let facts: Vec<_> = shown.take(line_count).collect();
+    let facts: Vec<_> = visible.take(line_count).collect();
     // The item's coordinates are relative to the centre of `area`.
     let mut item = Item::at("facts", area);
     for (index, fact) in facts.iter().enumerate() {
         let (text, font) = fact.fitted(canvas, font, area.width);
         let y = from_middle(index, facts.len(), font.line_height());
-        item.write(text, Point { x: space::L - area.width / 2.0, y }, font, Align::Start, fact.ink());
+        item.write(text, Point { x: text_left(area), y }, font, Align::Start, fact.ink());
     }
     canvas.add_to_face(log.id, item);
+}
+
+/// Returns the x coordinate at which a fact's text starts, relative to the centre of `area`.
+fn text_left(area: Rect) -> f64 {
+    space::L - area.width / 2.0
 }
 
 /// Draws a fact above a bar that is filled to `filled_fraction`.
 fn paint_countdown(canvas: &mut Canvas<'_>, log: &Log, fact: &Remark, filled_fraction: f64, area: Rect) {
     let mut item = Item::at("facts", area);
     let thickness = (area.height - height::LINE).clamp(space::XS, space::XL);
-    let [line, bar] =
-        area.centred().with_left(space::L - area.width / 2.0).lines([height::TEXT + space::XXS, thickness]);
+    let [line, bar] = area.centred().with_left(text_left(area)).lines([height::TEXT + space::XXS, thickness]);
     let (text, font) = fact.fitted(canvas, Font::BOLD, line.width);
     item.write_from_left(text, line, font, fact.ink());
     item.shapes.push(Shape::rounded(bar, thickness / 2.0).filled(Ink::Line));

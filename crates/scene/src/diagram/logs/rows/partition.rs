@@ -1,5 +1,7 @@
-//! Draws the sides of a partition among the rows: their areas, their titles and their *boundaries*, which are the lines
-//! after the committed entries.
+//! Draws the sides of a network partition in a diagram whose logs are rows.
+//!
+//! Each side has an area and a title. A side may also have a *boundary*: the vertical line that shows where the
+//! committed entries end.
 
 use super::{Rows, SIDE_DETOUR};
 use crate::Rect;
@@ -14,6 +16,7 @@ impl Rows<'_> {
     /// Reserves an area for each side, and a partition line between adjacent sides. The lines extend beyond the rows,
     /// so that they also cross the routes that lead around the rows.
     pub(super) fn divide(&self, canvas: &mut Canvas<'_>, area: Rect, side_boxes: &[Rect]) {
+        // Each area extends almost to the partition line, but not beyond the right edge of the view.
         let padding = (self.divider_height() / 2.0 - space::L).min(canvas.view().right() - area.right());
         let areas = side_boxes.iter().map(|side| side.expanded(padding)).collect();
         let line_span =
@@ -37,7 +40,7 @@ impl Rows<'_> {
     }
 
     /// Draws the title and the boundary of a side, and returns the box of the boundary if there is one. The boundary's
-    /// labels go into `label_line`, which is below the rows. Without that line, they follow the title.
+    /// labels go into `label_line`, which is below the rows. If `label_line` is `None`, the labels follow the title.
     pub(super) fn paint_boundary(
         &self,
         canvas: &mut Canvas<'_>,
@@ -48,10 +51,12 @@ impl Rows<'_> {
         label_line: Option<Rect>,
     ) -> Option<Rect> {
         if self.sides.is_divided() {
-            title = title.with_left(side.paint_title(canvas, self.logs, title, self.font_size()) + space::XL);
+            let title_end = side.paint_title(canvas, self.logs, title, self.font_size());
+            title = title.with_left(title_end + space::XL);
         }
         let boundaries = self.logs.shown_boundaries();
         let boundary = boundaries.iter().find(|boundary| side.logs.iter().any(|log| log.id == boundary.owner))?;
+        // The boundary's line runs from the top to the bottom of `extent`.
         let extent = match label_line {
             Some(line) => line.with_top(title.bottom() - space::M),
             None => side_area.with_top(title.top()).with_bottom(side_area.bottom() + space::S),

@@ -17,7 +17,7 @@ use std::ops::Range;
 const ROWS_MAX: usize = 9;
 /// The most events that are read. Later messages are left out.
 const EVENTS_MAX: usize = 2_000;
-/// A message can be merged into an existing row only if the row is among this many latest rows.
+/// How many of the latest rows are searched for a row into which a new message can be merged.
 const MERGE_WINDOW: usize = 3;
 /// A message is late if it takes this many times the median delay.
 const LATE_FACTOR: Time = 3;
@@ -44,7 +44,7 @@ struct Row {
 #[derive(Clone, Debug, PartialEq)]
 enum Content {
     Messages(Group),
-    /// A fault of one node, or else of the network.
+    /// A fault. `node` is `None` for a fault of the network.
     Fault {
         node: Option<ProcessId>,
         label: Text,
@@ -79,8 +79,10 @@ impl Sequence {
     ///
     /// If the rows never fit, the diagram starts at the last of these points and is cut off.
     pub fn of(step: &Step) -> Option<Self> {
-        let whole = step.whole_clip(None);
-        let (mut run, end) = whole.open().ok()?;
+        let slider_position = None;
+        let clip = step.whole_clip(slider_position);
+        // The run opens at the first event of the step.
+        let (mut run, end) = clip.open().ok()?;
         step.staging.hide_details_in(&mut run);
         let step_start = run.step();
         let outcome_start =
@@ -132,6 +134,7 @@ impl Sequence {
         delays.sort_unstable();
         // With an even number of delays, this is the lower of the two middle values.
         let median = delays.get(delays.len().saturating_sub(1) / 2);
+        // A message without any delay is never late, even if the median is 0.
         median.map_or(Time::MAX, |median| (LATE_FACTOR * median).max(1))
     }
 
@@ -146,7 +149,8 @@ impl Sequence {
 fn add_arrival(rows: &mut Vec<Row>, run: &LiveRun, record: &StepRecord) {
     let with_ended = false;
     let messages = run.messages(with_ended);
-    let Some(message) = messages.iter().find(|message| message.flight.id == MessageId(record.item)) else { return };
+    let message_id = MessageId(record.item);
+    let Some(message) = messages.iter().find(|message| message.flight.id == message_id) else { return };
     let is_lost = record.kind == StepKind::Lose || matches!(message.flight.fate, Fate::Doomed { .. });
     let arrow = Arrow { from: message.flight.from, to: message.flight.to, is_lost };
     // Routine messages, such as heartbeats, are left out, unless their delivery made the receiver record a note.
@@ -157,7 +161,8 @@ fn add_arrival(rows: &mut Vec<Row>, run: &LiveRun, record: &StepRecord) {
     for row in rows.iter_mut().rev().take(MERGE_WINDOW) {
         let row_delay = row.delay();
         let Content::Messages(group) = &mut row.content else { break };
-        // A message that took much longer than the row's first message is not merged into the row.
+        // A message that took much longer than the row's first message is not merged into the row. A row
+        // without any delay counts as 1 µs, because otherwise every message would be late.
         let is_late = row_delay.is_some_and(|row_delay| {
             let message_delay = record.time - message.flight.sent_at;
             message_delay >= LATE_FACTOR * row_delay.max(1)
@@ -187,14 +192,14 @@ fn add_arrival(rows: &mut Vec<Row>, run: &LiveRun, record: &StepRecord) {
 }
 
 impl Group {
-    /// Returns whether a message fits this group: either all are copies of one broadcast, or all are equal responses
-    /// to one receiver.
+    /// Returns whether a message fits this group. All messages of a group have the same label and sign. They are
+    /// either one broadcast, or responses from different senders to one receiver.
     fn can_include(&self, message: &Message, arrow: Arrow) -> bool {
-        let is_copy = |other: &Arrow| other.from == arrow.from && other.to != arrow.to;
-        let is_response = |other: &Arrow| other.to == arrow.to && other.from != arrow.from && !other.is_lost;
-        let is_broadcast = self.sent_at == message.flight.sent_at && self.arrows.iter().all(is_copy);
         let is_alike = self.label == message.label && self.sign == message.flight.sign;
-        let are_responses = !arrow.is_lost && self.arrows.iter().all(is_response);
+        let is_broadcast = self.sent_at == message.flight.sent_at
+            && self.arrows.iter().all(|other| other.from == arrow.from && other.to != arrow.to);
+        let are_responses = !arrow.is_lost
+            && self.arrows.iter().all(|other| other.to == arrow.to && other.from != arrow.from && !other.is_lost);
         is_alike && (is_broadcast || are_responses)
     }
 }

@@ -4,11 +4,13 @@ use crate::{Mistake, lesson, problems};
 use consistory_course::{Document, Progress};
 use consistory_session::Session;
 
-/// A lesson whose second step has a slider (line 16) for the number of nodes, and a task (line 20). The write in that
-/// step commits only with more than three nodes.
+/// A lesson whose second step has a slider and a task. The slider sets the number of nodes. The task is to commit a
+/// write after two crashes, which needs more than three nodes. The slider begins in line 16 of this text, and the task
+/// in line 20.
 ///
-/// A slider searches the script for one of its values, and varies the last match. The text has two traps. The slider
-/// must ignore the `nodes=5` in the comment, and must treat its value `07` as text that differs from `7`.
+/// A slider finds the setting to vary by searching the script: here, for the last `nodes=3`, `nodes=5` or `nodes=07`.
+/// The text tests two details of that search. The `nodes=5` in the comment must not match. Values are compared as
+/// text, so `07` differs from `7`.
 const TEXT: &str = "# Majorities
 ## Election
 ```scenario
@@ -40,8 +42,10 @@ solution slider 5
 fn a_slider_can_vary_a_statement_of_an_earlier_step() {
     let lesson = lesson(TEXT);
     let step = &lesson.steps[1];
+    // A slider's position is the index of its value. The script has `nodes=3`, which is the first value.
     assert_eq!(step.slider.as_ref().unwrap().initial, 0);
     assert!(step.text.is_empty());
+    // The position `None` leaves the slider where it starts.
     for (position, nodes) in [(None, 3), (Some(1), 5), (Some(2), 7)] {
         let clip = step.whole_clip(position);
         assert_eq!(clip.played(), step.clip.played());
@@ -59,7 +63,8 @@ fn a_slider_without_a_name_varies_the_last_word_that_equals_one_of_its_values() 
     let lesson = lesson(&TEXT.replace("nodes=[3, 5, 07]", "[0ms 80ms 100ms 00ms 2s]"));
     let slider = lesson.steps[1].slider.as_ref().unwrap();
     assert_eq!(slider.caption(slider.initial), "100 ms");
-    assert!(lesson.steps[1].whole_clip(Some(4)).played().ends_with("write x 1\nrun 2s\n"));
+    let position_of_2s = 4;
+    assert!(lesson.steps[1].whole_clip(Some(position_of_2s)).played().ends_with("write x 1\nrun 2s\n"));
 }
 
 #[test]
@@ -78,7 +83,9 @@ fn the_checker_runs_sliders_and_solutions() {
         ("c1 ok", "c1 pending", &[(20, "course.problem.task-done")]),
         ("solution slider", "answer slider", &[(23, "course.problem.task")]),
         ("*write*", "<script>", &[(21, "course.problem.html")]),
+        // The script fails with only two nodes.
         ("07]", "2]", &[(16, "course.problem.slider-value")]),
+        // None of the slider's values occurs in the script.
         ("[3,", "[4,", &[(16, "course.problem.slider-place")]),
         ("07]", "07", &[(16, "course.problem.slider")]),
         ("```task", "```slider", &[(20, "course.problem.controls")]),
@@ -97,7 +104,7 @@ fn a_link_has_the_task_without_its_solution() {
 }
 
 #[test]
-fn a_done_task_is_kept_but_earns_no_points() {
+fn a_completed_task_survives_an_export_but_earns_no_points() {
     let lesson = lesson(TEXT);
     let mut exported = Progress::default();
     exported.lessons.entry("own".to_owned()).or_default().tasks.insert(lesson.steps[1].task_key(0));

@@ -38,20 +38,22 @@ fn feedback(challenge: &Challenge, grader: &Grader, actions: &str) -> Option<Fee
 }
 
 #[test]
-fn the_first_feedback_whose_conditions_hold_is_given_in_every_form_of_the_document() {
+fn the_first_feedback_whose_conditions_hold_is_given() {
+    // The test uses the author's text, the text for students, and a text as it might be saved on Windows.
     let public = Document::without_solutions(&document());
     assert!(!public.contains("secret") && !public.contains("timeout n1"), "{public}");
     let from_windows = format!("\u{FEFF}{}", document().replace('\n', "\r\n").replace("150ms expect", "150 ms EXPECT"));
     for text in [document(), public, from_windows] {
         let challenge = challenge(&text);
         let grader = challenge.grader().unwrap();
-        let given = |actions| feedback(&challenge, &grader, actions);
-        let deposed = given("at 100ms timeout n1\nat 203ms crash n1").unwrap();
-        assert_eq!(deposed.text.as_str(), "<p>n1 <em>was</em> leader #1.</p>\n");
-        assert_eq!(deposed.event.unwrap().time, 203_000);
-        let never_led = given("at 203ms crash n1").unwrap();
+        let feedback_on = |actions| feedback(&challenge, &grader, actions);
+        let crashed_as_leader = feedback_on("at 100ms timeout n1\nat 203ms crash n1").unwrap();
+        assert_eq!(crashed_as_leader.text.as_str(), "<p>n1 <em>was</em> leader #1.</p>\n");
+        assert_eq!(crashed_as_leader.event.unwrap().time, 203_000);
+        let never_led = feedback_on("at 203ms crash n1").unwrap();
         assert_eq!((never_led.text.as_str(), never_led.event), ("<p>At the end, n1 does not lead.</p>\n", None));
-        assert_eq!([given("at 100ms timeout n1"), given("")], [None, None]);
+        // There is no feedback if n1 still leads at the end, or if the attempt has no actions.
+        assert_eq!([feedback_on("at 100ms timeout n1"), feedback_on("")], [None, None]);
     }
 }
 
@@ -62,6 +64,7 @@ fn a_flaw_in_feedback_is_reported_at_its_line() {
     let mistakes: [Mistake; 5] = [
         ("n1 *was* leader #1.", "", &[(28, "course.problem.feedback")]),
         ("expect crashed n1  # secret\nat 150ms expect leader n1", "", &[(28, "course.problem.feedback")]),
+        // With this change, the conditions also hold for the challenge's solution.
         ("crashed n1", "crashed n3", &[(28, "course.problem.feedback-solution")]),
         ("at 150ms", "at 9000s", &[(31, "course.problem.feedback-late")]),
         ("*was*", "<img>", &[(33, "course.problem.html")]),
@@ -77,18 +80,20 @@ fn a_flaw_in_feedback_is_reported_at_its_line() {
 /// A fenced code block.
 struct Block<'a> {
     content: &'a str,
-    /// The text between the opening fence of the previous block and the opening fence of this block.
+    /// The text before this block, back to the previous block with the same label.
     preceding: &'a str,
 }
 
 /// Returns the code blocks that have this label, such as `feedback`. Blocks with other labels count as ordinary text.
 fn blocks<'a>(text: &'a str, label: &str) -> Vec<Block<'a>> {
+    // The text is split at each opening fence, so every part after the first begins with the content of a block.
     let parts: Vec<&str> = text.split(&format!("```{label}\n")).collect();
-    let block = |[preceding, rest]: &[&'a str; 2]| {
-        let (content, _) = rest.split_once("```").unwrap();
-        Block { content, preceding }
-    };
-    parts.array_windows().map(block).collect()
+    let mut blocks = Vec::new();
+    for [preceding, after_fence] in parts.array_windows() {
+        let (content, _) = after_fence.split_once("```").unwrap();
+        blocks.push(Block { content, preceding });
+    }
+    blocks
 }
 
 /// Returns the feedback that the page shows for a near miss. In a design challenge, the near miss is a choice of
@@ -100,7 +105,7 @@ fn shown_feedback(challenge: &Challenge, grader: &Grader, code: &str) -> Option<
     challenge.design_feedback(grader, &choice, *seed)
 }
 
-/// Solutions must get no feedback. This test leaves them out, because the document checker covers them.
+/// This test covers only near misses. The document checker already ensures that solutions get no feedback.
 #[test]
 fn every_built_in_near_miss_gets_the_feedback_that_follows_it() {
     let mut wrong = Vec::new();
@@ -118,7 +123,8 @@ fn every_built_in_near_miss_gets_the_feedback_that_follows_it() {
             assert!(!near_misses.is_empty(), "{}: no near miss leads to “{sentence}”", entry.id);
             for Block { content: code, .. } in near_misses {
                 let actual = shown_feedback(&public, &grader, code).unwrap_or_default();
-                if !actual.as_str().replace("<code>", "`").replace("</code>", "`").contains(sentence) {
+                let actual_markdown = actual.as_str().replace("<code>", "`").replace("</code>", "`");
+                if !actual_markdown.contains(sentence) {
                     wrong.push(format!("{}: {code:?} gets {actual:?}", entry.id));
                 }
             }

@@ -16,9 +16,14 @@ use consistory_sampling as sampling;
 use consistory_session::words::Language;
 use consistory_session::{pack_text, unpack_text};
 
-/// An assignment with a lesson (item 0), a challenge (item 1) and a quiz (item 2).
+/// An assignment with a lesson, a challenge and a quiz.
 const WEEK: &str = "#/course/assignment?title=Week+5&item=lesson/raft-elections&item=challenge/elect-n3\
                     &item=quiz%3Ftopics%3Dcuts%26count%3D1";
+
+/// The indices of the items in [`WEEK`].
+const LESSON: usize = 0;
+const CHALLENGE: usize = 1;
+const QUIZ: usize = 2;
 
 /// Numbers of mistakes for [`Student::answer_lesson`].
 const NO_MISTAKES: usize = 0;
@@ -50,13 +55,13 @@ impl Student {
     }
 
     fn lesson(&self) -> Lesson {
-        lesson(&self.text_of(0))
+        lesson(&self.text_of(LESSON))
     }
 
     /// Answers every question of the lesson. The first `mistakes` answers are wrong, and the rest are right.
     fn answer_lesson(mut self, mistakes: usize) -> Self {
         let lesson = self.lesson();
-        let record = self.progress.lessons.entry(self.assignment.items[0].key()).or_default();
+        let record = self.progress.lessons.entry(self.assignment.items[LESSON].key()).or_default();
         let questions = lesson.steps.iter().filter_map(|step| Some((&step.id, step.question.as_ref()?)));
         for (number, (id, question)) in questions.enumerate() {
             let answers_correctly = number >= mistakes;
@@ -83,17 +88,19 @@ impl Student {
         self.attempt(index, &solution, Claim::Solved)
     }
 
-    /// Takes the quiz with a seed. The first part gets a wrong answer if `is_right` is false. All other answers are
-    /// right.
+    /// Takes the quiz, which has one exercise. If `is_right` is false, the student makes one mistake, in the
+    /// exercise's first part.
     fn take_quiz(mut self, seed: &str, is_right: bool) -> Self {
-        let Address::Quiz(quiz) = &self.assignment.items[2] else { panic!("no quiz") };
+        let Address::Quiz(quiz) = &self.assignment.items[QUIZ] else { panic!("no quiz") };
         let quiz = quiz.with_seed(seed);
-        let exercise = quiz.exercise(0, quiz.plan().expect("a plan")[0]).expect("an exercise");
+        let exercise_index = 0;
+        let topics = quiz.plan().expect("a plan");
+        let exercise = quiz.exercise(exercise_index, topics[exercise_index]).expect("an exercise");
         let record = self.progress.quizzes.entry(Address::Quiz(quiz).key()).or_default();
         for (number, part) in exercise.parts.iter().enumerate() {
             let answers_correctly = is_right || number > 0;
             let chosen = part.input.choices().iter().position(|choice| choice.is_correct == answers_correctly);
-            record.respond(0, &exercise, Response::Chosen(chosen.into_iter().collect()));
+            record.respond(exercise_index, &exercise, Response::Chosen(chosen.into_iter().collect()));
         }
         self
     }
@@ -123,7 +130,8 @@ fn grade_cells(link: &str, cells: &[String]) -> Vec<GradedHandIn> {
 }
 
 fn grade(student: &Student) -> Row {
-    let assignment_link = student.assignment.at(None).to_string();
+    let open_item = None;
+    let assignment_link = student.assignment.at(open_item).to_string();
     grade_cells(&assignment_link, &[student.link()]).remove(0).row
 }
 
@@ -134,9 +142,10 @@ fn results(row: &Row) -> Vec<(usize, Basis)> {
 #[test]
 fn one_link_gives_one_grade_and_says_which_parts_are_self_reported() {
     let is_quiz_right = true;
-    let student = Student::new(WEEK).answer_lesson(NO_MISTAKES).solve(1).take_quiz("s123", is_quiz_right);
+    let student = Student::new(WEEK).answer_lesson(NO_MISTAKES).solve(CHALLENGE).take_quiz("s123", is_quiz_right);
     let row = grade(&student);
     assert_eq!(results(&row), [(100, Basis::Reported), (100, Basis::Replayed), (100, Basis::Reported)]);
+    // Two thirds of the credit rest on the student's own report.
     assert!(row.is_met() && (row.reported_credit().expect("a share") - 2.0 / 3.0).abs() < 1e-9);
     let why = row.why(&english);
     assert!(
@@ -145,7 +154,7 @@ fn one_link_gives_one_grade_and_says_which_parts_are_self_reported() {
     );
 
     // A gradebook has the mean of the items, even without the option for partial credit.
-    let row = grade(&Student::new(WEEK).solve(1));
+    let row = grade(&Student::new(WEEK).solve(CHALLENGE));
     assert_eq!(results(&row), [(0, Basis::Missing), (100, Basis::Replayed), (0, Basis::Missing)]);
     let gradebook = Export::new(Platform::Moodle).write(&[row], &english).expect("a gradebook");
     assert!(gradebook.csv.contains("s0@example.org,,33.33,"), "{}", gradebook.csv);
@@ -164,23 +173,23 @@ fn a_stored_hand_in_of_version_1_keeps_its_grade() {
 
 #[test]
 fn a_claimed_score_earns_nothing_in_a_challenge() {
-    let mut student = Student::new(WEEK).attempt(1, "at 1ms crash n3\n", Claim::Solved);
+    let mut student = Student::new(WEEK).attempt(CHALLENGE, "at 1ms crash n3\n", Claim::Solved);
     // The student's record also claims full marks: 1 point of 1.
-    student.record.improve(1, completed(1, 1));
-    assert_eq!(results(&grade(&student))[1], (0, Basis::Replayed));
-    let forbidden = grade(&Student::new(WEEK).attempt(1, "at 1ms mutant small-quorum\n", Claim::Solved));
-    assert!(forbidden.items[1].percent == 0 && !forbidden.items[1].remarks.is_empty());
+    student.record.improve(CHALLENGE, completed(1, 1));
+    assert_eq!(results(&grade(&student))[CHALLENGE], (0, Basis::Replayed));
+    let forbidden = grade(&Student::new(WEEK).attempt(CHALLENGE, "at 1ms mutant small-quorum\n", Claim::Solved));
+    assert!(forbidden.items[CHALLENGE].percent == 0 && !forbidden.items[CHALLENGE].remarks.is_empty());
 }
 
 #[test]
 fn the_solution_is_handed_in_although_the_student_has_gone_on_trying() {
-    let mut student = Student::new(WEEK).solve(1).attempt(1, "", Claim::Unsolved);
-    assert_eq!(results(&grade(&student))[1], (100, Basis::Replayed));
+    let mut student = Student::new(WEEK).solve(CHALLENGE).attempt(CHALLENGE, "", Claim::Unsolved);
+    assert_eq!(results(&grade(&student))[CHALLENGE], (100, Basis::Replayed));
     // The solution also survives when the progress is exported, and imported on a device that has another attempt.
     let exported = Progress::from_json(student.progress.to_json().as_bytes()).expect("valid progress");
-    student.progress = Student::new(WEEK).attempt(1, "at 1ms crash n3\n", Claim::Unsolved).progress;
+    student.progress = Student::new(WEEK).attempt(CHALLENGE, "at 1ms crash n3\n", Claim::Unsolved).progress;
     student.progress.merge(exported);
-    assert_eq!(results(&grade(&student))[1], (100, Basis::Replayed));
+    assert_eq!(results(&grade(&student))[CHALLENGE], (100, Basis::Replayed));
 }
 
 #[test]
@@ -197,15 +206,15 @@ fn the_rules_decide_which_answers_count() {
     let retaken = |link: &str| {
         let mut student = Student::new(link).answer_lesson(ALL_WRONG);
         student.progress.lessons.values_mut().for_each(consistory_course::LessonRecord::clear_answers);
-        student.record.improve(0, completed(1, 1));
-        grade(&student.answer_lesson(NO_MISTAKES)).items[0].percent
+        student.record.improve(LESSON, completed(1, 1));
+        grade(&student.answer_lesson(NO_MISTAKES)).items[LESSON].percent
     };
     assert_eq!([retaken(WEEK), retaken(&format!("{WEEK}&rule=first-answers"))], [100, 0]);
 
     // An earlier score of 1 in 2 still counts, although all the current answers are wrong.
     let mut student = Student::new(WEEK).answer_lesson(ALL_WRONG);
-    student.record.improve(0, completed(1, 2));
-    assert_eq!(grade(&student).items[0].percent, 50);
+    student.record.improve(LESSON, completed(1, 2));
+    assert_eq!(grade(&student).items[LESSON].percent, 50);
 }
 
 #[test]
@@ -213,6 +222,7 @@ fn a_document_on_another_site_is_graded_if_its_text_is_given() {
     let mut student = Student::new("#/course/assignment?item=challenge/elect-n3");
     let text = student.text_of(0);
     student.assignment.items = vec![Address::Document(Origin::Url("https://example.org/a.md".to_owned()), None)];
+    // The student reports 1 point of 2. A grader that cannot download the document must trust that report.
     student.record.improve(0, completed(1, 2));
     let student = student.attempt(0, &solution(&challenge(&text)), Claim::Solved);
     assert_eq!(results(&grade(&student)), [(50, Basis::Reported)]);
@@ -234,8 +244,8 @@ fn the_most_common_wrong_answers_come_first() {
     let answers = common_wrong_answers(&grade_cells(WEEK, &links));
     let counts: Vec<_> =
         answers.iter().map(|answer| (answer.item, answer.count, answer.asked, answer.is_example)).collect();
-    // `WrongAnswer` numbers the items from 1. The quiz's answer is only an example, since each seed gives a different
-    // exercise.
+    // Each tuple has the item's number (from 1), how many students gave the wrong answer, how many were asked, and
+    // whether the answer is only an example. The quiz's answer is an example, since each seed gives another exercise.
     let first_lesson_question = (1, 3, 4, false);
     let quiz = (3, 2, 4, true);
     let second_lesson_question = (1, 1, 4, false);
@@ -249,7 +259,7 @@ fn the_most_common_wrong_answers_come_first() {
 
 #[test]
 fn a_link_is_found_in_prose_html_wrapped_lines_redirects_and_files() {
-    let link = Student::new(WEEK).solve(1).link();
+    let link = Student::new(WEEK).solve(CHALLENGE).link();
     let (start, end) = link.split_at(70);
     let escaped: String = form_urlencoded::byte_serialize(link.as_bytes()).collect();
     let cells = [
@@ -259,7 +269,7 @@ fn a_link_is_found_in_prose_html_wrapped_lines_redirects_and_files() {
         format!("https://mail.example/?url={escaped}&data=1"),
     ];
     for graded in grade_cells(WEEK, &cells) {
-        assert_eq!(graded.row.items.get(1).map(|item| item.percent), Some(100), "{}", graded.row.why(&english));
+        assert_eq!(graded.row.items.get(CHALLENGE).map(|item| item.percent), Some(100), "{}", graded.row.why(&english));
     }
     let utf16: Vec<u8> = format!("\u{FEFF}{link}\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let files = [("s01.txt", format!("{link}\n").into_bytes()), ("s02.txt", utf16)]
@@ -278,18 +288,19 @@ fn a_link_is_found_in_prose_html_wrapped_lines_redirects_and_files() {
 
 #[test]
 fn an_invalid_hand_in_gets_a_reason_and_no_grade() {
-    let link = Student::new(WEEK).solve(1).link();
+    let link = Student::new(WEEK).solve(CHALLENGE).link();
     let (start, packed) = link.split_once("text=").expect("a packed text");
     let bytes_max = 1 << 20;
     let json = unpack_text(packed, bytes_max, Progress::too_large).expect("a text");
     let edited = |from: &str, to: &str| format!("{start}text={}", pack_text(&json.replace(from, to)));
     let cases = [
-        (Student::new(&format!("{WEEK}&rule=no-hints")).solve(1).link(), "whose items or rules differ"),
-        // This removes the first item.
+        (Student::new(&format!("{WEEK}&rule=no-hints")).solve(CHALLENGE).link(), "whose items or rules differ"),
+        // The first item's JSON is `{}`. This edit removes that item.
         (edited("[{},", "["), "whose items or rules differ"),
         (format!("{link} {}", Student::new(WEEK).answer_lesson(NO_MISTAKES).link()), "several different hand-ins"),
         ("https://example.org/#/p/raft".to_owned(), "no hand-in for the whole assignment"),
         (link[..link.len() - 20].to_owned(), "damaged"),
+        // This edit makes `items` a number instead of a list.
         (edited("\"items\":", "\"items\":1,\"other\":"), "damaged"),
         (edited("\"version\":1", "\"version\":2"), "a later version"),
     ];

@@ -1,4 +1,7 @@
-//! The rules of an assignment, and the first answers on which they rely.
+//! Tests of the rules of an assignment.
+//!
+//! A learner can retake a lesson or a quiz. Some rules count only the first answer to each question, so first answers
+//! must survive retakes.
 //!
 //! A host page is a learning platform that embeds the assignment. It stores a state string between visits.
 
@@ -12,7 +15,7 @@ const LESSON_ITEM: usize = 0;
 /// The index of the quiz among the items of [`LINK`].
 const QUIZ_ITEM: usize = 2;
 
-/// Returns a quiz's responses, from the option that was chosen in each part of each exercise.
+/// Builds a quiz's responses. Each exercise is given as a list with the chosen option for each of its parts.
 fn quiz_responses(exercises: &[&[u64]]) -> Vec<Vec<Vec<u64>>> {
     exercises.iter().map(|parts| parts.iter().map(|option| vec![*option]).collect()).collect()
 }
@@ -28,8 +31,10 @@ fn next_visit(page: &Address, state: &str) -> Progress {
 
 #[test]
 fn each_rule_is_kept_in_the_address_and_changes_the_key_of_the_assignment() {
+    // The key identifies the assignment in stored progress. `at(None)` is its address with no item open.
     assert_eq!(assignment(LINK).at(None).key(), "fb232879f67b6766");
     let mut keys = BTreeSet::from([assignment(LINK).at(None).key()]);
+    // The case of a rule's id does not matter.
     for (rule, id) in Rule::ALL.iter().zip(["first-answers", "new-exercises", "No-Hints"]) {
         let address = assignment(&format!("{LINK}&rule={id}")).handed_out().at(None);
         assert_eq!(assignment(&address.to_string()).rules, BTreeSet::from([*rule]));
@@ -40,7 +45,7 @@ fn each_rule_is_kept_in_the_address_and_changes_the_key_of_the_assignment() {
 
 #[test]
 fn new_exercises_do_not_change_how_lessons_count() {
-    // For each rule: whether first answers count in the lesson, and in the quiz.
+    // For each rule: whether first answers count in the lesson, and in the quiz. The empty text sets no rule.
     for (rule, in_lesson, in_quiz) in
         [("", false, false), ("first-answers", true, true), ("new-exercises", false, true)]
     {
@@ -63,7 +68,8 @@ fn a_lesson_keeps_its_first_answers_through_retakes_and_visits() {
         progress = next_visit(page, &host_state::of_page(&progress, page));
     }
     let record = &progress.lessons[&page.key()];
-    assert!(record.answers.is_empty() && record.first_answers().answers.into_values().eq([2, 1]), "{record:?}");
+    let first_answers: Vec<_> = record.first_answers().answers.into_values().collect();
+    assert!(record.answers.is_empty() && first_answers == [2, 1], "{record:?}");
 }
 
 #[test]
@@ -84,7 +90,7 @@ fn a_state_that_arrives_late_fills_in_missing_answers_and_supplies_the_first_ans
     // The learner has already answered in this visit when the state of an earlier visit arrives.
     let mut progress = visit([("a", 0), ("c", 3)], quiz_responses(&[&[7, 8]]));
     let earlier = visit([("a", 1), ("b", 2)], quiz_responses(&[&[5], &[6]]));
-    let state = host_state::of_assignment(&earlier, &assigned, &AssignmentRecord::default(), 0);
+    let state = host_state::of_assignment(&earlier, &assigned, &AssignmentRecord::default(), LESSON_ITEM);
     host_state::restore(&mut progress, None, &state);
     let chosen = |record: &LessonRecord| record.answers.values().copied().collect::<Vec<_>>();
     // The lists are the options chosen in the steps `a`, `b` and `c`. Both visits have answered step `a`: this visit's
@@ -120,8 +126,8 @@ fn a_completed_item_keeps_its_grade_if_first_answers_count() {
 
 #[test]
 fn each_retake_has_new_exercises_and_is_resumed() {
-    // `&seed=ann` gives the seed to the whole assignment. Its percent-encoded form becomes part of the last item, so it
-    // gives the seed to the quiz alone. `at=3` opens the quiz.
+    // The seed is given in two ways. `&seed=ann` is a parameter of the whole assignment. `%26seed%3Dann` continues the
+    // percent-encoded address of the quiz, so it is a parameter of the quiz alone. `at=3` opens the quiz.
     for seed in ["&seed=ann", "%26seed%3Dann"] {
         let assigned = assignment(&format!("{LINK}{seed}&rule=new-exercises&at=3"));
         let Address::Quiz(item) = &assigned.items[QUIZ_ITEM] else { panic!("no quiz") };
@@ -134,6 +140,7 @@ fn each_retake_has_new_exercises_and_is_resumed() {
             progress.quizzes.entry(page.key()).or_default().responses = quiz_responses(&[&[1]]);
             progress =
                 next_visit(&assigned.at(None), &host_state::of_assignment(&progress, &assigned, &record, QUIZ_ITEM));
+            // The next visit restores only the current attempt, together with the assignment's record and the seed.
             assert!(progress.quizzes.keys().eq([&page.key()]), "{progress:?}");
             assert_eq!(progress.assignments[&assigned.at(None).key()], record);
             assert_eq!(host_state::entered_seed(&progress, item, record.retakes(QUIZ_ITEM)).as_deref(), Some("ann"));

@@ -30,17 +30,20 @@ impl Arrow {
 }
 
 impl Picture {
-    /// Returns the index of the nearest target in the arrow's direction from the target with the index `from`.
+    /// Moves from the target `from` to the nearest target in the arrow's direction. Targets are given by their indices.
     pub fn neighbour(&self, from: usize, arrow: Arrow) -> Option<usize> {
         // Distances are measured between bottom left corners, because vertical bars are aligned at the bottom, and
         // horizontal bars on the left.
-        let anchor = |Target { corners: [(left, _), (_, bottom)], .. }: &Target| (*left, *bottom);
+        let anchor = |target: &Target| {
+            let [(left, _top), (_right, bottom)] = target.corners;
+            (left, bottom)
+        };
         let (x, y) = anchor(self.targets.get(from)?);
         let right = i32::from(arrow.right);
         let down = i32::from(arrow.down);
         let distances = self.targets.iter().map(anchor).enumerate().filter_map(|(index, (other_x, other_y))| {
             // Split the offset into a part in the arrow's direction and a sideways part. For the left arrow, `right` is
-            // -1 and `down` is 0, so `ahead` is `x - other_x`.
+            // -1 and `down` is 0, so `ahead` is `x - other_x`, and `sideways` is the vertical offset.
             let ahead = (other_x - x) * right + (other_y - y) * down;
             let sideways = (other_x - x) * down + (other_y - y) * right;
             (ahead > 0).then_some((ahead + SIDEWAYS_WEIGHT * sideways.abs(), index))
@@ -50,8 +53,8 @@ impl Picture {
 }
 
 impl Table {
-    /// Returns the row and column of the next cell with a run in a direction. Moving up or down may also change the
-    /// column.
+    /// Moves in the arrow's direction to the nearest cell that opens a run, and returns that cell's row and column.
+    /// Moving up or down may also change the column.
     pub fn neighbour(&self, [row, column]: [usize; 2], arrow: Arrow) -> Option<[usize; 2]> {
         let is_ahead = |[other_row, other_column]: &[usize; 2]| {
             let fits_vertically = match arrow.down {

@@ -23,11 +23,12 @@ impl Sweep {
         let mut opened = open_unscripted(&self.run, &point.overrides, pick.run.seed)?;
         let run = &mut opened.session;
         let value = point.samples.value_of(pick);
-        let occurrence = self.indicator.and_then(|indicator| occurrence(run, indicator, &self.metric.name));
-        let opens_at = occurrence.as_ref().map_or(Moment::after(0), Ending::just_before);
-        let ending = match occurrence {
+        let counted_event = self.indicator.and_then(|indicator| find_counted_event(run, indicator, &self.metric.name));
+        let start_of_run = Moment::after(0);
+        let opens_at = counted_event.as_ref().map_or(start_of_run, Ending::just_before);
+        let ending = match counted_event {
             Some(ending) => ending,
-            // The indicator's value is 0: the event that it counts never happens in this run.
+            // The indicator has a value although its event never happens, so the value is 0.
             None if self.is_indicator() && value.is_some() => Ending::at_end(run).and(Text::key("lab.why.absent")),
             None => measurement(run, &self.metric, pick.position),
         };
@@ -55,7 +56,7 @@ impl Sweep {
             Reason::Percentile(0) => text("lab.why.min"),
             Reason::Percentile(50) => text("lab.why.median"),
             Reason::Percentile(100) => text("lab.why.max"),
-            Reason::Percentile(percent) => text("lab.why.percentile").with("percent", plain(percent)),
+            Reason::Percentile(rank) => text("lab.why.percentile").with("percent", plain(rank)),
             Reason::Bin => text("lab.why.bin"),
             Reason::Example | Reason::Measure(_) => text("lab.why.example"),
         };
@@ -78,8 +79,9 @@ pub(crate) fn measurement(run: &mut LiveRun, metric: &Choice, position: u32) -> 
     };
     let has_value_after = |step| values_of_metric(measure_after(run.timeline(), step)).contains(&value);
     let step = first_step(run.timeline().tip().steps(), has_value_after);
-    // In two cases no event determines the value, and the end of the run is described instead. The value may already
-    // hold at time 0. Or the value may keep changing as time passes after the last step, so that `step` is `None`.
+    // The end of the run is described if no event determines the value. That happens in two cases:
+    // - The value already holds at time 0.
+    // - The value still changes as time passes after the last step. `step` is then `None`.
     let ending = match step {
         Some(step) if run.timeline().record(step).is_some_and(|record| record.time > 0) => Ending::at_step(run, step),
         Some(_) | None => Ending::at_end(run),
@@ -87,8 +89,8 @@ pub(crate) fn measurement(run: &mut LiveRun, metric: &Choice, position: u32) -> 
     ending.and(text_about_metric("lab.named", metric).with("value", plain(rounded(value))))
 }
 
-/// Describes the step at which the event that an indicator counts happens. Returns `None` if the event never happens.
-fn occurrence(run: &mut LiveRun, indicator: Indicator<'_>, name: &Text) -> Option<Ending> {
+/// Finds the event that makes an indicator 1, and describes its step. Returns `None` if the event never happens.
+fn find_counted_event(run: &mut LiveRun, indicator: Indicator<'_>, name: &Text) -> Option<Ending> {
     let Indicator::Reached(id) = indicator else {
         // The other indicators count violations.
         seek_last_step(run);

@@ -28,39 +28,42 @@ const TESTED: [&str; 11] = [
     "swim-failed-probes",
 ];
 
+/// The greatest error of a published value that is rounded to two decimal places.
+const ROUNDING_ERROR: f64 = 0.005;
+
 /// A row of a publication, under test.
 struct Case {
     publication: &'static Publication,
-    /// The index of the row.
-    point: u32,
+    row_index: u32,
     row: PublishedRow,
 }
 
 impl Case {
     fn all(id: &str) -> impl Iterator<Item = Self> {
         let publication = PUBLICATIONS.iter().find(|publication| publication.id == id).expect(id);
-        (0..).zip(publication.rows()).map(move |(point, row)| Self { publication, point, row })
+        (0..).zip(publication.rows()).map(move |(row_index, row)| Self { publication, row_index, row })
     }
 
     fn named(id: &str, name: &str) -> Self {
         Self::all(id).find(|case| case.row.name == name).expect(name)
     }
 
-    /// Runs the first seeds as the page does, and returns the measured value of each column.
+    /// Runs the row with this number of seeds, as the page would. Returns the measured value of each column.
     fn measure(&self, seeds: u32) -> Vec<f64> {
         let id = self.publication.id;
         let mut experiment = plan(&self.publication.address());
         let runs_per_seed = experiment.planned() / self.publication.seeds;
         for index in 0..runs_per_seed * seeds {
             let run = experiment.run(index);
-            if run.point == self.point {
+            if run.point == self.row_index {
                 // `execute` returns `None` only while a search shrinks a run, which these experiments never do.
                 let outcome = experiment.execute(run).expect(id).expect("nothing is shrunk");
                 experiment.add(run, outcome).expect("a small result");
             }
         }
-        let report = report(experiment.as_mut(), "");
-        // The report would have sentences if a run had halted or had no value.
+        let chart = "";
+        let report = report(experiment.as_mut(), chart);
+        // The report's sentences warn about runs that halted or had no value, so there must be no sentences.
         assert_eq!(report.sentences, [""; 0], "{id}: every run ends and has a value");
 
         // The table rounds to four digits, and the CSV does not.
@@ -71,7 +74,7 @@ impl Case {
         let of_row = records.filter(|record| record[row_name_column] == self.row.name);
         let values: Vec<f64> = of_row.map(|record| record[measured_column].parse().expect(id)).collect();
         // After the row's name, the table has a published and a measured cell for each value.
-        let value_cells = &report.tables[0].rows[self.point as usize][1..];
+        let value_cells = &report.tables[0].rows[self.row_index as usize][1..];
         for (pair, value) in value_cells.chunks(2).zip(&values) {
             let measured = &pair[1];
             let rounding_error = 0.000_5 * value;
@@ -114,8 +117,8 @@ fn standard_error(percent: f64, runs: u32) -> f64 {
     (percent * (100.0 - percent) / f64::from(runs)).sqrt()
 }
 
-/// Returns the factor by which a standard error grows when only a sample of `runs` is executed. The factor is 1
-/// if all runs are executed.
+/// Returns the factor by which a standard error grows because `sampling` executes fewer runs than requested. The
+/// factor is 1 if all runs are executed.
 fn sampling_factor(runs: u32) -> f64 {
     (f64::from(runs) / f64::from(sampling::count(runs))).sqrt()
 }
@@ -168,7 +171,8 @@ fn first_elections_split_as_often_as_the_closed_form_says() {
         let case = Case::named("raft-split-votes", &format!("{down} · {latency_ms}ms"));
         // There are 5 servers, and the range of election timeouts is 150 ms wide.
         let exact = 100.0 * split_vote_probability(5 - down, 5, latency_ms / 150.0);
-        case.assert_near(case.row.values[0], exact, 0.005);
+        case.assert_near(case.row.values[0], exact, ROUNDING_ERROR);
+        // The measurement may be off by three standard errors.
         case.assert_near(case.measure(runs)[0], exact, 3.0 * standard_error(exact, runs));
     }
 }
@@ -176,8 +180,8 @@ fn first_elections_split_as_often_as_the_closed_form_says() {
 #[test]
 fn reads_are_as_fresh_as_published() {
     const RUNS: u32 = 20_000;
-    // Yammer needs a wider tolerance. The paper prints rounded latency parameters, which give 88.7% fresh reads instead
-    // of the published 89.3%.
+    // The tolerances are in percentage points. Yammer needs a wider tolerance: the paper prints rounded latency
+    // parameters, which give 88.7% fresh reads instead of the published 89.3%.
     for (name, tolerance) in [("LinkedIn", 0.3), ("Yammer", 0.8), ("exp", 0.4)] {
         let case = Case::named("fresh-reads", name);
         case.assert_near(case.measure(sampling::count(RUNS))[0], case.row.values[0], tolerance * sampling_factor(RUNS));
@@ -205,8 +209,9 @@ fn reads_are_as_far_behind_as_the_closed_form_says() {
         assert!(reads.iter().all(|behind| behind.fract() == 0.0 && (0.0..=6.0).contains(behind)), "of six writes");
         for (k, published) in (1..).zip(case.row.values) {
             let exact = 100.0 * missed.powi(k);
-            let measured = 100.0 * mean(reads.iter().map(|behind| f64::from(*behind >= f64::from(k))));
-            case.assert_near(*published, exact, 0.005);
+            let share_k_behind = mean(reads.iter().map(|behind| if *behind >= f64::from(k) { 1.0 } else { 0.0 }));
+            let measured = 100.0 * share_k_behind;
+            case.assert_near(*published, exact, ROUNDING_ERROR);
             case.assert_near(measured, exact, 3.5 * standard_error(exact, runs));
         }
     }
@@ -233,6 +238,7 @@ fn rumours_spread_as_published() {
     Case::named("rumour-pull", "1").check(16, &[0.15, 0.05, 0.06]);
 }
 
+/// In a ring of N nodes, a lookup takes about log2(N) / 2 hops.
 #[test]
 fn chord_takes_half_a_hop_for_each_bit() {
     for case in Case::all("chord-hops") {
@@ -256,6 +262,7 @@ fn a_chord_ring_that_builds_itself_takes_as_few_hops_as_a_stable_one() {
 #[test]
 fn chord_lookups_succeed_when_half_the_nodes_have_failed() {
     for down in sampling::of(["500", "200", "0"]) {
+        // The number of hops may be off by 4%, but the number of missed lookups must be exact.
         Case::named("chord-failures", down).check(1, &[0.04, 0.0]);
     }
 }
@@ -263,8 +270,7 @@ fn chord_lookups_succeed_when_half_the_nodes_have_failed() {
 /// Returns a job's mean time in the supermarket model, in which each job joins the shortest of d random queues. The
 /// unit is the mean service time.
 ///
-/// With d = `choices` and λ = `utilisation`, the result is 1 + λ^d + λ^(d + d²) + …. Each term is the previous term
-/// times λ, raised to the power d.
+/// With d = `choices` and λ = `utilisation`, the result is 1 + λ^d + λ^(d + d²) + …. A term t is followed by (t · λ)^d.
 fn supermarket_time(choices: i32, utilisation: f64) -> f64 {
     let terms = std::iter::successors(Some(1.0), |term: &f64| Some((term * utilisation).powi(choices)));
     terms.take_while(|term| *term > f64::EPSILON).sum()
@@ -277,12 +283,12 @@ fn the_supermarket_has_its_published_times() {
     for (choices, percent, seconds) in sampling::of([(2, 50, 2), (1, 50, 3), (1, 70, 8), (2, 70, 2), (2, 90, 8)]) {
         let case = Case::named("power-of-d-choices", &format!("{choices} · {percent}%"));
         let exact = supermarket_time(choices, f64::from(percent) / 100.0);
-        case.assert_near(case.row.values[0], exact, 0.005);
+        case.assert_near(case.row.values[0], exact, ROUNDING_ERROR);
         let seed = 1;
         // This metric gives each job's time in thousandths of the mean service time.
         let times = case.values(&until(seconds), seed, "service_times_permille");
         case.assert_near(mean(times.into_iter()) / 1e3, exact, 0.04 * exact);
-        // The mean service time is 10 ms.
+        // The metric `theory_ms` is a prediction, so the run can end at once. The mean service time is 10 ms.
         case.assert_near(case.value(&until(0), seed, "theory_ms") / 10.0, exact, 0.001 * exact);
     }
 }
@@ -297,7 +303,10 @@ fn swim_detection_time_is_as_published() {
 /// Returns the percentage of probes that fail if 20% of messages are lost. A probe fails if the direct ping (two
 /// messages) fails, and the indirect ping (four messages) through each helper fails too.
 fn failed_probes_percent(helpers: i32, share_of_helpers_up: f64) -> f64 {
-    100.0 * (1.0 - 0.8_f64.powi(2)) * (1.0 - share_of_helpers_up * 0.8_f64.powi(4)).powi(helpers)
+    let message_arrives = 0.8_f64;
+    let direct_ping_fails = 1.0 - message_arrives.powi(2);
+    let indirect_ping_fails = 1.0 - share_of_helpers_up * message_arrives.powi(4);
+    100.0 * direct_ping_fails * indirect_ping_fails.powi(helpers)
 }
 
 #[test]

@@ -7,7 +7,7 @@ use consistory_protocols::descriptors::outbox::SPEC;
 use consistory_sampling as sampling;
 use consistory_session::{open_scenario, scenario::parameters};
 
-/// The bounds of the table's columns.
+/// The table has one column for each of these limits on the search.
 const COLUMNS: [Bounds; 4] = [
     Bounds { operations: 2, crashes: 0, timeouts: 0, messages: 12 },
     Bounds { operations: 2, crashes: 1, timeouts: 0, messages: 12 },
@@ -21,12 +21,16 @@ fn shortest_failure(strategy: &str, bounds: Bounds) -> String {
     let mut setup = SPEC.defaults();
     parameters::set(&mut setup, "strategy", strategy).expect(strategy);
     let states_max = 2_000_000;
-    let result = explore_protocol(setup, bounds, states_max, &mut |_progress| true);
+    let mut should_continue = |_progress| true;
+    let result = explore_protocol(setup, bounds, states_max, &mut should_continue);
     let Some(text) = result.scenario else {
         assert!(result.explored.complete, "{strategy}: {:?}", result.explored);
-        // Finding no failure means little if the bounds are too tight. So if they allow a timeout, the search must
-        // reach every reachability property, such as a duplicate of a published event.
-        assert!(bounds.timeouts == 0 || result.explored.unreached.is_empty(), "the bounds must allow a duplicate");
+        // Finding no failure means little if the bounds are too tight for anything to go wrong. The protocol lists
+        // situations that should be reachable, such as an event that is published twice. A search with a timeout must
+        // reach all of those situations.
+        if bounds.timeouts > 0 {
+            assert!(result.explored.unreached.is_empty(), "the bounds must allow a duplicate");
+        }
         return "–".to_owned();
     };
     assert_eq!(open_scenario(&text).expect(&text).unmet, [], "{text}");
@@ -43,6 +47,6 @@ fn the_article_lists_the_shortest_failure_of_every_strategy() {
         let cells = COLUMNS.map(|bounds| shortest_failure(strategy.name, bounds));
         format!("| `{}` | {} |", strategy.name, cells.join(" | "))
     });
-    let missing: Vec<_> = rows.filter(|row| !articles.iter().all(|article| article.contains(row))).collect();
+    let missing: Vec<_> = rows.filter(|row| articles.iter().any(|article| !article.contains(row))).collect();
     assert!(missing.is_empty(), "the articles lack:\n{}", missing.join("\n"));
 }

@@ -6,7 +6,7 @@ use crate::links::program_links;
 use crate::spreadsheet::{Evidence, Row};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How the titles of a teacher's comments begin, in lower case.
+/// A column holds the teacher's comments if its title, in lower case, starts with one of these words.
 const FEEDBACK: [&str; 3] = ["feedback", "反馈", "评语"];
 
 /// Words in the titles of columns with students' remarks.
@@ -26,7 +26,7 @@ enum Content {
     Question,
 }
 
-/// The links of a list, by column.
+/// How many links each column of a spreadsheet has.
 pub(crate) struct LinkCounts {
     /// The strongest evidence of a link in any cell. Cells with weaker evidence are not counted.
     pub(crate) evidence: Option<Evidence>,
@@ -53,18 +53,22 @@ impl LinkCounts {
     /// Returns the column to grade. Visible columns are preferred, and then those whose [`Content`] is most like
     /// answers.
     pub(crate) fn choose(&self, header: Option<&Row>, rows: &[Row], hidden: &BTreeSet<usize>) -> Option<usize> {
+        // A lower rank is better.
         let rank = |column: &usize| (hidden.contains(column), self.content(header, rows, *column));
-        let best = self.counts.keys().map(rank).min()?;
-        let candidates: Vec<_> = self.counts.iter().filter(|(column, _)| rank(column) == best).collect();
-        // A column of comments may have a few links too. To rule it out, a candidate must have more than half of the
-        // highest link count. The leftmost such candidate wins.
-        let highest_count = candidates.iter().map(|(_, count)| **count).max()?;
-        candidates.into_iter().find(|(_, count)| **count * 2 > highest_count).map(|(column, _)| *column)
+        let best_rank = self.counts.keys().map(rank).min()?;
+        let candidates: Vec<_> = self.counts.iter().filter(|(column, _)| rank(column) == best_rank).collect();
+        // The leftmost candidate wins, unless it has few links and so may be a column of comments. If the fullest
+        // candidate has 20 links, for example, then the winner needs more than 10.
+        let highest_count = candidates.iter().map(|&(_, &count)| count).max()?;
+        let (column, _) = candidates.into_iter().find(|&(_, &count)| count * 2 > highest_count)?;
+        Some(*column)
     }
 
     fn content(&self, header: Option<&Row>, rows: &[Row], column: usize) -> Content {
+        // A link has no spaces, so a cell with a space has words besides its link.
         let has_prose = |row: &Row| row.cells.get(column).is_some_and(|cell| cell.contains(' '));
-        if rows.iter().all(|row| row.cells.get(column) == rows[0].cells.get(column)) {
+        let is_same_in_all_rows = rows.iter().all(|row| row.cells.get(column) == rows[0].cells.get(column));
+        if is_same_in_all_rows {
             return if has_prose(&rows[0]) { Content::Question } else { Content::SameLink };
         }
         let title = header.and_then(|header| header.cells.get(column)).unwrap_or_default().to_lowercase();
@@ -86,7 +90,7 @@ pub(crate) fn accept_programs(rows: &mut [Row]) {
     }
 }
 
-/// Returns the columns of teacher's comments that contain links. A comment may link to a model answer, for example.
+/// Returns the columns that hold the teacher's comments and contain links, such as a link to a model answer.
 pub(crate) fn feedback(header: &Row, rows: &[Row]) -> Vec<usize> {
     let linked: BTreeSet<usize> = rows.iter().flat_map(|row| &row.links).map(|(column, _)| *column).collect();
     let is_feedback = |title: &str| FEEDBACK.iter().any(|start| title.to_lowercase().starts_with(start));

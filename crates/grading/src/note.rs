@@ -4,7 +4,7 @@ use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{count, nested, plain};
 
 /// A list in a message shows at most this many items, and only counts the remaining items.
-const NAMED_MAX: usize = 8;
+const LISTED_MAX: usize = 8;
 
 /// A message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,11 +56,11 @@ impl From<Text> for Note {
     }
 }
 
-/// Lists the first [`NAMED_MAX`] items, followed by the number of remaining ones.
+/// Lists the first [`LISTED_MAX`] items, followed by the number of remaining ones.
 pub(crate) fn enumerate(items: impl ExactSizeIterator<Item = Text>) -> Arg {
-    let others = items.len().saturating_sub(NAMED_MAX);
-    let pair = |one, other| Text::key("grading.pair").with("one", nested(one)).with("other", nested(other));
-    let listed = nested(items.take(NAMED_MAX).reduce(pair).unwrap_or_else(|| Text::plain("")));
+    let others = items.len().saturating_sub(LISTED_MAX);
+    let join = |one, other| Text::key("grading.pair").with("one", nested(one)).with("other", nested(other));
+    let listed = nested(items.take(LISTED_MAX).reduce(join).unwrap_or_else(|| Text::plain("")));
     if others == 0 {
         return listed;
     }

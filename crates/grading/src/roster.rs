@@ -1,7 +1,7 @@
 //! Decides which submissions belong to one student.
 //!
 //! A [`Row`] is one graded submission. An identifier is a field such as an email address or a student id, but not a
-//! name.
+//! name. A list is an uploaded table with one submission in each line.
 
 use crate::cells::{comparable, numbers};
 use crate::note::{Note, enumerate};
@@ -17,16 +17,18 @@ const VALUE_CHARS_MAX: usize = 80;
 /// The most characters of a column's title that a note quotes.
 const TITLE_CHARS_MAX: usize = 60;
 
-/// A list of rows, grouped by student.
+/// The rows of a class, grouped by student.
 ///
 /// Rows belong to one student if they share an identifier and do not contradict each other. Rows are ambiguous in
 /// these cases:
 ///
 /// - They share only a name.
 /// - They agree in one field, such as the student id, but differ in another, such as the email address.
-/// - They differ in a column of unknown meaning. This is tolerated if the user has chosen what identifies a student. It
-///   is also tolerated if every row identifies its student reliably, for example by both name and email address.
-/// - They come from different lists, and share only a short id.
+/// - They differ in a column whose meaning is unknown.
+/// - They come from different lists, and share only a short id, such as `7`.
+///
+/// The last two cases do not apply if every row identifies its student reliably. That is so if the user has chosen the
+/// identifying field, or if the rows have both a name and an email address, for example.
 #[derive(Debug)]
 pub struct Roster<'a> {
     rows: &'a [Row],
@@ -56,7 +58,7 @@ struct Difference {
 /// Why the rows of a group may belong to several students.
 #[derive(Debug)]
 enum Doubt {
-    /// The rows have both of these values for one field.
+    /// Two rows disagree about one field. These are their values.
     Contradiction([String; 2]),
     /// One of the rows has a name but no identifier.
     OnlyName,
@@ -78,6 +80,7 @@ impl<'a> Roster<'a> {
                 roster.group_of[index] = Some(group);
                 roster.groups[group].add(index, student);
             } else if student.key().is_some() {
+                // The student is not anonymous, so the row starts a new group.
                 roster.group_of[index] = Some(roster.groups.len());
                 roster.groups.push(Group {
                     student: student.clone(),
@@ -103,6 +106,7 @@ impl<'a> Roster<'a> {
     /// If it is unclear which student the row at `index` belongs to, returns a note that says why.
     pub fn ambiguity(&self, index: usize) -> Option<Note> {
         let group = self.group(index)?;
+        // The student's fields may have been read from the wrong place in the upload. That doubt is reported first.
         if let Some(doubt) = &self.rows[index].submission.student.doubt {
             return Some(doubt.clone());
         }
@@ -141,8 +145,10 @@ impl<'a> Roster<'a> {
         })
     }
 
-    /// Returns an author number for each row, for the detection of copies. Rows of a group get the same number, unless
-    /// there are signs that the group has several students. A shared name alone is not such a sign.
+    /// Returns an author number for each row, for the detection of copies.
+    ///
+    /// The rows of a group count as one author, even if they are linked only by a name. If the group has any other
+    /// [`Doubt`], each of its rows counts as a separate author.
     pub(crate) fn authors(&self) -> Vec<usize> {
         let author = |index| {
             let Some(group) = self.group(index) else { return index };
@@ -196,9 +202,8 @@ impl Group {
         if submissions.iter().all(|submission| submission.student.is_chosen || submission.student.is_certain()) {
             return;
         }
-        let is_short_id = |label: String| label.len() <= SHORT_ID_MAX && numbers(&label).next().is_some();
         let spans_lists = || submissions.iter().any(|submission| !submission.shares_list_with(submissions[0]));
-        let has_short_id = || submissions.iter().any(|submission| is_short_id(submission.student.label()));
+        let has_short_id = || submissions.iter().any(|submission| is_short_id(&submission.student.label()));
         if !self.differences.is_empty() {
             self.doubt.get_or_insert(Doubt::Differences);
         } else if spans_lists() && has_short_id() {
@@ -220,15 +225,20 @@ impl Group {
     }
 }
 
+/// Returns whether a student's label is short and contains a number, as `7` and `s12` do.
+fn is_short_id(label: &str) -> bool {
+    label.len() <= SHORT_ID_MAX && numbers(label).next().is_some()
+}
+
 /// Returns the first pair of different values in each column. Empty cells are ignored.
 fn differences(submissions: &[&Submission]) -> Vec<Difference> {
     let mut first_by_title = HashMap::new();
-    let mut reported = HashSet::new();
+    let mut reported_titles = HashSet::new();
     let mut differences = Vec::new();
     for (title, cell) in submissions.iter().flat_map(|submission| submission.details()) {
         let value = comparable(cell);
         let (first_cell, first_value) = first_by_title.entry(title).or_insert_with(|| (cell, value.clone()));
-        if *first_value != value && reported.insert(title) {
+        if *first_value != value && reported_titles.insert(title) {
             let values = [*first_cell, cell].map(|value| format!("{value:.VALUE_CHARS_MAX$}"));
             differences.push(Difference { title: format!("{title:.TITLE_CHARS_MAX$}"), values });
         }
@@ -242,18 +252,20 @@ fn differences(submissions: &[&Submission]) -> Vec<Difference> {
 /// learning platform would have to match that student's grade by name.
 fn first_connected(students: &[&Student]) -> Vec<usize> {
     let unidentified = students.iter().filter(|student| !student.has_identifier());
-    let bare_names: HashSet<String> = unidentified.filter_map(|student| student.comparable(Field::Name)).collect();
+    let names_without_id: HashSet<String> =
+        unidentified.filter_map(|student| student.comparable(Field::Name)).collect();
     // A union-find forest in which the root of each set is its lowest index.
     let mut parents: Vec<usize> = (0..students.len()).collect();
     let mut first_with = HashMap::new();
     for (index, student) in students.iter().enumerate() {
         for field in Field::IDENTIFIERS.into_iter().chain([Field::Name]) {
             let Some(value) = student.comparable(field) else { continue };
-            if field != Field::Name || bare_names.contains(&value) {
+            if field != Field::Name || names_without_id.contains(&value) {
                 let first_with_value = *first_with.entry((field, value)).or_insert(index);
-                let earlier = root(&mut parents, first_with_value);
-                let current = root(&mut parents, index);
-                parents[earlier.max(current)] = earlier.min(current);
+                // Unite the two sets, by attaching the higher root to the lower root.
+                let other_root = root(&mut parents, first_with_value);
+                let own_root = root(&mut parents, index);
+                parents[other_root.max(own_root)] = other_root.min(own_root);
             }
         }
     }

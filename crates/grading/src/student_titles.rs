@@ -11,7 +11,7 @@ pub(crate) const TITLES: [(Field, &[&str]); 5] = [
     (Field::Number, &["id number", "student id", "student number", "sis user id", "sis_id", "学号"]),
     (Field::Name, &["full name", "student name", "name", "student", "姓名", "全名"]),
 ];
-/// The titles of the two parts of a name, in the order in which they are written. In Chinese, the surname comes first.
+/// The titles of a name's first part, and the titles of its second part. A Chinese name starts with the surname (姓).
 pub(crate) const NAME_PARTS: [&[&str]; 2] =
     [&["first name", "given name", "姓"], &["last name", "surname", "family name", "名"]];
 /// The title of a column that may number the students, or only the rows.
@@ -29,7 +29,7 @@ pub(crate) fn is_student_title(title: &str) -> bool {
     TITLES.iter().map(|(_, titles)| titles).chain(&NAME_PARTS).any(|titles| titles.contains(&title))
 }
 
-/// Returns whether the header of a list has a known title, or the title [`ID`].
+/// Returns whether a sheet's header has a known title, or the title [`ID`].
 pub(crate) fn has_student_titles(sheet: &Sheet) -> bool {
     sheet
         .header
@@ -44,8 +44,8 @@ pub(crate) fn subject(title: &str) -> String {
     let title = title.to_lowercase();
     // In a question, the subject starts after a prefix such as "your". If there are several prefixes, the last counts.
     // The subject ends at the next punctuation mark, or at 是 ("is").
-    let start = SUBJECT_PREFIXES.iter().filter_map(|prefix| Some(title.find(prefix)? + prefix.len())).max();
-    let asked = match start {
+    let prefix_ends = SUBJECT_PREFIXES.iter().filter_map(|prefix| Some(title.find(prefix)? + prefix.len()));
+    let asked = match prefix_ends.max() {
         Some(start) => title[start..].split(['?', '？', ':', '：', '(', '（', '是']).next().unwrap_or_default(),
         None => without_instruction(&title),
     };

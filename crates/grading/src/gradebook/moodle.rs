@@ -1,4 +1,5 @@
-//! The formats of Moodle's `grade/import/csv` and `mod/assign/feedback/offline`.
+//! Writes grades for Moodle's two importers: the general import of grades, and the import of an assignment's worksheet.
+//! In Moodle's source, they are `grade/import/csv` and `mod/assign/feedback/offline`.
 //!
 //! A worksheet is the CSV file that Moodle offers for grading an assignment offline. Moodle's importer silently skips
 //! a grade that is above the maximum or not in the scale. If a worksheet has a column of comments, the import
@@ -22,6 +23,8 @@ const COMMENTS: &str = "Feedback comments";
 /// The prefix of each line that the grader adds to a comment. A later export replaces the lines with this prefix, and
 /// keeps the lines that the teacher wrote.
 const FEEDBACK_MARK: &str = "[Consistory]";
+/// The most characters of a student's label that a warning quotes.
+const LABEL_CHARS_MAX: usize = 80;
 
 /// A column by which Moodle finds students.
 #[derive(Clone, Copy)]
@@ -30,17 +33,17 @@ pub(super) struct Identifier {
     title: &'static str,
 }
 
-/// Returns the identifier that most rows have. A tie goes to the most reliable one, which is the last in the list
-/// below.
+/// Chooses the identifier that is filled in for the most rows.
 pub(super) fn identifier(rows: &[Row]) -> Identifier {
+    // The list goes from the least to the most reliable identifier, because `max_by_key` prefers the last in a tie.
     let all = [
         Identifier { field: Field::Login, title: "Username" },
         Identifier { field: Field::Number, title: "ID number" },
         Identifier { field: Field::Email, title: "Email address" },
         Identifier { field: Field::Participant, title: "Identifier" },
     ];
-    let filled = |field| rows.iter().filter(|row| !row.submission.student.field(field).is_empty()).count();
-    all.into_iter().max_by_key(|identifier| filled(identifier.field)).unwrap_or(all[0])
+    let filled_count = |field| rows.iter().filter(|row| !row.submission.student.field(field).is_empty()).count();
+    all.into_iter().max_by_key(|identifier| filled_count(identifier.field)).unwrap_or(all[0])
 }
 
 /// Returns whether the grades of these rows go to Moodle as an assignment's grading worksheet.
@@ -97,12 +100,12 @@ pub(super) fn worksheet(
     }
     // Importing a column of comments overwrites the comments in Moodle. The column is therefore written only if the
     // user wants to replace the comments, or if every existing comment is known and can be copied.
-    let has_comments = export.replaces_comments || entries.iter().all(|entry| cell(entry, COMMENTS).is_some());
-    if !has_comments {
+    let writes_comments = export.replaces_comments || entries.iter().all(|entry| cell(entry, COMMENTS).is_some());
+    if !writes_comments {
         warnings.push(Note::new(Text::key("grading.gradebook.no-comments"), Remedy::ReplaceComments));
     }
     let mut header = line(&["Identifier", "Full name", GRADE, MODIFIED]);
-    if has_comments {
+    if writes_comments {
         header.push(COMMENTS.to_owned());
     }
     let mut lines = vec![header];
@@ -113,13 +116,12 @@ pub(super) fn worksheet(
         if let Some(old) = cell(entry, GRADE).and_then(number).map(|old| old.to_string())
             && old != grade
         {
-            // The student's label is cut to 80 characters.
-            changes.push(Text::plain(format!("{:.80} ({old} → {grade})", student.label())));
+            changes.push(Text::plain(format!("{:.LABEL_CHARS_MAX$} ({old} → {grade})", student.label())));
         }
         // Moodle writes `-` for a grade that has never been modified.
         let modified = cell(entry, MODIFIED).filter(|time| *time != "-").unwrap_or_default();
         let mut cells = line(&[&format!("Participant {}", student.participant), &student.name, &grade, modified]);
-        if has_comments {
+        if writes_comments {
             let existing = if export.replaces_comments { None } else { cell(entry, COMMENTS) };
             cells.push(comment(existing.unwrap_or_default(), &feedback(entry, render)));
         }
@@ -151,7 +153,8 @@ fn feedback(entry: &Entry<'_>, render: Render<'_>) -> String {
 
 /// Returns the teacher's part of a comment, followed by the feedback.
 fn comment(existing: &str, feedback: &str) -> String {
-    // In each line, everything from the mark onward is earlier feedback, and is dropped.
+    // In each line, everything from the mark onward is earlier feedback, and is dropped. A line that starts with the
+    // mark is dropped entirely.
     let teacher_lines = existing.lines().filter_map(|line| match line.split_once(FEEDBACK_MARK) {
         Some(("", _)) => None,
         Some((before_mark, _)) => Some(before_mark.trim_end().to_owned()),
@@ -161,8 +164,8 @@ fn comment(existing: &str, feedback: &str) -> String {
     without_formulas(&teacher_lines.chain(feedback_lines).collect::<Vec<_>>().join("\n"))
 }
 
-/// Replaces the characters that would start a spreadsheet formula with HTML character references. Other cells are
-/// protected with an apostrophe, but that would become part of the comment.
+/// Keeps a spreadsheet from reading feedback as a formula, by writing a sign such as `=` as an HTML character
+/// reference. The usual protection is a leading apostrophe, but Moodle would import the apostrophe into the comment.
 fn without_formulas(html: &str) -> String {
     let mut safe = String::new();
     for mut part in html.split_inclusive(CELL_BREAKS) {

@@ -27,7 +27,7 @@ use std::time::Duration;
 /// The real time allowed for the test of one program. A correct solution needs far less, even in a browser.
 const TIME_PER_PROGRAM: Duration = Duration::from_mins(5);
 
-/// Turns source code into a script that has a JavaScript engine to run on.
+/// Loads source code into a JavaScript engine, and returns the runnable script.
 pub type Load<'a> = &'a dyn Fn(&str) -> Result<Script, SessionError>;
 
 /// A program that was graded.
@@ -65,12 +65,12 @@ impl<'a> Grading<'a> {
             Ok(parts) => parts,
             Err(problem) => return Some(Row::new(self.submission, Err(problem.clone()))),
         };
-        for assessment in parts.iter_mut().flat_map(|part| &mut part.assessment) {
+        for assessment in parts.iter_mut().filter_map(|part| part.assessment.as_mut()) {
             if !assessment.advance(is_due) {
                 return None;
             }
         }
-        let is_undecided = parts.iter().flat_map(|part| &part.assessment).any(Assessment::is_undecided);
+        let is_undecided = parts.iter().filter_map(|part| part.assessment.as_ref()).any(Assessment::is_undecided);
         let outcome = if is_undecided { Err(undecided(parts)) } else { Ok(outcome(parts)) };
         Some(Row {
             is_reached: outcome.as_ref().ok().map(Outcome::is_met),
@@ -80,8 +80,10 @@ impl<'a> Grading<'a> {
         })
     }
 
-    /// Returns the real time after which the caller should give up and use [`Self::out_of_time`]. The engine limits
-    /// each event of a program, but a test has many thousands of events.
+    /// Returns the real time after which the caller should give up and use [`Self::out_of_time`].
+    ///
+    /// The JavaScript engine only limits the work that a program does for a single event. A test has many thousands of
+    /// events, so it needs this overall limit too.
     pub fn time_allowed(&self) -> Duration {
         let Ok(parts) = &self.parts else { return Duration::ZERO };
         let handed_in = parts.iter().filter(|part| part.assessment.is_some());
@@ -133,8 +135,9 @@ fn outcome(parts: &[Part]) -> Outcome {
     let mut outcome = Outcome::default();
     for part in parts {
         let Part { challenge, assessment } = part;
-        let passed = assessment.as_ref().map_or(0, Assessment::stages_passed);
-        let goal = |stage| GoalResult { expected: format!("{} stage {stage}", challenge.id), is_met: stage <= passed };
+        let stages_passed = assessment.as_ref().map_or(0, Assessment::stages_passed);
+        let goal =
+            |stage| GoalResult { expected: format!("{} stage {stage}", challenge.id), is_met: stage <= stages_passed };
         let credit = assessment.as_ref().map_or_else(|| Credit::none(challenge), Assessment::credit);
         outcome.goals.extend((1..=credit.stages).map(goal));
         outcome.earned += credit.earned;

@@ -57,18 +57,19 @@ pub(crate) fn xlsx_parts(tabs: &[Tab]) -> Vec<(String, String)> {
         let site = "<Relationships><Relationship Id='site' Target='https://c.example/'/></Relationships>";
         parts.push((format!("xl/worksheets/_rels/{index}.xml.rels"), site.to_owned()));
     }
+    // In Excel, the ids of custom number formats start at 164.
     let styles = "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='000000'/></numFmts>
         <cellStyleXfs><xf/></cellStyleXfs><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/></cellXfs></styleSheet>";
     // To exercise the reader, `link` is split in two, and followed by an escaped line break and a phonetic guide.
     let strings = "<x:sst><x:si><x:t>id</x:t></x:si>
         <x:si><x:r><x:t>li</x:t></x:r><x:r><x:t>nk_x000D_</x:t></x:r><x:rPh><x:t>x</x:t></x:rPh></x:si></x:sst>";
-    let shared = [
+    let workbook_parts = [
         ("xl/workbook.xml", format!("<workbook><sheets>{sheets}</sheets></workbook>")),
         ("xl/_rels/workbook.xml.rels", format!("<Relationships>{targets}</Relationships>")),
         ("xl/styles.xml", styles.to_owned()),
         ("xl/sharedStrings.xml", strings.to_owned()),
     ];
-    parts.extend(shared.map(|(path, xml)| (path.to_owned(), xml)));
+    parts.extend(workbook_parts.map(|(path, xml)| (path.to_owned(), xml)));
     parts
 }
 
@@ -82,19 +83,21 @@ pub(crate) fn xlsx_rows(text: &str) -> String {
     let cell = |cell: &str| {
         if cell.starts_with('<') { cell.to_owned() } else { format!("<c t='inlineStr'><is><t>{cell}</t></is></c>") }
     };
-    let rows: Vec<String> = text.lines().map(|row| row.split(',').map(cell).collect()).collect();
+    let row = |line: &str| line.split(',').map(cell).collect::<String>();
+    let rows: Vec<String> = text.lines().map(row).collect();
     format!("<sheetData><row>{}</row></sheetData>", rows.join("</row><row>"))
 }
 
 /// Returns an `OpenDocument` workbook. The XML of a sheet may use abbreviations: `ROW` and `CELL` for the
 /// elements, `DOWN` for the attribute that repeats a row, and `RIGHT` for the attribute that repeats a cell.
 pub(crate) fn ods(tabs: &[Tab]) -> Vec<u8> {
-    // A sheet is hidden through its style. Below, each sheet gets the style named `true` or `false`, from `is_hidden`.
-    // Only the style `true` is defined, and it hides the sheet.
+    // `OpenDocument` hides a sheet through the sheet's style. This defines such a style, with the name "true".
     let mut xml =
         "<style:style style:name='true'><style:table-properties table:display='false'/></style:style>".to_owned();
     for Tab { name, is_hidden, xml: rows } in tabs {
-        write!(xml, "<table:table table:name='{name}' table:style-name='{is_hidden}'>{rows}</table:table>").unwrap();
+        // The style "false" is not defined, so it leaves the sheet visible.
+        let style_name = if *is_hidden { "true" } else { "false" };
+        write!(xml, "<table:table table:name='{name}' table:style-name='{style_name}'>{rows}</table:table>").unwrap();
     }
     let abbreviations = [
         ("ROW", "table:table-row"),
@@ -109,7 +112,8 @@ pub(crate) fn ods(tabs: &[Tab]) -> Vec<u8> {
 /// Returns the XML of an `OpenDocument` sheet. `text` has the same form as for [`xlsx_rows`].
 pub(crate) fn ods_rows(text: &str) -> String {
     let cell = |cell: &str| if cell.starts_with('<') { cell.to_owned() } else { format!("<CELL>{cell}</CELL>") };
-    let rows: Vec<String> = text.lines().map(|row| row.split(',').map(cell).collect()).collect();
+    let row = |line: &str| line.split(',').map(cell).collect::<String>();
+    let rows: Vec<String> = text.lines().map(row).collect();
     format!("<ROW>{}</ROW>", rows.join("</ROW><ROW>"))
 }
 

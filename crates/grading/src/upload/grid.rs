@@ -2,6 +2,8 @@
 //!
 //! A share link is a link to a run or a program of the simulator. [`is_certain`] says whether a text clearly contains
 //! a share link.
+//!
+//! Memory and work are charged to a [`Budget`], so that a small file cannot expand without limit.
 
 use super::budget::Budget;
 use crate::links::{fragments, is_certain};
@@ -109,15 +111,19 @@ impl Grid {
             return Ok(());
         }
         if is_certain(shown) {
+            // The cell's text has a share link too. To compare it with the target, search the text alone, and then
+            // the text together with the target. Without the `<p>`, the target could be taken for the continuation of
+            // a link that was wrapped onto a second line.
             let shown_links = fragments(shown);
-            // The HTML tag separates the two texts, so that they are not read as one link that was wrapped.
             let all_links = fragments(&format!("{shown}<p>{url}"));
             if all_links == shown_links {
+                // The target adds nothing to the text.
                 return Ok(());
             }
             let is_another_link = all_links.len() > shown_links.len();
             let has_ellipsis = shown.contains('…') || shown.contains("...");
             if is_another_link && !has_ellipsis {
+                // The cell shows one link but opens a different link.
                 self.mark(at, Flaw::Mismatch);
             } else if shown_links.len() == 1
                 && let Some(line) = self.lines.get_mut(&at.row)
@@ -176,14 +182,14 @@ impl Grid {
             budget.add_items(covered.len())?;
             for at in covered.into_iter().map(|row| Position { row, ..first }) {
                 // A cell under the merged cell may still hold an old, invisible value. Discard that value.
-                if let Some(hidden) = self.lines.get_mut(&at.row).and_then(|line| line.cells.get_mut(at.column)) {
-                    hidden.clear();
+                if let Some(old_value) = self.lines.get_mut(&at.row).and_then(|line| line.cells.get_mut(at.column)) {
+                    old_value.clear();
                 }
                 self.add(at, &text, budget)?;
             }
         }
-        let rows = self.lines.into_iter().map(|(row, Line { cells, flaws, is_hidden })| {
-            let mut row = Row::new(row.saturating_add(1), cells.into(), COLUMNS_MAX);
+        let rows = self.lines.into_iter().map(|(index, Line { cells, flaws, is_hidden })| {
+            let mut row = Row::new(index.saturating_add(1), cells.into(), COLUMNS_MAX);
             row.flaws = flaws;
             row.is_hidden = is_hidden;
             row
@@ -208,10 +214,10 @@ impl Target {
     pub(super) fn of_formula(formula: &str) -> Option<Self> {
         const CALL: &str = "HYPERLINK(";
         let start = formula.to_ascii_uppercase().find(CALL)?;
-        // The call must be the whole formula, since a condition around it might choose another link. `OpenDocument`
-        // starts a formula with `of:=`.
-        let is_whole = formula[..start].trim().trim_start_matches("of:").trim_start_matches('=').is_empty();
-        let url = if is_whole { joined_strings(&formula[start + CALL.len()..]) } else { None };
+        // The target is known only if the formula starts with the call. In `=IF(…, HYPERLINK(…), …)`, it depends on a
+        // condition. `OpenDocument` writes `of:=` instead of `=`.
+        let starts_with_call = formula[..start].trim().trim_start_matches("of:").trim_start_matches('=').is_empty();
+        let url = if starts_with_call { joined_strings(&formula[start + CALL.len()..]) } else { None };
         Some(url.map_or(Self::Computed, Self::Url))
     }
 }

@@ -6,8 +6,8 @@ use crate::student::{Field, Student};
 const FIELDS: [(&str, Field); 4] =
     [("{id}", Field::Number), ("{name}", Field::Name), ("{email}", Field::Email), ("{login}", Field::Login)];
 
-/// A pattern is split into parts at its slashes. The first part matches the first component of a path, and so on. A
-/// pattern without slashes matches the file's name instead, in whatever folder the file is.
+/// A parsed pattern, split into parts at its slashes. The first part matches the first component of a path, and so on.
+/// A pattern without slashes matches the file's name instead, in whatever folder the file is.
 pub(super) struct Pattern<'a> {
     parts: Vec<Part<'a>>,
 }
@@ -28,7 +28,7 @@ impl<'a> Pattern<'a> {
     /// Returns `None` if the pattern has no field, repeats a field, or has two wildcards with no text between them.
     pub(super) fn parse(text: &'a str) -> Option<Self> {
         let counts = FIELDS.map(|(name, _)| text.matches(name).count());
-        let has_field = counts.contains(&1);
+        let has_field = counts.iter().any(|count| *count > 0);
         let repeats_field = counts.iter().any(|count| *count > 1);
         if !has_field || repeats_field {
             return None;
@@ -41,22 +41,24 @@ impl<'a> Pattern<'a> {
     pub(super) fn student(&self, path: &str) -> Option<Student> {
         let mut student = Student::default();
         let matched_path = if self.parts.len() == 1 { file_name(path) } else { path };
-        let mut names = matched_path.split('/').peekable();
+        let mut components = matched_path.split('/').peekable();
         for part in &self.parts {
-            let name = names.next()?;
-            // An empty part, such as the one after a final slash, matches any name.
+            let component = components.next()?;
+            // An empty part, such as the one after a final slash, matches any component.
             if part.prefix.is_empty() && part.wildcards.is_empty() {
                 continue;
             }
-            // The last name is that of the file, which may match with or without its extension.
-            let stem = if names.peek().is_none() { without_extension(name) } else { name };
-            for (field, value) in part.capture(stem).or_else(|| part.capture(name))? {
+            // The last component is the file's name, which may match with or without its extension.
+            let stem = if components.peek().is_none() { without_extension(component) } else { component };
+            for (field, value) in part.capture(stem).or_else(|| part.capture(component))? {
                 value.trim().clone_into(student.field_mut(field));
             }
         }
-        // If the pattern captures just one field, that field counts as the user's choice of what identifies a student.
-        student.is_chosen = FIELDS.iter().filter(|(_, field)| !student.field(*field).is_empty()).count() == 1;
-        student.key().is_some().then_some(student)
+        // With a pattern such as `{name}_*`, the user has said that this single field identifies a student.
+        let captured_count = FIELDS.iter().filter(|(_, field)| !student.field(*field).is_empty()).count();
+        student.is_chosen = captured_count == 1;
+        let is_anonymous = student.key().is_none();
+        if is_anonymous { None } else { Some(student) }
     }
 }
 
@@ -73,7 +75,8 @@ impl<'a> Part<'a> {
                 (Some(field), &rest[name.len()..])
             };
             let (suffix, next) = split_before_wildcard(after);
-            if suffix.is_empty() && !next.is_empty() {
+            let is_followed_by_wildcard = suffix.is_empty() && !next.is_empty();
+            if is_followed_by_wildcard {
                 return None;
             }
             wildcards.push(Wildcard { field, suffix });

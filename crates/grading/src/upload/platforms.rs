@@ -12,8 +12,12 @@ use std::collections::{BTreeMap, HashMap};
 /// The length of the time in a Blackboard file's name: `2026-10-05-10-15-00`.
 const TIME_LENGTH: usize = 19;
 
-/// The name of a file from Canvas, which is `NAME[_LATE]_USER_`, followed by `text.html`, `link.html`, or an
-/// attachment's id and name. See `lib/content_zipper.rb` in the source of Canvas.
+/// The name of a file from Canvas, in one of these forms (see `lib/content_zipper.rb` in the source of Canvas):
+///
+/// - `NAME_USER_text.html` or `NAME_USER_link.html`, for a page that Canvas has generated.
+/// - `NAME_USER_ATTACHMENT_FILENAME`, for an uploaded file.
+///
+/// A late submission has `_LATE` after `NAME`.
 struct CanvasName<'a> {
     /// The whole name of the file or folder.
     whole: &'a str,
@@ -38,9 +42,10 @@ pub(super) fn is_exported(path: &str) -> bool {
     moodle_key(path).is_some()
 }
 
-/// Returns the name and the login in a Blackboard receipt, the text file that accompanies each attempt. It begins with
-/// `Name: NAME (LOGIN)` and at least three more fields. The labels are translated and cannot be checked, so other texts
-/// may match too.
+/// Returns the name and the login in a Blackboard receipt, the text file that accompanies each attempt.
+///
+/// A receipt begins with `Name: NAME (LOGIN)` and at least three more fields. Blackboard translates labels such as
+/// `Name`, so this function checks only the shape of the lines. Other texts may therefore match too.
 pub(super) fn receipt(text: &str) -> Option<(&str, &str)> {
     let mut lines = text.lines();
     let (name, login) = field_value(lines.next()?)?.strip_suffix(')')?.rsplit_once('(')?;
@@ -63,7 +68,7 @@ fn named_by(platform: &str) -> Student {
     Student { origin: Some(Note::new(origin, Remedy::StudentPattern)), ..Student::default() }
 }
 
-/// Removes the entries whose paths have a key, and returns them by key.
+/// Applies `key` to each entry's path. Removes the entries for which it returns a key, and groups them by that key.
 fn take_by<'a>(
     entries: &mut Vec<&'a Entry<'a>>,
     key: impl Fn(&'a str) -> Option<&'a str>,
@@ -91,8 +96,8 @@ fn take_moodle<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
     groups.collect()
 }
 
-/// Returns the prefix `ASSIGNMENT_LOGIN_attempt_TIME` of a file's or folder's name. The word `attempt` may be
-/// translated, so only the time is recognised.
+/// Returns `ASSIGNMENT_LOGIN_attempt_TIME` from the start of a file's or folder's name. The word `attempt` may
+/// be translated, so only the time is recognised.
 fn blackboard_key(path: &str) -> Option<&str> {
     // A time has six numbers, from the year to the second.
     let is_time = |time: &str| time.split('-').filter(|part| is_number(part)).count() == 6;
@@ -107,7 +112,7 @@ fn blackboard_key(path: &str) -> Option<&str> {
 /// Takes the files of each attempt that has a receipt, or the English word `attempt` in its name.
 fn take_blackboard<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
     let attempts = take_by(entries, blackboard_key);
-    // Returns `ASSIGNMENT_LOGIN`, if the key has the English word `attempt`.
+    // An attempt's prefix is `ASSIGNMENT_LOGIN`. It can be found only if the key has the English word `attempt`.
     let assignment_and_login = |key: &'a str| key[..key.len() - TIME_LENGTH].strip_suffix("_attempt_");
     let all_prefixes: Vec<&str> = attempts.keys().filter_map(|key| assignment_and_login(key)).collect();
     let mut groups = Vec::new();
@@ -135,11 +140,11 @@ fn take_blackboard<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
 /// Both parts may contain underscores. The assignment is therefore recognised as the beginning that the prefixes of all
 /// attempts share. For `Task_2_ann` and `Task_2_bob`, the logins are `ann` and `bob`.
 fn without_assignment<'a>(prefix: &'a str, sorted_prefixes: &[&str]) -> &'a str {
-    // In a sorted list, it is enough to compare the first text with the last.
+    // The list is sorted, so any beginning that its first and last texts share is shared by all of its texts.
     let first = sorted_prefixes.first().copied().unwrap_or_default();
     let last = sorted_prefixes.last().copied().unwrap_or_default();
-    let shared = first.bytes().zip(last.bytes()).take_while(|(one, other)| one == other).count();
-    let separator = prefix.bytes().take(shared).rposition(|byte| byte == b'_');
+    let shared_length = first.bytes().zip(last.bytes()).take_while(|(one, other)| one == other).count();
+    let separator = prefix.bytes().take(shared_length).rposition(|byte| byte == b'_');
     separator.map_or(prefix, |separator| &prefix[separator + 1..])
 }
 
@@ -162,22 +167,31 @@ fn take_canvas<'a>(entries: &mut Vec<&'a Entry<'a>>) -> Vec<Group<'a>> {
 
 /// Returns whether the numbers in the names are really Canvas ids. They could also be dates, or the numbers of tasks.
 fn are_from_canvas(names: &[CanvasName<'_>]) -> bool {
-    let mut students = HashMap::new();
-    let mut attachments = HashMap::new();
+    let mut student_by_user_id = HashMap::new();
+    let mut file_by_attachment_id = HashMap::new();
     // Each user id must go with one student's name, and each attachment id with one file.
-    let is_consistent = names.iter().all(|name| {
-        let first_student = *students.entry(name.user).or_insert(name.student);
-        let first_file = name.attachment.map(|id| *attachments.entry(id).or_insert(name.whole));
-        first_student == name.student && first_file.is_none_or(|file| file == name.whole)
-    });
-    is_consistent && !names.iter().all(CanvasName::may_be_date)
+    for name in names {
+        let first_student = *student_by_user_id.entry(name.user).or_insert(name.student);
+        if first_student != name.student {
+            return false;
+        }
+        if let Some(id) = name.attachment {
+            let first_file = *file_by_attachment_id.entry(id).or_insert(name.whole);
+            if first_file != name.whole {
+                return false;
+            }
+        }
+    }
+    !names.iter().all(CanvasName::may_be_date)
 }
 
 impl<'a> CanvasName<'a> {
+    /// Looks for a Canvas name among the components of a path, and reads the first match.
     fn of(path: &'a str) -> Option<Self> {
-        let mut components = path.split('/');
-        components
-            .find_map(|whole| whole.match_indices('_').find_map(|(underscore, _)| Self::split_at(whole, underscore)))
+        path.split('/').find_map(|component| {
+            // The student's name may contain underscores, so try each underscore as the end of that name.
+            component.match_indices('_').find_map(|(underscore, _)| Self::split_at(component, underscore))
+        })
     }
 
     /// Reads a name, assuming that the user id follows the underscore at this offset.
@@ -194,11 +208,12 @@ impl<'a> CanvasName<'a> {
     fn may_be_date(&self) -> bool {
         let Some(attachment) = self.attachment else { return false };
         let may_be_year = self.user.starts_with("20");
-        match (self.user.len(), attachment.len()) {
-            // A year and a month, or a date and a time.
+        let digit_counts = (self.user.len(), attachment.len());
+        match digit_counts {
+            // `2026_10` is a year and a month. `20261005_101500` is a date and a time.
             (4, ..=2) | (8, ..=6) => may_be_year,
-            // Two short numbers are a date if the first is `20`, which may be a two-digit year. They are also a date
-            // if the name has a third number, as in `5_10_2026`.
+            // `20_10` may be a two-digit year and a month. `5_10` looks like a date only with a third number, as in
+            // `5_10_2026`.
             (..=2, ..=2) => {
                 let number_count = self.whole.split(['_', '.']).filter(|part| is_number(part)).count();
                 may_be_year || number_count > 2

@@ -38,7 +38,7 @@ pub(super) fn walk(
     // The depth of the element that is being skipped, if there is one.
     let mut skipped_depth = None;
     loop {
-        match reader.read_event().or(Err(SheetError::Damaged))? {
+        match reader.read_event().map_err(|_| SheetError::Damaged)? {
             Event::Start(tag) => {
                 depth += 1;
                 require(depth <= DEPTH_MAX, SheetError::TooDeep)?;
@@ -52,7 +52,7 @@ pub(super) fn walk(
             Event::End(tag) => {
                 match skipped_depth {
                     None => visit(Node::End(tag.local_name().into_inner()))?,
-                    Some(start) if start == depth => skipped_depth = None,
+                    Some(skipped_at) if skipped_at == depth => skipped_depth = None,
                     Some(_) => {}
                 }
                 depth -= 1;
@@ -61,7 +61,11 @@ pub(super) fn walk(
             _ if skipped_depth.is_some() => {}
             Event::Text(part) => visit(Node::Text(&part.xml10_content()))?,
             Event::CData(part) => visit(Node::Text(&part.xml10_content()))?,
-            Event::GeneralRef(name) => visit(Node::Text(&decode_html_entities(&["&", name.as_ref(), ";"].concat())))?,
+            Event::GeneralRef(name) => {
+                // The parser reports a reference such as `&amp;` by its name alone.
+                let reference = ["&", name.as_ref(), ";"].concat();
+                visit(Node::Text(&decode_html_entities(&reference)))?;
+            }
             _ => {}
         }
     }

@@ -1,6 +1,6 @@
 //! [`Clock`]: the times of a file's records.
 //!
-//! The nemesis is Jepsen's process that injects faults. Its records need no time.
+//! The nemesis is Jepsen's process that injects faults. The nemesis's records may lack timestamps.
 
 use super::nemesis;
 use crate::Fault;
@@ -21,8 +21,8 @@ impl Clock {
         Self { has_timestamps, is_in_seconds: clients().any(|record| matches!(record.time, Some(Time::Seconds(_)))) }
     }
 
-    /// Returns the time of a record in nanoseconds. In a file without timestamps, `index` serves as the time. Only a
-    /// record of the nemesis can give `None`.
+    /// Returns the time of a record in nanoseconds. `index` is the record's position in the history, which serves as
+    /// the time in a file without timestamps. The result is `None` only for a nemesis record without a timestamp.
     pub(super) fn time(&self, record: &Record, index: usize) -> Option<u64> {
         if !self.has_timestamps {
             return Some(index as u64);
@@ -32,10 +32,11 @@ impl Clock {
 
     /// Returns the faults that the nemesis injected, and logs its records as skipped, since they are not operations.
     pub(super) fn faults(&self, records: &[Record], skipped: &mut SkipLog) -> Vec<Fault> {
-        let nemesis = || records.iter().enumerate().filter(|(_, record)| record.actor == Actor::Nemesis);
-        for (_, record) in nemesis() {
+        let nemesis_records = || records.iter().enumerate().filter(|(_, record)| record.actor == Actor::Nemesis);
+        for (_, record) in nemesis_records() {
             skipped.add("passed.nemesis", record.position);
         }
-        nemesis::faults(nemesis().filter_map(|(index, record)| Some((record, self.time(record, index)?))))
+        let timed_records = nemesis_records().filter_map(|(index, record)| Some((record, self.time(record, index)?)));
+        nemesis::faults(timed_records)
     }
 }

@@ -39,6 +39,7 @@ pub(crate) fn assemble_logs(document: Document) -> Result<LogHistory, ParseError
             Event::Ends(index) => positions[index].ended = Some(position),
         }
     }
+    // An event's position is its index in `events`. The position stands in for a missing time.
     let time = |position: usize| {
         let (_, record) = events[position];
         clock.time(record, position).unwrap_or(position as u64)
@@ -57,7 +58,13 @@ pub(crate) fn assemble_logs(document: Document) -> Result<LogHistory, ParseError
     let mut lacks_offsets = false;
     for (operation, Positions { invoked, ended }) in operations.iter().zip(positions) {
         let consumer = consumers.entry(operation.process).or_default();
-        let Some(function) = consumer.function_or_apply(operation)? else { continue };
+        if let Some(mismatch) = &operation.mismatch {
+            return Err(mismatch.clone());
+        }
+        let Some(function @ ("send" | "poll" | "txn")) = operation.function() else {
+            consumer.apply_control(operation)?;
+            continue;
+        };
         let value = operation.returned().unwrap_or(&operation.value);
         let accesses: Vec<Access> = consumer.accesses(operation, value)?;
         if let Some(result) = operation.returned() {
@@ -66,9 +73,10 @@ pub(crate) fn assemble_logs(document: Document) -> Result<LogHistory, ParseError
         }
         has_transactions |= accesses.len() > 1;
         if operation.kind() == Kind::Ok && value.members().any(is_poll) {
-            // A log's final poll is the last successful poll after a seek to the log's beginning. So each such poll
-            // replaces the previous entry.
-            history.final_polls.extend(consumer.rewound.iter().map(|key| (key.clone(), history.operations.len())));
+            // A log's final poll is the last successful poll after a seek to the log's beginning. Record this poll as
+            // final for now. A later poll overwrites it.
+            let operation_index = history.operations.len();
+            history.final_polls.extend(consumer.rewound.iter().map(|key| (key.clone(), operation_index)));
         }
         let has_succeeded = match operation.kind() {
             Kind::Ok => Some(true),
@@ -76,10 +84,10 @@ pub(crate) fn assemble_logs(document: Document) -> Result<LogHistory, ParseError
             Kind::Info | Kind::Invoke => None,
         };
         let checked = logs::Operation::new(operation.process, invoked as u64, accesses);
-        history.checked.push(match has_succeeded.zip(ended) {
-            Some((true, ended)) => checked.succeeded(ended as u64),
-            Some((false, ended)) => checked.failed(ended as u64),
-            None => checked,
+        history.checked.push(match (has_succeeded, ended) {
+            (Some(true), Some(ended)) => checked.succeeded(ended as u64),
+            (Some(false), Some(ended)) => checked.failed(ended as u64),
+            _ => checked,
         });
         history.operations.push(LogOperation {
             process: name(&operation.invocation.actor),
@@ -115,18 +123,14 @@ struct Consumer {
 }
 
 impl Consumer {
-    /// If the operation is a `send`, `poll` or `txn`, returns that function name. Any other operation, such as
-    /// `assign`, only changes the consumer. In that case, applies the change and returns `None`.
-    fn function_or_apply<'o>(&mut self, operation: &'o Operation<'_>) -> Result<Option<&'o str>, ParseError> {
-        if let Some(mismatch) = &operation.mismatch {
-            return Err(mismatch.clone());
-        }
+    /// Applies an operation that neither sends nor polls, such as `assign`. Fails if the function is unknown.
+    fn apply_control(&mut self, operation: &Operation<'_>) -> Result<(), ParseError> {
         match operation.function() {
-            Some(function @ ("send" | "poll" | "txn")) => return Ok(Some(function)),
             Some("assign" | "subscribe") if operation.kind() == Kind::Fail => {}
             Some(function @ ("assign" | "subscribe")) => {
                 let keys: BTreeSet<Value> = operation.value.members().map(key).collect();
                 let rewinds = operation.invocation.seeks_to_beginning;
+                // The consumer keeps its position only in the logs that stay assigned, and only if it does not rewind.
                 self.next.retain(|key, _| keys.contains(key) && !rewinds);
                 self.is_subscribed = function == "subscribe";
                 self.rewound = if rewinds { keys } else { BTreeSet::new() };
@@ -135,7 +139,7 @@ impl Consumer {
             Some("debug-topic-partitions") => {}
             other => return Err(operation.error(Message::new("log.function").with("function", other.unwrap_or("nil")))),
         }
-        Ok(None)
+        Ok(())
     }
 
     /// Parses the accesses in an operation's value, and advances the consumer's positions.
@@ -177,13 +181,13 @@ impl Consumer {
     }
 
     fn poll(&mut self, logs: &Value) -> Option<Access> {
-        let mut start = BTreeMap::new();
+        let mut start_offsets = BTreeMap::new();
         let mut records = Vec::new();
         for log in logs.members() {
             let [raw_key, pairs] = parts(log) else { return None };
             let key = key(raw_key);
             if let Some(&next) = self.next.get(&key) {
-                start.insert(key.clone(), next);
+                start_offsets.insert(key.clone(), next);
             }
             for pair in pairs.members() {
                 let [Value::Number(offset), message] = parts(pair) else { return None };
@@ -191,7 +195,7 @@ impl Consumer {
                 records.push(logs::Record::new(key.clone(), *offset, message.clone()));
             }
         }
-        Some(Access::poll(start, records))
+        Some(Access::poll(start_offsets, records))
     }
 }
 
@@ -212,7 +216,7 @@ fn has_send_without_offset(result: &Value) -> bool {
 /// Requires that a result repeats the keys and messages that the invocation sent.
 fn require_same_sends(operation: &Operation<'_>, result: &Value) -> Result<(), ParseError> {
     let requested = sends(&operation.value).map(|(key, message)| (key, Some(message)));
-    let acknowledged = sends(result).map(|(key, acknowledged)| (key, parts(acknowledged).last()));
+    let acknowledged = sends(result).map(|(key, offset_and_message)| (key, parts(offset_and_message).last()));
     let invocation_has_value = operation.invocation.value.as_ref().is_some_and(|value| *value != Value::Nil);
     if invocation_has_value && !requested.eq(acknowledged) {
         Err(operation.error(Message::new("log.repeat")))

@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Textbooks name their items with neighbouring letters, such as `w` to `z`. This is the greatest distance in the
 /// alphabet at which letters count as neighbours.
 const ALPHABET_DISTANCE_MAX: u8 = 3;
-/// A short word such as `tax` could also be a set that includes the item `x`. It is read as one item, and the user gets
-/// a note if the word has at most this many letters.
+/// The name `tax` is read as one item, although it could mean the set of `t`, `a` and `x`. The user is told about this
+/// reading if the name has at most this many letters.
 const NOTED_LETTERS_MAX: usize = 3;
 /// The maximum number of items in a set without commas. A longer name is assumed to be a word.
 const MEMBERS_MAX: usize = 8;
@@ -29,7 +29,8 @@ impl Name<'_> {
     }
 }
 
-/// Refuses `x'` beside `x` or `x''`: a prime usually marks a new value of the same item.
+/// Refuses a schedule with names that differ only in their primes, such as `x` and `x'`. A prime usually marks a new
+/// value of the same item, but the parser would see two items.
 pub(super) fn refuse_primes(names: &[Name<'_>]) -> Result<(), ParseError> {
     let mut seen = BTreeMap::new();
     for name in names {
@@ -41,10 +42,11 @@ pub(super) fn refuse_primes(names: &[Name<'_>]) -> Result<(), ParseError> {
     Ok(())
 }
 
-/// Refuses a write such as `w1[x1.1]`, which clearly names a version of `x`, if `x` also occurs under another name.
-/// Call this only if the schedule's names are not read as versions. The two names would then be unrelated items.
+/// Refuses a schedule that names versions in only some steps, such as `w1[x1.1] r2[x]`. The parser would take `x1.1`
+/// and `x` for unrelated items. Call this only for a schedule whose names are read as items, not as versions.
 pub(super) fn refuse_numbered_writes(names: &[Name<'_>]) -> Result<(), ParseError> {
     for name in names.iter().filter(|name| name.step.action == Action::Write) {
+        // `x1.1` means the first write of `x` (the ordinal) by transaction 1. It fits only a write of that transaction.
         if let Some(version) = Version::parse(name.text)
             && version.ordinal.is_some()
             && version.fits(name.step)
@@ -64,13 +66,14 @@ pub(super) fn check_sets(names: &[Name<'_>]) -> Result<Option<Message>, ParseErr
     let possible_sets: Vec<_> = names.iter().filter_map(|name| Some((name, sorted_letters(name.text)?))).collect();
     let single_letter_items: BTreeSet<u8> =
         possible_sets.iter().filter(|(_, letters)| letters.len() == 1).map(|(_, letters)| letters[0]).collect();
-    // The names that do not look like words: single letters, and neighbouring letters such as `yz`.
-    let non_words: Vec<_> = possible_sets.iter().filter(|(_, letters)| are_neighbours(letters)).collect();
+    // The names that look like items and not like words: single letters, and neighbouring letters such as `yz`.
+    let item_like_names: Vec<_> = possible_sets.iter().filter(|(_, letters)| are_neighbours(letters)).collect();
     let mut note = None;
+    // Only a name with several letters and without a value, as in `r1[xy]`, can be a set.
     for (name, letters) in possible_sets.iter().filter(|(name, letters)| !name.has_value && letters.len() > 1) {
         // Look for another name that has one of this name's letters, and is not just another version of it.
         let shares_letter = |other_letters: &[u8]| other_letters.iter().any(|letter| letters.contains(letter));
-        let overlapping = non_words.iter().find(|(other, other_letters)| {
+        let overlapping = item_like_names.iter().find(|(other, other_letters)| {
             unversioned(other.text) != unversioned(name.text) && shares_letter(other_letters)
         });
         let Some((other, _)) = overlapping else { continue };

@@ -26,7 +26,8 @@ impl<'t> Scanner<'t> {
 
     /// Consumes characters while they satisfy `is_taken`, and returns them.
     pub(super) fn take(&mut self, is_taken: impl Fn(char) -> bool) -> &'t str {
-        self.advance(self.rest.len() - self.rest.trim_start_matches(is_taken).len())
+        let remaining = self.rest.trim_start_matches(is_taken);
+        self.advance(self.rest.len() - remaining.len())
     }
 
     pub(super) fn spaces(&mut self) -> &'t str {
@@ -65,7 +66,7 @@ impl<'t> Scanner<'t> {
 
 /// Returns a number without its leading zeros. The last digit always stays, so `00` becomes `0`.
 pub(super) fn without_zeros(digits: &str) -> &str {
-    let zeros = digits.len() - digits.trim_start_matches('0').len();
-    let last_digit = digits.len().saturating_sub(1);
-    &digits[zeros.min(last_digit)..]
+    let zero_count = digits.len() - digits.trim_start_matches('0').len();
+    let last_index = digits.len().saturating_sub(1);
+    &digits[zero_count.min(last_index)..]
 }

@@ -58,7 +58,7 @@ pub(super) enum Spelling {
     Unambiguous,
     /// `[x,y]`. The parser stores `y` as the value of `x`, but `y` may turn out to be a second item.
     Pair,
-    /// `(x)a`. The parser stores `a` as the value of `x`, but `a` may be a typo for a next step, such as `a1`.
+    /// `(x)a`. The parser stores `a` as the value of `x`, but the author may have meant the abort `a1`.
     Suffix,
 }
 
@@ -159,7 +159,11 @@ impl<'t> Step<'t> {
     /// Reads the value after the brackets, if there is one: `(x)1`, `(x)=1` or `(x) → 1`.
     fn parse_suffix(&mut self, scanner: &mut Scanner<'t>) {
         let is_numbered = !self.number.is_empty();
-        let [operand @ Operand { value: None, predicate: None, .. }] = &mut self.operands[..] else { return };
+        // A value can follow only a single plain item.
+        let [operand] = &mut self.operands[..] else { return };
+        if operand.value.is_some() || operand.predicate.is_some() {
+            return;
+        }
         let mut ahead = *scanner;
         ahead.spaces();
         let has_assignment = ahead.eat(&["=", ":"]);
@@ -175,17 +179,18 @@ impl<'t> Step<'t> {
         if !has_assignment && is_step(ahead) {
             return;
         }
-        let start = ahead;
-        // In `w1(x)5c1` the value ends after its digits, because a step follows them.
+        let value_start = ahead;
+        // First try to read only a number. In `w1(x)5c1` the value ends after its digits, because a step follows them.
         ahead.eat(&["-"]);
         let is_number_before_step = !ahead.number().is_empty() && is_step(ahead);
         if !is_number_before_step {
-            ahead = start;
+            // Go back, and read a value of any kind.
+            ahead = value_start;
             if value(&mut ahead).is_none() {
                 return;
             }
         }
-        operand.value = Some(ahead.since(start));
+        operand.value = Some(ahead.since(value_start));
         self.spelling = Spelling::Suffix;
         *scanner = ahead;
     }
@@ -248,8 +253,8 @@ impl<'t> Operator<'t> {
             scanner.spaces();
         }
         let letters = scanner.take(|next| next.is_ascii_alphabetic());
-        // When text is copied from a typeset page, `R` with the subscript `T1` becomes `RT1`. So if the letters name
-        // no action, they must be an action followed by that `T`.
+        // When text is copied from a typeset page, `R` with the subscript `T1` becomes `RT1`. So if letters such
+        // as `RT` name no action, try them without the final `T`.
         let has_fused_subscript = prefix.is_none() && Action::parse(letters).is_none();
         let word = if has_fused_subscript { letters.strip_suffix('T')? } else { letters };
         let action = Action::parse(word)?;
@@ -279,7 +284,7 @@ fn begins_next_step(mut rest: Scanner<'_>, follows_numbered_step: bool, follows_
     are_both_numbered || is_word_after_arrow
 }
 
-/// Reads `1`, `T1` or either in braces, and returns the number.
+/// Reads `1`, `T1`, `{1}` or `{T1}`, and returns the number.
 fn subscript<'t>(scanner: &mut Scanner<'t>) -> Option<&'t str> {
     let has_braces = scanner.eat(&["{"]);
     scanner.eat(&["T_", "T", "t"]);
@@ -315,7 +320,8 @@ fn words(mut scanner: Scanner<'_>) -> impl Iterator<Item = Scanner<'_>> {
     std::iter::from_fn(move || {
         scanner.take(|next| !next.is_ascii_alphabetic());
         let start = scanner;
-        (!scanner.take(|next| next.is_ascii_alphabetic()).is_empty()).then_some(start)
+        let word = scanner.take(|next| next.is_ascii_alphabetic());
+        if word.is_empty() { None } else { Some(start) }
     })
 }
 
@@ -330,16 +336,17 @@ fn name<'t>(scanner: &mut Scanner<'t>) -> Option<&'t str> {
     scanner.spaces();
     let name = scanner.take(|next| next.is_alphanumeric() || "_'./".contains(next));
     scanner.spaces();
-    name.split(['.', '/'])
-        .all(|part| part.starts_with(|next: char| next.is_alphanumeric() || next == '_'))
-        .then_some(name)
+    // No part of the name may be empty or start with a prime.
+    let is_valid_part = |part: &str| part.starts_with(|first: char| first.is_alphanumeric() || first == '_');
+    name.split(['.', '/']).all(is_valid_part).then_some(name)
 }
 
 /// Reads a number, a name, `⊥` or a text in quotation marks.
 fn value<'t>(scanner: &mut Scanner<'t>) -> Option<&'t str> {
     let start = *scanner;
     if let Some(quote) = ["\"", "'"].into_iter().find(|quote| scanner.eat(&[quote])) {
-        scanner.take(|next| !quote.starts_with(next));
+        let is_closing_quote = |next: char| quote.starts_with(next);
+        scanner.take(|next| !is_closing_quote(next));
         return scanner.eat(&[quote]).then(|| scanner.since(start));
     }
     let digit_follows = |sign: char, scanner: &Scanner<'_>| {
@@ -359,6 +366,7 @@ fn value<'t>(scanner: &mut Scanner<'t>) -> Option<&'t str> {
     Some(scanner.since(start))
 }
 
+/// Reads a value, and the spaces around it.
 fn padded_value<'t>(scanner: &mut Scanner<'t>) -> Option<&'t str> {
     scanner.spaces();
     let value = value(scanner);

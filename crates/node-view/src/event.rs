@@ -28,7 +28,7 @@ pub(crate) enum Input {
     /// The node boots at the start of the run.
     Start,
     Message(Flight),
-    /// A timer fires. The id is that of the step which armed it.
+    /// A timer fires. The field is the step that armed the timer.
     Timer(StepId),
     /// The node crashes, restarts, pauses, resumes, leaves or joins, and then has this status.
     Status(ProcessStatus),
@@ -50,6 +50,7 @@ impl Condition {
     fn of(world: &AnyWorld, node: ProcessId) -> Self {
         let mut timing = Digest::default();
         let process = world.process(node);
+        // The clock's drift and jumps, the node's processing time, and the disk's delay.
         let clock_and_speed =
             process.map(|process| (process.skew_ppm, process.jumped, process.slow, process.disk_delay));
         clock_and_speed.hash(&mut timing);
@@ -85,7 +86,7 @@ impl Observer {
         for flight in &sent {
             (flight.to, flight.body.digest()).hash(&mut digest);
         }
-        // The event is attributed to the last of the initial boots, whichever node that was.
+        // Each node boots in a step of its own. The event always gets the last of those steps.
         let step = StepId(initial.steps().0.saturating_sub(1));
         let event = Event { step, time: 0, input: Input::Start, sent, digest: digest.value(), is_notable: true };
         (Self { node, condition, digest }, event)
@@ -93,9 +94,10 @@ impl Observer {
 
     /// Executes the next step, and returns it as an event if it is an input of the node.
     pub(crate) fn step(&mut self, timeline: &Recording, rerun: &mut Rerun<'_>) -> Result<Option<Event>, Ended> {
+        // The number of steps so far is the id of the next step.
         let step = rerun.world().steps();
-        // A delivery removes its message from the world, so copy the messages to this node before the step. A step
-        // that is not recorded yet might happen at any process.
+        // A delivery removes its message from the world, so copy the messages to this node before the step. The copy
+        // is skipped if the timeline has already recorded that the step happens at another process.
         let mut arriving = Vec::new();
         let may_happen_to_node = timeline.record(step).is_none_or(|record| record.actor == self.node);
         if may_happen_to_node {
@@ -126,6 +128,7 @@ impl Observer {
             }
             _ => return Ok(None),
         };
+        // Add the input's time and kind, and the step's random draws.
         (record.time, discriminant(&input), journal.draws()).hash(&mut self.digest);
         if matches!(input, Input::Status(_) | Input::Disturbance) {
             (discriminant(&self.condition.status), self.condition.timing).hash(&mut self.digest);
@@ -155,6 +158,7 @@ pub fn sent_by(world: &AnyWorld, node: ProcessId, first: StepId) -> Vec<Flight> 
 /// Returns whether a message is routine traffic between nodes. Periodic messages are routine, and so are all responses
 /// except refusals.
 pub(crate) fn is_routine(spec: &AnySpec, flight: &Flight) -> bool {
+    // A message to or from a client is never routine.
     let Some(message) = flight.body.message() else { return false };
     let drawn = draw_flight(spec, flight);
     let is_refusal = drawn.sign == Sign::Minus;

@@ -35,8 +35,8 @@ impl NodeState {
         }
         // A field that shows a timer's deadline is moved from `fields` to `timers`.
         let timers = timers::extract(spec.id, &own_world, &card, &mut fields);
-        // Some protocols draw a single value in the style of a log. A protocol has a real log only if its inspector
-        // offers the table that compares all nodes' logs (the matrix).
+        // Some protocols draw a single value in the style of a log, so the strip alone does not prove that there is a
+        // log. A protocol with real logs also has a matrix in its inspector: a table that compares all nodes' logs.
         let has_log = inspector(spec.id).is_some_and(|inspector| inspector.matrix(&own_world).is_some());
         let entries = match &card.strip {
             Some(strip) if has_log && strip.holds == StripKind::Log => {
@@ -57,7 +57,8 @@ impl NodeState {
         self.card.strip.as_ref().is_none_or(|strip| strip.hidden == 0)
     }
 
-    /// Returns the role, the fields, the progress towards a quorum, and the card's items unless they are a log.
+    /// Returns table rows for the node's role, its fields and its progress towards a quorum. If the card's strip is
+    /// not a log, a last row lists the strip's cells.
     pub fn facts(&self) -> Vec<Field> {
         let row = |name, value| Field { name: Text::key(name), value };
         let mut rows = vec![row("node-view.row.role", self.card.shown_role())];
@@ -79,7 +80,7 @@ impl NodeState {
         &self.entries
     }
 
-    /// Returns the state without the timers, as the rows of a table.
+    /// Returns the rows of [`Self::facts`], with the card's badge and the log added. Timers are not included.
     pub fn rows(&self) -> Vec<Field> {
         let log = list(self.entries().iter().map(Entry::text));
         let mut rows = self.facts();
@@ -110,6 +111,7 @@ pub struct Entry {
 impl Entry {
     fn of(spec: &AnySpec, cell: &Cell) -> Self {
         // In a protocol that has terms, a cell's label is the number of its term.
+        // `spec.epoch` is the protocol's word for a term.
         let epoch = match (spec.epoch, cell.label.parse()) {
             (Some(epoch_name), Ok(number)) => Some(epoch_name.of(number)),
             _ => None,
@@ -134,6 +136,7 @@ impl Entry {
 
 /// Says how far a node is from the quorum that it is collecting.
 pub(crate) fn quorum_text(card: &Card) -> Option<Text> {
+    // A card draws the collected votes as dots.
     let votes = card.dots?;
     Some(Text::key("node-view.quorum").with("have", plain(votes.have)).with("quorum", plain(votes.quorum)))
 }

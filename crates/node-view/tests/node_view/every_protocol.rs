@@ -13,8 +13,10 @@ use consistory_session::{Command, Disk, EditCommand, GalleryItem, LiveRun, Sessi
 use consistory_session_testing::{open_address, selected_specs};
 use std::collections::BTreeSet;
 
-/// The number of times at which two runs are compared after a fault.
-const INSTANTS: u32 = 12;
+/// The delays after a fault at which two runs are compared, in milliseconds.
+const DELAYS_MS: [Time; 12] = [0, 1, 3, 7, 15, 31, 63, 127, 255, 511, 1_023, 2_047];
+/// [`visit_events`] visits at most this many events of one node, besides the node's last event.
+const SPACED_EVENTS_MAX: usize = 8;
 
 fn open(item: &GalleryItem) -> LiveRun {
     open_address(&format!("#/p/{}", item.id)).session
@@ -26,11 +28,13 @@ fn scenarios(protocol: &str) -> Vec<LiveRun> {
     let open_small = |items: &[&GalleryItem], limit| -> Vec<LiveRun> {
         items.iter().map(|item| open(item)).filter(|run| run.scene().has_node_views()).take(limit).collect()
     };
-    let mut runs = open_small(&sampling::of(items.iter().copied()), usize::MAX);
-    // If the sample has no small scenario, look through all of them. If there is none, make one up.
+    let no_limit = usize::MAX;
+    let mut runs = open_small(&sampling::of(items.iter().copied()), no_limit);
+    // If the sample has no small scenario, take the protocol's first small scenario.
     if runs.is_empty() {
         runs = open_small(&items, 1);
     }
+    // If the protocol has no small scenario at all, use a run with five servers.
     if runs.is_empty() {
         runs.push(crate::open(&format!("protocol {protocol}\nset servers=5\nrun 1s")));
     }
@@ -64,8 +68,7 @@ fn compare(original: &mut LiveRun, viewer: ProcessId, fault: &EditCommand, at: T
     }
     let mut histories = [&*original, &faulty].map(|run| History::of(run, viewer).expect("it is a node"));
     let mut compared = 0;
-    // The runs are compared 0, 1, 3, 7, … ms after the fault, up to about two seconds.
-    for delay_ms in (0..INSTANTS).map(|instant| Time::pow(2, instant) - 1) {
+    for delay_ms in DELAYS_MS {
         let time: Time = at + delay_ms * MS;
         let mut runs = [&mut *original, &mut faulty];
         for (history, run) in histories.iter_mut().zip(&mut runs) {
@@ -93,7 +96,7 @@ fn a_remote_fault_leaves_the_view_unchanged_until_the_inputs_differ() {
             let end = run.timeline().tip().time();
             // Each scenario uses a different sample of the nodes as viewers.
             for viewer in sampling::in_turn(scenario_index, (0..run.setup().nodes).map(ProcessId)) {
-                // The first fault happens at 2/4 of the run, the next at 1/4, the next at 3/4, and so on in a cycle.
+                // Spread the faults over the run. They happen at 50%, 25% and 75% of the run's time, in turn.
                 let quarters = [2, 1, 3].into_iter().cycle();
                 for (fault, quarter) in remote_faults(&run, viewer).into_iter().zip(quarters) {
                     match compare(&mut run, viewer, &fault, end * quarter / 4) {
@@ -103,20 +106,25 @@ fn a_remote_fault_leaves_the_view_unchanged_until_the_inputs_differ() {
                 }
             }
         }
-        assert!(compared > 1, "{}: the inputs always differ at once", spec.id);
+        assert!(
+            compared > 1,
+            "{}: almost nothing was compared, because each fault changes the inputs at once",
+            spec.id
+        );
     }
     assert!(defects.is_empty(), "{}", defects.join("\n"));
 }
 
-/// Calls `visit` with each node of each sampled scenario, at up to eight evenly spaced notable events of the node, and
-/// at its last notable event.
+/// Calls `visit` for each node of each sampled scenario, at a few of the node's notable events. The events are evenly
+/// spaced, and the last notable event is always included.
 fn visit_events(mut visit: impl FnMut(&History, &LiveRun, ProcessId)) {
     for spec in selected_specs() {
         for mut run in scenarios(spec.id) {
             for node in (0..run.setup().nodes).map(ProcessId) {
                 let mut history = History::of(&run, node).expect("it is a node");
                 let times = history.notable_times();
-                for time in times.iter().step_by(times.len().div_ceil(8)).chain(times.last()) {
+                let stride = times.len().div_ceil(SPACED_EVENTS_MAX);
+                for time in times.iter().step_by(stride).chain(times.last()) {
                     seek(&mut run, *time);
                     history.update(&run);
                     visit(&history, &run, node);
@@ -128,7 +136,9 @@ fn visit_events(mut visit: impl FnMut(&History, &LiveRun, ProcessId)) {
 
 /// Returns whether a screen has the prefix followed by a dot and a lowercase letter, as a translation key does.
 fn has_untranslated_key(screen: &str, prefix: &str) -> bool {
-    screen.split(&format!("{prefix}.")).skip(1).any(|rest| rest.starts_with(|next: char| next.is_ascii_lowercase()))
+    let key_start = format!("{prefix}.");
+    let mut texts_after_prefix = screen.split(&key_start).skip(1);
+    texts_after_prefix.any(|rest| rest.starts_with(|next: char| next.is_ascii_lowercase()))
 }
 
 #[test]
@@ -142,7 +152,8 @@ fn the_view_is_translated_and_names_every_timer() {
                     defects.insert(format!("{}: {prefix}", run.protocol()));
                 }
             }
-            // `%{` starts an unfilled placeholder, and “Timer” is the fallback for a timer without a name.
+            // `%{` starts an unfilled placeholder. A timer without a name is called Timer, either as the whole text of
+            // an HTML element or in quotation marks.
             for unwanted in ["%{", ">Timer<", "“Timer”"] {
                 if screen.contains(unwanted) {
                     defects.insert(format!("{}: {unwanted}", run.protocol()));
@@ -166,9 +177,9 @@ fn look_alike(one: &Card, other: &Card) -> bool {
 /// In a node's view, the other nodes and the monitor keep their initial state. If a node's card depended on them, it
 /// would show outdated information as if it were current.
 #[test]
-fn a_card_differs_in_its_nodes_view_only_where_that_has_been_reviewed() {
+fn a_card_looks_the_same_in_its_nodes_view_as_in_the_full_view() {
     // The protocols whose cards are known to differ, for acceptable reasons.
-    const REVIEWED: [&str; 9] = [
+    const EXCEPTIONS: [&str; 9] = [
         "checkpoints",
         "chunk-store",
         "crdt-counter",
@@ -185,7 +196,7 @@ fn a_card_differs_in_its_nodes_view_only_where_that_has_been_reviewed() {
         let initial = run.timeline().rerun_from(StepId(0)).expect("the run has started");
         let node_world = world.with_only_node(node, initial.world());
         let [full_card, node_card] = [world, &node_world].map(|world| draw_card(run.setup().spec, world, node));
-        if !look_alike(&full_card, &node_card) && !REVIEWED.contains(&run.protocol()) {
+        if !look_alike(&full_card, &node_card) && !EXCEPTIONS.contains(&run.protocol()) {
             differing.insert(run.protocol());
         }
     });

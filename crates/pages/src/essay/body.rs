@@ -1,8 +1,9 @@
-//! The body of an essay as it is shown before any script runs. `src/course/essay` renders the live body, whose elements
-//! have the same sizes.
+//! The body of an essay as it is shown before any script runs. The live body from `src/course/essay` later
+//! replaces it. Each element must have the same size in both bodies.
 //!
 //! An essay is a lesson as one page, with a section for each step. Every picture is rendered once for each [`Column`]
-//! (wide and narrow), and the style sheet shows the one that fits. A stage is the box around a picture.
+//! (wide and narrow), and the style sheet shows the one that fits. A stage is the box around a picture. A
+//! [`Still`] is a static picture of a figure's last frame.
 //!
 //! A step that asks for a prediction splits its run into two [`Part`]s. The figure above the question shows the
 //! situation, and the figure below it shows the outcome.
@@ -34,14 +35,14 @@ fn section(frame: &Frame<'_>, step: &Step) -> Result<Markup> {
         section.essay-step id=(step.id) {
             h2 { (step.title) }
             (prose(frame, &step.text))
-            @if let Some(built_in) = step.staging.illustration { (illustration(frame, built_in)) }
+            @if let Some(drawing) = step.staging.illustration { (illustration(frame, drawing)) }
             @if let Some(part) = Part::in_first_figure(step) { (figure(frame, step, part)?) }
-            @if let Some(asked) = &step.question {
-                (question(frame, asked))
+            @if let Some(question) = &step.question {
+                (question_with_answers(frame, question))
                 @if let Some(part) = Part::in_second_figure(step) { (figure(frame, step, part)?) }
             }
             @if step.staging.has_sequence { (sequence(frame, step)?) }
-            @if let Some(asked) = &step.question { .essay-conclusion { (prose(frame, &asked.conclusion)) } }
+            @if let Some(question) = &step.question { .essay-conclusion { (prose(frame, &question.conclusion)) } }
             @if !step.tasks.is_empty() {
                 .essay-tasks {
                     h3 { (frame.edition.word("course.essay.tasks")) }
@@ -62,7 +63,7 @@ fn figure(frame: &Frame<'_>, step: &Step, part: Part) -> Result<Markup> {
             @for column in Column::ALL {
                 @let viewport = column.viewport_of(step);
                 @if let Some(view) = still.node_view(viewport) {
-                    // The empty picture gives the stage its height. The tab stop lets keyboard users scroll.
+                    // The empty `svg` gives the stage its height. The tab stop lets keyboard users scroll.
                     div class=(stage_classes(column)) data-height=(viewport.height) {
                         svg viewBox={ "0 0 " (viewport.width) " " (viewport.height) } aria-hidden="true" {}
                         .node-stage { .node-figure tabindex="0" { (view) } }
@@ -154,7 +155,7 @@ fn stage_classes(column: Column) -> String {
 }
 
 /// Renders a question and its answers. A click on an answer reveals its explanation.
-fn question(frame: &Frame<'_>, question: &Question) -> Markup {
+fn question_with_answers(frame: &Frame<'_>, question: &Question) -> Markup {
     html! {
         .essay-question data-hint=(frame.edition.scroll_on) {
             h3 { (inline(frame, &question.prompt)) }
@@ -180,5 +181,6 @@ fn prose(frame: &Frame<'_>, text: &Html) -> Markup {
 
 /// Renders a lesson's HTML, with its formulas typeset and its links leading to the simulator.
 fn inline(frame: &Frame<'_>, text: &Html) -> Markup {
-    PreEscaped(typeset(&text.with_links_to(&frame.simulator(""))))
+    let simulator_url = frame.simulator("");
+    PreEscaped(typeset(&text.with_links_to(&simulator_url)))
 }

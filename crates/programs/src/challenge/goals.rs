@@ -42,7 +42,8 @@ impl Goal {
     /// Returns whether a test of the challenge has shown that this goal is met.
     pub fn is_met(&self, test: &Test) -> bool {
         match self.proof {
-            // A program need not report its roles, so passing the first stage also proves an election.
+            // `has_elected` sees a leader only if the program reports its nodes' roles, which is optional. Passing the
+            // first stage therefore counts as proof too.
             Proof::Leader => test.has_elected() || test.has_passed_stage(0),
             Proof::Stages(stages) => stages.iter().all(|stage| test.has_passed_stage(*stage)),
         }
@@ -63,7 +64,8 @@ impl Challenge {
     /// shows which goal to work on next. The verdict does not depend on the order.
     pub fn test_by_goals(&self, script: &Script, stages: &[Options]) -> Test {
         let mut stages: Vec<_> = stages.iter().enumerate().collect();
-        // Sort the stages by the first goal that needs them. Stages that no goal needs come first.
+        // Sort the stages by the first goal that needs them. A stage that no goal needs has the key `None`, which
+        // sorts first.
         stages.sort_by_key(|(stage, _)| self.goals.iter().position(|goal| goal.needs(*stage)));
         Test::in_order(script, stages.into_iter())
     }

@@ -23,6 +23,7 @@ impl Display for AsJson<'_> {
             Value::Set(_) if members().all(|member| Entry::of(member).is_some()) => {
                 enclose(formatter, '{', members().filter_map(Entry::of), '}')
             }
+            // Any other set encodes a number, or is written as an array. A list is always an array.
             Value::Set(_) | Value::List(_) => match number_text(self.0) {
                 Some(number) => formatter.write_str(number),
                 None => enclose(formatter, '[', members().map(AsJson), ']'),
@@ -61,8 +62,8 @@ impl Display for Entry<'_> {
 impl super::Op {
     /// Displays a result of this operation as JSON.
     ///
-    /// If a read without a key returns a set, the set is written as an array. [`AsJson`] could mistake it for an
-    /// encoded object or number.
+    /// A read without a key can return a real set of elements, which is written as an array. [`AsJson`] could mistake
+    /// that set for an encoded object or number.
     pub(crate) fn result_json(&self, result: &Value) -> impl Display {
         fmt::from_fn(move |formatter| match (self, result) {
             (Self::Read { key: None, .. }, Value::Set(members)) => {

@@ -1,17 +1,19 @@
-//! [`Scan`]: the final polls of one node, which read every log from its start.
+//! [`Scan`]: reads back all messages from one node in the Kafka-style workload.
 //!
-//! A scan polls its keys in batches. It polls each batch again until a poll returns no new messages.
+//! The workload has one log for each key. A poll is a request for the next messages of some logs. A scan reads each
+//! log from its start. It polls a batch of keys until a poll returns no new messages, and then takes the next batch.
 
 use std::rc::Rc;
 
 /// The number of keys in one poll. A node may fetch every message separately from a storage service, so a poll of many
 /// keys could time out.
 const BATCH_KEYS: usize = 10;
-/// The maximum number of polls of the same keys. Maelstrom's clients poll five times a second for ten seconds.
+/// The maximum number of polls of one batch. Maelstrom's clients poll as often: five times a second for ten
+/// seconds.
 const ROUNDS_MAX: u32 = 50;
-/// The number of errors and timeouts in a row after which a key is skipped.
+/// Once this many polls in a row have failed, the current key is skipped. A poll fails by an error or a timeout.
 const KEY_FAILURES_MAX: u32 = 2;
-/// The number of errors and timeouts in a row after which the scan ends.
+/// Once this many polls in a row have failed, even for different keys, the scan ends.
 const FAILURES_MAX: u32 = 5;
 
 /// The state of a scan before one of its polls.
@@ -19,7 +21,7 @@ const FAILURES_MAX: u32 = 5;
 pub(crate) struct Scan {
     /// The keys that are left.
     pub(super) keys: Rc<[u32]>,
-    /// Whether no other scan follows.
+    /// Whether no other scan follows this scan.
     pub(crate) is_last: bool,
     /// Whether a poll has failed. The keys are then polled one by one, because a node may refuse to poll a key whose
     /// sends have all failed.
@@ -43,19 +45,19 @@ impl Scan {
 
     /// Returns the scan's state after a successful poll, or `None` if the scan is over.
     pub(super) fn after_result(&self, has_messages: bool) -> Option<Self> {
-        let same_batch = Self { round: self.round + 1, failures: 0, ..self.clone() };
-        if has_messages && self.round < ROUNDS_MAX { Some(same_batch) } else { same_batch.next_batch() }
+        let updated = Self { round: self.round + 1, failures: 0, ..self.clone() };
+        if has_messages && self.round < ROUNDS_MAX { Some(updated) } else { updated.next_batch() }
     }
 
     /// Returns the scan's state after an error or a timeout, or `None` if the scan is over.
     pub(super) fn after_failure(&self) -> Option<Self> {
-        let same_batch = Self { has_failed: true, failures: self.failures + 1, ..self.clone() };
-        if same_batch.failures == FAILURES_MAX {
+        let updated = Self { has_failed: true, failures: self.failures + 1, ..self.clone() };
+        if updated.failures == FAILURES_MAX {
             None
-        } else if same_batch.failures >= KEY_FAILURES_MAX {
-            same_batch.next_batch()
+        } else if updated.failures >= KEY_FAILURES_MAX {
+            updated.next_batch()
         } else {
-            Some(same_batch)
+            Some(updated)
         }
     }
 

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// The length to which a line is cut, in characters.
 const LINE_MAX: usize = 2_000;
-/// Once the limit is reached, this many of each node's latest lines are held back. They are added to the run if the
-/// node's process ends, because they may explain why.
+/// A run keeps only [`LOG_BYTES_MAX`] bytes of logs. After that, this many of each node's latest lines are held back.
+/// If the node's process ends, its held lines are added to the run, because they may explain why it ended.
 const HELD_MAX: usize = 100;
 
 #[derive(Default)]
@@ -22,10 +22,11 @@ pub(super) struct LogLimit {
 impl LogLimit {
     /// Returns the text that the run keeps for a line.
     ///
-    /// Once the limit is reached, lines are held back instead. For a node's first held line, the result is a notice
+    /// Once the logs are full, lines are held back instead. For a node's first held line, the result is a notice
     /// that logs are omitted. For its later lines, the result is `None`.
     pub(super) fn admit(&mut self, node: ProcessId, line: &str) -> Option<String> {
-        // A record of Raft state is not cut, because the first one after a restart contains the node's whole log.
+        // A program can print its Raft state as a marked line. Such a line is not cut, because after a restart it
+        // contains the node's whole Raft log.
         let is_kept_whole = self.bytes < LOG_BYTES_MAX && Printed::is_marked(line);
         let line = if is_kept_whole { line.to_owned() } else { abridged(line, LINE_MAX) };
         if self.bytes < LOG_BYTES_MAX {
@@ -37,7 +38,8 @@ impl LogLimit {
             held.pop_front();
         }
         held.push_back(line);
-        (held.len() == 1).then(|| "(further logs are omitted)".to_owned())
+        let is_first_held = held.len() == 1;
+        is_first_held.then(|| "(further logs are omitted)".to_owned())
     }
 
     /// Takes a node's latest lines that were not admitted.

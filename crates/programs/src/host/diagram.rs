@@ -1,5 +1,8 @@
-//! The figure of a program's run. A small cluster is drawn as Raft's logs or as cards (boxes with each
-//! node's state) on a ring, and a larger cluster as a grid of discs, one for each node.
+//! The figure of a program's run. It has one of three forms:
+//!
+//! - A small cluster that reports Raft state is drawn as one log for each node.
+//! - Any other small cluster is a ring of cards. A card is a box with a node's state.
+//! - A large cluster is a grid with one disc for each node.
 
 use super::{Host, Node};
 use crate::contract::abridged;
@@ -16,14 +19,14 @@ const CARDS_MAX: u16 = 9;
 /// The greatest length of the state on a disc, in characters.
 const STATE_MAX: usize = 10;
 
-/// Returns the nodes' positions if there are too many for cards. Nodes that are neighbours in the topology `grid`
-/// are drawn next to each other.
+/// Places the nodes of a large cluster in a square grid, or returns `None` for a small cluster. The layout matches the
+/// network topology named `grid`, so that neighbours in that topology are drawn next to each other.
 pub(super) fn grid(world: &World<Host>) -> Option<Placement> {
     let servers = world.config().options.nodes;
     if servers <= CARDS_MAX {
         return None;
     }
-    // The square root, rounded up.
+    // The side of the smallest square that holds all servers: the square root, rounded up.
     let side = (servers - 1).isqrt() + 1;
     let point = |index: u16| Point { x: (index % side).into(), y: (index / side).into() };
     Some(Placement::At((0..world.node_count()).map(point).collect()))
@@ -42,7 +45,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Host>) -> Diagram {
     let shown = |id| world.node(id).and_then(Node::server).map(|server| &server.shown);
     let highest = ids.clone().filter_map(|id| shown(id)?.number()).max();
     let peers = ids.map(|id| shown(id).map_or(Peer::new(id), |shown| shown.peer(id, highest)));
-    Diagram::new(Block::column([Mesh::new(peers, []).discs().into(), Block::client_names()])).cards(CardDetail::Name)
+    let no_connections = [];
+    let discs = Mesh::new(peers, no_connections).discs();
+    let discs_above_clients = Block::column([discs.into(), Block::client_names()]);
+    Diagram::new(discs_above_clients).cards(CardDetail::Name)
 }
 
 impl Shown {
@@ -55,18 +61,22 @@ impl Shown {
         })
     }
 
-    /// Returns the node's disc. A leader is filled. In a program without roles, the nodes with the
-    /// `highest` number are filled instead, which shows how an update spreads.
+    /// Returns the node's disc. `highest` is the highest number on any disc.
+    ///
+    /// A leader's disc is filled with colour. In a program without roles, the discs with the highest number are filled
+    /// instead, which shows how an update spreads.
     fn peer(&self, id: ProcessId, highest: Option<u32>) -> Peer {
         let mut peer = Peer::new(id);
         if let Some(number) = self.number() {
             peer = peer.number(number);
         }
-        // A node without a role is captioned with the name of its first field.
+        // The caption is the node's role. Without a role, it is the name of the node's first field.
         if let Some(state) = self.role.as_ref().or(self.fields.first().map(|(name, _)| name)) {
             peer = peer.state(Text::plain(abridged(state, STATE_MAX)));
         }
-        let is_ahead = self.role.is_none() && highest.is_some_and(|highest| highest > 0) && self.number() == highest;
+        // While all numbers are still 0, no node is ahead.
+        let has_highest_number = highest.is_some_and(|highest| highest > 0) && self.number() == highest;
+        let is_ahead = self.role.is_none() && has_highest_number;
         if is_ahead || self.has_role("leader") {
             // Each term has its own colour. A program without terms gets the colour of term 1.
             let term = self.term.unwrap_or(1);

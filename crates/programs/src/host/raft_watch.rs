@@ -1,7 +1,7 @@
 //! [`RaftWatch`]: passes the nodes' records to the Raft monitor, and keeps a history of the nodes' changes.
 //!
-//! A record is a node's statement of its Raft state. A program declares that state explicitly, or it is inferred from
-//! what the program displays with `node.show`.
+//! A record is a snapshot of one node's Raft state. A program can ask to be checked as Raft, by calling
+//! `node.reportRaft` or by printing records. Otherwise, records are inferred from what it displays with `node.show`.
 
 use super::reporter::{Issued, Trigger};
 use super::{Host, Server};
@@ -12,13 +12,13 @@ use consistory_kernel::{Chunks, Map, MonitorReport, Observation, ProcessId, Time
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Raft's rules start at this index in the list of a program's properties.
+/// Each of Raft's rules is one property of a program's run. This is the first rule's index in the list of properties.
 pub(crate) const FIRST_RULE: u8 = 1;
 
 #[derive(Clone, Default)]
 pub(crate) struct RaftWatch {
     pub(crate) monitor: Monitor,
-    /// The steps that have changed anything, up to the first violation.
+    /// The steps that have changed a node's Raft state, up to the first violation.
     pub(crate) history: Chunks<Rc<RaftStep>>,
     /// For each running node, its step count when it was last observed. This prevents observing a step twice.
     observed: Map<ProcessId, u64>,
@@ -46,8 +46,8 @@ impl RaftWatch {
     pub(super) fn observe(&mut self, observation: &Observation<'_, Host>, server: &Server, checks: &mut MonitorReport) {
         let node = observation.changed;
         let reporter = &server.reporter;
-        // Stop checking if the inferred state turns out not to be Raft's. Keep going if a violation has already been
-        // found, or if the program declares its state.
+        // A program is unintelligible if it displays something other than a complete Raft state. Stop checking it,
+        // unless a violation has already been found or the program has asked to be checked as Raft.
         if reporter.is_unintelligible
             && self.monitor.finding.is_none()
             && !self.monitor.coverage.is_raft_check_requested()
@@ -61,20 +61,22 @@ impl RaftWatch {
         if last_observed == Some(reporter.steps) {
             return;
         }
-        // The monitor starts with the first record, or at the start of a script that is known to report Raft state.
+        // The monitor starts when the first record arrives. If the script is known to report Raft state, the monitor
+        // starts earlier, before the node's first step.
         let has_records = !reporter.issued.is_empty();
         let starts_raft_script = || reporter.steps == 0 && observation.config.declares_raft();
         if !self.is_active() && (has_records || starts_raft_script()) {
             self.monitor = Monitor::new(observation.config.options.nodes);
         }
-        // A program that only calls `node.show` may have sent messages without showing its new state. The monitor
-        // must then no longer assume that the node's records are complete.
+        // A program that only calls `node.show` may send messages without showing its new state. `unsettle` tells the
+        // monitor that the node may have acted since its last record.
         if !self.monitor.coverage.is_raft_check_requested() && !server.last_step.sent.is_empty() {
             self.monitor.unsettle(node);
         }
         for Issued { record, report } in &reporter.issued {
             let had_finding = self.monitor.finding.is_some();
             let changes = self.monitor.observe(node, record).changes;
+            // Only the first violation (a finding) is reported, and the history ends there.
             if had_finding {
                 continue;
             }

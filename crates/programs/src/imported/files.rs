@@ -1,4 +1,6 @@
 //! [`LogFile`]: the text of a log, and its lines.
+//!
+//! A record is a JSON object in which a program has printed its Raft state. [`Printed`] recognises records by a marker.
 
 use crate::contract::abridged;
 use crate::raft::Printed;
@@ -30,7 +32,7 @@ pub struct LogFile {
 pub struct SourceLine {
     /// The name of the file.
     pub file: String,
-    /// Its number, from 1.
+    /// The line's number, from 1.
     pub number: u32,
     /// The line's text. A long line is shortened.
     pub text: String,
@@ -95,6 +97,7 @@ impl LogFile {
 fn messages(mut rest: &str) -> impl Iterator<Item = &str> {
     let may_have_several = rest.contains(ETCD_START) || Printed::are_several_in(rest);
     std::iter::from_fn(move || {
+        // The next message starts at the first `{"` that comes right after a `}`.
         let follows_object = |start: &usize| rest[..*start].trim_end().ends_with('}');
         let mut object_starts = rest.match_indices("{\"").map(|(start, _)| start);
         let next_start = if may_have_several { object_starts.find(follows_object) } else { None };
@@ -106,10 +109,11 @@ fn messages(mut rest: &str) -> impl Iterator<Item = &str> {
 
 /// Removes each file that has the same text as an earlier file.
 pub(super) fn remove_copies(files: &mut Vec<LogFile>) {
-    let mut texts = BTreeSet::new();
-    let are_first: Vec<bool> = files.iter().map(|file| texts.insert(&file.text)).collect();
-    let mut are_first = are_first.into_iter();
-    files.retain(|_| are_first.next() == Some(true));
+    // `seen_texts` borrows from the files, so all decisions are made before any file is removed.
+    let mut seen_texts = BTreeSet::new();
+    let is_new_by_file: Vec<bool> = files.iter().map(|file| seen_texts.insert(&file.text)).collect();
+    let mut should_keep = is_new_by_file.into_iter();
+    files.retain(|_| should_keep.next() == Some(true));
 }
 
 /// A line in the JSON of `go test -json`, Docker, journald or a logging library.
@@ -117,8 +121,8 @@ pub(super) fn remove_copies(files: &mut Vec<LogFile>) {
 struct Wrapper {
     #[serde(alias = "Output", alias = "log", alias = "MESSAGE")]
     message: Option<String>,
-    /// The message of a logging library. It is unwrapped only if it is a record. etcd uses this field too, but etcd's
-    /// lines must stay whole, because their other fields are needed.
+    /// The message of a logging library. The line is unwrapped only if this message is a record. That leaves etcd's
+    /// lines whole: they also have a `msg`, but their other fields are needed too.
     msg: Option<String>,
     /// In microseconds since 1970.
     #[serde(rename = "__REALTIME_TIMESTAMP")]
@@ -133,8 +137,8 @@ pub(super) fn without_json_wrapper(line: &str) -> Cow<'_, str> {
     }
     match serde_json::from_str(line).ok() {
         Some(Wrapper { message: Some(text), time: Some(time), .. }) => {
-            // Append journald's time as the field `ts`, which `timestamps::find` reads. That field is in seconds, so
-            // `e-6` converts the microseconds.
+            // Append journald's time as the field `ts`, which `timestamps::find` reads. journald counts microseconds,
+            // but `ts` is in seconds. The exponent `e-6` divides the number by a million.
             format!("{},\"ts\":{time}e-6", text.trim()).into()
         }
         Some(Wrapper { message: Some(text), .. }) => text.trim().to_owned().into(),
@@ -150,14 +154,14 @@ impl Place {
 
     pub(super) fn line(self, files: &[LogFile]) -> SourceLine {
         let rest = &files[self.file as usize].text[self.offset..];
-        // Only as many bytes are searched as can be shown.
+        // A quote has at most `SHOWN_MAX` characters, so there is no need to look further for the end of the line.
         let start = &rest[..rest.floor_char_boundary(SHOWN_MAX * char::MAX_LEN_UTF8)];
         self.quote(files, self.number, start.lines().flat_map(messages).next().unwrap_or_default())
     }
 
     /// Returns the whole lines before this place in its file, the nearest first.
     pub(super) fn lines_before(self, files: &[LogFile]) -> impl Iterator<Item = SourceLine> {
-        // The first piece is the start of this place's own line, and is skipped.
+        // Going backwards, the first piece belongs to this place's own line, so skip that piece.
         let earlier = files[self.file as usize].text[..self.offset].rsplit('\n').skip(1);
         (1..self.number).rev().zip(earlier).map(move |(number, text)| self.quote(files, number, text))
     }

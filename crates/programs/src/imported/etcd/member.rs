@@ -25,7 +25,7 @@ impl Contact {
     fn observe(&mut self, member: Member, line: &Line) {
         match line.message {
             Message::Follows { leader, .. } => {
-                self.leader = Some(leader).filter(|leader| *leader != member);
+                self.leader = if leader == member { None } else { Some(leader) };
                 self.disconnected_at = None;
             }
             Message::TakesOver | Message::Becomes { .. } => self.leader = None,
@@ -50,8 +50,8 @@ impl Contact {
             (Some(now), Some(then)) => (now - then).try_into().unwrap_or(0),
             _ => 0,
         };
-        // A member that campaigns has waited for its election timeout. etcd counts that time in ticks of one heartbeat
-        // interval. The first tick may come almost at once, so the wait may be shorter by one interval.
+        // A member that campaigns has waited for its election timeout. etcd measures the timeout in ticks, and ticks
+        // once per heartbeat interval. The first tick may come almost at once, so one interval is subtracted.
         let timed_out_after = match (self.election_timeout, self.heartbeat) {
             (Some(timeout), Some(heartbeat)) if role != Role::Follower => timeout.saturating_sub(heartbeat),
             _ => 0,
@@ -60,13 +60,14 @@ impl Contact {
     }
 }
 
+/// Returns a member's node in the draft. The node is identified by the member's id in hexadecimal.
 fn node(draft: &mut Draft, member: Member) -> Result<ProcessId, SessionError> {
     draft.node(&format!("{member:x}"))
 }
 
-/// Returns the event in which a node has a role in the line's term, and has voted for `candidate` if that is given.
-fn event(line: &Line, role: Role, candidate: Option<ProcessId>) -> Event {
-    let record = Record { role: Some(role), term: line.term(), vote: candidate.map(Vote::For), ..Record::default() };
+/// Builds an event with a node's role and vote. The term and the time are taken from the line.
+fn event(line: &Line, role: Role, voted_for: Option<ProcessId>) -> Event {
+    let record = Record { role: Some(role), term: line.term(), vote: voted_for.map(Vote::For), ..Record::default() };
     Event::new(record, line.place, line.time)
 }
 
@@ -107,13 +108,16 @@ pub(super) fn add_lines(
             }
             Message::Follows { leader, .. } => {
                 let leader = node(draft, leader)?;
+                // If the member has no record of this term yet, the line shows that it is now a follower.
                 if last_in_term.is_none() && leader != member_node {
                     events.push(event(&line, Role::Follower, None));
                 }
+                // The line also shows that the leader has won this term, and so has voted for itself.
                 indirect.push((leader, event(&line, Role::Leader, Some(leader))));
             }
             Message::Disconnects(peer) if contact.leader == Some(peer) && contact.disconnected_at.is_none() => {
-                // The member has lost the connection to its leader. The rest of its state is as in its last record.
+                // The member has lost the connection to its leader. The rest of its state is copied from its last
+                // record. `Gap` says that other records may be missing between the two.
                 let last = events.last().map(|last| last.record.clone()).unwrap_or_default();
                 let record = Record { lost_leader: Some(node(draft, peer)?), continuity: Continuity::Gap, ..last };
                 events.push(Event::new(record, line.place, line.time));
@@ -150,10 +154,12 @@ pub(super) fn add_indirect(draft: &mut Draft, mut indirect: Vec<Indirect>) {
     }
     indirect.sort_by_key(|(_, event)| event.time);
     for (id, event) in indirect {
-        if known.insert(Fact::of(id, &event.record)) {
+        let is_new = known.insert(Fact::of(id, &event.record));
+        if is_new {
             draft.nodes[id.index()].events.push(Event { is_indirect: true, ..event });
         }
     }
+    // Move the added events into their terms. The sort is stable, so they follow the node's own events of each term.
     for node in &mut draft.nodes {
         node.events.sort_by_key(|event| event.record.term);
     }

@@ -1,6 +1,6 @@
 //! The figure of a program's run. It has one of three forms:
 //!
-//! - A small cluster that reports Raft state is drawn as one log for each node.
+//! - A small cluster that reports Raft state and uses no services is drawn as one log for each node.
 //! - Any other small cluster is a ring of cards. A card is a box with a node's state.
 //! - A large cluster is a grid with one disc for each node.
 

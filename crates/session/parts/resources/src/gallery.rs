@@ -52,9 +52,9 @@ pub fn gallery() -> &'static [GalleryItem] {
 pub(crate) fn built_in() -> &'static [GalleryItem] {
     static GALLERY: OnceLock<Vec<GalleryItem>> = OnceLock::new();
     GALLERY.get_or_init(|| {
-        IDS.iter()
-            .zip(TITLES)
-            .flat_map(|(id, (title, _))| scenarios::for_protocol(id).map(|file| item(*file, title)))
+        let protocols = IDS.iter().zip(TITLES);
+        protocols
+            .flat_map(|(id, (title, _summary))| scenarios::for_protocol(id).map(|file| item(*file, title)))
             .collect()
     })
 }
@@ -64,8 +64,10 @@ pub fn find(id: &str) -> Option<&'static GalleryItem> {
     gallery().iter().find(|item| item.id == id || item.protocol == id)
 }
 
-/// Returns a protocol's scenarios in the order of menus: the introduction, then the open-ended scenarios, then the
-/// rest. The introduction need not be the scenario that [`find`] selects for the protocol's id.
+/// Returns a protocol's scenarios in the order of menus: first the introduction, then the scenarios in which the user
+/// enters the requests, then the rest.
+///
+/// The introduction may differ from the scenario that [`find`] returns for the protocol's id.
 pub fn scenarios_of(protocol: &str) -> impl Iterator<Item = &'static GalleryItem> {
     let rank = |id| {
         if is_introduction(id) {
@@ -136,18 +138,22 @@ fn leak(text: String) -> &'static str {
     Box::leak(text.into_boxed_str())
 }
 
-/// Returns `key` as a static string, or `None` if none of the protocol's scenarios uses the key. The check keeps
-/// untrusted input from selecting arbitrary translations.
+/// Checks that a translation key belongs to the narration of one of the protocol's scenarios, and returns the key as a
+/// static string. Returns `None` for any other key.
+///
+/// The check keeps untrusted input from selecting arbitrary translations.
 pub fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
     caption(spec, key).map(|text| text.key)
 }
 
-/// Returns the text of a built-in caption. `said` has the caption's translation key and the values of its arguments, as
-/// in `KEY votes=3`.
+/// Returns the text of a built-in caption. `said` is the caption's translation key, followed by the values of its
+/// arguments, as in `KEY votes=3`.
 ///
-/// Like [`narration`], this accepts a key only if one of the protocol's scenarios has a line
-/// `say KEY [name=value ...] [declaration] [# comment]`. That line gives the names of the text's arguments, and the
-/// [declaration](Step) of the step. If `said` has no value for an argument, the argument becomes "?".
+/// The key must occur in one of the protocol's scenarios, in a line of this form:
+/// `say KEY [name=value ...] [declaration] [# comment]`. Two things are taken from that line:
+///
+/// - The names of the text's arguments. If `said` has no value for an argument, the argument becomes "?".
+/// - The [declaration](Step), such as `focus n1 show timers`, which says what the diagram highlights and shows.
 #[doc(hidden)]
 pub fn caption(spec: &AnySpec, said: &str) -> Option<Text> {
     let key = said.split(' ').next()?;

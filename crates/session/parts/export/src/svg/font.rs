@@ -5,8 +5,8 @@ use consistory_scene::figure::Font;
 
 /// Returns an SVG document with the bundled font embedded. The texts were measured in this font. Embedding adds 24 KB.
 ///
-/// Use it for a document that is saved or shown as an image. A document that becomes part of the page uses the page's
-/// copy of the font instead, and a strict content security policy would reject the added `<style>` element.
+/// Embed the font if the document is saved or shown as an image. Do not embed it if the document becomes part of the
+/// page: the page already has the font, and a strict content security policy would reject the added `<style>` element.
 pub fn embed_font(document: &str) -> String {
     let Some((content, rest)) = document.rsplit_once("</svg>") else { return document.to_owned() };
     let file = Base64::encode_string(Font::WOFF2);

@@ -144,13 +144,13 @@ impl<'a> Slides<'a> {
         let now = session.now();
         let mut snapshot =
             Snapshot::of(session, self.selected).with_step(index.map(|index| self.steps[index].text.clone()));
-        // Between two steps, the picture looks like the page during playback.
+        // Between two steps, the messages are drawn as the page draws them during playback.
         if self.steps.iter().all(|step| step.time != now) {
             snapshot = snapshot.moving();
         }
         let mut viewport =
             Viewport::new(f64::from(Self::WIDTH) - 2.0 * PADDING, self.figure_height()).arranged(self.arrangement);
-        // The caption replaces the note below the figure.
+        // A diagram may have a note below it. In a narrated run, the slide's caption takes the place of that note.
         if self.is_narrated {
             viewport = viewport.without_note();
         }
@@ -217,12 +217,12 @@ impl<'a> Slides<'a> {
             Text::key("picture.step").with("number", number(index + 1)).with("count", number(self.steps.len()))
         });
         let time = Text::key("picture.time").with("time", Arg::Time(slide.now));
-        let position = step.iter().chain([&time]).map(self.wording.sentence).collect::<Vec<_>>().join(" · ");
-        // The title leaves a margin at each end of the footer, and a gap of two margins after the position.
-        let title = FOOTER_FONT.truncate(&self.title, width - 4.0 * MARGIN - FOOTER_FONT.width(&position));
+        let step_and_time = step.iter().chain([&time]).map(self.wording.sentence).collect::<Vec<_>>().join(" · ");
+        // The title leaves a margin at each end of the footer, and a gap of two margins after the time.
+        let title = FOOTER_FONT.truncate(&self.title, width - 4.0 * MARGIN - FOOTER_FONT.width(&step_and_time));
         let ink = &self.colours.ink_soft;
         let y = f64::from(Self::HEIGHT) - FOOTER_BASELINE;
-        drawing.svg.text(Point { x: MARGIN, y }, FOOTER_FONT.size, &position, &[("fill", ink)]);
+        drawing.svg.text(Point { x: MARGIN, y }, FOOTER_FONT.size, &step_and_time, &[("fill", ink)]);
         drawing.svg.text(Point { x: width - MARGIN, y }, FOOTER_FONT.size, &title, &[("fill", ink), ALIGN_END]);
     }
 }

@@ -1,4 +1,4 @@
-//! The kinds of errors, the gallery's introductions, and the registry with its index.
+//! Tests added protocols, the kinds of errors, the index of protocols, and the gallery's walkthroughs.
 
 mod added_protocols;
 mod error_kinds;

@@ -20,9 +20,9 @@ fn a_walkthrough_ends_without_an_error_if_a_parameter_removes_a_node_that_it_nam
     // The scenario expects an event on n2, which does not exist with `nodes=1`.
     assert!(scenario.text().contains(" by n2"));
     let opened = consistory_session::open("#/p/zab/four-phases?nodes=1").expect("a valid address");
-    // The last line says that the run has strayed from the walkthrough.
+    // The walkthrough's last line says that the run has diverged from the scenario.
     assert_eq!(opened.session.story().lines.last().map(|line| line.text.key), Some("feed.strays"));
-    // In contrast, a scenario that itself names a missing node is an error.
+    // In contrast, it is an error if the scenario's own parameters leave out a node that the scenario names.
     assert!(consistory_session::open_text("protocol raft\nset nodes=3\nexpect event raft.leader by n4").is_err());
 }
 

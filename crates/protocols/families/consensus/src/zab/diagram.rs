@@ -1,5 +1,5 @@
-//! Zab's diagram: the aligned histories, the current phase with its quorum, the children of `/lock`, and the evidence
-//! of violations. [`Seats`] draw a quorum as a row of places that fill as servers respond.
+//! Zab's diagram: each server's history as a row, the current phase with its quorum, the children of `/lock`, and the
+//! evidence of violations. [`Seats`] draw a quorum as a row of places that fill as servers respond.
 
 use super::history::{Disk, Write};
 use super::leader::Phase;
@@ -45,11 +45,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Zab>) -> Diagram {
     let mut logs = SOURCE.logs(cx, config.servers(count));
     logs.label = EntryLabel::Epoch;
     logs.voters = config.servers(count).collect();
+    // Reserve room on each card for seats and for facts, which are short remarks such as `x = 1`.
     logs.has_facts = true;
-    log_diagram::place_clients(&mut logs, established(cx.end()).map(|(id, ..)| id));
+    // The clients are placed so that their messages to the run's last leader cross no other rows.
+    let last_leader = established(cx.end()).map(|(id, ..)| id);
+    log_diagram::place_clients(&mut logs, last_leader);
     // After a read, each server shows the value that it would return.
     let has_read = log_diagram::has_recent_read(cx, |op| op.access.is_some_and(|access| !access.is_write()));
-    // The collector is the server that is gathering a quorum.
+    // The server that is gathering a quorum, called the collector, shows that quorum on its card.
     let collector_log = logs.logs.iter().find(|log| situation.collector == Some(log.id));
     let mut collector_seats = collector_log.and_then(|log| seats(world, &logs, log, &situation));
     for log in &mut logs.logs {
@@ -76,7 +79,8 @@ fn delivered(world: &World<Zab>, id: ProcessId) -> u32 {
     world.node(id).and_then(Node::server).map_or(0, |server| server.replica.tree.count)
 }
 
-/// Returns the zxid after which a follower will truncate its history when it adopts the leader's history.
+/// A follower may have to truncate its history in order to adopt the leader's history. If such a truncation is pending,
+/// returns the last zxid that the follower will keep.
 fn staged_truncation(world: &World<Zab>, id: ProcessId) -> Option<Zxid> {
     let Role::Following(follower) = &world.node(id)?.server()?.role else { return None };
     follower.staged.iter().find_map(|write| if let Write::Truncate(zxid) = write { Some(*zxid) } else { None })
@@ -92,7 +96,10 @@ fn entry(position: u32, Transaction { zxid, change }: Transaction) -> Entry {
 }
 
 /// Returns the seats of the quorum that `log`'s server is gathering: votes during an election, followers during
-/// discovery and synchronisation, and acknowledgements of the first uncommitted proposal during broadcast.
+/// discovery and synchronisation, and acknowledgements during broadcast.
+///
+/// The acknowledgements are for the first uncommitted proposal. If all proposals are committed, the acknowledgements
+/// of the last proposal stay visible until a follower learns of the commit.
 fn seats(world: &World<Zab>, logs: &Logs, log: &Log, situation: &Situation) -> Option<Seats> {
     let quorum = world.config().quorum(world.node_count());
     let members = situation.supporters.nodes();
@@ -108,7 +115,8 @@ fn seats(world: &World<Zab>, logs: &Logs, log: &Log, situation: &Situation) -> O
             let needs_quorum = |_index| true;
             let entry = log_diagram::awaited(logs, log, needs_quorum)?;
             let zxid = Text::plain(world.disk(log.id)?.zxid_at(entry.index).to_string());
-            // An entry's tone stands for its epoch, so index and tone together identify the transaction.
+            // Two entries are the same transaction if they have the same index and epoch. Each epoch is drawn in its
+            // own tone, so the tones are compared here.
             let is_same = |other: &Entry| other.index == entry.index && other.tone == entry.tone;
             let holders = logs.logs.iter().filter(|other| other.entries.iter().any(is_same));
             let members: Vec<_> =
@@ -129,7 +137,7 @@ fn first_value(world: &World<Zab>, id: ProcessId) -> Option<Remark> {
 }
 
 /// Returns the names of the phases, with the current one in bold. `phase` is the leader's, or `None` during an
-/// election. While a follower is joining an established leader, the follower's phase counts as the current one.
+/// election. A follower may join while the leader is already broadcasting. The follower's phase is then in bold.
 fn phases(world: &World<Zab>, phase: Option<Phase>) -> Vec<Remark> {
     // The indices of the phases in `keys` below.
     const ELECTION: usize = 0;

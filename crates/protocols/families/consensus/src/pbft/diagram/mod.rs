@@ -17,6 +17,7 @@ use super::why::votes_needed;
 use super::{Pbft, primary_of, quorum, tolerated};
 use consistory_kernel::{NodeSet, ProcessId, Time, World};
 use consistory_protocol_api::ClientOp;
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::blocks::kv::Reply;
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource};
@@ -73,7 +74,8 @@ struct Focus<'a> {
     /// The latest view, or the one that the replicas are changing to.
     view: u32,
     round: Option<&'a Round>,
-    /// The client that sent the shown request. This becomes `None` when the client sends its next request.
+    /// The client that sent the shown request. The field is `None` if there is no such request, or if the client has
+    /// since sent another request.
     client: Option<ProcessId>,
     /// The time at which the round began. Until there is a round, this is the time of the client's invocation.
     since: Time,
@@ -90,7 +92,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
     let cards = lanes_with_cards.iter().flatten().copied();
     let mut lanes = SpaceTime::new(cards, focus.present(), focus.columns.len() as u64);
     for column in focus.columns {
-        // Until the new view begins, its column is empty and needs room only for a heading.
+        // `NewView` is the last column only while the view change is still in progress. The column is then empty, and
+        // needs room only for its heading.
         let is_empty = *column == Column::NewView && focus.columns.last() == Some(column);
         let weight = if is_empty { column.weight() / 3 } else { column.weight() };
         lanes.phase(focus.heading(*column), weight);
@@ -101,6 +104,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
     for trail in focus.trails(cx) {
         lanes.message(trail);
     }
+    // Messages that add nothing to the shown certificates "recede": they are drawn as small dots.
     let receding = focus.add_flights(&mut lanes);
     let root = if clients_share_lane {
         lanes.prepend_lane(focus.client.map_or(Chip::plain("–").bare(), Chip::from));
@@ -110,7 +114,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Pbft>) -> Diagram {
     };
     let diagram = Diagram::new(root).cards(CardDetail::Heading).without_badges().receding(receding);
     let followed = cx.operations().find(|operation| Some(operation.client) == focus.client);
-    cx.following(diagram, followed, &[]).compared_as(LOGS.logs(cx, nodes(cx.world))).note(focus.note())
+    // If the user could confuse the shown request with another pending request, a caption names the shown request.
+    let diagram = cx.following(diagram, followed, &[]);
+    // When runs are compared side by side, the replicas' logs are drawn instead of the lanes.
+    diagram.compared_as(LOGS.logs(cx, nodes(cx.world))).note(focus.note())
 }
 
 fn log_entry(world: &World<Pbft>, id: ProcessId, sequence: u32) -> Option<Entry> {
@@ -124,9 +131,34 @@ fn log_entry(world: &World<Pbft>, id: ProcessId, sequence: u32) -> Option<Entry>
     Some(log_diagram::entry(sequence, operation, proposal.view, VIEW).committed(slot.committed.is_some()))
 }
 
+/// Returns the view that the replicas are changing to, or the latest view if there is no view change.
+fn shown_view(world: &World<Pbft>) -> u32 {
+    let latest = latest_view(world);
+    let later_views = || alive(world).map(|(_, replica)| replica.log.view).filter(|view| *view > latest);
+    // Up to f replicas can wait for a later view indefinitely, while the others go on. A view change therefore counts
+    // only once more than f replicas have joined it.
+    let is_changing = later_views().count() > tolerated(world.node_count()).into();
+    if is_changing { later_views().min().unwrap_or(latest) } else { latest }
+}
+
+/// Returns the client of a round's request, unless that client has moved on to another request.
+fn current_client(world: &World<Pbft>, round: &Round) -> Option<ProcessId> {
+    let request = round.proposal.request?.body;
+    (world.client(request.client)?.serial == request.serial).then_some(request.client)
+}
+
+/// Returns whether the evidence of a violation is about this round.
+fn is_about_round(world: &World<Pbft>, evidence: &Evidence, round: &Round) -> bool {
+    match evidence {
+        Evidence::WrongResult { client, .. } => current_client(world, round) == Some(*client),
+        Evidence::Conflict([_first, (_replica, proposal)]) => proposal.sequence == round.proposal.sequence,
+        Evidence::Unrequested(_, proposal) => proposal.sequence == round.proposal.sequence,
+        _ => false,
+    }
+}
+
 impl<'a> Focus<'a> {
-    /// Selects the view and the round to show. During a view change, the view is the one that the replicas are
-    /// changing to. Within the view, the diagram shows the first of these that exists:
+    /// Selects the view and the round to show. Within the view, the diagram shows the first of these that exists:
     ///
     /// 1. the round of a violation, unless the user has selected a client that is waiting for a reply;
     /// 2. the oldest round that a client waits for;
@@ -136,33 +168,23 @@ impl<'a> Focus<'a> {
     /// If the user has selected a waiting client, 2 and 3 consider only that client.
     fn new(cx: &DiagramContext<'a, Pbft>) -> Self {
         let world = cx.world;
-        let latest = latest_view(world);
-        let later_views = || alive(world).map(|(_, replica)| replica.log.view).filter(|view| *view > latest);
-        // Up to f replicas can wait for a later view indefinitely, while the others go on.
-        let is_changing = later_views().count() > tolerated(world.node_count()).into();
-        let view = if is_changing { later_views().min().unwrap_or(latest) } else { latest };
+        let view = shown_view(world);
         let is_waiting = |id: &ProcessId| world.client(*id).is_some_and(|client| client.pending.is_some());
         let selected = cx.selected_client().filter(is_waiting);
         let is_candidate = |id: &ProcessId| is_waiting(id) && selected.is_none_or(|selected| selected == *id);
-        // Returns the client of a round's request, unless that client has moved on to another request.
-        let client_of = |round: &Round| {
-            let request = round.proposal.request?.body;
-            (world.client(request.client)?.serial == request.serial).then_some(request.client)
-        };
-        let rounds = || world.monitor().traffic.0.rounds.values().filter(|round| round.proposal.view == view);
+        let client_of = |round: &Round| current_client(world, round);
+        let Unhashed(traffic) = &world.monitor().traffic;
+        let rounds = || traffic.rounds.values().filter(|round| round.proposal.view == view);
         let waiting_client = cx.clients().find(is_candidate);
-        let awaited_round = rounds().find(|round| client_of(round).as_ref().is_some_and(is_candidate));
-        let evidence = cx.violation().and_then(|violation| world.monitor().evidence.0.get(&violation.property));
-        let is_violating = |round: &&Round| match evidence {
-            Some(Evidence::WrongResult { client, .. }) => client_of(round) == Some(*client),
-            Some(Evidence::Conflict([_, (_, offending)]) | Evidence::Unrequested(_, offending)) => {
-                offending.sequence == round.proposal.sequence
-            }
-            _ => false,
-        };
+        let awaited_round = rounds().find(|round| client_of(round).is_some_and(|client| is_candidate(&client)));
+
+        let Unhashed(evidence_by_property) = &world.monitor().evidence;
+        let evidence = cx.violation().and_then(|violation| evidence_by_property.get(&violation.property));
+        let is_violating = |round: &&Round| evidence.is_some_and(|evidence| is_about_round(world, evidence, round));
         let default_round = if waiting_client.is_some() { awaited_round } else { rounds().next_back() };
         let violating_round = if selected.is_none() { rounds().rfind(is_violating) } else { None };
         let round = violating_round.or(default_round);
+
         let client = round.map_or(waiting_client, client_of);
         let invoked =
             || cx.operations().find(|operation| Some(operation.client) == client).map(|operation| operation.invoked_at);
@@ -170,8 +192,9 @@ impl<'a> Focus<'a> {
         let mut lanes =
             if cx.clients().count() > CLIENT_LANES { vec![client] } else { cx.clients().map(Some).collect() };
         lanes.extend(nodes(world).map(Some));
-        let focus = Self { world, view, round, client, since, columns: &[], lanes };
-        Self { columns: focus.choose_columns(waiting_client), ..focus }
+        let mut focus = Self { world, view, round, client, since, columns: &[], lanes };
+        focus.columns = focus.choose_columns(waiting_client);
+        focus
     }
 
     /// Returns the phases to show.
@@ -182,19 +205,19 @@ impl<'a> Focus<'a> {
         let latest_checkpoint = alive(self.world).map(|(_, replica)| replica.log.low_water_mark()).max();
         let is_checkpointed =
             self.sequence().zip(latest_checkpoint).is_some_and(|(sequence, checkpoint)| sequence <= checkpoint);
-        let traffic = &self.world.monitor().traffic.0;
+        let Unhashed(traffic) = &self.world.monitor().traffic;
         let has_rounds = traffic.rounds.keys().any(|(view, _)| *view == self.view);
         let starts_view = self.round.map_or(self.view > 0 && !has_rounds, |round| round.starts_view);
         let is_ordered = self.round.is_some_and(|round| !round.delivered.is_empty())
             || self.world.flights().any(|flight| Column::of_flight(flight) == Some(PrePrepare));
-        let has_reached_backup = !self.reached().without(self.primary()).is_empty();
+        let reached_backups = self.reached().without(self.primary());
         if waiting_client.is_none() && is_checkpointed {
             &[Checkpoint, Fetch, State]
         } else if self.view > latest_view(self.world) {
             &[ViewChange, NewView]
         } else if starts_view {
             &[ViewChange, NewView, Prepare, Commit, Reply]
-        } else if is_ordered || !has_reached_backup {
+        } else if is_ordered || reached_backups.is_empty() {
             &[Request, PrePrepare, Prepare, Commit, Reply]
         } else {
             // The backups relay the request to the primary.
@@ -205,7 +228,7 @@ impl<'a> Focus<'a> {
     /// Returns the position at which a phase starts, if it is shown.
     fn position(&self, column: Column) -> Option<u64> {
         match column {
-            // Pre-prepares are drawn in the column before the prepares, even if its heading says relay or new view.
+            // Pre-prepares are drawn in the column before `Prepare`. That column may also be `Relay` or `NewView`.
             Column::PrePrepare => self.position(Column::Prepare)?.checked_sub(1),
             // Certificates that replicas pass on are drawn in the commit column.
             Column::Certificates => self.position(Column::Commit),
@@ -257,7 +280,8 @@ impl<'a> Focus<'a> {
 
     /// Returns the replicas that the client's request has reached.
     fn reached(&self) -> NodeSet {
-        let latest = self.client.and_then(|id| self.world.monitor().traffic.0.requests.get(&id));
+        let Unhashed(traffic) = &self.world.monitor().traffic;
+        let latest = self.client.and_then(|id| traffic.requests.get(&id));
         latest.filter(|(serial, _)| Some(*serial) == self.serial()).map_or(NodeSet::EMPTY, |(_, reached)| *reached)
     }
 
@@ -286,7 +310,8 @@ impl<'a> Focus<'a> {
     /// Normally the figure shows only the messages that the new primary has collected. If the primary is down or the
     /// network is partitioned, the primary may have no messages. Each backup's messages are then shown too.
     fn view_change_senders(&self, id: ProcessId) -> Option<NodeSet> {
-        let is_stuck = self.world.node(self.primary()).is_none() || !self.world.network().groups().is_empty();
+        let is_partitioned = !self.world.network().groups().is_empty();
+        let is_stuck = self.world.node(self.primary()).is_none() || is_partitioned;
         let is_changing = self.view > latest_view(self.world);
         if !is_stuck || !is_changing || id == self.primary() {
             return None;
@@ -318,12 +343,15 @@ fn reply_text(reply: &Reply) -> Text {
 
 /// Describes a violation as a sentence and two facts that contradict each other.
 ///
-/// A fact has a heading and a value. `fact` takes the value itself, `worded` takes the value's translation key, and
-/// `stated` takes the name of an argument of the sentence.
+/// A fact has a heading and a value. Three functions build a fact:
+///
+/// - `fact(heading, value)` shows the given value;
+/// - `worded(heading, key)` shows the text with this translation key;
+/// - `stated(heading, name)` shows the sentence's argument with this name.
 pub(super) fn alert(evidence: &Evidence) -> Alert {
     let accepted = |id, proposal: Proposal| {
-        let side = fact("pbft.conflict.accepted", nested(request_text(proposal.request)));
-        side.at(id).shown_by(Entry::key(id, proposal.sequence)).with("view", number(proposal.view))
+        let accepted = fact("pbft.conflict.accepted", nested(request_text(proposal.request)));
+        accepted.at(id).shown_by(Entry::key(id, proposal.sequence)).with("view", number(proposal.view))
     };
     let state_alert = |key, id, sequence| {
         Alert::new(node_text(key, id).with("sequence", number(sequence))).marking([format!("state/{}", id.0)])
@@ -368,7 +396,8 @@ pub(super) fn alert(evidence: &Evidence) -> Alert {
         Evidence::SecondNewView(id, [first, second]) => {
             let common_prefix_length =
                 first.pre_prepares.iter().zip(&second.pre_prepares).take_while(|(one, other)| one == other).count();
-            let side = |heading, new_view: &NewView| match new_view.pre_prepares.get(common_prefix_length) {
+            // Describes the first pre-prepare in which the two new-view messages differ.
+            let difference = |heading, new_view: &NewView| match new_view.pre_prepares.get(common_prefix_length) {
                 Some(proposal) => worded(heading, "pbft.conflict.assigned")
                     .with("sequence", number(proposal.sequence))
                     .with("request", nested(request_text(proposal.request))),
@@ -376,8 +405,8 @@ pub(super) fn alert(evidence: &Evidence) -> Alert {
             };
             Alert::new(node_text("pbft.violation.new_view", *id).with("view", number(first.view))).between(
                 "pbft.conflict.new_view",
-                side("conflict.first", first),
-                side("conflict.later", second),
+                difference("conflict.first", first),
+                difference("conflict.later", second),
             )
         }
         Evidence::WrongResult { client, accepted, executed } => {

@@ -1,5 +1,5 @@
-//! The input from which a data type draws a replica: the replica's state now, and a preview of its state once the
-//! messages in flight to it have arrived.
+//! Prepares the states that are needed to draw a replica: its current state, and a preview of its state once the
+//! messages in flight have arrived. Each data type has its own code to draw these states.
 
 use super::node::{Message, State, Update};
 use super::{Crdt, Datatype, Mutant};
@@ -38,7 +38,7 @@ pub struct ReplicaView<'a, D: Datatype> {
     /// The states of all replicas, now and at the end of the run. All cards are drawn to the same scale, which
     /// must fit each of these states. For example, a counter's stacks have room for the largest count.
     pub scale: &'a [&'a D],
-    /// The effect of the last update that the replica has from each source.
+    /// For each source of updates, the effect of the last update that this replica has from that source.
     pub latest: Vec<&'a D::Effect>,
     /// Like `latest`, after the messages in flight have arrived.
     pub next_latest: Vec<&'a D::Effect>,
@@ -67,8 +67,7 @@ pub(super) fn will_join<D: Datatype>(world: &World<Crdt<D>>, flight: &Flight, me
         Message::Delta(..) => !node.durable.identity.has_lost_disk(),
         Message::Operations(_) | Message::Ack(..) | Message::SyncRequest(_) => false,
     });
-    let mut mutant_indices = (0..).take(D::MUTANTS.len());
-    let has_any_mutant = mutant_indices.any(|index| AnyWorld::has_mutant(world, index));
+    let has_any_mutant = (0_u8..).zip(D::MUTANTS).any(|(index, _mutant)| AnyWorld::has_mutant(world, index));
     is_accepted && !has_any_mutant && will_arrive(world, flight)
 }
 
@@ -104,22 +103,23 @@ pub(super) fn whole_state<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, ne
     if world.node(id).is_none() || has_mutant(world, Mutant::Naive) {
         return None;
     }
+    // The replicas on the other side of a partition may have updates that `next` lacks.
     let cut_off = nodes(world).filter(|other| !world.network().can_reach(*other, id));
     let cut_off_states = cut_off.filter_map(|other| Some(&*world.disk(other)?.state));
-    let withheld = cut_off_states.filter(|state| !next.clock.covers(&state.clock));
+    let states_with_news = cut_off_states.filter(|state| !next.clock.covers(&state.clock));
     // If the replica has violated a property, the monitor's expected state supplies the updates that it has lost.
     let is_in_violation = world.violations().iter().any(|violation| violation.nodes.contains(&id));
     let expected =
         if is_in_violation { world.monitor().expected.get(id.index()).map(|(_, state)| state) } else { None };
     // `next` is cloned only if there is a state to join into it.
     let mut whole = None;
-    for other in withheld.chain(expected) {
+    for other in states_with_news.chain(expected) {
         whole.get_or_insert_with(|| next.data.clone()).join(&other.data);
     }
     whole
 }
 
-/// Applies the updates that causal delivery admits.
+/// Applies updates in causal order. An update is skipped if the state already has it, or lacks one of its dependencies.
 fn deliver<D: Datatype>(state: &mut State<D>, mut updates: Vec<&Rc<Update<D>>>) {
     // An update has more dependencies than any update that it depends on, so sorting by the number of dependencies
     // gives a causal order.

@@ -21,8 +21,8 @@ struct Add {
 fn adds(set: &TaggedSet) -> Map<Add, bool> {
     let mut adds = Map::new();
     for (&member, tags) in &set.0 {
-        // The set stores only two numbers for each actor: its latest addition, and its latest addition that has been
-        // removed. The number 0 means that there is no such addition.
+        // For each element and actor, the set stores only two numbers. `added` has the number of the actor's latest
+        // addition. `removed` says up to which number the actor's additions have been removed. 0 means none.
         let stored_tags = tags.added.counts().chain(tags.removed.counts()).filter(|(_, number)| *number > 0);
         for (actor, number) in stored_tags {
             let is_removed = number <= tags.removed.get(actor);
@@ -36,6 +36,7 @@ fn tile(add: Add, is_removed: bool, notation: &Notation<TaggedSet>) -> Chip {
     // Only an OR-Set knows who has added an element.
     let tile = if notation.kind == Kind::ObservedRemove && notation.has_metadata {
         let tag = Text::plain(format!("{}:{}", actors::name(add.actor), add.number));
+        // `named` links the tile to any caption that mentions the tag.
         Chip::plain(add.member).tone(author_tone(add.actor)).tag(tag.clone()).named(tag)
     } else {
         Chip::plain(add.member)
@@ -48,6 +49,11 @@ pub(super) fn tiles(set: &TaggedSet, notation: &Notation<TaggedSet>) -> Vec<Chip
     adds(set).into_iter().map(|(add, is_removed)| tile(add, is_removed, notation)).collect()
 }
 
+/// Draws a replica's set. A tile's style says what is about to happen to the addition:
+///
+/// - dashed: a message in flight brings the addition;
+/// - expiring: a message in flight brings its removal;
+/// - missing: the replica lacks the addition, and will still lack it after the next messages.
 pub(super) fn draw(replica: &ReplicaView<'_, TaggedSet>, notation: &Notation<TaggedSet>) -> Block {
     let now = adds(replica.now);
     let next = adds(replica.next);
@@ -67,7 +73,7 @@ pub(super) fn draw(replica: &ReplicaView<'_, TaggedSet>, notation: &Notation<Tag
             tile.dashed()
         }
     };
-    // Collecting into a map sorts the adds and removes duplicates.
+    // Draw every add that is in `whole` or in `next`. Collecting into a map sorts the adds and removes duplicates.
     let all: Map<Add, bool> = adds(replica.whole).into_iter().chain(next.clone()).collect();
     tile_list(all.keys().map(styled_tile), "crdt.diagram.empty")
 }

@@ -38,8 +38,8 @@ pub(super) fn edit_tiles(elements: &[Element], notation: &Notation<Rga>) -> Vec<
     tiles
 }
 
-/// Returns whether an element of an edit is inserted after another character. The default id stands for the start
-/// of the text.
+/// Returns whether an element of an edit inserts a character after another character. This is false for a deletion,
+/// and for an insert at the start of the text, whose predecessor is the default id.
 fn is_insert_after_character(element: &Element) -> bool {
     !element.is_removed && element.predecessor != Id::default()
 }
@@ -56,15 +56,20 @@ fn tile(element: &Element, notation: &Notation<Rga>) -> Chip {
     if element.is_removed { tile.struck().title(Text::key("crdt-text.diagram.tombstone")) } else { tile.solid() }
 }
 
+/// Draws a replica's text. A tile's style says what is about to happen to the character:
+///
+/// - dashed: a message in flight inserts the character;
+/// - expiring: a message in flight deletes the character;
+/// - missing: the replica lacks the character, and will still lack it after the next messages.
 pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> Block {
     let after_messages: Map<Id, &Element> = replica.next.elements().map(|element| (element.id, element)).collect();
     let mut all: Vec<&Element> = replica.next.elements().collect();
-    // Characters that the replica lacks are shown only if the whole text fits, so that they displace no stored
-    // character.
+    // With more than two replicas, the cards are assumed to be narrow.
     let columns = if notation.nodes <= 2 { WIDE_COLUMNS } else { NARROW_COLUMNS };
     let first_overflowing = replica.whole.elements().nth(columns * LINES);
     let whole_text_fits = first_overflowing.is_none();
     if whole_text_fits {
+        // There is room to show the missing characters too, without displacing a character that the replica has.
         all = replica
             .whole
             .elements()
@@ -79,7 +84,7 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
             return tile.missing();
         }
         // If two characters are inserted at the same place, the character with the higher id comes first. `rival` is
-        // the character that has lost against this one. The tooltip compares their ids.
+        // the next character that was inserted at this character's place. The tooltip compares the two ids.
         let rival = all
             .iter()
             .filter(|other| after_messages.contains_key(&other.id))
@@ -103,10 +108,14 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
     let grid = |columns: usize| {
         // In a long text, the tiles at the two ends take the place of two characters.
         let length = if all.len() > columns * LINES { columns * LINES - 2 } else { all.len() };
-        let first = newest.saturating_sub(length / 2).min(all.len() - length);
-        let shown = &all[first..first + length];
-        let [before, after] =
-            [first, all.len() - first - length].map(|omitted| (omitted > 0).then(|| Chip::more(omitted)));
+        // Centre the shown part on the newest character, but keep the part within the text.
+        let last_possible_start = all.len() - length;
+        let start = newest.saturating_sub(length / 2).min(last_possible_start);
+        let end = start + length;
+        let shown = &all[start..end];
+        let omission_tile = |count: usize| (count > 0).then(|| Chip::more(count));
+        let before = omission_tile(start);
+        let after = omission_tile(all.len() - end);
         let tiles = Tiles::new(before.into_iter().chain(shown.iter().map(styled_tile)).chain(after).collect(), columns);
         let links = shown
             .iter()
@@ -114,9 +123,9 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
             .map(|element| [element.predecessor, element.id].map(key));
         // The links are left out if the text wraps and has missing characters. A link from one line to the next would
         // then have to run around the missing characters.
-        let is_complete = all.len() == after_messages.len();
+        let has_nothing_missing = all.len() == after_messages.len();
         let fits_one_line = length <= columns;
-        let has_links = notation.has_metadata && (is_complete || fits_one_line);
+        let has_links = notation.has_metadata && (has_nothing_missing || fits_one_line);
         Block::of(if has_links { tiles.links(links) } else { tiles })
     };
     Block::either(grid(WIDE_COLUMNS).width(WIDE_CARD), grid(NARROW_COLUMNS))

@@ -25,11 +25,11 @@ const UNITS_PER_ROUND: u64 = 1_000;
 /// With at most this many nodes, there is room to label the arrows, and the theoretical curve is left out because it
 /// assumes many nodes.
 const FEW_NODES: u16 = 6;
-/// The least width of the network of nodes in a wide view, in digits.
+/// The least width of the network of nodes in a wide view, in characters.
 const MESH_WIDTH: u16 = 54;
-/// The width of the column with the clients and the chart in a wide view, in digits.
+/// The width of the column with the clients and the chart in a wide view, in characters.
 const SIDE_WIDTH: u16 = 30;
-/// The width of the gap between the network and the chart, in digits.
+/// The width of the gap between the network and the chart, in characters.
 const GAP_WIDTH: u16 = 2;
 /// The height of the chart in a wide view, in lines.
 const CHART_LINES: u16 = 7;
@@ -75,7 +75,7 @@ impl State {
         }
     }
 
-    /// Returns the state's colour. Two of the colours are borrowed from the palette for epochs.
+    /// Returns the state's colour. This protocol has no epochs; `Tone::Epoch` only selects a colour.
     pub(super) const fn tone(self) -> Tone {
         match self {
             Self::Susceptible => Tone::Neutral,
@@ -147,20 +147,21 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
     };
     let is_unrelated = |message: &Message| !message.items().is_empty() && !message.items().iter().any(is_followed);
     let unrelated = in_flight(world).filter(|(_, message)| is_unrelated(message)).map(|(flight, _)| flight.id);
-    let is_featured = |message: &Message| match message {
-        // Feedback matters only if it says that the recipient knew everything, which counts towards stopping a rumour.
-        Message::Feedback { heard } => heard.iter().all(|(.., was_new)| !was_new),
+    let gets_arrow = |message: &Message| match message {
+        // Feedback gets an arrow only if no item was new to the peer. Such feedback counts towards stopping a rumour.
+        Message::Feedback { heard } => !heard.iter().any(|(.., was_new)| *was_new),
         _ => !message.items().is_empty() && !is_unrelated(message),
     };
-    let traffic = Traffic::new(cx, |_, message| is_featured(message));
+    let traffic = Traffic::new(cx, |_, message| gets_arrow(message));
     let is_small = world.node_count() <= FEW_NODES;
     let mesh = Mesh::new(nodes(world).map(|id| peer(world, id)), infections(world).into_iter().chain(traffic.live));
     let mesh = Block::of(if is_small { mesh.wide() } else { mesh });
-    let now = cx.steps().next().map_or(0, |step| step.record.time);
+    let latest_step = cx.steps().next();
+    let now = latest_step.map_or(0, |step| step.record.time);
     let curve = Block::of(chart(world, now)).weight(0);
     let side = Block::column([Block::clients(), curve.clone().height(CHART_LINES)]).width(SIDE_WIDTH).weight(0);
     // A narrow view of a few nodes leaves out the chart, because the labelled arrows say the same and need the height.
-    // With more nodes, the chart goes below the mesh. It reserves no lines when room is short.
+    // With more nodes, the chart goes below the mesh. If the view is too low, the chart's height drops to 0.
     let chart_below = (!is_small).then(|| curve.heights(NARROW_CHART_LINES, 0));
     let gap = Block::space(GAP_WIDTH, 0);
     let root = Block::either(
@@ -168,6 +169,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
         Block::column([Block::clients(), mesh].into_iter().chain(chart_below)),
     );
     let (note, tone) = population.note();
+    // `receding` and `unrelated` name the messages that are drawn as small dots, without an arrow.
     Diagram::new(root)
         .payloads(redundant_pushes(world))
         .cards(CardDetail::Name)
@@ -197,6 +199,7 @@ fn peer(world: &World<Epidemics>, id: ProcessId) -> Peer {
     let is_counting = config.spread == Dissemination::Rumour && config.stop == StopRule::Counter;
     let rumour = world.node(id).and_then(|node| node.rumours.iter().find(|rumour| rumour.key == key));
     match (state, rumour) {
+        // A removed node is a square, so that the states differ by more than their colour.
         (State::Removed, _) => peer.angular(),
         (State::Infective, Some(rumour)) if is_counting && rumour.vain > 0 => {
             let count = format!("{}/{}", rumour.vain, config.k);
@@ -217,7 +220,9 @@ fn infections(world: &World<Epidemics>) -> Vec<Tie> {
         let received = world.node(id)?.get(key).filter(|stored| stored.item.stamp == stamp)?;
         let trail = Tie::trail(received.from?, id, Tone::Muted);
         let round_length = config.every;
-        let round = (received.since / round_length).saturating_sub(update.written_at / round_length);
+        let round_of_write = update.written_at / round_length;
+        let round_of_receipt = received.since / round_length;
+        let round = round_of_receipt.saturating_sub(round_of_write);
         Some(if is_labelled { trail.label(Chip::new(round_text(round)).faint()) } else { trail })
     };
     nodes(world).filter_map(trail).collect()
@@ -238,11 +243,12 @@ impl Population<'_> {
         let total = unreached.len();
         let mut sources = Vec::new();
         for (from, to) in carriers(world, stamp) {
+            // Move the message's recipient from `unreached` to `sources`, unless a partition is in the way.
             sources.extend(unreached.extract_if(.., |id| *id == to && world.network().can_reach(from, to)));
         }
         match spread {
             Dissemination::Rumour | Dissemination::AntiEntropy => sources.extend(self.in_state(State::Infective)),
-            // With direct mail, a recipient does not pass the update on.
+            // With direct mail, a recipient does not pass the update on, so the search ends here.
             Dissemination::DirectMail => sources.clear(),
             Dissemination::Flood => {}
         }
@@ -265,8 +271,9 @@ impl Population<'_> {
         let (sentence, tone) = match (susceptible, infective) {
             (0, 0) => ("epidemics.diagram.note.done", Tone::Neutral),
             (0, _) => ("epidemics.diagram.note.redundant", Tone::Neutral),
-            // Anti-entropy never stops, so the update will reach every node. With other methods, it only can.
+            // Anti-entropy never stops, so the update is certain to reach every node.
             _ if reachable == susceptible && is_anti_entropy => ("epidemics.diagram.note.will", Tone::Neutral),
+            // With the other methods, the update may reach every node, but that is not certain.
             _ if reachable == susceptible => ("epidemics.diagram.note.can", Tone::Neutral),
             // No running node has the deletion's tombstone any more.
             (_, 0) if update.value.is_none() && is_anti_entropy => ("epidemics.diagram.note.expired", Tone::Bad),
@@ -299,7 +306,9 @@ fn chart(world: &World<Epidemics>, now: Time) -> Chart {
     let last_receipt = measured.last().map_or(0, |(x, _)| *x);
     let (end, format_time): (u64, fn(u64) -> Text) = if has_rounds {
         let last_expected = expected.last().map_or(0, |(x, _)| *x);
-        let rounds = last_receipt.max(last_expected).div_ceil(UNITS_PER_ROUND).next_multiple_of(ROUNDS_MIN);
+        // The axis covers both curves, and grows in steps of `ROUNDS_MIN` rounds.
+        let rounds_needed = last_receipt.max(last_expected).div_ceil(UNITS_PER_ROUND);
+        let rounds = rounds_needed.next_multiple_of(ROUNDS_MIN);
         (UNITS_PER_ROUND * rounds.max(ROUNDS_MIN), |x| round_text(x / UNITS_PER_ROUND))
     } else {
         (round_up(last_receipt.max(config.every)), duration)
@@ -361,6 +370,7 @@ pub(super) fn message_label(message: &Message) -> Text {
 
 pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Option<Alert> {
     let id = *violation.nodes.first()?;
+    // `deeds` are the events that the node's last step has reported to the monitor.
     let monitor_events = &world.node(id)?.deeds;
     monitor_events.iter().find_map(|event| {
         let MonitorEvent::Heard(item, previous_stamp) = event else { return None };
@@ -369,18 +379,18 @@ pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Opti
             let sentence = node_text(key, id).with("update", update_name(item.key, item.value));
             Alert::new(sentence.with("key", Arg::Plain(item.key.to_string())))
         };
-        let dated = |heading, update: &Update| {
+        // Returns a fact that shows an update's value and the time of its write.
+        let write_fact = |heading, update: &Update| {
             let value = update_name(item.key, update.value);
-            let dated = worded(heading, "epidemics.conflict.dated");
-            dated.with("value", value).with("time", Arg::Time(update.written_at))
+            worded(heading, "epidemics.conflict.dated").with("value", value).with("time", Arg::Time(update.written_at))
         };
         match violation.property {
             properties::NEVER_OLDER if previous_stamp.is_some_and(|stamp| stamp > item.stamp) => {
                 let overwritten_stamp = (*previous_stamp)?;
                 Some(alert("epidemics.diagram.violation.older").between(
                     "conflict.went_back",
-                    dated("epidemics.conflict.before", written(overwritten_stamp)?),
-                    dated("epidemics.conflict.after", written(item.stamp)?),
+                    write_fact("epidemics.conflict.before", written(overwritten_stamp)?),
+                    write_fact("epidemics.conflict.after", written(item.stamp)?),
                 ))
             }
             properties::ONLY_WRITTEN if written(item.stamp).map(|update| update.value) != Some(item.value) => {

@@ -23,22 +23,23 @@ pub(super) fn entries(world: &World<DataSync>, id: ProcessId, table: &Table, dif
     let equal = table.entries.keys().filter(|index| !differing.contains(index));
     let tagged_tile = |index: &u32| {
         let tag = match table.entries.get(index) {
-            Some((change, _)) if world.config().method == Method::Delta => {
-                Text::key("data-sync.diagram.change").with("change", number(*change))
+            Some((sequence, _entry)) if world.config().method == Method::Delta => {
+                Text::key("data-sync.diagram.change").with("change", number(*sequence))
             }
             Some(_) | None => Text::key("data-sync.diagram.entry").with("entry", number(*index)),
         };
-        entry_tile(id, table, *index, differing.contains(index).then_some(DIFFERS)).tag(tag)
+        let highlight = differing.contains(index).then_some(DIFFERS);
+        entry_tile(id, table, *index, highlight).tag(tag)
     };
     let indices: Vec<&u32> = differing.iter().chain(equal).collect();
     tile_list(indices.into_iter().map(tagged_tile), "data-sync.diagram.empty")
 }
 
-pub(super) fn note(world: &World<DataSync>, differing: usize) -> Text {
+pub(super) fn note(world: &World<DataSync>, differing_count: usize) -> Text {
     let key = match world.config().method {
         _ if world.node_count() == 1 => "data-sync.diagram.alone",
         Method::Delta => "data-sync.diagram.delta",
         Method::Full | Method::Tree => "data-sync.diagram.full",
     };
-    Text::key(key).with("count", number(differing)).with("total", number(world.config().entries))
+    Text::key(key).with("count", number(differing_count)).with("total", number(world.config().entries))
 }

@@ -9,6 +9,7 @@ use super::notes;
 use super::{Swim, properties};
 use crate::detection::Status;
 use consistory_kernel::{Body, MessageId, Payload, ProcessId, StepId, StepKind, Time, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::why::{alive, is_paused, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
@@ -85,27 +86,29 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     let subject = probe.as_ref().map(|probe| probe.target).or(doubted).unwrap_or(ProcessId(0));
     let has_stopped = world.node(subject).is_none() || is_paused(world, subject);
     let count = |status| count_believers(world, subject, status);
-    // Two kinds of news spread by gossip: that the subject is dead, and a false suspicion of the subject. While such
-    // news spreads, the probe is not drawn, because its arrows would distract from the gossip.
+    // The probe is not drawn while bad news about the subject spreads, because its arrows would distract from the
+    // gossip. The news is that the subject is dead, or a false suspicion that more than one node holds.
     let is_spreading = count(Status::Dead) > 0 || (!has_stopped && count(Status::Suspect) > 1);
-    // If nobody probes the subject during a partition, show any probe, which the partition may obstruct.
+    // If there is a partition and nobody is probing the subject, show a probe of another member instead.
     let is_partitioned = !world.network().groups().is_empty();
     let probe = match probe {
         None if is_partitioned => Probe::latest(world, &history, cx.selected, None),
         probe => probe,
     };
-    // A node that replaces a member's state with an older state is misled by gossip, so the probe is hidden then too.
+    // `NEWEST_WINS` is violated when gossip makes a node go back to an older state of a member. The probe has no part
+    // in that violation, so the probe is hidden then too.
     let has_reverted_state = cx.violation().is_some_and(|violation| violation.property == properties::NEWEST_WINS);
     let is_probe_hidden = is_spreading || has_reverted_state;
     let hops = if is_probe_hidden { Vec::new() } else { probe.as_ref().map(Probe::shown_hops).unwrap_or_default() };
     // The messages in flight that get an arrow are the probe's hops and any news about the subject. During a partition,
     // messages to a stopped subject get an arrow too.
     let traffic = Traffic::new(cx, |flight, message| {
-        // The state that the receiver believes the subject to have.
-        let known = world
+        // The state that the receiver believes the subject to have. The subject always believes itself alive.
+        let believed = world
             .node(flight.to)
             .map(|node| if flight.to == subject { (node.incarnation, Status::Alive) } else { node.state(subject) });
-        let is_news = |update: &Update| update.subject == subject && known.is_some_and(|known| update.state > known);
+        let is_news =
+            |update: &Update| update.subject == subject && believed.is_some_and(|believed| update.state > believed);
         let is_hop =
             hops.iter().any(|hop| hop.fate == Fate::InFlight && hop.cause == flight.cause && hop.to == flight.to);
         let goes_to_stopped_subject = is_partitioned && has_stopped && flight.to == subject;
@@ -120,12 +123,13 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
         hop.trail(probe.as_ref()?.prober, is_unanswered)
     });
     let mesh = Mesh::new(nodes(world).map(|id| peer(world, id, subject, history.now)), trails.chain(traffic.live));
-    // A partition may have stopped a hop at this very instant. The hop's trail already shows the loss, so the message
-    // itself is drawn only as a small dot ("receding").
+    // Find the hops that a partition has dropped at the current time. Their trails already show the loss, so the
+    // messages themselves "recede": they are drawn only as small dots.
     let current_steps = history.steps.iter().rev().take_while(|step| step.record.time >= history.now);
     let losses = current_steps.map(|step| step.record).filter(|record| {
         is_partitioned && record.kind == StepKind::Lose && hops.iter().any(|hop| hop.cause == record.cause)
     });
+    // In the record of a loss, `item` is the id of the message.
     let losses = losses.map(|record| MessageId(record.item));
     let (sentence, tone) = caption(world, &history);
     Diagram::new(mesh.wide())
@@ -167,7 +171,7 @@ fn peer(world: &World<Swim>, id: ProcessId, subject: ProcessId, now: Time) -> Pe
     let state = node.state(subject);
     let (incarnation, status) = state;
     let is_outdated = world.node(subject).is_some_and(|subject_node| subject_node.incarnation > incarnation);
-    // The translation key of the phrases by which a sentence can refer to this node.
+    // A caption is linked to this node if the caption uses one of the phrases under this translation key.
     let mentions_key = match status {
         Status::Alive => "swim.diagram.words.alive",
         Status::Suspect => "swim.diagram.words.suspect",
@@ -185,8 +189,9 @@ fn peer(world: &World<Swim>, id: ProcessId, subject: ProcessId, now: Time) -> Pe
     Peer::new(id).state(chip).named(Text::key(mentions_key))
 }
 
-/// Describes a member's state. `is_outdated` says that the member has since moved on to a later incarnation. The
-/// incarnation number 0 is shown only in that case.
+/// Describes a member's state. `is_outdated` says that the member has since moved on to a later incarnation.
+///
+/// The text ends with the incarnation number, such as "#2". The suffix "#0" is omitted unless it is outdated.
 fn opinion(member: ProcessId, (incarnation, status): MemberState, is_outdated: bool) -> Text {
     let key = match status {
         Status::Alive => "swim.diagram.alive",
@@ -255,14 +260,16 @@ impl Probe {
                 .noted(notes::ASKS)
                 .filter(move |note| note.time() > recently && is_wanted(note.actor(), note.process("other")))
         };
+        // The notes are ordered from oldest to newest. Take the oldest indirect probe of the last period.
         let mut indirect = indirect_probes_within(1).next();
         if indirect.is_none() && doubted.is_some() {
-            // The probe that raised the doubt may have ended already, so look further back.
+            // The probe that raised the doubt may have ended already, so look further back and take the newest.
             indirect = indirect_probes_within(RECENT_PERIODS).next_back();
         }
         if let Some(note) = indirect {
             let mut probe = Self { prober: note.actor(), target: note.process("other")?, hops: Vec::new() };
-            // The note belongs to the direct ping's timeout, whose timer was set by the step that began the probe.
+            // The note was recorded when the direct ping timed out. The cause of a timeout is the step that set its
+            // timer, and that step began the probe.
             let timeout = note.step;
             probe.collect_hops(world, history, timeout.record.cause, Some(timeout.id));
             return Some(probe);
@@ -406,20 +413,23 @@ pub(super) fn violation(world: &World<Swim>, violation: &Violation) -> Option<Al
                 stated("swim.conflict.declared", "node"),
             ))
         }
-        (properties::NEWEST_WINS, &[observer]) => world.node(observer)?.monitor_events.0.iter().find_map(|event| {
-            let MonitorEvent::Applied { before, update } = event else { return None };
-            let sentence = member_text("swim.diagram.violation.reverted", observer, update.subject);
-            let old = incarnation_of(*before);
-            let new = incarnation_of(update.state);
-            let sentence = sentence.with("old", number(old)).with("new", number(new));
-            (new < old).then(|| {
-                Alert::new(sentence).marking([observer]).between(
-                    "swim.conflict.reverted",
-                    stated("conflict.before", "old"),
-                    stated("conflict.after", "new"),
-                )
+        (properties::NEWEST_WINS, &[observer]) => {
+            let Unhashed(events) = &world.node(observer)?.monitor_events;
+            events.iter().find_map(|event| {
+                let MonitorEvent::Applied { before, update } = event else { return None };
+                let sentence = member_text("swim.diagram.violation.reverted", observer, update.subject);
+                let old = incarnation_of(*before);
+                let new = incarnation_of(update.state);
+                let sentence = sentence.with("old", number(old)).with("new", number(new));
+                (new < old).then(|| {
+                    Alert::new(sentence).marking([observer]).between(
+                        "swim.conflict.reverted",
+                        stated("conflict.before", "old"),
+                        stated("conflict.after", "new"),
+                    )
+                })
             })
-        }),
+        }
         _ => None,
     }
 }

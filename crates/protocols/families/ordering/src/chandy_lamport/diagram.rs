@@ -1,14 +1,17 @@
 //! The space-time diagram of the payments and markers between the branches of a bank, with the cut of one snapshot.
 //! Above the diagram is the sum of the balances and channel states that the snapshot has recorded.
 //!
-//! Each branch has a lane. A row is a position along the lanes, in the direction of time. A payment crosses the cut
-//! forward if it is sent before the cut and received after it. The opposite, a backward crossing, is an inconsistency.
+//! Each branch has a lane. Time runs along the lanes, and is counted in steps called rows.
+//!
+//! A payment crosses the cut forward if it is sent before the cut and received after it. The opposite, a backward
+//! crossing, is an inconsistency.
 
 use super::ledger::{Crossing, Entry, Ledger, Sent, Snapshot};
 use super::node::{Message, SnapshotId};
 use super::{ChandyLamport, properties};
 use crate::space_time::{TraceEvent, TraceMessage, Trail, flights_where};
 use consistory_kernel::{ProcessId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{names, node_text, nodes};
@@ -26,7 +29,8 @@ pub(super) const PAYMENT: Tone = Tone::Epoch(2);
 const TERMS_MAX: u16 = 3;
 
 fn ledger(world: &World<ChandyLamport>) -> &Ledger {
-    &world.monitor().ledger.0
+    let Unhashed(ledger) = &world.monitor().ledger;
+    ledger
 }
 
 /// Returns whether this is the snapshot that the diagram shows.
@@ -48,8 +52,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
     let snapshot = ledger(world).snapshot.as_ref();
     let is_traced = |message: &Message| matches!(message, Message::Money(..) | Message::Marker(..));
     let traced = flights_where(world, is_traced);
-    let outage_keys = ["chandy-lamport.diagram.crash", "chandy-lamport.diagram.restart"];
-    let mut lanes = trace.lanes(&ledger(cx.end()).trace, cx, &traced, outage_keys, |message| trail(world, message));
+    let crash_and_restart_labels = ["chandy-lamport.diagram.crash", "chandy-lamport.diagram.restart"];
+    let final_trace = &ledger(cx.end()).trace;
+    let mut lanes = trace.lanes(final_trace, cx, &traced, crash_and_restart_labels, |message| trail(world, message));
     for event in trace.events() {
         lanes.event(lane_event(world, event));
     }
@@ -64,6 +69,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
         }
     }
     if world.config().scripted {
+        // The user sends a payment by dragging from one lane to another, and starts a snapshot by clicking on a lane.
+        // Each gesture runs a statement of the scenario language.
         lanes.accept(
             Gestures::new("send {from} {to} 10", Text::key("chandy-lamport.diagram.gestures")).click("snapshot {from}"),
         );
@@ -111,7 +118,7 @@ fn recording_rows(
     payment: &TraceMessage<Sent>,
 ) -> Option<Range<u64>> {
     let TraceMessage { from, to, .. } = *payment;
-    let (start, _) = snapshot.records.get(&to)?;
+    let (start, _balance) = snapshot.records.get(&to)?;
     let mut messages = ledger(cx.end()).trace.messages();
     let marker =
         messages.find(|message| (message.from, message.to, message.data) == (from, to, Sent::Marker(snapshot.id)));
@@ -148,13 +155,14 @@ fn open_channels(world: &World<ChandyLamport>, snapshot: &Snapshot, id: ProcessI
 fn sum(world: &World<ChandyLamport>, snapshot: Option<&Snapshot>) -> Chips {
     let unknown = || Chip::plain("?").tone(Tone::Muted).dashed();
     let balance = |id| snapshot?.records.get(&id).map(|(_, balance)| *balance);
-    let balances: Option<i64> = nodes(world).map(balance).sum();
+    // The sum is `None` until every branch has recorded its balance.
+    let in_branches: Option<i64> = nodes(world).map(balance).sum();
     let term = |amount: Option<i64>, placeholder| match amount {
         Some(amount) => Chip::plain(amount).tone(RECORDED).solid(),
         None => placeholder,
     };
     let terms = if world.node_count() > TERMS_MAX {
-        vec![term(balances, unknown())]
+        vec![term(in_branches, unknown())]
     } else {
         nodes(world).map(|id| term(balance(id), Chip::from(id).tone(Tone::Muted).dashed())).collect()
     };
@@ -166,20 +174,19 @@ fn sum(world: &World<ChandyLamport>, snapshot: Option<&Snapshot>) -> Chips {
     let in_channels: i64 = snapshot.iter().flat_map(|snapshot| snapshot.channels.values()).sum();
     let channels = Chip::new(with_amount("chandy-lamport.diagram.in_flight", in_channels)).tone(PAYMENT);
     let is_complete = snapshot.is_some_and(|snapshot| snapshot.is_complete);
-    let (channels, total) = match balances {
-        Some(balances) if is_complete => {
-            let tone = if snapshot.is_some_and(|snapshot| snapshot.deposited == balances + in_channels) {
-                Tone::Good
-            } else {
-                Tone::Bad
-            };
-            (channels.solid(), Chip::plain(balances + in_channels).tone(tone).solid())
+    let (channels, total) = match in_branches {
+        Some(in_branches) if is_complete => {
+            let recorded = in_branches + in_channels;
+            let is_correct = snapshot.is_some_and(|snapshot| snapshot.deposited == recorded);
+            let tone = if is_correct { Tone::Good } else { Tone::Bad };
+            (channels.solid(), Chip::plain(recorded).tone(tone).solid())
         }
         _ if in_channels > 0 => (channels.dashed(), unknown()),
         _ => (Chip::new(Text::key("chandy-lamport.diagram.channels")).tone(Tone::Muted).dashed(), unknown()),
     };
     chips.extend([channels, Chip::plain("=").bare(), total.key("total")]);
     let heading = Chip::from(Text::key("chandy-lamport.held")).tone(Tone::Muted);
+    // If not all chips fit, `keeping_last` drops the first chips, so that the total stays visible.
     Chips::new("sum", [heading].into_iter().chain(chips.into_iter().map(Chip::large))).keeping_last()
 }
 
@@ -198,6 +205,7 @@ fn note(world: &World<ChandyLamport>, snapshot: &Snapshot) -> Text {
     if let Some((message, amount)) = latest_crossing(world, Crossing::Forward) {
         return channel_text("chandy-lamport.diagram.forward", message.from, message.to, amount);
     }
+    // The trace shows no payment that crosses the cut, but the snapshot may still have recorded money in a channel.
     if let Some(((to, from), amount)) = snapshot.channels.first_key_value() {
         return channel_text("chandy-lamport.diagram.forward", *from, *to, *amount);
     }
@@ -241,7 +249,10 @@ pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> 
                 let sentence = channel_text("chandy-lamport.diagram.backward", message.from, message.to, amount);
                 (Alert::new(sentence).marking(event_keys(message)), "chandy-lamport.conflict.backward")
             } else {
-                let [from, to] = world.monitor().backward.0?.map(Arg::Process);
+                // The offending payment does not cross the shown cut, so the alert refers to another cut.
+                // The monitor remembers the sender and the receiver of the offending payment.
+                let Unhashed(sender_and_receiver) = world.monitor().backward;
+                let [from, to] = sender_and_receiver?.map(Arg::Process);
                 let sentence = Text::key("chandy-lamport.diagram.other_cut").with("from", from).with("to", to);
                 (Alert::new(sentence), "chandy-lamport.conflict.other_cut")
             };
@@ -252,9 +263,9 @@ pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> 
             ))
         }
         properties::MONEY_KEPT => {
-            let last_snapshot = world.monitor().last.0.as_ref()?;
-            let (cut, _payments, recorded_total, _completed_at) = last_snapshot;
-            let deposited = Arg::Number(cut.values().map(|history| history.deposited).sum());
+            let Unhashed(last_snapshot) = &world.monitor().last;
+            let (cut, _payments, recorded_total, _completed_at) = last_snapshot.as_ref()?;
+            let deposited = Arg::Number(cut.values().map(|branch| branch.deposited).sum());
             let sentence =
                 with_amount("chandy-lamport.diagram.wrong_total", *recorded_total).with("deposited", deposited);
             let missed =

@@ -10,6 +10,7 @@ use super::{Chord, audit, properties};
 use crate::dht;
 use crate::dht::diagram::{ROUTE, TARGET, key_at, target_chip};
 use consistory_kernel::{ProcessId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, named, named_list};
@@ -36,22 +37,33 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     let view = View::new(cx.world);
     let under_repair = view.node_under_repair();
     let has_wrong_lookup = cx.violation().is_some_and(|violation| violation.property == properties::RIGHT_LOOKUPS);
-    // Show a wrong lookup, or else a pending one, or else the ring's repair, or else the last lookup.
+    // Choose the lookup to draw. A wrong lookup has priority over a pending lookup.
     let pending = if has_wrong_lookup { None } else { Trace::pending(cx.world, cx.selected) };
     let is_pending = pending.is_some();
-    let shows_last_lookup = !is_pending && (has_wrong_lookup || under_repair.is_none());
-    let trace = if shows_last_lookup { Trace::last(cx.world) } else { pending };
+    let trace = if is_pending {
+        pending
+    } else if has_wrong_lookup || under_repair.is_none() {
+        Trace::last(cx.world)
+    } else {
+        // The repair of the ring is drawn instead of a lookup.
+        None
+    };
     let first_member = || nodes(cx.world).find(|id| view.is_member(*id));
-    let default_focus = trace.as_ref().map(Trace::router).or(under_repair).or_else(first_member);
+    // The router is the node that is forwarding the lookup or, once the lookup has ended, the node that began it.
+    let router = trace.as_ref().map(Trace::router);
+    let default_focus = router.or(under_repair).or_else(first_member);
     // The node whose fingers are drawn.
     let focus = cx.selected.or(default_focus).unwrap_or(ProcessId(0));
     let key = trace.as_ref().and_then(|trace| key_at(cx, trace.position));
     // The closure selects the messages in flight that get an arrow. The other messages are drawn as small dots.
     let traffic = Traffic::new(cx, |flight, message| match message {
         Message::FindSuccessor { query, .. } | Message::Found { query, .. } => {
-            // If no lookup is traced, select the lookups of nodes that are joining.
             let origin = query.path[0];
-            trace.as_ref().map_or(!view.is_member(origin), |trace| trace.position == query.position)
+            match &trace {
+                Some(trace) => trace.position == query.position,
+                // If no lookup is drawn, select the lookups of nodes that are joining.
+                None => !view.is_member(origin),
+            }
         }
         Message::GetNeighbours | Message::Neighbours { .. } | Message::Notify => {
             trace.is_none() && under_repair.is_some_and(|id| id == flight.from || id == flight.to)
@@ -84,7 +96,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
         }
     };
     let is_loss = cx.violation().is_some_and(|violation| violation.property == properties::NO_KEY_LOST);
-    if is_loss && let Some(lost) = cx.world.monitor().last_lost.0 {
+    if is_loss && let Unhashed(Some(lost)) = cx.world.monitor().last_lost {
         ring.key(dht::key_position(lost), Chip::plain(lost).tone(Tone::Bad).struck().key(LOST_CHIP));
     }
     ring.ties(traffic.live);
@@ -92,11 +104,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     let queries = in_flight(cx.world).filter_map(|(flight, message)| {
         let Message::FindSuccessor { query, .. } = message else { return None };
         let is_traced = trace.as_ref()?.position == query.position;
-        let identifier = query.shown.0;
+        let Unhashed(identifier) = query.shown;
         is_traced.then(|| (flight.id, vec![Chip::plain(format!("{identifier}?")).tone(TARGET).solid()]))
     });
     let diagram = Diagram::new(root).payloads(queries).cards(CardDetail::Name).note(note);
-    // Both methods draw messages as small dots. `unrelated` does so even while no other message is in flight.
+    // `receding` shrinks the messages without an arrow to small dots, but only while another message is in flight.
+    // During a lookup they should always be dots, which is what `unrelated` does.
     if is_pending { diagram.unrelated(traffic.receding) } else { diagram.receding(traffic.receding) }
 }
 
@@ -118,7 +131,9 @@ struct View<'a> {
 impl<'a> View<'a> {
     fn new(world: &'a World<Chord>) -> Self {
         let start_position = 0;
-        Self { world, members: audit::members(&world.observation(ProcessId(0)), start_position).collect() }
+        // An observation names the node that has just taken a step. That node does not affect the list of members.
+        let observation = world.observation(ProcessId(0));
+        Self { world, members: audit::members(&observation, start_position).collect() }
     }
 
     fn member(&self, id: ProcessId) -> Option<&'a Node> {
@@ -142,7 +157,7 @@ impl<'a> View<'a> {
         self.identifier_at(self.position(node))
     }
 
-    /// Returns the position at which an identifier is drawn.
+    /// Returns the position at which an identifier is drawn: the identifier's bits, followed by zeros.
     fn position_of_identifier(&self, id: u32) -> u32 {
         id << (u32::BITS - self.world.config().space.shown_bits)
     }
@@ -202,7 +217,7 @@ impl<'a> View<'a> {
                 _ if id == focus => ROUTE,
                 _ => Tone::Neutral,
             };
-            // The phrases by which a sentence can refer to the node.
+            // A caption that uses one of these phrases is linked to the node.
             let mentions = Text::key("chord.diagram.words.node").with("id", number(self.identifier_of(id)));
             ring.peer(
                 self.drawn_position(id),
@@ -231,7 +246,8 @@ impl<'a> View<'a> {
             if is_stopped { Tie::lost(id, finger) } else { Tie::pointer(id, finger, tone(finger)) }
         };
         // Consecutive fingers to the same node share one arrow.
-        ring.ties(fingers.chunk_by(PartialEq::eq).map(|same| tie(same[0])));
+        let runs = fingers.chunk_by(|one, other| one == other);
+        ring.ties(runs.map(|run| tie(run[0])));
         for (bit, finger) in fingers.iter().enumerate() {
             let offset = 1 << bit;
             if *finger != id && self.position_of_identifier(offset) >= OFFSET_MIN {
@@ -350,10 +366,10 @@ impl<'a> View<'a> {
         }
     }
 
-    /// Explains the lookup's next hop. Once the lookup has ended, explains the hop that left `focus`.
+    /// Explains the lookup's next hop. Once the lookup has ended, explains where the node `focus` sent the query.
     fn lookup_note(&self, trace: &Trace, focus: ProcessId) -> Text {
         let from = trace.last_node();
-        // The hop that leaves `focus`, or else the first hop of the path.
+        // The hop that starts at `focus`. If `focus` has not forwarded the query, use the first hop of the path.
         let hop = trace.path.windows(2).find(|pair| pair[0] == focus).or(trace.path.get(..2));
         let is_finger = |to| self.member(from).is_some_and(|node| node.fingers.contains(&to));
         let owner = self.predecessor_and_owner(trace.position).map(|(_, owner)| owner);
@@ -390,7 +406,7 @@ pub(super) fn message_label(world: &World<Chord>, message: &Message) -> Option<T
     let name = message.look().name;
     Some(match message {
         Message::FindSuccessor { query, .. } => {
-            let identifier = query.shown.0;
+            let Unhashed(identifier) = query.shown;
             named(name, identifier)
         }
         Message::LookupId(id) => named(name, id),
@@ -422,14 +438,19 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             }
             let listed = &successors[..successors.len().min(LISTED_MAX)];
             let sentence = node_text("chord.diagram.dead_end", id).with("successors", names(world, listed));
+            let mut listed_fact = stated("chord.conflict.listed", "successors");
+            for successor in listed {
+                listed_fact = listed_fact.shown_by(*successor);
+            }
             Some(Alert::new(sentence).marking(listed.iter().copied()).between(
                 "chord.conflict.dead_end",
                 fact("chord.conflict.next", Arg::Process(view.next_member(id).unwrap_or(id))),
-                listed.iter().fold(stated("chord.conflict.listed", "successors"), |fact, id| fact.shown_by(*id)),
+                listed_fact,
             ))
         }
         (properties::RIGHT_LOOKUPS, &[id]) => {
-            let (position, found) = world.node(id)?.monitor_events.0.iter().find_map(|event| {
+            let Unhashed(events) = &world.node(id)?.monitor_events;
+            let (position, found) = events.iter().find_map(|event| {
                 let MonitorEvent::LookupResult { result, .. } = event else { return None };
                 let position = result.place;
                 Some((position, result.found?))
@@ -444,7 +465,7 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             ))
         }
         (properties::NO_KEY_LOST, _) => {
-            let key = world.monitor().last_lost.0?;
+            let Unhashed(Some(key)) = world.monitor().last_lost else { return None };
             let (_, owner) = view.predecessor_and_owner(dht::key_position(key))?;
             let sentence = node_text("chord.diagram.lost", owner).with("key", Arg::Plain(key.to_string()));
             Some(Alert::new(sentence).marking([owner]).despite(

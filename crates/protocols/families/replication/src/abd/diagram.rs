@@ -10,6 +10,7 @@ use super::notes;
 use super::view::{tag, tag_text, tone, value_text, version_text};
 use super::{Abd, properties};
 use consistory_kernel::{NodeSet, Payload, ProcessId, Violation, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named, plain_label};
@@ -44,7 +45,7 @@ const BOTH: Exchange = Exchange {
     requests: &[MessageKind::Query.name(), MessageKind::Update.name()],
     responses: &[MessageKind::QueryReply.name(), MessageKind::UpdateReply.name()],
 };
-/// A query is shown together with an earlier update phase. The search for that phase looks at this many updates.
+/// A query is shown together with an earlier update phase, which is chosen among this many recent updates.
 const UPDATES_MAX: usize = 16;
 
 /// The phases that the diagram shows.
@@ -62,19 +63,20 @@ impl<'a> Shown<'a> {
             return Self { query: None, update: Some(phase_of(cx, latest, key)) };
         }
         let Some(query) = query_of(cx, latest, key) else { return Self::default() };
-        // The query should see the greatest tag among the updates that began before the query ended.
+        // The query should see the greatest tag among the updates that began before the query ended. If the query
+        // is still running, all updates count. `cx.notes()` lists the newest note first.
         let earlier = cx.notes().filter(|note| query.end.is_none_or(|end| note.step.id < end.step.id));
         let updates = earlier.filter(|note| is_update(note) && key_of(note) == Some(key));
         let updates: Vec<_> = updates.filter(|note| version_in(note).value.is_some()).take(UPDATES_MAX).collect();
         let greatest = updates.iter().map(|note| version_in(note).tag).max();
         let candidates = updates.into_iter().filter(|note| Some(version_in(note).tag) == greatest);
         // Several updates may have that tag. Prefer an update that ended before the query began. If that leaves a tie,
-        // prefer a write to a read's write-back.
+        // a client's write wins over a read's write-back.
         let mut update = candidates
             .map(|note| phase_of(cx, note, key))
             .max_by_key(|update| (update.precedes(&query), WRITES.contains(&update.start.key)));
-        // The chosen update may not have ended before the query began. If the operation itself writes the same tag
-        // back, show that write-back instead.
+        // Suppose that the chosen update was still unfinished when the query began. If the operation then writes the
+        // same tag back, the diagram shows that write-back instead.
         let is_unfinished = update.as_ref().is_some_and(|update| !update.precedes(&query));
         if is_unfinished && is_update(&latest) && Some(version_in(&latest).tag) == greatest {
             update = Some(phase_of(cx, latest, key));
@@ -94,7 +96,7 @@ fn is_update(note: &PastNote<'_>) -> bool {
 
 /// Returns the phase that a note starts. The coordinator is a member of its own quorum.
 fn phase_of<'a>(cx: &DiagramContext<'a, Abd>, start: PastNote<'a>, key: Key) -> Phase<'a> {
-    // Only the kind of the response matters, so its fields are placeholders.
+    // A response is built only to get its `kind()`, so `round` and the other fields are placeholders.
     let round = Round { life: 0, number: 0 };
     let (response, ends) = if is_update(&start) {
         (Message::UpdateReply { round }, UPDATE_ENDS)
@@ -142,19 +144,21 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
     });
     let phases = shown.update.as_ref().zip(shown.query.as_ref());
     let must_intersect = phases.is_some_and(|(update, query)| update.precedes(query) && query.end.is_some());
-    let entry = |id, key, slot| {
+    // When runs are compared side by side, a table replaces this diagram. The table has a row for each replica and a
+    // column for each key.
+    let table_entry = |id, key, column| {
         let version = *world.disk(id)?.registers.get(&key)?;
-        Some(store_rows::entry(slot, key, value_text(version), tone(version)))
+        Some(store_rows::entry(column, key, value_text(version), tone(version)))
     };
     let comparison_table =
-        store_rows::of_keys(cx, |disk| disk.registers.keys(), entry, [update.clone(), query.clone()]);
+        store_rows::of_keys(cx, |disk| disk.registers.keys(), table_entry, [update.clone(), query.clone()]);
     let replicas = Replicas::new(nodes(world).map(|id| replica(world, id, key)))
         .quorums(update, query)
         .overlap(must_intersect.then(|| quorum_diagram::overlap(world, shown.intersection())));
     let operations: Vec<Operation> = starts.iter().filter_map(|start| operation(cx, *start, needed)).collect();
     let (sentence, tone) = caption(world, &shown);
     let diagram = quorum_diagram::diagram(replicas, &operations, BOTH, quorum_diagram::messages(cx));
-    // `following` names the operation that is shown, if the user could confuse it with another operation.
+    // If the user could confuse the shown operation with another operation, `following` adds a caption that names it.
     quorum_diagram::following(cx, diagram, &starts)
         .compared_as(comparison_table)
         .toned_note(sentence.with("quorum", number(needed)), tone)
@@ -164,7 +168,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Abd>) -> Diagram {
 fn violated_key(cx: &DiagramContext<'_, Abd>) -> Option<Key> {
     let violation = cx.violation()?;
     if violation.property == properties::MONOTONE_REPLICAS
-        && let Some((key, ..)) = cx.world.monitor().decrease.0
+        && let Unhashed(Some((key, ..))) = cx.world.monitor().decrease
     {
         return Some(key);
     }
@@ -182,8 +186,8 @@ fn replica(world: &World<Abd>, id: ProcessId, key: Option<Key>) -> Replica {
     Replica::new(id).values([value.tag(Text::plain(tag_text(version.tag)))])
 }
 
-/// Returns the figure of the operation whose latest phase began with `start`. After its query, a read keeps showing the
-/// highest tag that it found.
+/// Describes an operation by a chip at its coordinator. `start` is the note that began the operation's latest phase.
+/// After a read's query has ended, the chip keeps showing the highest tag that the query found.
 fn operation(cx: &DiagramContext<'_, Abd>, start: PastNote<'_>, needed: usize) -> Option<Operation> {
     let node = start.actor();
     let key = key_of(&start)?;
@@ -231,15 +235,19 @@ fn caption(world: &World<Abd>, shown: &Shown<'_>) -> (Text, Tone) {
     };
     let saw_update = version_in(&end).tag >= version_in(&update.start).tag;
     let freshness = Freshness::of(update, query, saw_update);
-    // `Lucky` means that the query saw the update although their quorums are disjoint. `Early` means that the query saw
-    // the update although the update had no quorum when the query began.
     let text_key = match freshness {
+        // The update had a quorum before the query began. The query saw the update, and the two quorums intersect.
         Freshness::Fresh => "abd.diagram.fresh",
+        // The query saw the update, although the quorums are disjoint.
         Freshness::Lucky => "abd.diagram.lucky",
+        // The query missed the update, and the quorums are disjoint.
         Freshness::Stale => "abd.diagram.stale",
+        // The query missed the update, although the quorums intersect.
         Freshness::Lost => "abd.diagram.lost",
+        // The query saw the update, although the update had no quorum when the query began.
         Freshness::Early if end.key == notes::READ_NOT_WRITTEN_BACK => "abd.diagram.not_written_back",
         Freshness::Early => "abd.diagram.early",
+        // The query missed the update, which had no quorum when the query began.
         Freshness::Concurrent => "abd.diagram.concurrent",
     };
     let text = phase_text(text_key, query).with("value", value(&end)).with("written", value(&update.start));
@@ -263,7 +271,7 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
         properties::ATOMICITY => {
             let done = world.node(id)?.completed?;
             let request = &done.asked;
-            // The greatest tag of the operations that had completed when this operation began.
+            // The floor is the greatest tag among the operations that had completed when this operation began.
             let floor = world.monitor().floor(request.client)?;
             let (text_key, heading) = if request.op.is_write() {
                 ("abd.diagram.old_write", "abd.conflict.wrote")
@@ -285,16 +293,19 @@ pub(super) fn violation(world: &World<Abd>, violation: &Violation) -> Option<Ale
             )
         }
         properties::UNIQUE_TAGS => {
-            let (reused, first, second) = world.monitor().reuse.0?;
+            let Unhashed(reuse) = world.monitor().reuse;
+            let (reused, first_value, second_value) = reuse?;
             let sentence = node_text("abd.diagram.reused_tag", id).with("tag", nested(tag(reused)));
-            Alert::new(sentence.with("first", Arg::Number(first)).with("second", Arg::Number(second))).between(
-                "abd.conflict.reused_tag",
-                stated("conflict.first", "first"),
-                stated("conflict.later", "second").shown_by(Coordinator::key_of(id)),
-            )
+            Alert::new(sentence.with("first", Arg::Number(first_value)).with("second", Arg::Number(second_value)))
+                .between(
+                    "abd.conflict.reused_tag",
+                    stated("conflict.first", "first"),
+                    stated("conflict.later", "second").shown_by(Coordinator::key_of(id)),
+                )
         }
         properties::MONOTONE_REPLICAS => {
-            let (key, before, after) = world.monitor().decrease.0?;
+            let Unhashed(decrease) = world.monitor().decrease;
+            let (key, before, after) = decrease?;
             let sentence = node_text("abd.diagram.went_back", id).with("key", Arg::Plain(key.to_string()));
             Alert::new(sentence.with("before", nested(tag(before))).with("after", nested(tag(after))))
                 .marking([Replica::value_key(id)])

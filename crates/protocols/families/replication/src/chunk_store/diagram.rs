@@ -29,6 +29,7 @@ struct Transfer {
     to: ProcessId,
 }
 
+/// The world, with the values that several parts of the diagram need.
 struct State<'a> {
     world: &'a World<ChunkStore>,
     /// The number of replicas that each chunk should have.
@@ -41,7 +42,8 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
 
     let config = world.config();
     let mut chunks: Vec<u32> = (0..config.chunks).collect();
-    // Keep the chunks that lack the most replicas, and then restore their numerical order.
+    // Keep the chunks that lack the most replicas, and then restore their numerical order. Surplus replicas are
+    // ignored, so all fully replicated chunks rank equally.
     chunks.sort_by_key(|chunk| state.available(*chunk).min(state.target));
     chunks.truncate(COLUMNS_MAX);
     chunks.sort_unstable();
@@ -60,14 +62,15 @@ pub(super) fn diagram(world: &World<ChunkStore>) -> Diagram {
     };
     let lines = Block::list([Label::new(master_text), Label::heading(dead_text).tone(Tone::Bad)]);
     // The master's card is beside the servers' rows or, in a narrow view, above them.
-    let beside = Block::of(Frame::card(MASTER, lines.width(MASTER_WIDTH).weight(0)));
+    let card_beside_rows = Block::of(Frame::card(MASTER, lines.width(MASTER_WIDTH).weight(0)));
     // Above the rows, an empty block takes all the spare width, so that the card keeps its size.
-    let above = Block::row([beside.clone().weight(0), Block::space(0, 0).weight(1)]);
-    let fan = Fan::new(MASTER, beside, above, members.into_iter().map(|id| state.row(id, &chunks)))
+    let card_above_rows = Block::row([card_beside_rows.clone().weight(0), Block::space(0, 0).weight(1)]);
+    let fan = Fan::new(MASTER, card_beside_rows, card_above_rows, members.into_iter().map(|id| state.row(id, &chunks)))
         .heading(Block::across(chunks.iter().map(|chunk| Block::cell(state.column_heading(*chunk)))));
     let arrows = state.transfers.iter().map(|&Transfer { chunk, from, to }| {
         Arrow::new(replica_key(from, chunk), replica_key(to, chunk), Stroke::thick(COPY)).carrying(from, to)
     });
+    // The heartbeats "recede": they are drawn as small dots.
     let heartbeats = world.flights().filter(|flight| flight.to == MASTER).map(|flight| flight.id);
     let (sentence, tone) = state.note();
     let diagram = Diagram::new(fan).cards(CardDetail::Name).without_badges();
@@ -114,6 +117,7 @@ impl State<'_> {
         (0..self.world.config().chunks).filter(|chunk| self.available(*chunk) == count).collect()
     }
 
+    /// Returns whether the master has declared a server dead, because the server's heartbeats have stopped.
     fn is_declared_dead(&self, id: ProcessId) -> bool {
         self.world.node(MASTER).and_then(Node::master).is_some_and(|master| master.silence.is_dead(id))
     }
@@ -172,7 +176,8 @@ impl State<'_> {
     fn count_in_one_rack(&self) -> usize {
         let config = self.world.config();
         // Find the lowest and the highest rack number among each chunk's replicas. The two numbers are equal if all
-        // replicas are in one rack. A chunk without replicas keeps the unequal initial pair, so it is not counted.
+        // replicas are in one rack. For a chunk without replicas, the numbers stay `u32::MAX` and 0, so that chunk is
+        // not counted.
         let mut rack_ranges = vec![(u32::MAX, 0); config.chunks as usize];
         for id in servers(self.world.node_count()) {
             let rack = racks::rack(config, id);
@@ -203,12 +208,12 @@ impl State<'_> {
             let sentence = count_badge("chunk-store.diagram.short", monitor.under_replicated);
             (sentence.with("copies", number(self.transfers.len())), Tone::Warning)
         } else {
-            let confined = self.count_in_one_rack();
-            if confined == 0 {
+            let in_one_rack = self.count_in_one_rack();
+            if in_one_rack == 0 {
                 return (count_badge("chunk-store.diagram.safe", self.target), Tone::Neutral);
             }
             let chunks = number(self.world.config().chunks);
-            (count_badge("chunk-store.diagram.one_rack", confined).with("chunks", chunks), Tone::Warning)
+            (count_badge("chunk-store.diagram.one_rack", in_one_rack).with("chunks", chunks), Tone::Warning)
         }
     }
 }
@@ -230,6 +235,7 @@ pub(super) fn message_label(world: &World<ChunkStore>, message: &Message) -> Tex
     }
 }
 
+/// Explains that a server has deleted a replica, and has thereby left the chunk with too few replicas.
 pub(super) fn violation(world: &World<ChunkStore>, violation: &Violation) -> Option<Alert> {
     if violation.property != properties::ENOUGH_COPIES {
         return None;
@@ -237,10 +243,12 @@ pub(super) fn violation(world: &World<ChunkStore>, violation: &Violation) -> Opt
     let id = *violation.nodes.first()?;
     let target = world.config().target_replicas();
     let disk = world.disk(id)?;
-    let stored_counts = (0_u32..).zip(&world.monitor().counts).map(|(chunk, [stored, _])| (chunk, *stored));
+    // The violation does not name the chunk. The candidates are the under-replicated chunks that this server lacks.
+    let counts_by_chunk = (0_u32..).zip(&world.monitor().counts);
+    let stored_counts = counts_by_chunk.map(|(chunk, [stored, _available])| (chunk, *stored));
     let mut under_replicated = stored_counts.filter(|(chunk, stored)| *stored < target && !disk.contains(chunk));
-    // Prefer a chunk that the master still lists at this server. The master has not had the server's report yet, so
-    // that chunk is the one just deleted.
+    // The master has not heard of the deletion yet, so it still lists the deleted chunk at this server. Prefer a
+    // candidate that is listed there.
     let master = world.node(MASTER).and_then(Node::master);
     let is_listed = |chunk: u32| master.is_some_and(|master| master.holders[chunk as usize].contains(&id));
     let listed = under_replicated.clone().find(|(chunk, _)| is_listed(*chunk));

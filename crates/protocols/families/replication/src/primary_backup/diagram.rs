@@ -12,6 +12,7 @@ use super::view::{EPOCH, entry_title};
 use super::{PrimaryBackup, properties};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::ClientOp;
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv;
 use consistory_protocol_api::blocks::log_diagram::{self, LogSource, detail, pair_text};
 use consistory_protocol_api::blocks::log_evidence;
@@ -21,7 +22,7 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Alert, Boundary, Diagram, Entry, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, LogContent, Text, Tone};
 
-/// The id of the optional detail that shows the primary's lease, and the promises that grant it.
+/// The id of a part of the diagram that the user can hide: the primary's lease and the backups' promises.
 pub(super) const LEASES: &str = "leases";
 
 /// Tells the shared log diagram how to read the nodes' logs.
@@ -55,11 +56,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, PrimaryBackup>) -> Diagram {
         facts
     };
     log_diagram::annotate(&mut logs, |logs, log| seats(world, logs, log), facts);
+    // Each primary gets a boundary, which is a line after its last acknowledged entry. Each side of a partition shows
+    // only its first boundary, so the newest primary goes first.
     let mut primaries: Vec<_> = alive(world).filter(|(_, node)| node.is_primary()).collect();
     primaries.sort_by_key(|(_, node)| core::cmp::Reverse(node.epoch()));
     let mut acknowledged_up_to: Vec<_> = primaries.into_iter().map(|(id, node)| (id, node.acknowledged)).collect();
     // Without a primary, it is possible that no running node knows which entries were acknowledged. The diagram then
-    // takes the acknowledged entries from the monitor, and lists them as forgotten by the nodes.
+    // takes the acknowledged entries from the monitor. `forgotten` holds entries that are acknowledged although no
+    // running node knows it.
     if acknowledged_up_to.is_empty()
         && let Some((holder, last)) = last_acknowledged(world)
     {
@@ -126,7 +130,8 @@ fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> 
         Role::Backup => None,
         Role::Primary { .. } if has_mutant(world, Mutant::AcknowledgeEarly) => None,
         Role::Candidate { answers } => {
-            let is_fenced = |other: &ProcessId| *other == id || answers.get(other.index()).is_some_and(Option::is_some);
+            let has_answered = |other: &ProcessId| matches!(answers.get(other.index()), Some(Some(_answer)));
+            let is_fenced = |other: &ProcessId| *other == id || has_answered(other);
             let needed = world.config().fence_quorum(world.node_count()).into();
             let label = Text::key("primary-backup.diagram.fenced_seats").with("epoch", number(node.epoch().round));
             Some(log_diagram::seats(
@@ -149,6 +154,7 @@ fn seats(world: &World<PrimaryBackup>, logs: &Logs, log: &Log) -> Option<Seats> 
                 (false, _) => "primary-backup.diagram.needs",
             };
             let label = Text::key(key).with("entry", Arg::Text(Box::new(log_diagram::entry_name(entry.index))));
+            // With asynchronous replication, the primary waits for no backup, so there are no seats.
             (needed > 0).then(|| log_diagram::entry_seats(id, confirmed.map(|(other, _)| other), needed, entry, label))
         }
     }
@@ -257,6 +263,7 @@ pub(super) fn violation(world: &World<PrimaryBackup>, violation: &Violation) -> 
     let digest = |id: ProcessId, index: u32| world.disk(id).map(|disk| disk.log.prefix_digest(index));
     Some(match (violation.property, &violation.nodes[..]) {
         (properties::ONE_PRIMARY_PER_EPOCH, &[one, other]) => {
+            // If one of the nodes has since moved to a later epoch, the alert names the earlier epoch.
             let epoch = world.disk(one)?.epoch.round.min(world.disk(other)?.epoch.round);
             log_evidence::two_leaders("primary-backup.diagram.same_epoch", [one, other], EPOCH.of(epoch.into()))
         }
@@ -271,6 +278,7 @@ pub(super) fn violation(world: &World<PrimaryBackup>, violation: &Violation) -> 
                 Some(sentence.with("command", Arg::Text(Box::new(entry_title(log, index)))))
             });
             let sentence = described.unwrap_or_else(|| node_text("primary-backup.diagram.lacks", id));
+            // The alert says that node `id` lacks the acknowledged entry, and points to the nodes that have the entry.
             SOURCE.lacking(world, sentence, log_evidence::ACKNOWLEDGED, (id, index), &holders)
         }
         (properties::PREFIX, &[one, other]) => {
@@ -279,7 +287,7 @@ pub(super) fn violation(world: &World<PrimaryBackup>, violation: &Violation) -> 
             SOURCE.differing(world, "primary-backup.diagram.logs_differ", [one, other], index)
         }
         (properties::FRESH_READS, &[id]) => {
-            let missed_write_index = world.monitor().missed.0?;
+            let Unhashed(Some(missed_write_index)) = world.monitor().missed else { return None };
             log_evidence::stale_read(world, id, world.node(id)?.applied, missed_write_index)
         }
         _ => return None,

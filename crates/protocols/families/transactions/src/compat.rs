@@ -1,5 +1,5 @@
-//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. New code should use the
-//! items that they refer to.
+//! Paths and methods of earlier releases, which `consistory-protocols` re-exports. Each is an alias of a
+//! current item, which new code should use instead.
 
 pub mod transaction {
     pub use crate::atomic_commit::*;
@@ -22,6 +22,7 @@ pub mod transaction {
     }
     pub mod spec {
         pub use crate::atomic_commit::spec::{nodes_satisfy as some, *};
+        // This table of texts is now empty. Only its name is kept.
         pub const ANSWERS: consistory_protocol_api::Words = consistory_protocol_api::compat::NO_WORDS;
     }
     pub mod view {

@@ -1,8 +1,10 @@
 //! Extends the test harness with transactions, for the commit protocols.
+//!
+//! A transaction's home node is the node that executes the transaction and replies to the client.
 
 use super::costs::Costs;
 use super::op::Transaction;
-use super::site::CommitProtocol;
+use super::site::{CommitProtocol, ExecutionConfig};
 use super::{Directive, MANAGER};
 use consistory_kernel::{DiskOutcome, Edit, MS, MessageAction, MessageId, PPM, ProcessId, Storage};
 use consistory_protocol_api::blocks::kv::Key;
@@ -67,7 +69,7 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
 
     fn submit_as(&mut self, client: ProcessId, op: &str) {
         let op = Transaction::parse(op).expect(op);
-        let home = P::terms(self.world.config(), self.world.node_count()).home(&op);
+        let home = execution_config(self).home(&op);
         self.apply(&Edit::invoke(client, op, Some(home)));
     }
 
@@ -82,9 +84,9 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
 
     fn assert_abort_is_final(mut self, context: &str) {
         let op = "txn write x 1, write y 1";
-        let terms = P::terms(self.world.config(), self.world.node_count());
-        let home = terms.home(&Transaction::parse(op).expect(op));
-        let participant = terms.placement.holder(Key::parse("y").expect("a key"));
+        let execution = execution_config(&self);
+        let home = execution.home(&Transaction::parse(op).expect(op));
+        let participant = execution.placement.holder(Key::parse("y").expect("a key"));
         self.crash(participant);
         self.submit(op);
         let copy = self.hold_duplicate();
@@ -111,22 +113,25 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
         self.run_until(15 * MS);
         self.submit_as(reader, "txn read y");
         self.run_until(60 * MS);
-        let answers = self.ask(Subject::Node(rm2));
-        assert_eq!(claims(&answers), ["worked", "lacks_lock"]);
-        assert_eq!(facts(&answers[1])[0], "waits");
-        let answers = self.ask(Subject::Operation(reader));
-        assert_eq!(claims(&answers), ["no_answer", "executing"]);
-        assert!(facts(&answers[1]).contains(&"waits"));
+        // rm2 has executed its part of the first transaction ("worked"), and the read waits there for the lock.
+        let explanations = self.ask(Subject::Node(rm2));
+        assert_eq!(claims(&explanations), ["worked", "lacks_lock"]);
+        assert_eq!(facts(&explanations[1])[0], "waits");
+        let explanations = self.ask(Subject::Operation(reader));
+        assert_eq!(claims(&explanations), ["no_answer", "executing"]);
+        assert!(facts(&explanations[1]).contains(&"waits"));
     }
 
     fn value(&self, key: &str) -> Option<i64> {
         let key = Key::parse(key).expect("a key");
-        let holder = P::terms(self.world.config(), self.world.node_count()).placement.holder(key);
+        let holder = execution_config(self).placement.holder(key);
         P::site(self.world.node(holder).expect("the node is up")).store.value(key)
     }
 
     fn costs(&self) -> Costs {
-        let (_, costs) = P::judge(self.world.monitor()).ledger.last().expect("a completed transaction");
+        let checker = P::judge(self.world.monitor());
+        let cost_tracker = &checker.ledger;
+        let (_, costs) = cost_tracker.last().expect("a completed transaction");
         costs
     }
 
@@ -148,9 +153,9 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
     }
 
     fn ask(&self, subject: Subject) -> Vec<Explanation> {
-        let answers = P::why(&self.world, subject);
-        for answer in &answers {
-            for text in answer.facts.iter().chain([&answer.claim, &answer.rule]) {
+        let explanations = P::why(&self.world, subject);
+        for explanation in &explanations {
+            for text in explanation.facts.iter().chain([&explanation.claim, &explanation.rule]) {
                 // A key belongs to this protocol, to all commit protocols, or to all protocols.
                 let is_known = text.key.split_once("why.").is_some_and(|(prefix, _)| {
                     prefix == format!("{}.", P::ID) || prefix == "transaction." || prefix.is_empty()
@@ -159,12 +164,17 @@ impl<P: CommitProtocol> CommitRun<P> for Run<P> {
                 assert_translated(P::WORDS, text);
             }
         }
-        answers
+        explanations
     }
 
     fn claims(&self, subject: Subject) -> Vec<&'static str> {
         claims(&self.ask(subject))
     }
+}
+
+/// Returns the settings that say where a run stores its keys and executes its transactions.
+fn execution_config<P: CommitProtocol>(run: &Run<P>) -> ExecutionConfig {
+    P::terms(run.world.config(), run.world.node_count())
 }
 
 /// Asserts that a transaction takes effect once although the network duplicates every message.
@@ -185,7 +195,9 @@ pub(crate) fn assert_executed_once<P: CommitProtocol>(config: P::Config) {
 pub(crate) fn assert_vote_no_aborts_once<P: CommitProtocol<Durable: Storage<Directive = Directive>>>() {
     let node_count = 4;
     let parse = |arguments: &[&str]| P::parse_directive("vote", arguments, Names::plain(node_count));
-    assert_eq!([parse(&["no"]), parse(&["yes"]), parse(&[])], [Some(Directive::VoteNo), None, None]);
+    assert_eq!(parse(&["no"]), Some(Directive::VoteNo));
+    assert_eq!(parse(&["yes"]), None);
+    assert_eq!(parse(&[]), None);
     assert_eq!(P::directive_text(&Directive::VoteNo), ("vote", "no".to_owned()));
     let mut setup = P::defaults();
     let rm2 = ProcessId(2);
@@ -200,8 +212,8 @@ pub(crate) fn assert_vote_no_aborts_once<P: CommitProtocol<Durable: Storage<Dire
 }
 
 /// Returns each explanation's claim, as the part of its translation key after `why.`.
-pub(crate) fn claims(answers: &[Explanation]) -> Vec<&'static str> {
-    answers.iter().map(|answer| key_suffix(answer.claim.key)).collect()
+pub(crate) fn claims(explanations: &[Explanation]) -> Vec<&'static str> {
+    explanations.iter().map(|explanation| key_suffix(explanation.claim.key)).collect()
 }
 
 /// Returns a transaction that writes one key at each of `participants` participants.

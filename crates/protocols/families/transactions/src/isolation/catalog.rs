@@ -128,7 +128,8 @@ impl Catalog {
         if is_row_number {
             return format!("#{key}");
         }
-        // In an index without columns, a key that is no row number marks an end of the index. Its only value is shown.
+        // Show one value for each column. If the index has no columns, the key can only be the marker for the start or
+        // the end of the index. That marker has a single value, which is shown.
         let value_count = column_count.max(1);
         key.prefix(value_count).to_string()
     }
@@ -154,6 +155,7 @@ impl Table {
     fn short(schema: &Schema, config: &Config) -> Self {
         let default_key_type =
             if schema.key_type == KeyType::Text { ColumnType(Kind::Text) } else { ColumnType::BIGINT };
+        // The declared types of the key column and of the value column, if the schema has any.
         let declared_types = schema.types.0;
         let types = declared_types.unwrap_or([default_key_type, ColumnType::BIGINT]);
         let mut definition = TableDefinition::new(schema.table.as_str().into());
@@ -185,8 +187,8 @@ impl Table {
         table.check_shape()?;
         let primary = table.definition.indexes.iter().find(|index| index.kind == IndexKind::Primary);
         let key = primary.map_or(Ok(Vec::new()), |primary| table.positions(&primary.columns))?;
-        for (position, column) in table.definition.columns.iter_mut().enumerate() {
-            if key.contains(&position) || column.generation.is_some() {
+        for (column_position, column) in table.definition.columns.iter_mut().enumerate() {
+            if key.contains(&column_position) || column.generation.is_some() {
                 column.is_required = true;
             }
             if config.engine == Engine::MySql && column.column_type.0 == Kind::Boolean {
@@ -206,7 +208,7 @@ impl Table {
 
     fn check_shape(&self) -> Result<(), Error> {
         let TableDefinition { name, columns, indexes, .. } = &self.definition;
-        // `position` finds the first column with a name, so it gives the wrong position for a duplicate name.
+        // The names are distinct if looking up each column by its name finds that column, and not an earlier column.
         let has_distinct_names =
             || columns.iter().enumerate().all(|(position, column)| self.position(&column.name) == Ok(position));
         let primary_keys = indexes.iter().filter(|index| index.kind == IndexKind::Primary).count();
@@ -262,6 +264,7 @@ impl Table {
             (Engine::MySql, IndexKind::Primary, _) => "PRIMARY".into(),
             (_, _, Some(name)) => name.clone(),
             // `MySQL` names an index after its first column, and numbers duplicates from 2: `a`, `a_2`, `a_3`.
+            // `count` starts at 1.
             (Engine::MySql, ..) => unused_name(&index.columns[0], |count| format!("_{}", count + 1), is_taken),
             (_, IndexKind::Primary, _) => format!("{table}_pkey").into(),
             (_, IndexKind::Unique, _) => {
@@ -294,7 +297,8 @@ impl Table {
                     unused_name(&format!("{}{column}_check", self.name()), |count| count.to_string(), &is_taken)
                 }
             });
-            checks.insert(checks.partition_point(|(other, _)| *other < name), (name, condition));
+            let sorted_position = checks.partition_point(|(other, _)| *other < name);
+            checks.insert(sorted_position, (name, condition));
         }
         Ok(checks)
     }
@@ -313,8 +317,9 @@ impl Table {
     }
 
     pub(super) fn position(&self, name: &Name) -> Result<usize, Error> {
-        // The built-in table also has the names that the short statements use.
-        let alias = ["key", "value"].iter().position(|alias| self.is_short && is_same_name(alias, name));
+        // The two columns of the built-in table can also be called `key` and `value`, as in the short statements.
+        let aliases: &[&str] = if self.is_short { &["key", "value"] } else { &[] };
+        let alias = aliases.iter().position(|alias| is_same_name(alias, name));
         let declared = self.columns().iter().position(|column| is_same_name(&column.name, name));
         declared.or(alias).ok_or_else(|| Error::UnknownColumn(name.clone()))
     }
@@ -334,7 +339,7 @@ impl Table {
         if self.columns().len() != 2 {
             return None;
         }
-        // The positions are 0 and 1, and the value has the one that the key does not.
+        // If the key is column 0, the value is column 1, and vice versa.
         let value = 1 - key;
         (self.columns()[value].column_type.key_type() == KeyType::Integer).then_some([key, value])
     }
@@ -424,8 +429,8 @@ impl Index {
         if self.id.holds_rows() { key.clone() } else { self.prefix(row).extended(&key.values) }
     }
 
-    /// Returns the prefix of an entry that must be unique. Returns `None` if the index is not unique, or if the entry
-    /// lacks a column or has a `NULL`.
+    /// Returns an entry's values in the indexed columns, which no other row may share. Returns `None` if the index is
+    /// not unique, or if one of these values is absent or `NULL`.
     pub(super) fn unique_part(&self, entry: &Key) -> Option<Key> {
         let part = entry.prefix(self.columns.len());
         let is_whole = part.values.len() == self.columns.len() && !part.values.iter().any(Value::is_null);

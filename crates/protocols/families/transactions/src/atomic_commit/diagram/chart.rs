@@ -20,8 +20,8 @@ use consistory_scene::{Arg, Text, Tone};
 const CLIENTS_MAX: usize = 4;
 /// The narrowest view in which a few rounds fit beside the cards, in characters.
 const NARROWEST: u16 = 41;
-/// In a comparison of runs, a long outage of the manager is drawn on a linear time axis. An outage counts as long once
-/// it has lasted this time. The linear axis also begins this much before the crash.
+/// When runs are compared side by side, a long outage of the manager is drawn on a linear time axis. An outage counts
+/// as long once it has lasted `OUTAGE_MIN`. The linear axis begins `OUTAGE_MIN` before the crash.
 const OUTAGE_MIN: Time = 150 * MS;
 /// The linear time axis ends this long after the crash. From then on, the usual diagram is shown again.
 const OUTAGE_WINDOW: Time = 3_000 * MS;
@@ -34,12 +34,13 @@ type Scale<'a> = &'a dyn Fn(Moment) -> u64;
 impl<P: CommitDiagram> Focus<'_, P> {
     /// Draws the diagram.
     pub(crate) fn diagram(&self, cx: &DiagramContext<'_, P>) -> Diagram {
+        // If any participants are in doubt, this says what they are waiting for.
         let doubt = P::doubt(self);
         let past = Past::new(cx, self);
-        let quorum = P::quorum(self);
+        let quorum_bracket = P::quorum(self);
         // In a protocol with quorums, a takeover starts a new ballot. Its messages cross the lanes of the acceptors, so
         // they need more room.
-        let ballot_start = if quorum.is_some() { past.takeover.map(|(_, at)| at) } else { None };
+        let ballot_start = if quorum_bracket.is_some() { past.takeover.map(|(_, at)| at) } else { None };
         let axis = Axis::new(&past, ballot_start);
         let mut lanes = Lanes::rounds("commit", axis.end(past.now));
         for id in self.order(cx) {
@@ -53,7 +54,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
             }
             if let Some((_, at)) = past.takeover.filter(|(leader, _)| *leader == id) {
                 let label = |key| Chip::from(Text::key(key)).tone(Phase::Takeover.tone()).strong().key("takeover");
-                if quorum.is_some() {
+                if quorum_bracket.is_some() {
                     lanes.state((lane, axis.at(at)), label("diagram.callout.leader"));
                 } else {
                     lanes.remark((lane, axis.at(at)), label("diagram.callout.coordinator"));
@@ -62,32 +63,34 @@ impl<P: CommitDiagram> Focus<'_, P> {
         }
         draw_requests(&mut lanes, cx, self.operation(cx).as_ref(), past.now, &|moment| axis.at(moment));
         draw_messages(&mut lanes, &past, &axis, ballot_start);
-        // The time since the last event is labelled as a wait only while some participant is in doubt. Otherwise the
-        // last wait is omitted, by letting it end at the earliest possible moment.
+        // The time since the last event is labelled as a wait only while some participant is in doubt. Otherwise that
+        // wait is made to end at time zero, which makes the wait empty, so that it gets no label.
         let last_wait_end = if doubt.is_some() { past.now } else { Moment::default() };
         name_periods(&mut lanes, &past, &axis, last_wait_end);
-        if let Some(bracket) = quorum {
+        if let Some(bracket) = quorum_bracket {
             lanes.quorum(bracket);
         }
         for partition in &past.partitions {
             lanes.partition(partition.on_axis(&|step, _| axis.at(past.moment(step))));
         }
         lanes.follow(axis.at(past.now), Text::key("diagram.now"));
-        // Receding messages are drawn as small dots. Here, no message in flight between nodes recedes.
-        let receding = minor_messages(cx, &|_| false);
+        // "Receding" messages are drawn as small dots. These are the clients' messages and the messages that have
+        // already left a trail. The closure could select further messages between nodes, but selects none.
+        let receding = minor_messages(cx, &|_message| false);
         let diagram = lanes_diagram(lanes.into()).narrowest(NARROWEST).receding(receding);
         let of_other_txns =
             past.transfers.iter().filter(|transfer| !transfer.origin.is_followed).map(|transfer| transfer.id);
         // The diagram says which operation it follows only if another client is waiting too.
         let is_waiting = |id| self.world.client(id).is_some_and(|client| client.pending.is_some());
-        let has_rival =
+        let is_other_client_waiting =
             |operation: &PastOperation<'_, P>| cx.clients().any(|id| id != operation.client && is_waiting(id));
-        let mut diagram = cx.following(diagram.unrelated(of_other_txns), self.operation(cx).filter(has_rival), &[]);
-        let is_old_crash = |change: &Change| {
+        let mut diagram =
+            cx.following(diagram.unrelated(of_other_txns), self.operation(cx).filter(is_other_client_waiting), &[]);
+        let starts_long_outage = |change: &Change| {
             change.state == Some(State::Crashed)
                 && (OUTAGE_MIN..OUTAGE_WINDOW).contains(&duration(&(change.at..past.now)))
         };
-        if let Some(crash) = past.changes_of(MANAGER).iter().find(|change| is_old_crash(change)) {
+        if let Some(crash) = past.changes_of(MANAGER).iter().find(|change| starts_long_outage(change)) {
             diagram = diagram.compared_as_diagram(self.outage(cx, &past, crash.at.time));
         }
         // Add the sentence that says who is in doubt or blocked.
@@ -127,7 +130,7 @@ impl<P: CommitDiagram> Focus<'_, P> {
         if order.len() == 3 && P::quorum(self).is_none() {
             order.swap(0, 1);
         }
-        // The clients go above the nodes.
+        // The clients go above the nodes, so insert them at the front.
         order.splice(..0, cx.clients().take(CLIENTS_MAX));
         order
     }
@@ -149,10 +152,15 @@ impl<P: CommitDiagram> Focus<'_, P> {
                 State::Accepted(_) if self.in_doubt().is_empty() => bar.pale(),
                 _ => bar,
             };
-            // If the name of the current state does not fit in its bar, the name goes beside the bar. A crash is the
-            // exception, because the arrows of lost messages end there.
-            let draw = if is_current && state != State::Crashed { Lanes::labelled_span } else { Lanes::span };
-            draw(lanes, lane, position(change.at)..position(next.map_or(past.now, |next| next.at)), bar);
+            let end = next.map_or(past.now, |next| next.at);
+            let during = position(change.at)..position(end);
+            // `labelled_span` puts the state's name beside the bar if the name does not fit inside. That is not done
+            // for a crash, because the arrows of lost messages end beside its bar.
+            if is_current && state != State::Crashed {
+                lanes.labelled_span(lane, during, bar);
+            } else {
+                lanes.span(lane, during, bar);
+            }
         }
     }
 
@@ -175,7 +183,11 @@ impl<P: CommitDiagram> Focus<'_, P> {
             if aborting_step.is_some_and(|record| record.kind == StepKind::Timer) {
                 lanes.remark((lane, axis.at(change.at)), label("transaction.diagram.timeout"));
             }
-        } else if let Some((txn, _, aborted_nodes)) = P::judge(self.world.monitor()).split_decision()
+            return;
+        }
+        // In a split decision, some nodes have committed a transaction and others have aborted it.
+        let checker = P::judge(self.world.monitor());
+        if let Some((txn, _, aborted_nodes)) = checker.split_decision()
             && Some(txn) == self.txn
             && aborted_nodes.contains(id)
         {
@@ -194,15 +206,17 @@ impl<P: CommitDiagram> Focus<'_, P> {
                 changes[..index].iter().rev().take_while(|earlier| earlier.state != Some(State::Crashed));
             let is_repeated = since_crash.any(|earlier| earlier.state == change.state);
             if !is_repeated && let Some(record) = change.state.and_then(|state| self.record_on_disk(id, state)) {
+                let record_style = P::look(record);
                 let title =
-                    node_text("transaction.why.stable", id).with("record", Arg::Text(Box::new(P::look(record).title)));
+                    node_text("transaction.why.stable", id).with("record", Arg::Text(Box::new(record_style.title)));
                 lanes.record((lane, axis.at(change.at)), title);
             }
         }
         let store = self.world.node(id).map(|node| &P::site(node).store);
         let is_locked = store.is_some_and(|store| store.entries().any(|(.., lock)| lock.is_some()));
         let chips = P::card_chips(self, id).unwrap_or_else(|| self.default_card_chips(id, past));
-        lanes.hold(lane, chips, is_locked.then_some(Tone::Warning));
+        let padlock_tone = is_locked.then_some(Tone::Warning);
+        lanes.hold(lane, chips, padlock_tone);
         if let Some(wait) = store.and_then(|store| store.waits().next()) {
             let text = Text::key("transaction.diagram.waits").with("client", Arg::Process(wait.txn.client));
             let chip = Chip::new(text.with("key", Arg::Plain(wait.key.to_string())));
@@ -276,13 +290,13 @@ impl<P: CommitDiagram> Focus<'_, P> {
         };
         let value = value.map_or("∅".to_owned(), |value| value.to_string().replace('-', "−"));
         let chip = Chip::plain(format!("{key} = {value}")).or_shorter(Text::plain(format!("{key}={value}")));
-        // The chip is solid only if the value is not locked and no transaction is undecided at this node.
+        let undecided_txns = P::site(node).store.works();
         vec![match lock.and_then(|lock| lock.holders().first()) {
             Some((txn, _)) => chip
                 .tone(Tone::Warning)
                 .dashed()
                 .title(Text::key("transaction.diagram.locked").with("txn", in_words(*txn))),
-            None if P::site(node).store.works().is_empty() => chip.tone(Tone::Good).solid(),
+            None if undecided_txns.is_empty() => chip.tone(Tone::Good).solid(),
             None => chip.dashed(),
         }]
     }
@@ -323,11 +337,12 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot_start: Opti
     // Inquiries are repeated alongside the other phases, so they never count as the latest phase.
     let phase_of = |transfer: &Transfer| transfer.kind.map(|kind| kind.phase).filter(|phase| *phase != Phase::Inquiry);
     let latest_phase = past.transfers.iter().rev().find_map(phase_of);
-    // Unless the manager's lane is between the participants', arrows cross lanes. The trails of the execution are then
-    // hidden once voting has begun.
+    // The manager's lane is either the top lane of the nodes, or between the lanes of two participants. Lanes are
+    // numbered from the top.
     let first_participant = ProcessId(1);
-    // Lanes are numbered from the top, so this asks whether the manager is below the first participant.
     let is_manager_between = lanes.lane_of(MANAGER) > lanes.lane_of(first_participant);
+    // If the manager is on top, its arrows cross other lanes. To make room, the trails of the execution phase are then
+    // hidden once voting has begun.
     let is_crowded = !is_manager_between && past.transfers.iter().any(|transfer| transfer.is_in(Phase::Voting));
     let manager_crash = past.changes_of(MANAGER).last().filter(|change| change.state == Some(State::Crashed));
     // The labels drawn so far, each with the moment at which its message was sent.
@@ -355,13 +370,13 @@ fn draw_messages(lanes: &mut Lanes, past: &Past, axis: &Axis, ballot_start: Opti
             lanes.lost_by(loss, transfer.id, sent, ended);
         } else {
             lanes.message(sent, ended, Stroke::thin(tone(transfer)), None);
-            // Attach the message to the arrow that was just added, so that it does not get a second arrow.
+            // Tell the lanes that the arrow just added belongs to this message, so that no second arrow is drawn.
             lanes.carry(transfer.id);
         }
         let Some(kind) = transfer.kind else { continue };
         let label = label(kind, transfer.origin.state);
-        // The loop goes backwards in time. A labelled message is in the same round as this message if it has the same
-        // label and was sent before this message ended.
+        // Messages belong to the same round if they have the same label and overlap in time. The loop goes backwards in
+        // time, so an overlap means that the labelled message was sent before this message ended.
         let is_round_labelled = labelled.iter().any(|(drawn, sent_at)| *drawn == label && *sent_at <= transfer.end);
         if !is_round_labelled {
             lanes.label_trail(

@@ -24,8 +24,8 @@ pub(super) struct State<'a> {
     pub(super) locks: &'a Locks,
     /// The requests that form a deadlock.
     pub(super) cycle: &'a [Lock],
-    /// For a past moment, a text that wraps each heading and adds words such as "at the deadlock". `None` for the
-    /// present.
+    /// `None` if this is the present state. For a past state, this is a template for the headings of the indexes. The
+    /// template adds words such as "at the deadlock" to its argument `heading`.
     pub(super) moment: Option<Text>,
 }
 
@@ -73,7 +73,8 @@ impl State<'_> {
                 lane.hold(match &lock.resource {
                     Resource::Gap(low, high) => IndexMark::gap(place(low), place(high), title),
                     resource => {
-                        let is_exclusive = !matches!(resource, Resource::Row(_, Mode::Shared));
+                        let is_shared = matches!(resource, Resource::Row(_, Mode::Shared));
+                        let is_exclusive = !is_shared;
                         IndexMark::entry(place(resource.key()), is_exclusive, title)
                     }
                 });
@@ -84,7 +85,7 @@ impl State<'_> {
                 let cycle_position = self.cycle.iter().position(|waiting| waiting == request);
                 let next_in_cycle = cycle_position.map(|position| &self.cycle[(position + 1) % self.cycle.len()]);
                 let blocker = next_in_cycle.map(|next| next.owner).or(blockers.first().copied());
-                let lane_of_blocker = txns.iter().position(|txn| txn.is_some() && *txn == blocker);
+                let lane_of_blocker = blocker.and_then(|blocker| txns.iter().position(|txn| *txn == Some(blocker)));
                 let request_tone = if next_in_cycle.is_some() { Tone::Bad } else { tone(request.owner) };
                 let chip = self.request_chip(request).tone(request_tone);
                 lane.wait(IndexRequest::new(place(request.resource.key()), chip, lane_of_blocker));
@@ -119,18 +120,24 @@ impl State<'_> {
         let records: Vec<&Key> = self.store.records(&Range::all(index)).collect();
         let granted = self.locks.granted();
         let locks = self.locks.waiting.iter().chain(granted.iter().rev().map(|held| &held.lock));
-        // A lock needs its entry to be shown. A lock on a gap also needs the entry before the gap.
-        let positions_needed = |lock: &Lock| {
-            let position = records.partition_point(|record| *record < lock.resource.key());
-            let has_gap = matches!(lock.resource, Resource::Gap(..) | Resource::Insertion(_));
-            [Some(position), if has_gap { position.checked_sub(1) } else { None }]
-        };
-        let near_locks = locks.filter(|lock| lock.resource.key().index == index).flat_map(positions_needed).flatten();
+        // The positions of the entries to show. Once there are enough, `show` ignores further positions.
         let mut shown = Set::new();
-        for position in near_locks.chain(0..ENTRIES_MAX).filter(|position| *position < records.len()) {
-            if shown.len() < ENTRIES_MAX {
+        let mut show = |position: usize| {
+            if position < records.len() && shown.len() < ENTRIES_MAX {
                 shown.insert(position);
             }
+        };
+        for lock in locks.filter(|lock| lock.resource.key().index == index) {
+            let position = records.partition_point(|record| *record < lock.resource.key());
+            show(position);
+            // A lock on a gap also needs the entry before the gap.
+            let has_gap = matches!(lock.resource, Resource::Gap(..) | Resource::Insertion(_));
+            if has_gap && position > 0 {
+                show(position - 1);
+            }
+        }
+        for position in 0..ENTRIES_MAX {
+            show(position);
         }
         let mut slots: Vec<Slot<'_>> = Vec::new();
         for (position, key) in records.into_iter().enumerate() {
@@ -146,6 +153,7 @@ impl State<'_> {
     /// Draws a slot. An entry of a secondary index also names its row. A deleted entry is struck through, and an
     /// uncommitted one is dashed.
     fn entry(&self, slot: &Slot<'_>) -> Chip {
+        // An ellipsis replaces only a run of several entries. A single omitted entry is drawn after all.
         let is_omitted_run = !slot.is_shown && slot.first != slot.last;
         if is_omitted_run {
             return Chip::plain("…").bare();

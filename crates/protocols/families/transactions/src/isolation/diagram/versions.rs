@@ -2,6 +2,11 @@
 //!
 //! The card reserves room for everything that appears by the end of the run (`cx.end()`), so that its size stays
 //! constant.
+//!
+//! A block can have smaller forms. Its "abridged" form is used if the view is too low. Its "slim" form is used in a
+//! narrow view, or if nothing else avoids scrolling.
+//!
+//! The monitor's `terminals` record the clients' statements and their results.
 
 use super::indexes::State;
 use super::{lock_text, name, tone};
@@ -15,6 +20,7 @@ use crate::isolation::view::{row_text, shown_columns, version_text};
 use crate::isolation::why::{key_arg, txn_text};
 use crate::isolation::{DATABASE, Engine, Isolation, TxnId};
 use consistory_kernel::{ChoiceEnum, Set};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::labels::shortened;
 use consistory_protocol_api::blocks::why::{comma_list, number};
@@ -54,13 +60,16 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
         &recovered
     };
     let final_monitor = cx.end().monitor();
-    let indexes = index_lines(cx, database, final_monitor.locked_indexes.0.len().min(INDEXES_MAX));
+    let Unhashed(ever_locked) = &final_monitor.locked_indexes;
+    let Unhashed(final_terminals) = &final_monitor.terminals;
+    let Unhashed(most_rows) = final_monitor.most_rows;
+    let indexes = index_lines(cx, database, ever_locked.len().min(INDEXES_MAX));
     let room_for_rows = (ROWS_MAX - indexes.len()).max(1);
     let keys = shown_keys(cx, database, room_for_rows);
     let mut arrows = Vec::new();
     let mut rows = Vec::new();
     for key in &keys {
-        let used_columns = final_monitor.terminals.0.used_columns.get(&key.index.table).copied().unwrap_or(0);
+        let used_columns = final_terminals.used_columns.get(&key.index.table).copied().unwrap_or(0);
         rows.push(row(
             cx.world.config().engine,
             database,
@@ -70,8 +79,8 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
         ));
     }
     // Blank rows reserve the room for rows that appear later in the run.
-    let reserved_rows = final_monitor.most_rows.0.clamp(1, room_for_rows).max(keys.len());
-    rows.resize(reserved_rows, row_block(Chip::plain("").bare(), NameWidth::Narrow, None, Vec::new()));
+    let reserved_rows = most_rows.clamp(1, room_for_rows);
+    rows.resize(reserved_rows.max(keys.len()), row_block(Chip::plain("").bare(), NameWidth::Narrow, None, Vec::new()));
     let has_indexes = !indexes.is_empty();
     // The rows that are left out are counted only if no index is drawn, because an index's line indicates its own
     // omitted entries.
@@ -88,13 +97,14 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
 
 /// Chooses `count` rows to show, and returns their keys in order. The priorities are:
 ///
-/// 1. a row whose newer version the last statement has not seen;
+/// 1. a row that the last statement has read without seeing the row's newer version;
 /// 2. the rows that were written last;
 /// 3. the first row that the last statement has used.
 fn shown_keys(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> Vec<Key> {
     // The last statement is considered only in a run with `CREATE TABLE`.
     let has_declared_tables = !database.catalog.declared().is_empty();
-    let last = if has_declared_tables { cx.world.monitor().terminals.0.lines.back() } else { None };
+    let Unhashed(terminals) = &cx.world.monitor().terminals;
+    let last = if has_declared_tables { terminals.lines.back() } else { None };
     let summary = last.and_then(|line| line.summary());
     let unseen = summary.and_then(|summary| summary.unseen.as_ref()).map(|unseen| &unseen.key);
     let used = summary.and_then(|summary| summary.rows.first()).map(|(key, _)| key);
@@ -102,7 +112,8 @@ fn shown_keys(cx: &DiagramContext<'_, Isolation>, database: &Database, count: us
         let is_unseen = Some(*key) == unseen;
         let is_used = Some(*key) == used;
         // With declared tables, the writes of the setup transaction do not count.
-        let last_write = chain.last().filter(|version| version.writer != SETUP_TXN || !has_declared_tables);
+        let is_ignored = |version: &Version| has_declared_tables && version.writer == SETUP_TXN;
+        let last_write = chain.last().filter(|version| !is_ignored(version));
         // The tuple has the three priorities. `Reverse` sorts the greatest tuple first.
         Reverse((is_unseen, last_write.map(|version| version.number), is_used))
     };
@@ -115,7 +126,7 @@ fn shown_keys(cx: &DiagramContext<'_, Isolation>, database: &Database, count: us
 /// Draws `count` indexes. They normally show the present locks. In two cases they show the locks at the last wait
 /// instead: if the latest statement has caused a deadlock, and if no locks are left.
 fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> Vec<Block> {
-    let terminals = &cx.world.monitor().terminals.0;
+    let Unhashed(terminals) = &cx.world.monitor().terminals;
     let mut state =
         State { catalog: &database.catalog, store: &database.store, locks: &database.locks, cycle: &[], moment: None };
     if let Some((statement_number, contention)) = &terminals.contention {
@@ -134,7 +145,7 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
     txns.resize(cx.clients().take(LANES_MAX).count(), None);
     let mut indexes: Set<_> = state.locked_indexes(count).into_iter().collect();
     // Fill any remaining room with indexes that are locked at another time of the run, if they already exist.
-    let ever_locked = &cx.end().monitor().locked_indexes.0;
+    let Unhashed(ever_locked) = &cx.end().monitor().locked_indexes;
     for index in ever_locked {
         let exists = database.catalog.tables.get(index.table).is_some_and(|table| index.position < table.indexes.len());
         if indexes.len() < count && exists {
@@ -144,7 +155,7 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
     // Choose the main index. That is the index with a waiting request, or else the most recently locked index. If
     // nothing is locked, it is the last index that is drawn.
     let last_shown = ever_locked.iter().rev().find(|index| indexes.contains(*index)).copied();
-    let main = state.locked_indexes(1).pop().or(last_shown);
+    let main = state.locked_indexes(1).first().copied().or(last_shown);
     // In the slim layout, where the card is above the schedule, there is room for only the main index.
     let line = |index| {
         let line = Block::of(state.line(index, &txns));
@@ -179,6 +190,7 @@ fn row_block(name: Chip, name_width: NameWidth, holder: Option<TxnId>, mut versi
         NameWidth::Narrow => Block::across([Some(name.clone()), lock.clone(), None].map(Block::cell)),
     };
     let above = above.height(1);
+    // Side by side, the name and the versions share the spare width in the ratio 2 to 5.
     let beside = Block::down([Some(name), lock].map(Block::cell)).weight(2);
     Block::list([above, versions.clone()]).or_abridged(Block::across([beside, versions.weight(5)]))
 }
@@ -238,7 +250,7 @@ fn version_key(version: &Version) -> String {
 /// Returns a chip with a version's values in a set of columns.
 fn version_chip(catalog: &Catalog, key: &Key, version: &Version, columns: u128) -> Chip {
     let text = match &version.row {
-        // The row's heading already names the columns.
+        // Several values are listed without their column names, because the row's heading has those names.
         Some(row) if columns.count_ones() > 1 => {
             let values = row.iter().enumerate().filter(|(column, _)| has_bit(columns, *column));
             values.map(|(_, value)| value.to_string()).collect::<Vec<_>>().join(", ")
@@ -306,9 +318,9 @@ fn other_locks(database: &Database, keys: &[Key], has_indexes: bool) -> Chips {
             let columns = table.names_of(&table.indexes[range.start.index.position].columns, ",");
             if table.is_short { range.to_string() } else { format!("{}({columns}) {range}", table.name()) }
         });
-        let read: Vec<String> = tables.chain(ranges).collect();
-        if !read.is_empty() {
-            let text = txn_text("isolation.diagram.predicate", *txn).with("keys", comma_list(read.into_iter()));
+        let read_set: Vec<String> = tables.chain(ranges).collect();
+        if !read_set.is_empty() {
+            let text = txn_text("isolation.diagram.predicate", *txn).with("keys", comma_list(read_set.into_iter()));
             chips.push(Chip::new(text).tone(tone(*txn)));
         }
     }

@@ -1,4 +1,4 @@
-//! [`LoggedRun`]: one test or cluster in some log files, with its verdict.
+//! [`LoggedRun`]: a run of a Raft cluster that was read from log files, with its verdict.
 
 use super::NAME_MAX;
 use super::draft::{Draft, Event, Format};
@@ -15,7 +15,8 @@ use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{count, plain};
 use std::rc::Rc;
 
-/// One test or cluster in some log files. It is cheap to clone.
+/// A run of a Raft cluster that was read from log files. If the files hold the output of several tests, each test is a
+/// separate run. A run is cheap to clone.
 #[derive(Clone)]
 pub struct LoggedRun(pub(super) Rc<Contents>);
 
@@ -76,6 +77,7 @@ impl Contents {
             // No two slots have the same time, so the time identifies the slot.
             let shows_violation = slot.time == last.time;
             for change in update.changes {
+                // `lead_up` keeps this pair if the change is relevant to the finding.
                 let step = (slot, change);
                 lead_up.offer(slot.node, change, shows_violation, step);
             }
@@ -137,7 +139,7 @@ impl LoggedRun {
         let shown = self.0.names.name(id);
         let alias = node.name.as_ref().map_or_else(|| node.id.clone(), |name| format!("{name} ({})", node.id));
         // For the node shown as `n2`, neither `n2` nor `2` is worth mentioning.
-        let shown_number = shown.get(1..);
+        let shown_number = shown.get("n".len()..);
         let is_redundant = alias.is_empty() || alias == shown || Some(alias.as_str()) == shown_number;
         (!is_redundant).then(|| abridged(&alias, NAME_MAX))
     }
@@ -152,7 +154,7 @@ impl LoggedRun {
         self.0.violation.as_ref()
     }
 
-    /// Returns the ids of the rules that could be checked with the run's records.
+    /// Returns the ids of the rules that were checked. A rule is skipped if the records lack what the check needs.
     pub fn checked_rules(&self) -> Vec<&'static str> {
         let is_checked = |rule: &&Rule| match self.0.draft.format {
             Format::Records => self.0.ordered.monitor.coverage.checks(**rule),
@@ -166,11 +168,11 @@ impl LoggedRun {
         &self.0.ordered.tenures
     }
 
-    /// Returns the line of the latest record at `time`, and then the preceding lines of the same file.
+    /// Returns lines of a log file in reverse order, starting with the line of the last record up to `time`.
     pub fn lines_at(&self, time: Time) -> impl Iterator<Item = SourceLine> {
         let Contents { ordered, files, .. } = &*self.0;
-        let elapsed_count = ordered.slots.partition_point(|slot| slot.time <= time);
-        let last_place = ordered.slots[..elapsed_count].last().map(|slot| self.0.event(slot).place);
+        let past_slot_count = ordered.slots.partition_point(|slot| slot.time <= time);
+        let last_place = ordered.slots[..past_slot_count].last().map(|slot| self.0.event(slot).place);
         last_place.into_iter().flat_map(|place| std::iter::once(place.line(files)).chain(place.lines_before(files)))
     }
 

@@ -5,7 +5,7 @@
 pub(super) enum Marker<'a> {
     /// A test with this name begins.
     Begin(&'a str),
-    /// The current test has this title. The tester of MIT's 6.5840 prints it once the nodes have started.
+    /// The current test has this title. The tester of MIT's 6.5840 prints the title after the nodes have started.
     Title(&'a str),
     /// The current test has ended.
     End,

@@ -4,10 +4,10 @@ use chrono::format::{Parsed, StrftimeItems, parse_and_remainder};
 use chrono::{DateTime, NaiveDateTime};
 use std::time::Duration;
 
-/// Microseconds on a node's own clock, usually since 1970. A time without a zone is taken for UTC.
+/// Microseconds on a node's own clock, usually since 1970. A time without a zone is assumed to be UTC.
 pub(super) type Timestamp = i64;
 
-/// The number of bytes at the start of a line in which its time is looked for.
+/// Only this many bytes at the start of a line are searched for a time.
 const PREFIX_MAX: usize = 200;
 /// The formats of a time, each with the number of bytes that precede the first colon in such a time. The last two
 /// formats are those of journald and glog.
@@ -19,9 +19,9 @@ const FORMATS: [(&str, usize); 6] = [
     ("%b %e %H:%M:%S%.f", 9),
     ("%H:%M:%S%.f", 2),
 ];
-/// The year of a time that has none. It is a leap year, so that every date exists.
+/// The year that is assumed if a time has no year. It is a leap year, so that every date exists.
 const DEFAULT_YEAR: i64 = 1972;
-/// The upper bound of timestamps, about 2,000 years. Sums of such timestamps cannot overflow.
+/// The upper bound of timestamps, about 2,000 years. The bound keeps sums of timestamps from overflowing.
 const TIMESTAMP_LIMIT: Timestamp = 1 << 56;
 
 /// Converts seconds to a timestamp. Returns `None` if they are negative, or so large that sums could overflow.
@@ -32,9 +32,11 @@ pub(super) fn from_seconds(seconds: f64) -> Option<Timestamp> {
     microseconds.try_into().ok().filter(|time| *time < TIMESTAMP_LIMIT)
 }
 
-/// Returns the time of a line: its numeric field `ts`, or else a time near its start. A line can have several times,
-/// because a tool such as journald adds its own. A time with a year is then preferred. Among equals, a time with
-/// fractions of a second is preferred.
+/// Returns the time of a line. A numeric JSON field `ts` is used if there is one. Otherwise the start of the line is
+/// searched.
+///
+/// A line can have several times, because a tool such as journald adds a time of its own. A time with a year is
+/// preferred. If that does not decide, a time with fractions of a second is preferred.
 pub(super) fn find(line: &str) -> Option<Timestamp> {
     let leading_number = |rest: &str| rest.split([',', '}']).next()?.trim().parse().ok();
     let mut texts_after_ts_key = line.split("\"ts\":").skip(1);
@@ -56,7 +58,8 @@ pub(super) fn find(line: &str) -> Option<Timestamp> {
     Some(best.to_datetime().ok()?.timestamp_micros())
 }
 
-/// Parses the time in a line whose `HH:MM:SS` has its first colon at the index `colon`.
+/// Parses the time around a colon, assuming that this is the first colon of `HH:MM:SS`. `colon` is the colon's index in
+/// `line`.
 fn parse_around(line: &str, colon: usize) -> Option<Parsed> {
     let second_colon = colon + ":MM".len();
     if line.as_bytes().get(second_colon) != Some(&b':') {
@@ -77,6 +80,7 @@ fn parse(text: &str, format: &str) -> Option<Parsed> {
 /// Formats a time to the millisecond. The date is left out if the time's line had no year.
 pub(super) fn clock_text(time: Timestamp) -> Option<String> {
     let time: NaiveDateTime = DateTime::from_timestamp_millis(time / 1_000)?.naive_utc();
+    // `find` has given `DEFAULT_YEAR` to the times without a year.
     let has_year = i64::from(chrono::Datelike::year(&time)) > DEFAULT_YEAR;
     Some(if has_year { time.to_string() } else { time.time().to_string() })
 }

@@ -5,8 +5,8 @@ use super::rule::Rule;
 use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{list, nested};
 
-/// Something that the records must provide for a rule to be checked. A variant without a comment stands for the field
-/// of that name.
+/// Something that the records must provide for a rule to be checked. A variant without a comment means that
+/// the records report that part of a node's state.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Need {
     Term,
@@ -111,6 +111,7 @@ impl Coverage {
     }
 
     fn has_records(self) -> bool {
+        // Every record sets at least the bit of `Need::FixedMembers`.
         self.met != 0
     }
 
@@ -119,8 +120,9 @@ impl Coverage {
     }
 
     /// Returns whether the program has asked to be checked as Raft, by calling `node.reportRaft` or by printing
-    /// records. Exactly those two sources meet `Need::Durability`, whereas `node.show` does not.
+    /// records. Calling `node.show` is not a request to be checked.
     pub(crate) fn is_raft_check_requested(self) -> bool {
+        // Every record meets this need, except the records from `node.show`.
         self.meets(Need::Durability)
     }
 
@@ -129,7 +131,7 @@ impl Coverage {
         needs(rule).iter().all(|need| self.meets(*need))
     }
 
-    /// Says which rules were not checked, in one sentence for each reason.
+    /// Returns sentences that tell the user which rules were not checked. There is one sentence for each unmet need.
     pub(crate) fn omissions(self) -> Vec<Text> {
         if !self.has_records() {
             return Vec::new();

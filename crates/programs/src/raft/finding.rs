@@ -1,4 +1,5 @@
-//! [`Finding`]: a violation of a rule, with its sentence and the changes that have led to it.
+//! [`Finding`]: a violation of one of Raft's rules. This module also describes a violation to the user, and selects the
+//! changes of state that have led to the violation.
 
 use super::change::Change;
 use super::log::Indexed;
@@ -11,7 +12,7 @@ use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{list, nested, plain};
 use std::collections::VecDeque;
 
-/// The number of characters of a command that a sentence quotes.
+/// A description quotes at most this many characters of an entry's command.
 const COMMAND_MAX: usize = 40;
 /// The maximum number of changes that are listed as leading up to a violation.
 const LEAD_UP_MAX: usize = 14;
@@ -59,17 +60,19 @@ pub(super) enum Defect {
         theirs: Position,
     },
     LeaderDeletes(Indexed),
-    /// Both logs have an entry with the index and term `shared`, so the logs should be equal up to that entry. `own`
-    /// and `theirs` are the entries that differ. They are at the shared index or directly before it.
+    /// Two logs have an entry with the same index and term, so they should be equal up to that entry, but they differ.
     LogsDiffer {
         other: ProcessId,
+        /// The index and the term that occur in both logs.
         shared: Position,
+        /// `own` and `theirs` are the entries that differ. Their index is `shared.index` or `shared.index - 1`.
         own: Indexed,
         theirs: Indexed,
     },
-    /// The leader lacks a committed entry. `voter` is a node that has voted for the leader although it has the entry.
+    /// The leader lacks a committed entry.
     LeaderLacks {
         commit: Commit,
+        /// A node that stores the entry, and has still voted for the leader.
         voter: Option<ProcessId>,
     },
     /// The node has committed `own` at an index at which a different entry was already committed.
@@ -212,6 +215,7 @@ impl Finding {
         let entry = self.entry();
         let includes_entry = |first, last| entry.is_some_and(|entry| (first..=last).contains(&entry.index));
         let is_involved = || self.nodes().contains(&node);
+        // A finding without an entry is about terms or votes.
         let is_about_election =
             entry.is_none() || matches!(self.rule(), Rule::LeaderCompleteness | Rule::ElectionRestriction);
         let term_at_issue = match self.defect {
@@ -231,7 +235,7 @@ impl Finding {
             Change::EntersTerm { term } | Change::KeepsLeading { term } | Change::StepsDown { term } => {
                 term == term_at_issue && is_involved()
             }
-            Change::Stores { first, last, .. } => includes_entry(first, last.index),
+            Change::Stores { first, last: last_entry, .. } => includes_entry(first, last_entry.index),
             // A deletion removes `deleted` and all later entries. If `deleted` is an earlier entry of the same term,
             // the finding's entry may have been among the later ones.
             Change::Deletes(deleted) => entry.is_some_and(|entry| {
@@ -244,7 +248,7 @@ impl Finding {
     }
 }
 
-/// Collects the latest changes that have led to a finding, each as a `T`.
+/// Collects the latest changes that have led to a finding. The caller represents each change by a step of type `T`.
 pub(crate) struct LeadUp<'a, T> {
     finding: &'a Finding,
     pub(crate) steps: VecDeque<T>,
@@ -255,8 +259,11 @@ impl<'a, T> LeadUp<'a, T> {
         Self { finding, steps: VecDeque::new() }
     }
 
-    /// Considers the run's next change, and keeps `step` if the change is relevant to the finding. `shows_violation` is
-    /// set for the changes of the record that shows the violation. Those changes are always kept.
+    /// Considers the run's next change. `step` is the caller's representation of the change, and is added to `steps` if
+    /// the change is relevant to the finding.
+    ///
+    /// `shows_violation` says that the change comes from the record that revealed the violation. The change is then
+    /// always relevant.
     pub(crate) fn offer(&mut self, node: ProcessId, change: Change, shows_violation: bool, step: T) {
         if shows_violation || self.finding.concerns(node, change) {
             self.steps.push_back(step);

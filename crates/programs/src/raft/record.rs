@@ -9,8 +9,10 @@ use std::rc::Rc;
 pub(crate) struct Record {
     pub(crate) source: Source,
     pub(crate) continuity: Continuity,
-    /// The node's first term that is not settled. A term is settled once the node has finished with that term and has
-    /// reported everything that it did in it. With 0 no term is settled, and with `u32::MAX` nothing is unreported.
+    /// All terms below this number are settled for the node. A term is settled when the node has reported everything
+    /// that it did in that term.
+    ///
+    /// The value 0 means that no term is settled. `u32::MAX` means that the node has reported everything so far.
     pub(crate) settled_below: u32,
     pub(crate) role: Option<Role>,
     pub(crate) term: Option<u32>,
@@ -25,7 +27,7 @@ pub(crate) struct Record {
 }
 
 impl Record {
-    /// Returns the position of the last entry in its suffix.
+    /// Returns the position of the last entry in the record's suffix.
     pub(crate) fn last_entry(&self) -> Option<Position> {
         let Suffix { from, entries } = self.suffix.as_ref()?;
         let term = entries.last()?.term;
@@ -42,7 +44,7 @@ pub(crate) enum Source {
     /// `node.show`: the records are in their true order, but the script decides when to report, and the state may not
     /// be persistent yet.
     Shown,
-    /// A line of output. Its order is known only among the lines of its node.
+    /// A line of output. Each node's lines are in order, but the order between different nodes is unknown.
     #[default]
     Printed,
 }
@@ -50,9 +52,9 @@ pub(crate) enum Source {
 /// How a record follows its node's previous one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Continuity {
-    /// It follows directly.
+    /// The record follows directly.
     Next,
-    /// It is the first since the node has started.
+    /// This is the node's first record after a start or a restart.
     Start,
     /// Records may be missing between the previous one and this one.
     #[default]
@@ -62,7 +64,7 @@ pub(crate) enum Continuity {
 }
 
 impl Continuity {
-    /// Compares the sequence numbers of two lines.
+    /// Derives the continuity from the sequence numbers of two records. A node counts from 0 after each start.
     pub(crate) fn between(previous: Option<u64>, current: Option<u64>) -> Self {
         match (previous, current) {
             (_, Some(0)) => Self::Start,
@@ -113,8 +115,8 @@ pub(crate) enum Vote {
     For(ProcessId),
 }
 
-/// The index and the term of an entry. Positions are ordered so that the more up-to-date log has the greater last
-/// position (§5.4.1).
+/// The index and the term of an entry. Positions are ordered by term and then by index. That is how Raft decides which
+/// of two logs is more up to date (§5.4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Position {
     pub(crate) term: u32,

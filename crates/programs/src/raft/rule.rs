@@ -3,9 +3,9 @@
 use consistory_protocol_api::Property;
 
 /// Declares [`Rule`]. Each line has a variant, the prefix of its translation keys, its id, and its section of the Raft
-/// paper.
+/// paper. The key `PREFIX + ID` is the rule's name, and the key `PREFIX + ID + ".says"` is the rule's description.
 macro_rules! rules {
-    ($($rule:ident: $prefix:literal $id:literal $source:literal,)+) => {
+    ($($rule:ident: $prefix:literal $id:literal $section:literal,)+) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(crate) enum Rule {
             $($rule),+
@@ -15,7 +15,7 @@ macro_rules! rules {
             pub(crate) const ALL: &[Self] = &[$(Self::$rule),+];
             /// The rules as properties of a run, in the same order.
             pub(crate) const PROPERTIES: &[Property] =
-                &[$(Property::always($id, concat!($prefix, $id), concat!($prefix, $id, ".says"), $source)),+];
+                &[$(Property::always($id, concat!($prefix, $id), concat!($prefix, $id, ".says"), $section)),+];
         }
     };
 }

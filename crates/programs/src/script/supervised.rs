@@ -1,10 +1,13 @@
 //! [`Supervised`]: enforces the real-time limit of a script's calls, even if the JavaScript engine does not poll for an
 //! interrupt.
 //!
-//! The engine polls only once per 10,000 jumps or function calls. In a loop around a slow built-in function, that can
-//! take minutes. A thread cannot be stopped from outside, so the work runs on a thread of its own, which is abandoned
-//! if a call into the script overruns the limit. The work then starts again on a new thread. The work is deterministic,
-//! so it reaches the same call, and that call is now made to fail at once.
+//! The engine checks for an interrupt only every 10,000 jumps or function calls. In a loop around a slow built-in
+//! function, minutes can pass between two checks.
+//!
+//! The caller's work, such as a whole test, therefore runs on a worker thread. If a call into the script overruns the
+//! limit, the worker is abandoned, because a thread cannot be stopped from outside. A new worker then repeats the work
+//! from the start. The work is deterministic, so the new worker reaches the same call. This time the call is made to
+//! fail immediately.
 
 use super::{Engine, EngineLimits, INTERRUPTED, Interpreter, QuickJs, Stop};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -15,14 +18,14 @@ use std::{panic, thread};
 
 /// How often the supervisor looks at the clock.
 const INTERVAL: Duration = Duration::from_millis(100);
-/// The supervisor waits this much longer than the limit, so that the engine can stop by itself and name the program's
-/// line.
+/// The supervisor waits this much longer than the limit, so that the engine can stop by itself and report the line that
+/// the program had reached.
 const GRACE: Duration = Duration::from_millis(500);
 /// The stack size of the worker thread, which equals that of a main thread on Linux. The engine limits its own use of
 /// the stack, but the Rust code around it needs room too.
 const STACK_BYTES: usize = 8 << 20;
 
-/// The native JavaScript engine under a supervisor. [`Supervised::run`] creates the engine for its closure.
+/// The native JavaScript engine under a supervisor. Use [`Supervised::run`] to get an instance.
 #[derive(Clone)]
 pub struct Supervised(Arc<Mutex<Attempt>>);
 
@@ -54,12 +57,14 @@ impl Supervised {
         }
     }
 
-    /// Returns the result, or the call that has overrun.
+    /// Runs `work` once on a new thread. The error identifies the call that has overrun the limit.
     fn attempt<T: Send + 'static>(&self, work: Arc<impl Fn(Self) -> T + Send + Sync + 'static>) -> Result<T, CallId> {
         let (sender, receiver) = channel();
         let engine = self.clone();
-        // Sending fails if the supervisor has abandoned this thread, and the result is then not needed.
-        let worker = thread::Builder::new().stack_size(STACK_BYTES).spawn(move || drop(sender.send(work(engine))));
+        let worker = thread::Builder::new().stack_size(STACK_BYTES).spawn(move || {
+            // Sending fails if the supervisor has abandoned this thread, and the result is then not needed.
+            let _ = sender.send(work(engine));
+        });
         let worker = worker.expect("the system can start a thread");
         loop {
             match receiver.recv_timeout(INTERVAL) {
@@ -70,7 +75,7 @@ impl Supervised {
                 Err(RecvTimeoutError::Timeout) => {}
             }
             let mut attempt = self.lock();
-            if let Some((call, _)) = attempt.current.filter(|(_, overdue)| *overdue < Instant::now()) {
+            if let Some((call, _)) = attempt.current.filter(|(_, deadline)| *deadline < Instant::now()) {
                 attempt.is_abandoned = true;
                 return Err(call);
             }

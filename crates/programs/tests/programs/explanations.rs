@@ -1,4 +1,5 @@
-//! Tests what a failed test reports besides its verdict: how the failing run was found, and which message was lost.
+//! Tests the report that a user gets if their program fails. Besides the verdict, the report says how the failing run
+//! was found, and which message was lost.
 
 use crate::{complete, english};
 use consistory_programs::{Inspection, Test, Workload};
@@ -25,6 +26,7 @@ fn the_starter_for_broadcast_fails_because_of_its_lost_gossip() {
     let trial = test.failed().unwrap();
     // `origin` says which run has failed, and how many requests and faults were left after shrinking it.
     let origin = english(&test.origin().unwrap());
+    // The story has one line for each of the remaining requests and faults.
     let remaining_edits = trial.story().len();
     assert!(origin.contains("run 1 of 20") && origin.contains(&format!("to {remaining_edits},")), "{origin}");
     let settings = "Workload: broadcast · Nodes: 3 · Clients: 3 · Mean latency: 10ms · Faults: partitions · Seed: 1";

@@ -24,23 +24,26 @@ fn changed(replacements: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn offsets_may_be_sparse_and_polls_short_late_or_refused() {
-    // Uses the offsets 5, 15, 25 and so on.
+fn sparse_offsets_and_incomplete_or_refused_polls_are_allowed() {
+    // Makes polls use the offsets 5, 15, 25 and so on.
     let sparse = "pairs.map(([at, msg]) => [10 * at + 5, msg]).filter(([at]) => at >= offsets[key])";
-    // Refuses every other poll: `^= 1` toggles a global flag.
-    let refusal = r#"(globalThis.refuses ^= 1) ? { type: "error", code: 11 } : { type: "poll_ok", msgs }"#;
+    // Refuses every other poll, by toggling a global flag.
+    let refusal =
+        r#"(globalThis.refuses = !globalThis.refuses) ? { type: "error", code: 11 } : { type: "poll_ok", msgs }"#;
+    // Returns nothing for a key until 500 ms after the key's first poll.
+    let delayed = "(() => {
+        globalThis.firstPollTimes ??= {};
+        firstPollTimes[key] ??= Date.now();
+        return Date.now() > firstPollTimes[key] + 500 ? pairs.slice(offsets[key]) : [];
+    })()";
     for replacements in [
+        // The second replacement puts the same sparse offsets into the responses to sends.
         &[(SLICE, sparse), ("offset }", "offset: 10 * offset + 5 }")][..],
         // Returns one message per poll.
         &[(SLICE, "pairs.slice(offsets[key], offsets[key] + 1)")],
         // Returns `null` for the first five seconds.
         &[(SLICE, "performance.now() < 5000 ? null : pairs.slice(offsets[key])")],
-        // Returns nothing for a key until 500 ms after its first poll. The global `asked[key]` is the time of that
-        // poll. Until it is set, the comparison is false, and the last branch sets it and yields `[]`.
-        &[(
-            SLICE,
-            "(globalThis.asked ??= {})[key] + 500 < Date.now() ? pairs.slice(offsets[key]) : (asked[key] ??= Date.now(), [])",
-        )],
+        &[(SLICE, delayed)],
         // Lists `null` as a committed offset, and a key that was not requested.
         &[("offsets: committed", "offsets: { 0: null, other: 1 }")],
         &[(r#"{ type: "poll_ok", msgs }"#, refusal)],
@@ -51,7 +54,8 @@ fn offsets_may_be_sparse_and_polls_short_late_or_refused() {
 
 #[test]
 fn a_node_may_refuse_to_poll_a_key_without_messages() {
-    // Refuses the sends to key 0, and the polls of that key, which therefore stays empty.
+    // Refuses all sends to key 0, so that key stays empty. Also refuses every poll that asks for key 0 from offset 0.
+    // Error 20 means that the key does not exist.
     let refusal = "(request) => {
         if (request.body.key === '0' || request.body.offsets?.[0] === 0) return node.reply(request, { type: 'error', code: 20 });";
     assert_eq!(verdict(&complete(&changed(&[("(request) => {", refusal)]), &[options(SETTINGS)])), "passed");
@@ -64,22 +68,24 @@ fn each_anomaly_is_named_with_its_operations() {
     for (anomaly, operations, code, replacement) in [
         // Gives every message the offset 0.
         ("inconsistent-offsets", 2, APPEND, "0"),
-        // Appends each message twice.
+        // Appends each message twice, and responds with the offset of the first copy.
         ("duplicate", 2, "push(msg) - 1", "push(msg, msg) - 2"),
         // Gives later messages lower offsets.
         ("nonmonotonic-send", 2, APPEND, "100 - msg"),
-        // Starts one message too late. An offset of 0 is falsy, so a poll from offset 0 is correct.
-        ("poll-skip", 2, SLICE, "pairs.slice(offsets[key] && offsets[key] + 1)"),
+        // Starts one message too late, except in a poll from offset 0.
+        ("poll-skip", 2, SLICE, "pairs.slice(offsets[key] === 0 ? 0 : offsets[key] + 1)"),
         // Leaves out the second message of each poll.
         ("int-poll-skip", 2, SLICE, "pairs.slice(offsets[key]).toSpliced(1, 1)"),
         // Always returns the whole log.
         ("nonmonotonic-poll", 1, SLICE, "pairs"),
+        // Returns the messages in reverse order.
         ("int-nonmonotonic-poll", 1, SLICE, "pairs.slice(offsets[key]).reverse()"),
         // Reports a send as failed, but keeps its message.
         ("G1a", 2, r#"type: "send_ok""#, r#"type: "error", code: 11"#),
+        // Returns a message that nobody has sent.
         ("garbage-read", 1, SLICE, "[[99, 99]]"),
         // Never returns the message at offset 0.
-        ("lost-write", 2, SLICE, "pairs.slice(offsets[key] || 1)"),
+        ("lost-write", 2, SLICE, "pairs.slice(Math.max(offsets[key], 1))"),
         // Never returns the messages of key 12. That key comes into use because each key is replaced after six writes.
         ("unseen", 2, SLICE, "key === '12' ? [] : pairs.slice(offsets[key])"),
     ] {
@@ -96,8 +102,8 @@ fn each_anomaly_is_named_with_its_operations() {
 #[test]
 fn a_skip_is_found_when_the_skipped_offset_is_assigned_later() {
     let source = changed(&[
-        // The messages 0, 1 and 2 get the offsets 0, 2 and 1. `APPEND` follows `const offset =`, so the replacement
-        // first gives the offset, and then stores the message there.
+        // The messages 0, 1 and 2 get the offsets 0, 2 and 1. The starter's line becomes two statements:
+        // `const offset = [0, 2, 1][msg]; (logs[key] ??= [])[offset] = msg;`
         (APPEND, "[0, 2, 1][msg]; (logs[key] ??= [])[offset] = msg"),
         // Polls skip the hole at offset 1.
         (SLICE, "pairs.filter(([, msg]) => msg !== undefined)"),
@@ -126,7 +132,8 @@ fn a_poll_of_many_keys_is_quoted_only_for_the_key_with_the_anomaly() {
 
 /// Sends one client's operations, one after another. `send 7 0` sends the message 0 to key 7, and `poll 7` polls key 7.
 fn request(source: &str, operations: &[&str]) -> Box<dyn Session> {
-    let mut session = run(source, "workload=kafka node-count=1 rate=0", 1);
+    let start_ms = 1;
+    let mut session = run(source, "workload=kafka node-count=1 rate=0", start_ms);
     for operation in operations {
         // The only node has the id 0, and the clients follow it.
         let client = ProcessId(1);
@@ -134,7 +141,8 @@ fn request(source: &str, operations: &[&str]) -> Box<dyn Session> {
             .apply(Command::Edit(EditCommand::Invoke { client, operation: (*operation).to_owned(), target: None }))
             .unwrap();
     }
-    seek(session.as_mut(), 100);
+    let end_ms = 100;
+    seek(session.as_mut(), end_ms);
     session
 }
 
@@ -156,8 +164,9 @@ fn a_client_commits_what_it_has_polled_and_continues_there() {
 
 #[test]
 fn the_final_polls_continue_until_the_acknowledged_messages_appear() {
-    let with_messages_hidden_for = |seconds: u8| {
-        let slice = format!("performance.now() < {seconds}000 ? [] : {SLICE}");
+    let with_messages_hidden_for = |seconds: u32| {
+        let milliseconds = seconds * 1_000;
+        let slice = format!("performance.now() < {milliseconds} ? [] : {SLICE}");
         complete(&changed(&[(SLICE, &slice)]), &[options(&format!("{SETTINGS} time-limit=1 recovery-time=1"))])
     };
     // The final polls begin after about two seconds, and are repeated for ten more.

@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// The output of a faulty Raft program, in which n2 becomes leader although it lacks a committed entry. Line 25 shows
 /// the violation.
 const EXAMPLE: &str = include_str!("../../../../starters/raft-report/example.txt");
-/// Node 0 leads term 1, and has committed an entry that node 2 lacks. [`expand`] explains the notation.
+/// Records in the short notation of [`expand`]. Three nodes start, and node 0 is elected for term 1. Nodes 0 and 1 then
+/// store the entry "a", and node 0 commits it. Node 2 lacks the entry.
 const COMMITTED: &str = r#"0 start; 1 start; 2 start; 0 candidate term=1 vote=0; 1 term=1 vote=0; 0 leader
     0 from=1 entries=[[1,"a"]]; 1 from=1 entries=[[1,"a"]]; 0 commit=1"#;
 
@@ -35,7 +36,7 @@ pub(crate) fn notes(run: &LoggedRun) -> String {
 /// - An entry is `[term,command]`, or only its term.
 /// - `snapshot=[index,term]` gives the last entry that a snapshot includes.
 /// - The word `start` means that the node has started or restarted, and has its initial state.
-/// - The word `lost` stands for a record that is missing from the file.
+/// - The word `lost` uses up a sequence number without printing a record, as if a line had been lost.
 fn expand(script: &str) -> String {
     let mut sequence_numbers: BTreeMap<&str, u32> = BTreeMap::new();
     let mut text = String::new();
@@ -103,7 +104,9 @@ fn each_rule_is_checked() {
             "1 leader term=2 vote=1; 0 follower term=2 vote=null; 0 term=3 vote=null; 2 term=3 vote=null",
             "majority-vote",
         ),
+        // Node 1 goes back from term 1 to term 0.
         ("1 term=0", "monotonic-terms"),
+        // Node 1 leads term 2, although the other nodes have skipped that term.
         ("1 leader term=2 vote=1; 0 follower term=3 vote=null; 2 term=3 vote=null", "majority-vote"),
         // The leader commits an entry that no other node stores.
         ("0 from=2 entries=[1]; 0 commit=2; 1 term=2; 2 term=2", "majority-commit"),
@@ -122,7 +125,7 @@ fn each_rule_is_checked() {
 fn correct_variations_and_gaps_raise_no_alarm() {
     for (why, script) in [
         ("Pre-Vote", "2 pre-candidate; 1 candidate; 1 follower"),
-        ("a commit index that restarts", "1 commit=1; 1 start term=1 vote=0 entries=[1]"),
+        ("a restart that resets the commit index", "1 commit=1; 1 start term=1 vote=0 entries=[1]"),
         (
             "a snapshot",
             "0 snapshot=[1,1] from=1 entries=[[1,null]]; 2 term=1 snapshot=[1,1] from=2; 2 leader term=2 vote=2",
@@ -150,6 +153,7 @@ fn a_violation_has_its_steps_and_their_lines() {
     let violation = run.violation().unwrap();
     assert!(english(&violation.text).ends_with("entry 2 of term 1 (x = 2). n1 has that entry, and voted for n2."));
     assert_eq!(violation.steps.iter().map(|step| step.line.number).collect::<Vec<_>>(), [9, 17, 18, 19, 22, 24, 25]);
+    // The step from line 24 is n1's vote.
     let vote = &violation.steps[5];
     let line_before_vote = run.lines_at(vote.time).nth(1).unwrap();
     assert!(line_before_vote.text.starts_with("server 1: RequestVote"));
@@ -183,10 +187,10 @@ fn lines_are_read_after_other_tools_have_encoded_or_wrapped_them() {
 
 #[test]
 fn tests_are_kept_apart() {
+    // Each test has nine records. `start` is the first record, and `rest` has the other eight.
     let test = expand(COMMITTED);
     let (start, rest) = test.split_once('\n').unwrap();
     let named = |name: &str| test.replace("\"raft\"", &format!("\"run\":\"{name}\",\"raft\""));
-    // Each test has nine records. `start` is its first record, and `rest` has the other eight.
     for (text, names) in [
         // `go test`, with the same test twice.
         (format!("=== RUN   TestA\n{test}--- PASS: TestA\n=== RUN   TestA\n{test}"), ["TestA"; 2]),
@@ -197,7 +201,7 @@ fn tests_are_kept_apart() {
         ),
         // `cargo test`, followed by pytest.
         (format!("test raft::a ... {test}ok\ntest_raft.py::b {test}"), ["raft::a", "b"]),
-        // Titles without any line that ends a test.
+        // Titles without any line that ends a test. A `start` record comes both before and after the second title.
         (format!("{start}\nTest: a ...\n{rest}{start}\nTest: b ...\n{start}\n{rest}"), ["Test: a", "Test: b"]),
         // No markers, but records that name their test.
         (named("a") + &named("b"), ["a", "b"]),
@@ -213,8 +217,12 @@ fn tests_are_kept_apart() {
 #[test]
 fn lines_from_before_a_restart_are_ignored_once_the_node_has_restarted() {
     let line = |boot, seq, term| format!("{}\n", json!({ "raft": 0, "boot": boot, "seq": seq, "term": term }));
-    // The third line is from the old `boot`. If it counted, the term would seem to fall from 5 to 2.
-    let logs = read(&[&[line(1, 0, 1), line(2, 0, 1), line(1, 1, 5), line(2, 1, 2)].concat()]);
+    let first_start = line(1, 0, 1);
+    let restart = line(2, 0, 1);
+    // This line is from boot 1, but comes after the restart. If it counted, the term would seem to fall from 5 to 2.
+    let outdated_in_term_5 = line(1, 1, 5);
+    let current_in_term_2 = line(2, 1, 2);
+    let logs = read(&[&[first_start, restart, outdated_in_term_5, current_in_term_2].concat()]);
     assert!(logs.runs[0].violation().is_none() && logs.lines.other == 1);
 }
 
@@ -236,9 +244,9 @@ fn causes_come_first_whatever_the_clocks_say() {
     // The clocks are up to an hour apart, and node 1's file is given twice.
     let skewed = read(&[&file(2, 0), &file(0, 3_600_000), &file(1, 5_000), &file(1, 5_000)]);
     assert_eq!(step_texts(&skewed), step_texts(&read(&[EXAMPLE])));
-    assert!(
-        skewed.runs[0].violation().unwrap().time < 1_000_000 && notes(&skewed.runs[0]).contains("clocks were adjusted")
-    );
+    // After the clocks are adjusted, the violation is within the run's first second.
+    assert!(skewed.runs[0].violation().unwrap().time < 1_000_000);
+    assert!(notes(&skewed.runs[0]).contains("clocks were adjusted"));
     // If a node's file is missing, a note points that out.
     assert!(notes(&read(&[&file(0, 0), &file(2, 0)]).runs[0]).contains("no lines from n1"));
 }
@@ -301,7 +309,9 @@ fn repeated_and_joined_lines_change_no_verdict() {
 #[test]
 fn files_that_ran_a_test_a_different_number_of_times_are_not_joined() {
     let test = |record| format!("=== RUN TestA\n{}", expand(record));
+    let file_with_two_runs = test("0 leader term=1") + &test("0 follower term=1");
+    let file_with_one_run = test("1 leader term=1");
     // If the files were joined, term 1 would have two leaders.
-    let logs = read(&[&(test("0 leader term=1") + &test("0 follower term=1")), &test("1 leader term=1")]);
+    let logs = read(&[&file_with_two_runs, &file_with_one_run]);
     assert!(logs.runs.iter().all(|run| run.violation().is_none()));
 }

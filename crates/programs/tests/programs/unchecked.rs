@@ -48,16 +48,17 @@ fn a_store_that_aborts_every_write_is_undecided() {
 
 #[test]
 fn an_element_that_was_read_must_stay_although_its_addition_timed_out() {
-    // This program stores the second element that is added, but never acknowledges it. After 1 s, it executes the
-    // JavaScript `end`. The flag `all.isDone` ensures that this happens only once.
-    let source = |end: &str| {
+    // This program stores the second element that is added, but never acknowledges it. One second later, the
+    // program executes `delayed_code`.
+    let source = |delayed_code: &str| {
         format!(
             "const all = new Set();
+             let hasWithheldReply = false;
              node.on('add', (r) => {{
                all.add(r.body.element);
-               if (all.size !== 2 || all.isDone) return node.reply(r, {{ type: 'add_ok' }});
-               all.isDone = true;
-               setTimeout(() => {{ {end} }}, 1000);
+               if (all.size !== 2 || hasWithheldReply) return node.reply(r, {{ type: 'add_ok' }});
+               hasWithheldReply = true;
+               setTimeout(() => {{ {delayed_code} }}, 1000);
              }});
              node.on('read', (r) => node.reply(r, {{ type: 'read_ok', value: [...all] }}));"
         )
@@ -69,6 +70,7 @@ fn an_element_that_was_read_must_stay_although_its_addition_timed_out() {
 
 #[test]
 fn a_stage_without_any_success_is_undecided() {
+    // The first program never answers. The second program is correct, but gets no requests.
     for (source, settings) in
         [("node.on('echo', () => {});", "availability=0 test-count=2"), (crate::solution("echo").as_str(), "rate=0")]
     {

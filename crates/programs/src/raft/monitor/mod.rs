@@ -3,12 +3,13 @@
 //! The monitor uses no timestamps. Each node's records must come in their own order, but the records of different nodes
 //! may be interleaved in any way: the rules rely only on terms and indices.
 //!
-//! A node that seems not to have voted, or not to store an entry, may just not have reported it yet. So the monitor
-//! counts a node against a majority only once the term is [settled](Record::settled_below) for that node, which means
-//! that the node has reported everything that it did in the term.
+//! A node may have voted, or stored an entry, without having reported that yet. The monitor therefore waits until the
+//! term is [settled](Record::settled_below) for the node, which means that the node has reported everything that it did
+//! in the term. Only then does the monitor conclude that the vote or the entry is missing.
 //!
-//! Two rules compare the states of several nodes at the same moment: the election restriction, and that a leader
-//! commits only entries of its own term. They apply only to scripts, whose records come in their true order.
+//! Two rules compare the states of several nodes at the same moment. One is the election restriction. The other says
+//! that a leader commits only entries of its own term. These two rules are checked only for scripts, because a script's
+//! records come in their true order.
 
 mod elections;
 mod logs;
@@ -49,7 +50,7 @@ struct NodeKnowledge {
     settled_below: u32,
     /// The highest term in which the node may have cast a vote that no record shows.
     unknown_votes_through: u32,
-    /// The index after the last entry that has been compared with the committed ones.
+    /// The node's entries below this index have already been compared with `Monitor::commits`.
     compared_end: u32,
     /// The node's state before its last record. After a crash, only this state is known to have reached the disk.
     state_before_last_record: State,
@@ -103,6 +104,7 @@ impl Monitor {
     /// node may have unreported actions in any term.
     pub(crate) fn unsettle(&mut self, id: ProcessId) {
         if let Some(node) = self.nodes.get_mut(id.index()) {
+            // No term is below 0, so no term is settled.
             node.settled_below = 0;
         }
     }
@@ -119,11 +121,13 @@ impl Monitor {
         let node = &mut self.nodes[id.index()];
         let update = node.replica.apply(id, record);
         let state = node.replica.state;
-        let has_left_term = node.settled_below < record.settled_below;
+        let settles_more_terms = node.settled_below < record.settled_below;
         node.settled_below = record.settled_below;
-        // Lines can be missing before a gap, and also before a restart, if a crash has lost the buffered output.
+        // Earlier records can be missing unless this record directly follows the previous record. That includes a
+        // restart, because a crash can lose buffered output. A script's records are never missing.
         let may_lack_records = record.continuity != Continuity::Next && record.source != Source::Script;
-        if state.vote.is_none() || may_lack_records {
+        let is_vote_unknown = state.vote.is_none();
+        if is_vote_unknown || may_lack_records {
             // If the term is unknown too, the unreported vote may be from any term.
             let latest_possible_term = state.term.unwrap_or(u32::MAX);
             node.unknown_votes_through = node.unknown_votes_through.max(latest_possible_term);
@@ -134,7 +138,7 @@ impl Monitor {
             self.finding = self.check(&report).err();
         }
         self.count_vote(&report);
-        if self.finding.is_none() && has_left_term {
+        if self.finding.is_none() && settles_more_terms {
             self.finding = self.repeat_open_checks().err();
         }
         let node = &mut self.nodes[id.index()];

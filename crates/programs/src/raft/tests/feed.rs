@@ -64,7 +64,7 @@ impl Observed for RaftProduction {
     }
 }
 
-/// Prints the lines of one node, from a start to its next crash.
+/// Prints the lines of one node. The printer is reset when the node crashes.
 #[derive(Default)]
 struct Printer {
     reporter: Reporter,
@@ -83,7 +83,7 @@ impl Printer {
         let State { role, term, vote, commit, log } = P::state(node);
         let snapshot_index = log.snapshot_index();
         let mut digest = Digest::default();
-        // `chain` returns a digest of the entries up to an index.
+        // `Log::chain` is a hash chain, so its value at the last index identifies the whole log.
         let log_digest = log.chain(log.last_index());
         (std::mem::discriminant(role), term, vote, commit, snapshot_index, log_digest).hash(&mut digest);
         if self.digest == digest.value() {
@@ -98,6 +98,7 @@ impl Printer {
             "role": role_name,
             "term": term,
             "vote": vote.map(|id| id.0),
+            // With indices from 0, the commit index is -1 until something is committed.
             "commit": i64::from(commit) - i64::from(shift),
             "snapshot": (snapshot_index > 0).then(|| (snapshot_index - shift, log.term(snapshot_index))),
         });

@@ -1,8 +1,14 @@
-//! Says how far a missing update got. Each sentence states only what the messages and responses show.
+//! Explains why a final read lacks an update, by tracing how far the update got. The explanation states only what the
+//! messages and responses show.
 //!
-//! The origin is the step in which the update's request arrived. The reader is the node whose final read lacks the
-//! update. A carrier is a message that contains the update. A finding is a sentence of the conclusion, and a clue is an
-//! event that supports it. Each way of explaining returns a [`Focus`]: the node and time at which to look for the bug.
+//! An explanation has *findings*, which are its conclusions, and *clues*, which are the events that support them. It
+//! comes with a [`Focus`]: the node and the time at which the user should look for the bug.
+//!
+//! This module uses three more terms:
+//!
+//! - The *origin* is the step in which the update's request arrived at a node.
+//! - The *reader* is the node whose final read lacks the update.
+//! - A *carrier* is a message that contains the update.
 
 use super::content::{carriers, element};
 use super::traffic::{Fate, Hop, Point, Traffic};
@@ -19,7 +25,7 @@ use consistory_scene::{Arg, Text};
 use consistory_session::words::args::{count, nested, plain};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns the explanation, and the node and the time that its logs are taken from.
+/// Explains a missing update. The explanation includes the log lines around the returned focus.
 pub(super) fn trace(traffic: &Traffic, missing: Missing) -> Option<(Explanation, Focus)> {
     let mut tracer = Tracer { traffic, explanation: Explanation::default() };
     let focus = match missing {
@@ -43,18 +49,19 @@ struct Tracer<'a> {
     explanation: Explanation,
 }
 
-/// What is known about an element up to the read that lacks it.
+/// How far an element of a set had spread by the time of the final read.
 struct Spread<'a> {
     element: i64,
     origin: Point,
+    /// The step in which the reader answered the final read.
     read: Point,
-    /// The messages that contain it.
+    /// The messages that contain the element.
     carriers: Vec<&'a Hop>,
     /// The first carrier that each node has received. The origin's node is left out.
     arrivals: BTreeMap<ProcessId, &'a Hop>,
     /// The last read in which each node has returned the element.
     returned: BTreeMap<ProcessId, Point>,
-    /// The nodes that have received, sent or returned it.
+    /// The nodes that have received, sent or returned the element.
     holders: BTreeSet<ProcessId>,
 }
 
@@ -82,6 +89,7 @@ impl<'a> Spread<'a> {
     /// every holder except the origin's node must have received a carrier.
     fn can_be_followed(&self) -> bool {
         let holders_besides_origin = self.holders.len() - 1;
+        // `arrivals` has one entry for each of those holders that has received a carrier.
         !self.carriers.is_empty() && holders_besides_origin == self.arrivals.len()
     }
 
@@ -112,13 +120,13 @@ impl Tracer<'_> {
         })
     }
 
-    /// Explains an element that the reader once had. `last` is the last step that shows it there.
+    /// Explains an element that the reader once had. `last` is the last step in which the reader had the element.
     fn explain_forgotten(&mut self, spread: &Spread<'_>, last: Point) -> Focus {
         self.add_path(spread, last.node);
         if let Some(read) = spread.returned.get(&last.node) {
             self.add_event(read.time, self.sentence("program.clue.returned", spread));
         }
-        let crash = self.add_crash(last);
+        let crash = self.add_crash(last.node, last.time);
         let key = if crash.is_some() { "program.trace.crashed" } else { "program.trace.forgotten" };
         self.add_finding(self.sentence(key, spread));
         Focus::at(last.node, crash.unwrap_or(last.time))
@@ -129,15 +137,15 @@ impl Tracer<'_> {
         let is_to_reader = |hop: &Hop| hop.to.node == spread.read.node;
         // An attempt is a carrier that was sent to a node that never got the element.
         let attempts = || spread.carriers.iter().copied().filter(|hop| !spread.holders.contains(&hop.to.node));
-        // Choose the attempt that explains the most. An attempt to reach the reader comes first. The next criterion is
-        // that the message is still in flight, and the final criterion is that it was sent latest.
+        // Choose the attempt that explains the most. Prefer a message to the reader, then a message that is still in
+        // flight, and then the latest message. No attempt was delivered, so an attempt is either lost or in flight.
         let relevance = |hop: &&Hop| (is_to_reader(hop), !hop.is_lost(), hop.from.step);
         let Some(chosen) = attempts().max_by_key(relevance) else {
             // No holder has tried to pass the element on. Point at the node that got it last.
             let furthest = spread.arrivals.values().map(|hop| hop.to).max_by_key(|point| point.step);
             let furthest = furthest.unwrap_or(spread.origin);
             self.add_path(spread, furthest.node);
-            self.add_crash(furthest);
+            self.add_crash(furthest.node, furthest.time);
             self.add_finding(self.sentence("program.trace.unsent", spread));
             return Focus::at(furthest.node, furthest.time);
         };
@@ -154,13 +162,14 @@ impl Tracer<'_> {
         };
         self.add_finding(self.sentence(key, spread).with("to", self.name(chosen.to.node)).with("count", count(total)));
         self.add_path(spread, chosen.from.node);
-        self.add_crash(chosen.from);
+        self.add_crash(chosen.from.node, chosen.from.time);
         self.add_hop(chosen)
     }
 
     /// Explains an element that was never passed on, or only in a form that cannot be recognised.
     fn explain_unrecognised(&mut self, spread: &Spread<'_>, update: &Call) -> Focus {
         let Spread { origin, read, .. } = *spread;
+        // This predicate says whether a chain of messages leads from the origin to a given step.
         let may_know_update = self.traffic.happens_after(origin);
         if !may_know_update(read) {
             return self.explain_unreachable(update, origin, read);
@@ -168,7 +177,7 @@ impl Tracer<'_> {
         let has_left_origin = spread.holders.len() > 1;
         let key = if has_left_origin { "program.trace.encoded" } else { "program.trace.invisible" };
         self.add_finding(self.sentence(key, spread).with("origin", self.name(origin.node)));
-        self.add_crash(origin);
+        self.add_crash(origin.node, origin.time);
         self.add_possible_loss(|hop| hop.to.node == read.node && may_know_update(hop.from))
             .unwrap_or(Focus::at(origin.node, origin.time))
     }
@@ -176,6 +185,7 @@ impl Tracer<'_> {
     /// Explains an update from which no chain of messages leads to the read. The content of the messages does not
     /// matter then.
     fn explain_unreachable(&mut self, update: &Call, origin: Point, read: Point) -> Focus {
+        // This predicate says whether a chain of messages leads from the origin to a given step.
         let may_know_update = self.traffic.happens_after(origin);
         // The messages whose senders may have known of the update.
         let informed_hops = || self.traffic.hops.iter().filter(|hop| may_know_update(hop.from));
@@ -187,7 +197,7 @@ impl Tracer<'_> {
         let lost = lost.max_by_key(|hop| (hop.to.node == read.node, hop.from.step));
         let text = Text::key(key).with("operation", plain(&update.op));
         self.add_finding(text.with("origin", self.name(origin.node)).with("node", self.name(read.node)));
-        self.add_crash(origin);
+        self.add_crash(origin.node, origin.time);
         lost.map_or(Focus::at(origin.node, origin.time), |hop| self.add_hop(hop))
     }
 
@@ -195,8 +205,9 @@ impl Tracer<'_> {
     /// be recognised, so only the order of the messages is used.
     fn trace_addition(&mut self, read: Point) -> Option<Focus> {
         let traffic = self.traffic;
+        // This predicate says whether a chain of messages leads from a given step to the read.
         let can_reach_read = traffic.happens_before(read);
-        // Adding 0 does not change the sum, so only amounts from 1 on count.
+        // Ignore updates without a result, and additions of 0.
         let changes_sum = |call: &&Call| matches!(call.op, Op::Add(1..) | Op::Subtract(_)) && call.result().is_some();
         let mut additions = traffic.calls.iter().filter(changes_sum);
         let first_addition = additions.clone().find_map(|call| traffic.arrival(call)).unwrap_or(read);
@@ -207,8 +218,7 @@ impl Tracer<'_> {
         }
         self.add_finding(Text::key("program.trace.sum").with("node", self.name(read.node)));
         // The reader may have lost the addition in any crash since the first addition arrived.
-        let reader_at_first_addition = Point { node: read.node, ..first_addition };
-        let crash = self.add_crash(reader_at_first_addition);
+        let crash = self.add_crash(read.node, first_addition.time);
         let loss = self.add_possible_loss(|hop| hop.to.node == read.node && hop.from.step >= first_addition.step);
         Some(loss.unwrap_or(Focus::at(read.node, crash.unwrap_or(read.time))))
     }
@@ -218,7 +228,7 @@ impl Tracer<'_> {
     fn trace_record(&mut self, send: &Call) -> Option<Focus> {
         let origin = self.add_request(send)?;
         let acknowledged = self.traffic.response(send)?;
-        let crash = self.add_crash(acknowledged);
+        let crash = self.add_crash(acknowledged.node, acknowledged.time);
         let key = if crash.is_some() { "program.trace.record-crashed" } else { "program.trace.record" };
         self.add_finding(Text::key(key).with("node", self.name(acknowledged.node)).with("operation", plain(&send.op)));
         let loss = self.add_possible_loss(|hop| hop.from.node == origin.node && hop.from.step >= origin.step);
@@ -244,15 +254,15 @@ impl Tracer<'_> {
         Some(point)
     }
 
-    /// Adds a clue for the next crash of a point's node, at or after the point's time. Returns the time of the crash,
+    /// Adds a clue for the first crash of `node` at or after the time `since`. Returns the time of the crash,
     /// or `None` if the node does not crash again.
-    fn add_crash(&mut self, after: Point) -> Option<Time> {
-        let time = crashes(&self.traffic.run.applied, after.node).find(|time| *time >= after.time)?;
-        self.add_event(time, Text::key("program.clue.crash").with("node", self.name(after.node)));
+    fn add_crash(&mut self, node: ProcessId, since: Time) -> Option<Time> {
+        let time = crashes(&self.traffic.run.applied, node).find(|time| *time >= since)?;
+        self.add_event(time, Text::key("program.clue.crash").with("node", self.name(node)));
         Some(time)
     }
 
-    /// Adds the messages by which an element first came to a node.
+    /// Adds a clue for each message on the path by which the element first came to `node`.
     fn add_path(&mut self, spread: &Spread<'_>, node: ProcessId) {
         // Walk backwards: the hop before a hop is the carrier that brought the element to its sender.
         let previous = |hop: &&Hop| {
@@ -263,7 +273,7 @@ impl Tracer<'_> {
         }
     }
 
-    /// Adds the first lost message that may have carried the update.
+    /// Adds a clue for the first lost message that may have carried the update. `is_possible` selects the candidates.
     fn add_possible_loss(&mut self, is_possible: impl Fn(&Hop) -> bool) -> Option<Focus> {
         let hop = self.traffic.hops.iter().find(|hop| hop.is_lost() && is_possible(hop))?;
         self.add_finding(Text::key("program.trace.possible"));

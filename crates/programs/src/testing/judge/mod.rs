@@ -35,8 +35,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const CHECK_STEPS: u64 = 1_000_000;
 /// The number of a node's log lines that accompany its error.
 pub(super) const LOGS_MAX: usize = 20;
-/// An anomaly may involve operations that have no result. Its report explains the missing result for at most this many
-/// operations.
+/// An anomaly may involve operations that have no result. The report gives a reason, such as a timeout, for at most
+/// this many of those operations.
 const REASONS_MAX: usize = 2;
 
 /// Judges a run that has ended. Returns its failure, with the relevant log lines attached, or `None` if the run passes.
@@ -68,6 +68,7 @@ pub(super) fn failure_of_run(run: &Execution, calls: &[Call], figures: &Figures)
 pub(super) fn failure_in_results(config: &Config, calls: &[Call]) -> Option<Failure> {
     let workload = config.options.workload;
     let mut calls: Vec<&Call> = calls.iter().filter(|call| call.op.belongs_to(workload)).collect();
+    // Group the calls by key, and order each key's calls by the step in which they ended.
     calls.sort_by_cached_key(|call| (key_of(call), call.end.as_ref().map(|end| end.step)));
     match workload {
         Workload::Echo => calls.into_iter().find_map(|call| {
@@ -106,7 +107,7 @@ pub(super) fn failure_in_results(config: &Config, calls: &[Call]) -> Option<Fail
             let keys = calls.chunk_by(|one, other| key_of(one) == key_of(other));
             let check_key = |calls| {
                 let failure = check(config, calls, check_linearizability)?;
-                Some(with_refused_write(config, calls, failure))
+                Some(with_hint_about_refused_write(config, calls, failure))
             };
             // Report the earliest definite failure, or else the earliest undecided one.
             keys.filter_map(check_key).min_by_key(|failure| (failure.is_undecided, failure.at))
@@ -120,10 +121,13 @@ fn key_of(call: &Call) -> Value {
 }
 
 /// Returns a sentence about an earlier response: its node, its client, and the time at which it arrived.
-fn describe_earlier_response(config: &Config, key: &'static str, call: &Call) -> Text {
-    let (node, time) = call.end.as_ref().map_or((call.client, call.invoked_at), |end| (end.from, end.time));
+fn describe_earlier_response(config: &Config, sentence_key: &'static str, call: &Call) -> Text {
+    let (node, time) = match &call.end {
+        Some(end) => (end.from, end.time),
+        None => (call.client, call.invoked_at),
+    };
     let name = |id| plain(config.names().name(id));
-    Text::key(key).with("node", name(node)).with("client", name(call.client)).with("time", rounded(time))
+    Text::key(sentence_key).with("node", name(node)).with("client", name(call.client)).with("time", rounded(time))
 }
 
 /// A function that checks a history. Its last argument lists the calls in the order of the history's operations, so
@@ -134,10 +138,10 @@ type Checker = fn(&Config, Case<'_>, &[&Call]) -> Option<Failure>;
 /// undecided failure rather than a pass.
 fn check(config: &Config, calls: &[&Call], checker: Checker) -> Option<Failure> {
     let object = config.options.workload.object();
-    // The history gives each call a process of its own, whose number is the index of the call.
     let history = history(calls).expect("each process has one operation");
-    let ordered: Vec<&Call> =
-        history.operations().iter().map(|operation| calls[usize::try_from(operation.process).unwrap_or(0)]).collect();
+    // The history gives each call a process of its own. The process's number is the index of the call.
+    let call_indices = history.operations().iter().map(|operation| usize::try_from(operation.process).unwrap_or(0));
+    let ordered: Vec<&Call> = call_indices.map(|index| calls[index]).collect();
     checker(config, Case { history: &history, object, initial: &object.initial() }, &ordered)
 }
 
@@ -152,7 +156,8 @@ fn check_linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Op
     let Some(first) = first else { return Some(Failure::new(Text::key("program.wrong.history"))) };
     let values: Vec<String> = first.could_return.iter().map(Op::reply_text).collect();
     let reason = Text::key("program.wrong.order").with("values", plain(values.join(", ")));
-    // Maelstrom may overlook a conflict that involves a result which is sent as an error, such as a missing key.
+    // Some results, such as "the key is missing", are sent as errors. Maelstrom does not check whether those errors are
+    // true, so the report warns that Maelstrom may accept this run.
     let involves_error = conflict.clone().any(|call| error_meaning(call).is_some());
     let strictness_key = involves_error.then_some("program.stricter.errors");
     let failure = Failure::of_response(config, calls[first.operation], reason, conflict);
@@ -161,7 +166,7 @@ fn check_linearizability(config: &Config, case: Case<'_>, calls: &[&Call]) -> Op
 
 /// Adds a hint for a common bug: a node reports a write as failed, but applies the write anyway. The hint is added if
 /// the wrong response has observed a value that only this failed write can have stored.
-fn with_refused_write(config: &Config, calls: &[&Call], mut failure: Failure) -> Failure {
+fn with_hint_about_refused_write(config: &Config, calls: &[&Call], mut failure: Failure) -> Failure {
     let Some(wrong) = calls.iter().find(|call| failure.is_shown_by(call)) else { return failure };
     let Some((end, result)) = wrong.result() else { return failure };
     let observed = match wrong.op {
@@ -193,9 +198,10 @@ fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option
     let divergence = find_divergence(case, &mut Budget::new(CHECK_STEPS));
     let missing = divergence.as_ref().and_then(|divergence| missing_update(config, divergence, calls));
     let strictness_key = divergence.as_ref().and_then(|divergence| why_maelstrom_may_accept(config, divergence, calls));
+    // A missing update might still have arrived, so the failure records how long the nodes had to recover.
     let time_allowed = missing.is_some().then_some(config.options.recovery);
     let (read, reason, write_index) = match divergence {
-        // Missing final reads are reported as a missed goal instead.
+        // There is no divergence, or there are no final reads to check. The module `goals` reports missing final reads.
         None
         | Some(
             Divergence::Unread { .. }
@@ -211,9 +217,11 @@ fn check_convergence(config: &Config, case: Case<'_>, calls: &[&Call]) -> Option
             Some(write),
         ),
         Some(Divergence::WrongSum { read, acknowledged, unknown }) => {
-            // If some additions have an unknown outcome, a remark is appended to the sentence. The remark is an
-            // argument, so that the sentence always has the same translation key. That key is the failure's `cause_id`,
-            // and shrinking a run must not change the cause even if it removes those additions.
+            // A remark mentions the additions with an unknown outcome, if there are any.
+            //
+            // Do not use a different translation key for the sentence with the remark. The key serves as the failure's
+            // `cause_id`, and shrinking rejects a smaller run whose `cause_id` differs. Shrinking could then never
+            // remove all of those additions.
             let remark = Text::key("program.wrong.unknown").with("unknown", plain(unknown));
             let remark = if unknown == 0 { plain("") } else { nested(remark) };
             (read, with_value("program.wrong.sum", &acknowledged.into()).with("more", remark), None)
@@ -268,7 +276,8 @@ fn missing_update(config: &Config, divergence: &Divergence, calls: &[&Call]) -> 
     may_lack_update.then_some(Missing::Addition { read: calls[read].id() })
 }
 
-/// Returns the translation key of the reason why Maelstrom's checkers of sets and counters may overlook a divergence.
+/// Maelstrom checks sets and counters less strictly than this module. If Maelstrom may overlook the divergence, returns
+/// the translation key of a text that says why.
 fn why_maelstrom_may_accept(config: &Config, divergence: &Divergence, calls: &[&Call]) -> Option<&'static str> {
     let is_set = matches!(config.options.workload, Workload::Broadcast | Workload::GSet);
     match *divergence {

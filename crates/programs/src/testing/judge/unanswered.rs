@@ -1,4 +1,5 @@
-//! Why a request has no result: an error, a node that was down, a response that was late or ignored, or none at all.
+//! Explains why a request has no result. The node may have been down, sent an error, sent a response that was late or
+//! ignored, or sent nothing.
 
 use super::{Failure, Focus};
 use crate::host::{Content, Host, Unsuccessful, unsuccessful};
@@ -25,10 +26,11 @@ struct Request<'a> {
 pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option<Failure> {
     let end = call.end.as_ref()?;
     let arrival = run.journal.step(call.arrival(&run.journal)?)?;
+    // `message` is the evidence for the reason, such as an error or a late response.
     let (reason, message) = Request { run, call, end, arrival }.reason(calls);
     let cause_id = reason.key;
     let names = run.config.names();
-    // Blame the node that sent the quoted message. Without such a message, blame the node that got the request.
+    // Blame the node that sent `message`. If there is no message, blame the node that got the request.
     let node = message.map_or(arrival.actor, |message| message.node);
     let line = message.and_then(|message| message.line);
     let reason = reason
@@ -42,7 +44,7 @@ pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option
         .with("node", plain(names.name(arrival.actor)))
         .with("reason", nested(reason));
     let sent_at = message.map(|message| message.time);
-    // Show the logs around the quoted message, if it was sent before the request ended. Otherwise show the logs around
+    // Show the logs around `message`, if it was sent before the request ended. Otherwise show the logs around
     // the request's arrival.
     let focus_time = sent_at.filter(|time| *time <= end.time).unwrap_or(arrival.time);
     Some(Failure {
@@ -57,13 +59,14 @@ pub(super) fn unanswered(run: &Execution, calls: &[Call], call: &Call) -> Option
 }
 
 impl<'a> Request<'a> {
-    /// Returns why the request has no result, and the node's message that shows it, if there is one.
+    /// Returns why the request has no result. If a node's message is the evidence, that message is returned too.
     fn reason(&self, calls: &[Call]) -> (Text, Option<&'a Unsuccessful>) {
         if self.arrival.kind == StepKind::Lose {
             return (Text::key("program.unanswered.down"), None);
         }
-        let response = self.messages().find(|message| message.in_reply_to == Some(self.call.id().serial.into()));
-        // A timeout is recorded as an end that comes from the client itself.
+        let response =
+            self.unsuccessful_messages().find(|message| message.in_reply_to == Some(self.call.id().serial.into()));
+        // `end.from` is the node that responded. After a timeout, it is the client itself.
         let has_timed_out = self.end.from == self.call.client;
         // Look for a response with a wrong `in_reply_to` first. Suppose that a program's `in_reply_to` is always one
         // too low. Its response to request 6 then has `in_reply_to` 5, and would be mistaken for a late response to
@@ -77,12 +80,13 @@ impl<'a> Request<'a> {
             return (Text::key("program.unanswered.crashed").with("time", rounded(time)), None);
         }
         // A stray message is one that has no `in_reply_to` at all.
-        let stray = self.messages().find(|message| message.time <= self.end.time && message.in_reply_to.is_none());
+        let stray =
+            self.unsuccessful_messages().find(|message| message.time <= self.end.time && message.in_reply_to.is_none());
         (stray.map_or_else(|| Text::key("program.unanswered.silent"), |message| self.describe(message)), stray)
     }
 
     /// Returns the errors and ignored messages that were sent to the client after its request had arrived.
-    fn messages(&self) -> impl Iterator<Item = &'a Unsuccessful> {
+    fn unsuccessful_messages(&self) -> impl Iterator<Item = &'a Unsuccessful> {
         unsuccessful(self.run.world.typed::<Host>())
             .filter(|message| message.client == self.call.client && message.time >= self.arrival.time)
     }
@@ -93,7 +97,7 @@ impl<'a> Request<'a> {
         let earlier = calls.iter().filter(|call| call.client == self.call.client && call.id() < self.call.id());
         let unanswered_ids: BTreeSet<u64> =
             earlier.filter(|call| call.result().is_none()).map(|call| call.id().serial.into()).collect();
-        self.messages().take_while(|message| message.time <= self.end.time).find(|message| {
+        self.unsuccessful_messages().take_while(|message| message.time <= self.end.time).find(|message| {
             let Content::Ignored { name, .. } = &message.content else { return false };
             let is_response = &**name == "error" || name.strip_suffix("_ok") == Some(self.call.op.name());
             let answers_earlier_request = message.in_reply_to.is_some_and(|id| unanswered_ids.contains(&id));

@@ -1,5 +1,5 @@
-//! Draws transactions and the operations of `kafka` as Jepsen does: from a pool of keys, each of which is replaced by a
-//! new key after a few writes.
+//! Generates random transactions and `kafka` operations. As in Jepsen, their keys are drawn from a pool. After a few
+//! writes, a key leaves the pool and a new key takes its place.
 //!
 //! A `kafka` client polls only the keys that are assigned to it. From time to time it gets a new assignment.
 
@@ -9,12 +9,12 @@ use crate::options::{KeyLimits, Options, SECOND};
 use consistory_kernel::Time;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Jepsen assigns new keys to a client once in this many operations.
-const OPERATIONS_PER_ASSIGNMENT_MAX: u16 = 64;
-/// The intended time between two assignments. If requests are rare, Jepsen's frequency would give a short run hardly
-/// any assignments, so the number of operations per assignment is lowered to match this time.
+/// The intended time between two assignments of keys. It is converted into a number of operations, which is then
+/// clamped to the two bounds below.
 const ASSIGNMENT_INTERVAL: Time = SECOND / 2;
-/// The number of operations per assignment is never lowered below this.
+/// Jepsen always uses this number. With few requests per second, that would leave a short run with hardly any
+/// assignments, so smaller numbers are allowed here.
+const OPERATIONS_PER_ASSIGNMENT_MAX: u16 = 64;
 const OPERATIONS_PER_ASSIGNMENT_MIN: u16 = 8;
 
 /// The keys in use.
@@ -43,6 +43,7 @@ impl Pool {
         while random.below(2) == 0 {
             tails += 1;
         }
+        // Wrap around if there were more tails than keys.
         tails % self.active.len()
     }
 
@@ -80,11 +81,11 @@ impl Pool {
     }
 }
 
-/// Which logs each client polls.
+/// Which keys each client polls.
 pub(super) struct Assignments {
     by_client: BTreeMap<u16, Vec<u32>>,
     /// The keys with recent writes. From time to time they are all assigned to a client, and the set is emptied.
-    unread: BTreeSet<u32>,
+    recently_written: BTreeSet<u32>,
     operations_per_assignment: u16,
 }
 
@@ -94,7 +95,7 @@ impl Assignments {
         let operations = u16::try_from(ASSIGNMENT_INTERVAL / time_between_requests).unwrap_or(u16::MAX);
         Self {
             by_client: BTreeMap::new(),
-            unread: BTreeSet::new(),
+            recently_written: BTreeSet::new(),
             operations_per_assignment: operations.clamp(OPERATIONS_PER_ASSIGNMENT_MIN, OPERATIONS_PER_ASSIGNMENT_MAX),
         }
     }
@@ -102,7 +103,7 @@ impl Assignments {
     pub(super) fn send(&mut self, pool: &mut Pool, random: &mut Random) -> LogOp {
         // The n-th message of a key is the number n.
         let Key { name: key, writes: message } = pool.draw_key_to_write(random);
-        self.unread.insert(key);
+        self.recently_written.insert(key);
         LogOp::Send { key, message }
     }
 
@@ -110,16 +111,17 @@ impl Assignments {
     /// Occasionally the client gets a new assignment instead, and asks for the committed offsets of its new keys.
     pub(super) fn consume(&mut self, client: u16, pool: &Pool, random: &mut Random) -> LogOp {
         let keys = self.by_client.entry(client).or_default();
-        // Half of all operations are sends, which never get here.
-        let calls_per_assignment = self.operations_per_assignment / 2;
-        let keeps_assignment = !keys.is_empty() && random.below(calls_per_assignment) > 0;
-        if keeps_assignment {
+        // Only half of all operations are consumer operations. The other half are sends.
+        let consumes_per_assignment = self.operations_per_assignment / 2;
+        // A client without keys always gets an assignment. Otherwise the chance is 1 in `consumes_per_assignment`.
+        let gets_new_assignment = keys.is_empty() || random.below(consumes_per_assignment) == 0;
+        if !gets_new_assignment {
             return LogOp::Consume(keys.clone());
         }
         let mut assigned = BTreeSet::from([pool.draw_key_to_read(random)]);
         // One assignment in three also includes all keys with recent writes.
         if random.below(3) == 0 {
-            assigned.append(&mut self.unread);
+            assigned.append(&mut self.recently_written);
         }
         *keys = assigned.into_iter().collect();
         LogOp::ListCommitted(keys.clone())

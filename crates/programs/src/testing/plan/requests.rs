@@ -10,7 +10,7 @@ use consistory_kernel::{Edit, MS, ProcessId, Time};
 use std::collections::BTreeMap;
 
 /// The number of operations on a key of `lin-kv` before the next key is used. Changing keys keeps the checker's search
-/// small. It also means that a key's last update is never overwritten, so later reads can check that update.
+/// small. It also leaves each old key with a final value, which later reads can check.
 const OPERATIONS_PER_KEY: u32 = 10;
 /// The time from the start of a plan until its first request.
 const FIRST_REQUEST_DELAY: Time = 10 * MS;
@@ -38,19 +38,24 @@ impl Plan {
         // The requests are numbered from 1, and a request's number is also the value that it writes.
         for (value, time) in (1..).zip(times) {
             let key = value / OPERATIONS_PER_KEY;
-            // Only set for a `kafka` consumer. Its operation depends on the client, so the client is drawn first.
+            // The client is normally drawn after the operation. A `kafka` consumer's operation depends on the client,
+            // so in that case the client is drawn early and kept here.
             let mut consumer = None;
-            // A die roll from 0 to 5 picks the kind of operation. In most workloads, 0 to 2 are updates and 3 to 5 are
-            // reads. The first request is always an update, which gives the nodes something to do.
-            let roll = if value == 1 { 0 } else { random.below(6) };
+            // A random number from 0 to 5 picks the kind of operation. Half of the numbers give an update, and the
+            // other half give a read. The first request is always an update, which gives the nodes something to do.
+            let is_first_request = value == 1;
+            let roll = if is_first_request { 0 } else { random.below(6) };
+            let is_update = roll < 3;
             let op = match (options.workload, roll) {
                 (Workload::Echo, _) => Op::Echo(value),
                 (Workload::UniqueIds, _) => Op::Generate,
-                (Workload::Broadcast, 0..3) => Op::Broadcast(value),
-                (Workload::GSet, 0..3) => Op::AddElement(value),
-                (Workload::PnCounter, 0..3) if random.below(2) == 0 => Op::Subtract(1 + random.up_to(ADDITION_MAX)),
-                (Workload::GCounter | Workload::PnCounter, 0..3) => Op::Add(random.up_to(ADDITION_MAX)),
-                (Workload::Kafka, 0..3) => Op::Log(assignments.send(&mut pool, random)),
+                (Workload::Broadcast, _) if is_update => Op::Broadcast(value),
+                (Workload::GSet, _) if is_update => Op::AddElement(value),
+                (Workload::PnCounter, _) if is_update && random.below(2) == 0 => {
+                    Op::Subtract(1 + random.up_to(ADDITION_MAX))
+                }
+                (Workload::GCounter | Workload::PnCounter, _) if is_update => Op::Add(random.up_to(ADDITION_MAX)),
+                (Workload::Kafka, _) if is_update => Op::Log(assignments.send(&mut pool, random)),
                 (Workload::Kafka, _) => {
                     let client = random.below(options.clients);
                     consumer = Some(client);
@@ -59,7 +64,8 @@ impl Plan {
                 (Workload::TxnRwRegister | Workload::TxnListAppend, _) => {
                     Op::Txn(pool.transaction(options.workload, random))
                 }
-                (Workload::LinKv, 0..2) => {
+                // Two thirds of the updates of `lin-kv` are writes, and one third are compare-and-sets.
+                (Workload::LinKv, 0 | 1) => {
                     last_written = value;
                     Op::Write { key, value }
                 }
@@ -69,13 +75,16 @@ impl Plan {
                 (Workload::LinKv, 3) => Op::Read { key: Some(key.saturating_sub(1)), is_final: false },
                 // Read any key that has been used, because a replica that has diverged may serve reads only much later.
                 (Workload::LinKv, 4) => Op::Read { key: Some(random.up_to(key)), is_final: false },
-                (workload, _) => Op::Read { key: (workload == Workload::LinKv).then_some(key), is_final: false },
+                // Read the current key.
+                (Workload::LinKv, _) => Op::Read { key: Some(key), is_final: false },
+                // Read the whole set or the counter.
+                _ => Op::Read { key: None, is_final: false },
             };
             let client = consumer.unwrap_or_else(|| random.below(options.clients));
             let node = if options.has_roaming_clients() { random.below(options.nodes) } else { client % options.nodes };
             requests.push(Request { time, client: config.client(client), node: ProcessId(node), op });
         }
-        // Old versions of the test keep their plans, so that their seeds still give the same runs.
+        // The first version of the test does not replace the values, so that its seeds still give the same runs.
         match options.version {
             Version::First => {}
             // If the values kept increasing from 1, two faulty stores would pass: one that always keeps the largest

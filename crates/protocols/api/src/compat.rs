@@ -12,9 +12,9 @@ pub const NO_WORDS: consistory_words::Words =
 /// Defines the old names of trait constants. Use it in a trait implementation that sets those constants under their new
 /// names.
 ///
-/// In the trait, each new constant defaults to the old constant, so that implementations written against a release keep
-/// working. The old constant cannot also default to the new constant, because that would be a cycle. This macro
-/// therefore sets the old constant explicitly, for code that still reads it.
+/// For example, `STAFF` was renamed to `CONTROL_NODES`. In the trait, `CONTROL_NODES` defaults to `STAFF`, so that old
+/// implementations keep working. `STAFF` cannot also default to `CONTROL_NODES`, because that would be a cycle. This
+/// macro therefore sets `STAFF` explicitly, for code that still reads the old name.
 ///
 /// Only protocols that were released with the old names use this macro.
 #[doc(hidden)]

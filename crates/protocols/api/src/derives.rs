@@ -2,9 +2,9 @@
 
 /// Declares a protocol's parameters, through attributes on the fields of its configuration struct.
 ///
-/// It implements [`Default`], and defines the crate-visible constant `PARAMETERS` for
+/// The macro implements [`Default`], and defines the crate-visible constant `PARAMETERS` for
 /// [`Protocol::PARAMETERS`](consistory_kernel::Protocol::PARAMETERS). Share links store a parameter's index, so add new
-/// ones at the end.
+/// parameters at the end.
 ///
 /// ```
 /// use consistory_protocol_api::Parameters;
@@ -27,7 +27,7 @@
 ///
 /// | option | meaning | if omitted |
 /// |---|---|---|
-/// | `live` or `fixed` | whether it can be changed during a run | required |
+/// | `live` or `fixed` | whether the parameter can be changed during a run | required |
 /// | one of the kinds below | its valid values | required |
 /// | `default = VALUE` | its initial value | required |
 /// | `name = "…"` | its name in scenarios | the field's name |
@@ -50,8 +50,9 @@ pub use consistory_protocol_derive::Parameters;
 
 /// Declares each message's name, style, size, label and inspector fields, through attributes on an enum's variants.
 ///
-/// It implements [`Payload`](consistory_kernel::Payload) and [`StyledMessage`](crate::message_style::StyledMessage).
-/// Share links store a variant's index, so add new ones at the end.
+/// The macro implements [`Payload`](consistory_kernel::Payload) and
+/// [`StyledMessage`](crate::message_style::StyledMessage). Share links store a variant's index, so add new variants at
+/// the end.
 ///
 /// ```
 /// use consistory_protocol_api::Message;
@@ -78,8 +79,8 @@ pub use consistory_protocol_derive::Parameters;
 ///
 /// # On a variant
 ///
-/// An expression can use `self` and a reference to each field. The fields of a tuple variant are `_0`, `_1` and so on.
-/// The options may be spread over several attributes.
+/// An option's expression can use `self`, and can use each field by name, as a reference. The fields of a tuple variant
+/// are named `_0`, `_1` and so on. The options may be spread over several attributes.
 ///
 /// | in `#[message(…)]` | meaning | if omitted |
 /// |---|---|---|
@@ -88,8 +89,8 @@ pub use consistory_protocol_derive::Parameters;
 /// | `alias = "…"` | a former name that scenarios can still use | |
 /// | `says = "…"` | the translation key of its description | `PREFIX.says.variant_name` |
 /// | `bytes = SIZE` | its size on the wire, of any integer type | the enum's `bytes` |
-/// | `content = VALUE` | labels it with its name and a value that implements `Display` | only its name |
-/// | `label = TEXT` | labels it with any [`Text`](consistory_scene::Text) instead | |
+/// | `content = VALUE` | a `Display` value that follows the name in the message's label | the label is only the name |
+/// | `label = TEXT` | a [`Text`](consistory_scene::Text) that replaces the whole label | |
 /// | `periodic` or `periodic = CONDITION` | see [`Render::is_periodic`](crate::Render::is_periodic) | false |
 ///
 /// # On a field
@@ -98,7 +99,7 @@ pub use consistory_protocol_derive::Parameters;
 ///
 /// | in `#[field(…)]` | meaning | if omitted |
 /// |---|---|---|
-/// | `key = "…"` | the translation key of the row's name | `PREFIX.field.NAME`; required in a tuple |
+/// | `key = "…"` | the translation key of the row's name | `PREFIX.field.NAME`; required in a tuple variant |
 /// | `value = VALUE` | shows a value that implements `Display` | the field |
 /// | `text = TEXT` | shows a [`Text`](consistory_scene::Text) instead | |
 ///
@@ -110,7 +111,7 @@ pub use consistory_protocol_derive::Parameters;
 /// | in `#[message(…)]` | meaning |
 /// |---|---|
 /// | `prefix = "…"` | starts the translation keys, and is usually the protocol's id; required |
-/// | `bytes = SIZE` | the size of the variants that give none; it can use `self` |
+/// | `bytes = SIZE` | the default size of a variant; the expression can use `self` |
 /// | `measure = FUNCTION` | implements [`Payload::measure`](consistory_kernel::Payload::measure) |
 /// | `fingerprint = FUNCTION` | extends [`Payload::fingerprint`](consistory_kernel::Payload::fingerprint) with data that the enum's `Hash` leaves out |
 /// | `extra_style = STYLE` | a further entry of the legend, for [`Render::glyph`](crate::Render::glyph) to use |

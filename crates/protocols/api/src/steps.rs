@@ -4,13 +4,13 @@
 //! every protocol. A [`StepRule`] turns one of the protocol's notes into a step, and a [`Situation`] reports a state
 //! that textbooks have a name for.
 //!
-//! A note is a remark that a node records in the run's journal, and its facts are its named values. A key is a
-//! translation key.
+//! A note is a remark that a node records in the run's journal, and its facts are its named values. In this module,
+//! "key" always means a translation key.
 
 use consistory_kernel::{NodeSet, ProcessId};
 use consistory_scene::Text;
 
-/// Makes a note a step of generated walkthroughs.
+/// Describes how a note becomes a step in generated walkthroughs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StepRule {
@@ -23,14 +23,15 @@ pub struct StepRule {
     /// Hides a fact whose value would mean nothing to the reader, such as a transaction's id. The pair holds the name
     /// of the fact, and the key of the words to show instead, such as "the transaction".
     pub replacement: Option<(&'static str, &'static str)>,
-    /// The key of other words for the hidden fact, such as "an earlier transaction". These words are shown if the run
-    /// already has a newer value of the fact.
+    /// The key of the words to show if the hidden fact is outdated. For example, suppose that a note is about
+    /// transaction 1, but transaction 2 has already begun. The step then says "an earlier transaction" instead of "the
+    /// transaction".
     pub earlier_words: Option<&'static str>,
     /// Decides what happens if several nodes record this note with the same facts. If `true`, each node's note becomes
     /// a step. If `false`, only the first node's note becomes a step.
     pub is_per_node: bool,
-    /// Whether the note starts a new period of the walkthrough. A fault also starts a period. Repetitions of a step
-    /// are counted afresh in each period.
+    /// Whether the note starts a new period of the walkthrough, as a fault does. Within a period, the walkthrough
+    /// leaves out steps that repeat too often. In a new period, those steps are shown again.
     pub starts_period: bool,
 }
 
@@ -93,7 +94,7 @@ impl StepRule {
         Self { is_per_node: true, ..self }
     }
 
-    /// Reports the note however often it occurs, and [starts a period](Self::starts_period) with it.
+    /// Makes the note [start a period](Self::starts_period). The note is then never left out as a repetition.
     #[must_use]
     pub const fn starting_period(self) -> Self {
         Self { starts_period: true, ..self }
@@ -118,8 +119,8 @@ impl StepRule {
 pub struct Situation {
     /// The situation's id, such as `split-vote`.
     ///
-    /// A protocol may declare a harmful outcome as a property with the same id. That property is marked as reached when
-    /// the situation occurs.
+    /// If the protocol declares a property with the same id, that property is marked as reached when the situation
+    /// occurs. Protocols use this for harmful outcomes.
     pub id: &'static str,
     /// The nodes that are in the situation.
     pub nodes: Vec<ProcessId>,
@@ -140,9 +141,9 @@ impl Situation {
 pub struct Goal {
     /// The id of the property.
     pub property: &'static str,
-    /// The key of the sentence that says that the property holds now, without a full stop.
+    /// The key of the sentence to show when the property holds. The sentence has no full stop.
     pub reached: &'static str,
-    /// The key of the sentence that says that the property does not hold.
+    /// The key of the sentence to show while the property does not hold.
     pub pending: &'static str,
 }
 

@@ -1,6 +1,6 @@
 //! Bundles a protocol's translations and scenarios, for the macro `consistory_protocol_api::folder!`.
 //!
-//! **Library.** Call it from the `main` of the protocol's `build.rs`:
+//! **Library.** Call [`bundle`] from the `main` of the protocol's `build.rs`:
 //!
 //! ```no_run
 //! consistory_protocol_build::bundle("mutex", "src");
@@ -18,7 +18,8 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
 /// Bundles `words.yml` and `scenarios/*.scn` of a folder, for the protocol with this id.
 ///
-/// Cargo runs the script again when those files change. If one is invalid, the build fails with its name and the reason.
+/// Cargo runs the build script again when those files change. If a file is invalid, the build fails with an error that
+/// names the file and the problem.
 pub fn bundle(id: &str, folder: impl AsRef<Path>) {
     let folder = folder.as_ref();
     report(bundle_words(id, &[folder], &|_| true));
@@ -33,7 +34,7 @@ fn bundle_words(name: &str, folders: &[impl AsRef<Path>], filter: &dyn Fn(&str) 
     Ok(consistory_words::compile_where(&files, &output(name, "words")?, filter)?)
 }
 
-/// Returns the path of a generated file.
+/// Returns the path of a generated file, such as `OUT_DIR/mutex.words.rs` for the name `mutex` and the part `words`.
 fn output(name: &str, part: &str) -> Result<PathBuf> {
     let folder = std::env::var_os("OUT_DIR").ok_or("OUT_DIR is not set; call this function from build.rs")?;
     Ok(Path::new(&folder).join(format!("{name}.{part}.rs")))

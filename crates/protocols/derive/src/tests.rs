@@ -65,8 +65,9 @@ fn the_error_for_a_malformed_option_shows_the_right_form() {
     for style in ["filled", "filled('P')", r#"filled("P", Circle)"#, "filled('P', Shape::Circle)"] {
         check_variants(&format!("#[message({style})] Ping"), "write this option as `filled('A', Circle)`");
     }
-    // The first name has no quotes, and the second is an empty string.
-    for name in ["Probe", r#""""#] {
+    let unquoted_name = "Probe";
+    let empty_string_literal = "\"\"";
+    for name in [unquoted_name, empty_string_literal] {
         check_variants(&format!("#[message(name = {name})] Ping"), r#"write this option as `name = "Name"`"#);
     }
     check(

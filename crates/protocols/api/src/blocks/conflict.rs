@@ -92,7 +92,7 @@ impl Fact {
             },
             Value::Translated(key) => text(key),
         };
-        // If the value is a process, point to that process as evidence.
+        // If the value is nothing but a process's name, point to that process as evidence.
         if value.key == "plain"
             && let Some(Arg::Process(id)) = value.arg("text")
         {
@@ -116,8 +116,8 @@ pub trait Contradiction {
     #[must_use]
     fn between(self, subject: &'static str, expected: Fact, actual: Fact) -> Self;
 
-    /// Like [`Self::between`], for a `later` value that should have been greater than an `earlier` value. If the two
-    /// values are equal, they are joined by "=" instead of "≠".
+    /// Like [`Self::between`], for a `later` value that should have been greater than an `earlier` value. The diagram
+    /// shows "=" between the two values if they are equal, and "≠" otherwise.
     #[must_use]
     fn not_increasing(self, subject: &'static str, earlier: Fact, later: Fact) -> Self;
 

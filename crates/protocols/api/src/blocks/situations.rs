@@ -22,8 +22,8 @@ fn epoch_number<P: ReplicatedLog>(node: &P::Node) -> u32 {
 /// Like [`stale_leader`], but the caller lists the nodes that act as leader, each with its epoch.
 pub fn stale_among<E: Ord>(leaders: impl Iterator<Item = (ProcessId, E)>, key: &'static str) -> Option<Situation> {
     let leaders: Vec<(ProcessId, E)> = leaders.collect();
-    let (current, newest) = leaders.iter().max_by_key(|(_, epoch)| epoch)?;
-    let &(stale, _) = leaders.iter().find(|(_, epoch)| epoch < newest)?;
+    let (current, highest_epoch) = leaders.iter().max_by_key(|(_, epoch)| epoch)?;
+    let &(stale, _) = leaders.iter().find(|(_, epoch)| epoch < highest_epoch)?;
     Situation::of("stale-leader", vec![stale], node_text(key, stale).with("leader", Arg::Process(*current)))
 }
 
@@ -35,11 +35,11 @@ pub fn split_vote<P: ReplicatedLog>(
     key: &'static str,
 ) -> Option<Situation> {
     let term = alive(world).map(|(_, node)| epoch_number::<P>(node)).max()?;
-    let of_term = || alive(world).filter(|(_, node)| epoch_number::<P>(node) == term);
-    let candidates: Vec<ProcessId> = of_term().filter(|(_, node)| is_candidate(node)).map(|(id, _)| id).collect();
+    let nodes_in_term = || alive(world).filter(|(_, node)| epoch_number::<P>(node) == term);
+    let candidates: Vec<ProcessId> = nodes_in_term().filter(|(_, node)| is_candidate(node)).map(|(id, _)| id).collect();
     let reaches_all = |one: &ProcessId| candidates.iter().all(|other| obstacle(world, *one, *other).is_none());
     let has_messages_in_flight = world.flights().any(|flight| flight.body.message().is_some());
-    let is_won = of_term().any(|(_, node)| P::is_leader(node));
+    let is_won = nodes_in_term().any(|(_, node)| P::is_leader(node));
     if candidates.len() < 2 || has_messages_in_flight || is_won || !candidates.iter().all(reaches_all) {
         return None;
     }

@@ -14,7 +14,7 @@ pub use crate::blocks::log_diagram::{
 };
 pub use crate::blocks::log_evidence::stale_read as stale_read_alert;
 
-/// Says whether a leader's lease is valid.
+/// Returns a remark that says whether a leader's lease is valid.
 pub fn lease(is_valid: bool) -> Remark {
     if is_valid {
         detail(Text::key("diagram.log.lease"))
@@ -39,7 +39,7 @@ pub fn entry_alert(key: &'static str, node: ProcessId, index: u32) -> Alert {
 /// if two nodes applied the entries, and `by_one` if a single node applied both.
 pub fn applied_alert(applied: &AppliedLog, by_two: &'static str, by_one: &'static str) -> Option<Alert> {
     Some(match applied.first_conflict()? {
-        (node, index, Some(other)) => entries_alert(by_two, node, other, index).marking([other]),
+        (node, index, Some(other_node)) => entries_alert(by_two, node, other_node, index).marking([other_node]),
         (node, index, None) => entry_alert(by_one, node, index),
     })
 }

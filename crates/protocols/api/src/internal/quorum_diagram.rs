@@ -1,6 +1,6 @@
 //! The figure of quorum intersection: nodes in a row, with two quorums as brackets below it.
 //!
-//! A coordinator forgets its quorum once an operation ends, so [`Phase`] recovers it from the journal.
+//! A coordinator forgets its quorum once an operation ends, so [`Phase`] reconstructs the quorum from the journal.
 
 use crate::blocks::kv::Key;
 use crate::blocks::why::{names, node_text, number};
@@ -80,20 +80,20 @@ pub fn diagram(
 ) -> Diagram {
     let is_current =
         |sent| operations.iter().any(|operation| operation.phase.coordinator(sent) == Some(operation.node));
-    let receding = messages.filter(|sent| all.coordinator(*sent).is_some() && !is_current(*sent));
+    let drawn_as_dots = messages.filter(|sent| all.coordinator(*sent).is_some() && !is_current(*sent));
     let roles =
         operations.iter().map(|operation| operation.figure.role().sending(all.requests).receiving(all.responses));
     Diagram::new(row.coordinators(operations.iter().map(|operation| operation.figure.clone())))
         .cards(CardDetail::Name)
         .roles(roles)
-        .receding(receding.map(|sent| sent.id))
+        .receding(drawn_as_dots.map(|sent| sent.id))
 }
 
 /// Selects the operations to show. `starts` are the notes that begin operations, in order of preference. `busy` holds
 /// the nodes that are still coordinating an operation.
 ///
-/// The first operation is always selected. A further operation is selected only if its coordinator is busy. At most one
-/// operation is selected for each coordinator.
+/// The first operation in `starts` is always selected. A further operation is selected only if its coordinator is busy.
+/// At most one operation is selected for each coordinator.
 pub fn current<'a>(starts: impl Iterator<Item = PastNote<'a>>, mut busy: NodeSet) -> Vec<PastNote<'a>> {
     let mut current = Vec::new();
     for start in starts {
@@ -110,8 +110,11 @@ pub fn current<'a>(starts: impl Iterator<Item = PastNote<'a>>, mut busy: NodeSet
 
 /// Like [`current`], but all selected operations access the same key.
 ///
-/// The first operation decides the key. It is the selected client's latest operation, or else the latest operation on
-/// the `preferred` key, or else the latest operation of all.
+/// The key is taken from the first of these operations that exists:
+///
+/// 1. The latest operation of the client that the user has selected.
+/// 2. The latest operation on the `preferred` key.
+/// 3. The latest operation of all.
 pub fn current_of_one_key<'a, P: Protocol>(
     cx: &DiagramContext<'a, P>,
     is_start: &dyn Fn(&PastNote<'_>) -> bool,
@@ -122,27 +125,30 @@ pub fn current_of_one_key<'a, P: Protocol>(
     let selected = cx.selected_client().and_then(|id| starts().find(|note| note.process("client") == Some(id)));
     let latest_on_key = |key| starts().find(|note| key_of(note) == Some(key));
     let first = selected.or_else(|| preferred.and_then(latest_on_key));
-    let mut current = current(first.into_iter().chain(starts()), busy);
-    let key = current.first().and_then(key_of);
-    current.retain(|start| key_of(start) == key);
-    current
+    let candidates = first.into_iter().chain(starts());
+    let mut operations = current(candidates, busy);
+    let key = operations.first().and_then(key_of);
+    operations.retain(|start| key_of(start) == key);
+    operations
 }
 
-/// Adds a caption that names the first operation of `starts`. See [`DiagramContext::following`] for when it is added.
+/// Adds a caption that names the first operation of `starts`. The caption appears only while the diagram leaves out
+/// a pending operation. See [`DiagramContext::following`].
 pub fn following<P: Protocol<Op: ClientOp>>(
     cx: &DiagramContext<'_, P>,
     diagram: Diagram,
     starts: &[PastNote<'_>],
 ) -> Diagram {
-    let shown: Vec<ProcessId> = starts.iter().filter_map(|start| start.process("client")).collect();
-    let followed = match (starts.first(), shown.first()) {
-        // The coordinator began the last operation that its client had invoked by then.
+    let clients: Vec<ProcessId> = starts.iter().filter_map(|start| start.process("client")).collect();
+    let followed = match (starts.first(), clients.first()) {
+        // Find the client's operation that belongs to the note `start`. That is the client's latest operation at the
+        // time of the note.
         (Some(start), Some(client)) => {
             cx.operations().find(|operation| operation.client == *client && operation.invoked_at <= start.time())
         }
         _ => None,
     };
-    cx.following(diagram, followed, &shown)
+    cx.following(diagram, followed, &clients)
 }
 
 /// Returns the bracket of a quorum. While the quorum is incomplete, its label says how many members it has so far.
@@ -204,7 +210,7 @@ pub struct Trace {
 
 /// One round trip from a coordinator to the other nodes.
 pub struct Phase<'a> {
-    /// The note of the step that sent the requests.
+    /// The note that the coordinator recorded when it sent the requests.
     pub start: PastNote<'a>,
     /// The nodes whose responses arrived before the phase ended.
     pub members: NodeSet,
@@ -215,7 +221,7 @@ pub struct Phase<'a> {
 }
 
 impl<'a> Phase<'a> {
-    /// Follows the requests that were sent with the note `start` to their responses.
+    /// Reconstructs the phase that begins with the note `start`, by searching the journal for the phase's responses.
     pub fn follow<P: Protocol>(cx: &DiagramContext<'a, P>, start: PastNote<'a>, trace: Trace) -> Self {
         let end_in = |step: PastStep<'a>| step.notes().find(|note| trace.ends.contains(&note.key));
         let mut phase = Self { start, members: NodeSet::EMPTY, responses: Vec::new(), end: end_in(start.step) };
@@ -292,17 +298,16 @@ impl Freshness {
     pub fn of(write: &Phase<'_>, read: &Phase<'_>, is_returned: bool) -> Self {
         let are_disjoint = (write.members & read.members).is_empty();
         let was_write_complete = write.precedes(read);
-        match (was_write_complete, are_disjoint, is_returned) {
-            (true, false, true) => Self::Fresh,
-            (true, true, true) => Self::Lucky,
-            (true, true, false) => Self::Stale,
-            (true, false, false) => Self::Lost,
-            (false, _, true) => Self::Early,
-            (false, _, false) => Self::Concurrent,
+        if !was_write_complete {
+            return if is_returned { Self::Early } else { Self::Concurrent };
         }
+        if are_disjoint {
+            return if is_returned { Self::Lucky } else { Self::Stale };
+        }
+        if is_returned { Self::Fresh } else { Self::Lost }
     }
 
-    /// Returns the tone of the sentence that explains it.
+    /// Returns the tone of the sentence that explains the read's result.
     pub fn tone(self) -> Tone {
         match self {
             Self::Fresh => Tone::Good,

@@ -1,4 +1,4 @@
-//! Expands `#[derive(Message)]`.
+//! Expands `#[derive(Message)]`. Each variant of the enum is one *kind* of message.
 
 mod kind;
 
@@ -21,7 +21,7 @@ const ENUM: Syntax = Syntax {
     ],
 };
 
-/// The greatest number of variants. A kind is a `u8`, and the value 255 is reserved for the messages of clients.
+/// The greatest number of variants. A kind's index is a `u8`, and 255 is reserved for the messages of clients.
 const KINDS_MAX: usize = 255;
 
 /// Returns the implementations of `Payload` and `StyledMessage`.
@@ -38,6 +38,7 @@ pub(crate) fn expand(input: &DeriveInput) -> Result<TokenStream> {
     };
     let options = ENUM.parse(&input.attrs, ident.span())?;
     let prefix = options.prefix()?;
+    // `#[field]` belongs on a field, so it is an error on the enum itself.
     FIELD.reject(&input.attrs, "a field")?;
     let kinds = variants.iter().map(|variant| Kind::parse(&prefix, variant)).collect::<Result<Vec<_>>>()?;
     require_distinct_names(&kinds)?;
@@ -163,8 +164,8 @@ fn styled_items(options: &Options, kinds: &[Kind]) -> Result<TokenStream> {
     })
 }
 
-/// Returns a `match self`. `value` gives the expression of each kind's arm. A kind without an expression falls through
-/// to a wildcard arm, whose expression is `default`.
+/// Generates the code `match self { … }`. `value` gives the expression of each kind's arm. A kind without an expression
+/// falls through to the arm `_ => default`.
 fn match_self(kinds: &[Kind], value: fn(&Kind) -> Option<&TokenStream>, default: Option<TokenStream>) -> TokenStream {
     let arms = kinds.iter().filter_map(|kind| {
         let pattern = &kind.pattern;

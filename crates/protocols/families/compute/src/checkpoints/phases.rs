@@ -1,6 +1,7 @@
 //! Reconstructs the master's recent tasks from the journal, for the diagram.
 //!
-//! A [`StepId`] or [`PastStep`] is a step of the simulation. A step given as `u32` is a step of the computation.
+//! In this file, a *step* is one of the numbered steps of the job's computation. A step of the simulation, which has
+//! the type [`StepId`] or [`PastStep`], is called an *event*.
 
 use super::Checkpoints;
 use super::node::Task;
@@ -12,14 +13,14 @@ use consistory_protocol_api::internal::timeline_diagram::History;
 
 /// A task that the master gave to all workers.
 pub(super) struct Phase {
-    /// The master's step that assigned it.
+    /// The event in which the master assigned the task.
     pub(super) start: StepId,
     pub(super) kind: Kind,
     /// The step that the computation had reached when the phase began, or `None` if the history does not reveal it.
     pub(super) step: Option<u32>,
-    /// Whether all workers finished it.
+    /// Whether all workers finished the task.
     pub(super) is_complete: bool,
-    /// Whether a later rollback discarded its result.
+    /// Whether a later rollback discarded the task's result.
     pub(super) is_lost: bool,
 }
 
@@ -57,7 +58,7 @@ fn noted_step(event: &PastStep<'_>, key: &str) -> Option<u32> {
 /// computation, so the steps of the phases between them are found by counting.
 pub(super) fn phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<Phase> {
     let mut phases = assigned_phases(world, history);
-    // The master's current state tells the step and the kind of the last phase.
+    // Take the step and the kind of the last phase from the master's current state.
     if let (Some(last), Some(master)) = (phases.last_mut(), world.node(MASTER)) {
         last.step = master.state.map(|(step, _)| step);
         if matches!(master.task, Some(Task::Save { .. })) {
@@ -71,17 +72,19 @@ pub(super) fn phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<P
 /// Returns a phase for each task that the master assigned. The master assigns a task when it boots, when it rolls back,
 /// and when the last worker reports that the previous task is done.
 fn assigned_phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<Phase> {
-    // Collect the steps that sent messages. A record's `peer` is the sender, and its `cause` is the sending step.
-    let from_master = history.steps.iter().filter(|step| step.record.peer == MASTER).map(|step| step.record.cause);
-    let sending_steps: Set<StepId> = from_master.chain(world.flights().map(|flight| flight.cause)).collect();
+    let events = &history.steps;
+    // Collect the events that sent messages. If an event receives a message, the `peer` in its record is the sender,
+    // and the `cause` is the event that sent the message.
+    let from_master = events.iter().filter(|event| event.record.peer == MASTER).map(|event| event.record.cause);
+    let sending_events: Set<StepId> = from_master.chain(world.flights().map(|flight| flight.cause)).collect();
     let mut phases: Vec<Phase> = Vec::new();
-    // The steps of random faults are examined too, because such a step may restart the master, which then rolls back.
-    for step in history.steps.iter().filter(|step| step.record.actor == MASTER || step.record.kind == StepKind::Fault) {
-        let rolled_back_to = noted_step(step, notes::BACK);
-        let completed_checkpoint = noted_step(step, notes::COMPLETE);
+    // Random faults are examined too, because a fault may restart the master, which then rolls back.
+    for event in events.iter().filter(|event| event.record.actor == MASTER || event.record.kind == StepKind::Fault) {
+        let rolled_back_to = noted_step(event, notes::BACK);
+        let completed_checkpoint = noted_step(event, notes::COMPLETE);
         let is_rollback = rolled_back_to.is_some();
-        let is_boot = step.record.kind == StepKind::Boot;
-        let assigns_next_task = step.delivered().is_some() && sending_steps.contains(&step.id);
+        let is_boot = event.record.kind == StepKind::Boot;
+        let assigns_next_task = event.delivered().is_some() && sending_events.contains(&event.id);
         if !(is_rollback || is_boot || assigns_next_task) {
             continue;
         }
@@ -97,7 +100,7 @@ fn assigned_phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<Pha
         }
         // A phase counts as a computation until its end shows that it was a checkpoint.
         let kind = if is_rollback { Kind::Restore } else { Kind::Compute };
-        phases.push(Phase { start: step.id, kind, step: reached, is_complete: false, is_lost: false });
+        phases.push(Phase { start: event.id, kind, step: reached, is_complete: false, is_lost: false });
     }
     phases
 }
@@ -105,25 +108,27 @@ fn assigned_phases(world: &World<Checkpoints>, history: &History<'_>) -> Vec<Pha
 /// Goes through the phases from the latest to the oldest. Fills in unknown steps from the following phase, and marks
 /// the phases that a rollback has discarded.
 fn infer_backwards(world: &World<Checkpoints>, phases: &mut [Phase]) {
+    // The step of the phase that follows the current phase in time.
     let mut next_step: Option<u32> = None;
     // The lowest step that a later rollback went back to.
     let mut lowest_rollback: Option<u32> = None;
-    // The step of the checkpoint that the next rollback restored. After the last rollback, it is the step of the last
-    // complete checkpoint.
+    // The step that was restored by the first rollback after the current phase. If no rollback follows, this is the
+    // step of the last complete checkpoint.
     let mut checkpoint = saved(world);
     for phase in phases.iter_mut().rev() {
         if phase.is_complete && phase.step.is_none() {
             phase.step = next_step.map(|step| step.saturating_sub(phase.kind.steps()));
         }
-        // An incomplete phase was interrupted if another phase followed it, or if the master is down.
-        let is_interrupted = !phase.is_complete && (next_step.is_some() || world.node(MASTER).is_none());
+        let has_later_phase = next_step.is_some();
+        let is_master_down = world.node(MASTER).is_none();
+        let is_interrupted = !phase.is_complete && (has_later_phase || is_master_down);
         // An interrupted checkpoint leaves no note. If a checkpoint was due, assume that the phase was that checkpoint.
         let is_checkpoint_due = phase.step.is_some_and(|step| step >= checkpoint + world.config().every);
         if is_interrupted && phase.kind == Kind::Compute && is_checkpoint_due {
             phase.kind = Kind::Save;
         }
-        // A rollback discards all phases from the restored step on. A phase with an unknown step is discarded too: had
-        // a checkpoint saved the phase, the checkpoint's note would have revealed the step.
+        // A rollback discards all phases from the restored step on. A phase with an unknown step counts as
+        // discarded too. No checkpoint can have saved that phase, because a checkpoint's note reveals the step.
         let is_rolled_back = lowest_rollback.is_some_and(|restored| phase.step.is_none_or(|step| step >= restored));
         phase.is_lost = phase.kind == Kind::Compute && is_rolled_back;
         if let (Kind::Restore, Some(step)) = (phase.kind, phase.step) {

@@ -1,6 +1,8 @@
-//! The diagram of majority vote: each process's vote, its tally of the votes that it has received, and the majority.
+//! The diagram of majority vote. Each process has a card with its vote, and a bracket marks the processes that form a
+//! majority.
 //!
-//! A tally is drawn as [`Seats`], a row of places that fill as votes arrive, or as one line of text.
+//! A card also has tallies. A *tally* shows the votes for one value that the process has received. It is drawn as
+//! [`Seats`], a row of places that fill as votes arrive. If room is short, it is one line of text instead.
 
 use super::node::majority;
 use super::view::tone;
@@ -18,26 +20,27 @@ use core::cmp::Reverse;
 
 /// The greatest number of processes that fit into one row on a phone. With more, each tally is only one line of text.
 const ROW_MAX: u16 = 7;
-/// The number of tallies that fit on a card as seats.
+/// A card has room for this many tallies if they are drawn as seats.
 const SEATS_MAX: usize = 2;
-/// The number of tallies that fit on a card as lines of text.
+/// A card has room for this many tallies if they are lines of text.
 const TALLIES_MAX: usize = 3;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, MajorityVote>) -> Diagram {
     let world = cx.world;
     let needed = majority(world.node_count());
-    // Show tallies for the values that lead at the end of the run, so that the tallies keep their places while it
-    // plays. `None` reserves the room of a tally that has no value.
+    // Show tallies for the values that have the most votes at the end of the run. Using the end keeps the tallies in
+    // the same order while the run plays.
     let final_ranking = ranking(cx.end());
     let mut values: Vec<Option<i64>> = final_ranking.iter().map(|(value, _)| Some(*value)).collect();
-    // A card always has room for the tallies that fit as seats, even if there are fewer values.
+    // Keep at most `TALLIES_MAX` values. If there are fewer than `SEATS_MAX`, pad the list with `None`, which is drawn
+    // as an empty space.
     let tally_count = final_ranking.len().clamp(SEATS_MAX, TALLIES_MAX);
     values.resize(tally_count, None);
     let ranking = ranking(world);
     let mut majorities = ranking.iter().filter(|(_, members)| members.count() >= needed).map(|&(value, members)| {
         Bracket::new(members.nodes(), value_text("majority-vote.diagram.majority", value), tone(value))
     });
-    // The processes that have voted for both of the two leading values.
+    // The processes that have voted for both of the two values with the most votes.
     let voted_twice = if let [(_, one), (_, other), ..] = ranking[..] { one & other } else { NodeSet::EMPTY };
     let card = |id| {
         let card = process_card(world, id, &values);
@@ -115,7 +118,7 @@ fn tally(world: &World<MajorityVote>, id: ProcessId, value: Option<i64>, is_brie
     let [full, brief] =
         ["majority-vote.diagram.tally", "majority-vote.diagram.brief"].map(|key| value_text(key, value));
     if is_brief {
-        // The count stops at the majority.
+        // Count at most as many votes as a majority needs.
         let count = number(voters.take(needed.into()).count());
         let chip = Chip::from(brief.with("count", count).with("needed", number(needed))).tone(tone(value));
         return Some(Block::of(chip).height(1));
@@ -149,8 +152,8 @@ fn possible_votes(world: &World<MajorityVote>, collector: ProcessId, voters: Nod
     reachable.filter(|id| voters.contains(*id) || vote(world, *id).is_none()).count()
 }
 
-/// Finds the situation in which the votes differ, no running process has decided, and none can still collect a majority
-/// from the processes that it reaches.
+/// Finds the situation in which a vote is missing for a decision. The votes differ, and no running process has decided.
+/// In addition, no running process can reach enough voters to collect a majority.
 pub(super) fn missing_vote(world: &World<MajorityVote>) -> Option<Situation> {
     let ranking = ranking(world);
     let has_voted = |id: &ProcessId| vote(world, *id).is_some();
@@ -220,8 +223,10 @@ pub(super) fn violation(world: &World<MajorityVote>, violation: &Violation) -> O
         }
         (properties::INTEGRITY, &[id]) => {
             let sentence = vote_text("majority-vote.diagram.changed", id, first_decision(id)?);
-            // The sentence calls the first decision "value", and the later decision "second".
-            single_value::changed(Alert::new(sentence.with("second", Arg::Number(decision(id)?))), ["value", "second"])
+            let alert = Alert::new(sentence.with("second", Arg::Number(decision(id)?)));
+            // These are the names of the sentence's arguments that hold the first decision and the later decision.
+            let argument_names = ["value", "second"];
+            single_value::changed(alert, argument_names)
         }
         (properties::ONE_VOTE, &[id]) => {
             let first = monitor.first_vote(id)?;

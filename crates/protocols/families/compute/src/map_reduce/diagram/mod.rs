@@ -1,5 +1,7 @@
 //! The diagram of a job: the master with its tasks, and a row for each worker. Data flows along the rows as in
 //! Figure 1 of Dean and Ghemawat's paper. The module `flow` draws the contents of the rows.
+//!
+//! Tasks are numbered from 0. The map tasks come first, so the reduce task for partition `p` is `config.maps + p`.
 
 mod flow;
 
@@ -16,20 +18,19 @@ use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Fan, Fa
 use consistory_scene::{Arg, Text, Tone};
 use flow::Flow;
 
-/// The greatest number of tasks that a note or the master's card names.
+/// The greatest number of tasks that are named on the master's card, or in the sentence below the diagram.
 const NAMED_MAX: usize = 8;
 /// The greatest number of workers whose rows are two lines high. With more workers, each row has one line.
 const TALL_ROWS_MAX: u16 = 6;
 /// The greatest number of tasks that are stacked in one cell of a worker's row.
 const STACKED_MAX: usize = 3;
-/// The greatest length of a short word. If all words are short, the tasks need less room, and the shuffle column gets
-/// more.
+/// The greatest length of a short word. If all of the job's words are short, the shuffle column is made wider.
 const SHORT_WORD_MAX: usize = 3;
 /// The palette indices of the colours that the reduce tasks get in turn.
 const HUES: [u8; 4] = [0, 4, 2, 1];
-/// The width of the master's card beside the workers' rows, in digits.
+/// The width of the master's card beside the workers' rows, in characters.
 const MASTER_WIDTH_BESIDE: u16 = 11;
-/// The width of the master's card above the workers' rows, in digits.
+/// The width of the master's card above the workers' rows, in characters.
 const MASTER_WIDTH_ABOVE: u16 = 40;
 /// The greatest number of letters of a word in a message's label.
 const LABEL_LETTERS_MAX: usize = 8;
@@ -59,11 +60,12 @@ pub(super) fn diagram(world: &World<MapReduce>) -> Option<Diagram> {
             Message::Done(..) | Message::Submit(_) | Message::Speed(_) => {}
         }
     }
-    let splits = splits(&flow).into_iter().map(|chip| Block::cell(chip).height(1));
+    let splits = split_chips(&flow).into_iter().map(|chip| Block::cell(chip).height(1));
     // The master's card has two forms. It is beside the workers' rows in a wide view, and above them in a narrow view.
     let beside = Block::list([heading("map-reduce.diagram.splits")].into_iter().chain(splits.clone()));
     let beside = Frame::card(MASTER, beside.width(MASTER_WIDTH_BESIDE).weight(0));
     let above = Frame::card(MASTER, Block::across(splits).width(MASTER_WIDTH_ABOVE));
+    // Every node except the master is a worker.
     let worker_count = world.node_count() - 1;
     let is_crowded = worker_count > TALL_ROWS_MAX;
     let all_words = &flow.disk.job.words;
@@ -102,9 +104,9 @@ fn stack_latest(mut tasks: Vec<Block>, is_crowded: bool) -> Block {
     Block::down(tasks)
 }
 
-/// Returns the chips of the input splits, starting near the first one that is not mapped. A split is dashed until it is
-/// mapped, and red if its output is lost.
-fn splits(flow: &Flow<'_>) -> Vec<Chip> {
+/// Returns chips for at most [`NAMED_MAX`] input splits. A split is dashed until it is mapped, and red if its output is
+/// lost.
+fn split_chips(flow: &Flow<'_>) -> Vec<Chip> {
     let config = flow.world.config();
     let master = flow.world.node(MASTER).and_then(Node::master);
     let is_done = |task: u32| master.is_some_and(|master| master.mapped.contains_key(&task));
@@ -123,8 +125,10 @@ fn splits(flow: &Flow<'_>) -> Vec<Chip> {
     (0..config.maps).skip(skipped).take(NAMED_MAX).map(chip).collect()
 }
 
-/// Returns the worker that lost a map task's output, or `None` if an attempt still runs or some worker has the output.
+/// If a map task's output is lost, returns the worker that ran the task last. The output is lost if all attempts to run
+/// the task have ended, and none of their workers still has the output.
 fn lost_on(world: &World<MapReduce>, task: u32) -> Option<ProcessId> {
+    // The monitor has one span for each attempt.
     let mut attempts = world.monitor().spans.iter().filter(|span| span.attempt.task == task);
     let has_output = |id| flow::worker(world, id).is_some_and(|worker| worker.outputs.contains_key(&task));
     let last = attempts.clone().next_back()?;
@@ -142,7 +146,8 @@ pub(super) fn reduce_tone(task: u32) -> Tone {
 
 /// Returns the colour of any task.
 pub(super) fn task_tone(config: &Config, task: u32) -> Tone {
-    if task < config.maps { Tone::Neutral } else { reduce_tone(task) }
+    let is_map_task = task < config.maps;
+    if is_map_task { Tone::Neutral } else { reduce_tone(task) }
 }
 
 fn task_name(config: &Config, task: u32) -> Arg {
@@ -221,13 +226,15 @@ pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Opti
         let (token, &expected_count) =
             expected_counts.find(|(token, expected_count)| counts.get(*token) != Some(*expected_count))?;
         let count = counts.get(token).copied();
+        let reduce_task = config.maps + part;
+        // `count_badge` sets the sentence's argument `count`.
         let sentence = count_badge("map-reduce.diagram.miscounted", count.unwrap_or(0))
-            .with("task", task_name(config, config.maps + part))
+            .with("task", task_name(config, reduce_task))
             .with("word", Arg::Plain(clipped(token, ALERT_LETTERS_MAX)))
             .with("expected", number(expected_count));
         let reducer_by_part = &world.monitor().reducers.0;
         let reducer = reducer_by_part.get(part);
-        let output = reducer.map(|id| flow::word_key(*id, config.maps + part, counts, token));
+        let output = reducer.map(|id| flow::word_key(*id, reduce_task, counts, token));
         Some(Alert::new(sentence).marking(output).between(
             "map-reduce.conflict.miscounted",
             stated("map-reduce.conflict.input", "expected"),

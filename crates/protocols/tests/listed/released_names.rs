@@ -10,7 +10,7 @@ fn assert_names_agree<P: Spec>() {
     assert_eq!(
         (P::BEARS, P::STAFF, P::HASTE, P::TRIED, P::HELD),
         (P::FAILURE_MODEL, P::CONTROL_NODES, P::SPEED_STEPS, P::RANDOM_COMMANDS, P::BOARD_TITLE),
-        "{}: list each of these constants that it overrides in `released_names!`",
+        "{} overrides one of these constants, but does not list that constant in `released_names!`",
         P::ID
     );
 }

@@ -8,6 +8,7 @@
 //! - An SQL statement reads only the rows that it returns, and each column of a row counts as a separate key.
 
 use super::TxnId;
+use super::appended::Appended;
 use super::catalog::{Catalog, has_bit};
 use super::execution::Execution;
 use super::key::Key;
@@ -46,12 +47,13 @@ struct Client {
     actions_before_timeout: Option<usize>,
 }
 
+/// Groups the invocations and outcomes of all clients' statements into transactions.
 pub(super) fn transactions(events: &[&OperationEvent]) -> Vec<ObservedTransaction> {
     // Every key that a short statement may have created.
-    let mut keys = Set::new();
+    let mut inserted_keys = Set::new();
     for event in events {
         if let OperationStage::Invoked(op) = &event.stage {
-            keys.extend(op.get::<Op>().statement.inserts().iter().map(|insert| insert.key.clone()));
+            inserted_keys.extend(op.get::<Op>().statement.inserts().iter().map(|insert| insert.key.clone()));
         }
     }
     let mut clients = Map::<ProcessId, Client>::new();
@@ -60,7 +62,7 @@ pub(super) fn transactions(events: &[&OperationEvent]) -> Vec<ObservedTransactio
         let client = clients.entry(event.client).or_default();
         match &event.stage {
             OperationStage::Invoked(op) => client.invoked = Some((index, op.get::<Op>().statement.clone())),
-            OperationStage::Ended(outcome) => client.complete(index, &outcome.typed(), &keys, &mut finished),
+            OperationStage::Ended(outcome) => client.complete(index, &outcome.typed(), &inserted_keys, &mut finished),
         }
     }
     // Add the transactions that were still open when the history ended.
@@ -86,12 +88,12 @@ pub(super) fn transactions(events: &[&OperationEvent]) -> Vec<ObservedTransactio
 
 impl Client {
     /// Handles the outcome of the last invocation. `index` is the index of the event that reports the outcome. Any
-    /// transaction that thereby ends is appended to `finished`.
+    /// transaction that thereby ends is appended to `finished`. `inserted_keys` has every key that may exist.
     fn complete(
         &mut self,
         index: usize,
         outcome: &Outcome<Reply>,
-        keys: &Set<language::Value>,
+        inserted_keys: &Set<language::Value>,
         finished: &mut Vec<ObservedTransaction>,
     ) {
         let Some((invocation_index, statement)) = self.invoked.take() else { return };
@@ -119,10 +121,11 @@ impl Client {
         let OpenTransaction { txn, observed: transaction } = self.open.get_or_insert_default();
         transaction.events.extend([invocation_index, index]);
         transaction.outcome = match outcome {
+            // A rollback ends the transaction, whatever its outcome is.
             _ if statement == Statement::Rollback => Some(Outcome::Failed),
             Outcome::Ok(reply) => {
                 *txn = reply.txn;
-                add_answered(transaction, &statement, reply, keys);
+                add_answered(transaction, &statement, reply, inserted_keys);
                 reply.is_committed.then_some(Outcome::Ok(()))
             }
             Outcome::Failed => {
@@ -157,18 +160,18 @@ pub(super) fn value(value: &language::Value) -> Value {
 /// deleted row has nil in each column.
 ///
 /// For example, the column `balance` of row 1 in the table `accounts` gets the key `accounts[1].balance`. There is one
-/// exception: if the run's first table has only a key column and a value column, the row's own key is used.
+/// exception. If the run's first table has only a key column and a value column, then its row `x` gets the key `x`.
 pub(super) fn cells(catalog: &Catalog, key: &Key, row: Option<&Row>, columns: u128) -> Vec<(Value, Value)> {
     let table = catalog.table_of(key);
-    let content = |column: usize| row.map_or(Value::Nil, |row| value(&row[column]));
+    let value_in_column = |column: usize| row.map_or(Value::Nil, |row| value(&row[column]));
     if key.index.table == 0
         && let Some([_key_column, value_column]) = table.key_value_columns()
     {
-        return vec![(value(&key.values[0]), content(value_column))];
+        return vec![(value(&key.values[0]), value_in_column(value_column))];
     }
-    let chosen = table.columns().iter().enumerate().filter(|(column, _)| has_bit(columns, *column));
-    let name = |column: &str| Value::text(&format!("{}[{key}].{column}", table.name()));
-    chosen.map(|(position, column)| (name(&column.name), content(position))).collect()
+    let chosen_columns = table.columns().iter().enumerate().filter(|(column, _)| has_bit(columns, *column));
+    let cell_key = |column: &str| Value::text(&format!("{}[{key}].{column}", table.name()));
+    chosen_columns.map(|(position, column)| (cell_key(&column.name), value_in_column(position))).collect()
 }
 
 /// Returns what a statement has read and written, in order.
@@ -196,15 +199,16 @@ pub(super) fn accesses(execution: &Execution, catalog: &Catalog) -> Vec<Access> 
     let assigned =
         prepared.action.assignments().iter().fold(0, |columns, assignment| columns | (1 << assignment.column));
     for change in &execution.changes {
-        let new = change.new.row.as_ref();
-        let (Some(old_row), Some(new_row)) = (change.old_row(), new) else {
+        let row_after_change = change.new.row.as_ref();
+        let (Some(old_row), Some(new_row)) = (change.old_row(), row_after_change) else {
             // An insertion or a deletion writes all columns.
             let all_columns = u128::MAX;
-            add(&change.key, new, all_columns, WRITE);
+            add(&change.key, row_after_change, all_columns, WRITE);
             continue;
         };
-        // An assignment such as `n = n + 1` also reads its column.
-        let read_columns = assigned & !prepared.overwritten();
+        // An assignment such as `n = n + 1` also reads its column. A blind assignment such as `n = 5` reads nothing.
+        let blindly_assigned = prepared.overwritten();
+        let read_columns = assigned & !blindly_assigned;
         if read_columns != 0 {
             add(&change.key, Some(old_row), read_columns, READ);
         }
@@ -216,7 +220,7 @@ pub(super) fn accesses(execution: &Execution, catalog: &Catalog) -> Vec<Access> 
                 written_columns |= column_bit;
             }
         }
-        add(&change.key, new, written_columns, WRITE);
+        add(&change.key, Some(new_row), written_columns, WRITE);
     }
     accesses
 }
@@ -252,44 +256,51 @@ fn add_unanswered(transaction: &mut ObservedTransaction, statement: &Statement) 
     });
 }
 
-/// Adds the reads and writes of a statement that has succeeded. `keys` are all keys that may exist.
+/// Adds the reads and writes of a statement that has succeeded. `inserted_keys` has every key that may exist.
 fn add_answered(
     transaction: &mut ObservedTransaction,
     statement: &Statement,
     reply: &Reply,
-    keys: &Set<language::Value>,
+    inserted_keys: &Set<language::Value>,
 ) {
     // The reply to an SQL statement lists the reads and writes itself.
-    for Access { key, value, is_write } in reply.query.0.iter().flat_map(|query| query.accesses.iter().cloned()) {
-        if is_write {
-            transaction.actions.push(checks::Action::Write(key, value));
-        } else {
-            transaction.actions.push(checks::Action::Read(key));
-            transaction.reads.push(value);
+    if let Appended(Some(sql_result)) = &reply.query {
+        for Access { key, value, is_write } in sql_result.accesses.iter().cloned() {
+            if is_write {
+                transaction.actions.push(checks::Action::Write(key, value));
+            } else {
+                transaction.actions.push(checks::Action::Read(key));
+                transaction.reads.push(value);
+            }
         }
     }
     let Some(Scan { action, keys: range, condition, .. }) = statement.scan() else {
-        return add_inserts(transaction, statement);
+        add_inserts(transaction, statement);
+        return;
     };
     let rows: Map<language::Value, i64> = reply.rows.iter().cloned().collect();
     // Whether a row with this key would be selected regardless of its value.
     let is_always_selected = |key: &language::Value| {
         let Some(condition) = condition else { return true };
+        // `column_mask` has a bit for each column that the condition uses. The key is the first column.
         let key_column_bit = 1;
         let uses_only_key = (condition.column_mask() & !key_column_bit) == 0;
         uses_only_key && condition.holds(core::slice::from_ref(key))
     };
-    let known_keys: Set<&language::Value> = keys.iter().chain(rows.keys()).collect();
+    let known_keys: Set<&language::Value> = inserted_keys.iter().chain(rows.keys()).collect();
     for key in known_keys.into_iter().filter(|key| (&range.low..=&range.high).contains(key)) {
         // The reply has each row's new value. For a deleted row, the reply has the old value.
         let (read, written) = match (rows.get(key).copied(), action) {
-            (None, _) => (is_always_selected(key).then_some(Value::Nil), None),
-            (Some(value), Action::Read | Action::Lock(_)) => (Some(Value::Number(value)), None),
-            (Some(value), Action::Update(_) | Action::Compute(_)) => (None, Some(Value::Number(value))),
+            // The statement would have returned this row if the row existed, so it has read the key as nil.
+            (None, _) if is_always_selected(key) => (Some(Value::Nil), None),
+            (None, _) => (None, None),
+            (Some(current), Action::Read | Action::Lock(_)) => (Some(Value::Number(current)), None),
+            (Some(new), Action::Update(_) | Action::Compute(_)) => (None, Some(Value::Number(new))),
             (Some(sum), Action::Add(amount)) => {
-                (Some(Value::Number(sum.wrapping_sub(*amount))), Some(Value::Number(sum)))
+                let before_addition = sum.wrapping_sub(*amount);
+                (Some(Value::Number(before_addition)), Some(Value::Number(sum)))
             }
-            (Some(value), Action::Delete) => (Some(Value::Number(value)), Some(Value::Nil)),
+            (Some(old), Action::Delete) => (Some(Value::Number(old)), Some(Value::Nil)),
         };
         if let Some(read) = read {
             transaction.actions.push(checks::Action::Read(value(key)));

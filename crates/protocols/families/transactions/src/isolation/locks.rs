@@ -36,12 +36,12 @@ impl Resource {
 
     fn conflicts_with(&self, other: &Lock) -> bool {
         match (self, &other.resource) {
-            (Self::Row(key, mode), Self::Row(held, held_mode)) => {
-                let is_either_exclusive = *mode == Mode::Exclusive || *held_mode == Mode::Exclusive;
-                key == held && is_either_exclusive
+            (Self::Row(key, mode), Self::Row(other_key, other_mode)) => {
+                let is_either_exclusive = *mode == Mode::Exclusive || *other_mode == Mode::Exclusive;
+                key == other_key && is_either_exclusive
             }
             (Self::Insertion(key), Self::Gap(low, high)) => low < key && key < high,
-            (Self::End(txn, key), Self::Row(held, _)) => other.owner == *txn && key == held,
+            (Self::End(txn, key), Self::Row(other_key, _)) => other.owner == *txn && key == other_key,
             _ => false,
         }
     }
@@ -69,7 +69,7 @@ pub(super) struct Held {
     /// Whether this gap lock is part of a next-key request that is still waiting for its entry. A pending gap lock
     /// takes its turn in the queue: it blocks later requests, but not earlier requests.
     is_pending: bool,
-    /// The position of this lock among all grants.
+    /// A sequence number. A lock that was granted later has a higher number.
     order: Unhashed<u64>,
     /// The number of the statement that has acquired the lock. The statements of all clients are numbered together.
     pub(super) statement: Unhashed<u32>,
@@ -145,32 +145,36 @@ impl Locks {
     /// Returns the granted locks that conflict with a request, the oldest first.
     pub(super) fn obstacles(&self, request: &Lock) -> Vec<&Held> {
         let key = request.resource.key();
-        // A gap is stored under its upper end, so a gap that blocks an insertion can be at any later key of the index.
+        // A gap lock is stored under the gap's upper end. To find the gaps around an inserted key, the search must
+        // therefore continue to the end of the index.
         let last_key =
             if matches!(request.resource, Resource::Insertion(_)) { Range::all(key.index).end } else { key.clone() };
         let candidates = self.granted.range(key.clone()..=last_key).flat_map(|(_, held)| held);
         let blocks = |held: &&Held| {
             // A pending gap lock does not block a request that joined the queue first.
-            let is_behind_request = held.is_pending && self.is_queued_after(held.lock.owner, request);
-            held.lock.owner != request.owner && !is_behind_request && request.resource.conflicts_with(&held.lock)
+            let is_pending_behind_request = held.is_pending && self.waits_at_or_behind(held.lock.owner, request);
+            held.lock.owner != request.owner
+                && !is_pending_behind_request
+                && request.resource.conflicts_with(&held.lock)
         };
         oldest_first(candidates.filter(blocks))
     }
 
-    /// Returns whether a transaction waits at or behind the position of `request` in the queue.
-    fn is_queued_after(&self, txn: TxnId, request: &Lock) -> bool {
+    /// Returns whether `txn` owns `request` or any later request in the queue.
+    fn waits_at_or_behind(&self, txn: TxnId, request: &Lock) -> bool {
         self.waiting.iter().skip_while(|waiting| *waiting != request).any(|waiting| waiting.owner == txn)
     }
 
     /// Returns the transactions that hold a conflicting lock, or have requested a conflicting lock earlier.
     pub(super) fn blockers(&self, request: &Lock) -> Vec<TxnId> {
+        // In an upgrade, the requester already has a shared lock on the row, and now wants an exclusive lock.
         let is_upgrade = match &request.resource {
             Resource::Row(key, Mode::Exclusive) => self.holds(&Lock::row(request.owner, key, Mode::Shared)),
             _ => false,
         };
         let blocks = |other: &&Lock| {
-            // The requester may hold a shared lock and now want an exclusive lock. Other exclusive requests for the row
-            // are waiting for that shared lock, so the requester overtakes them.
+            // An upgrade overtakes other exclusive requests for the row, because those requests are waiting for the
+            // requester's shared lock.
             let is_overtaken = is_upgrade && other.resource == request.resource;
             !is_overtaken && other.owner != request.owner && request.resource.conflicts_with(other)
         };
@@ -192,10 +196,13 @@ impl Locks {
         self.grant_with(lock, Some(version_number));
     }
 
+    /// Gives a lock the next sequence number, and adds it with [`Self::restore`].
     fn grant_with(&mut self, lock: Lock, implicit: Option<u32>) {
         if !self.holds(&lock) {
-            self.grants.0 += 1;
-            self.restore(Held { lock, implicit, is_pending: false, order: self.grants, statement: self.statement });
+            let Unhashed(grant_count) = &mut self.grants;
+            *grant_count += 1;
+            let held = Held { lock, implicit, is_pending: false, order: self.grants, statement: self.statement };
+            self.restore(held);
         }
     }
 
@@ -210,8 +217,8 @@ impl Locks {
         }
     }
 
-    /// Puts back a lock that [`Self::take_if`] has taken out. The lock keeps its original position among all grants,
-    /// even if the caller has changed its resource.
+    /// Adds a lock that already has its sequence number. Callers use this to put back a lock that [`Self::take_if`] has
+    /// taken out, possibly with a different resource.
     pub(super) fn restore(&mut self, held: Held) {
         if !self.holds(&held.lock) {
             self.granted.entry(held.lock.resource.key().clone()).or_default().push(held);

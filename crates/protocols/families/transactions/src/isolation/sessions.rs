@@ -1,6 +1,8 @@
 //! The clients' sessions: duplicates, lost messages, transaction blocks, and recovery from a crash.
 //!
 //! A "block" is an explicit transaction, from `begin` to `commit` or `rollback`.
+//!
+//! Some fields are wrapped in [`Appended`] or [`Unhashed`]. These wrappers only control how a value is hashed.
 
 use super::appended::Appended;
 use super::catalog::{Catalog, Table};
@@ -13,6 +15,7 @@ use super::short::Schema;
 use super::store::{Store, Version};
 use super::{Config, Cx, Engine, Isolation, Level, TxnId};
 use consistory_kernel::{Fact, Map, Never, ProcessId, Request, Response, Storage, trace};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use std::rc::Rc;
 
 /// A client's connection. It is stored on disk only so that a restarted server can tell the client that the connection
@@ -26,8 +29,8 @@ pub struct Session {
     /// The serial number of the last successful reply. If the client's next request acknowledges another number, that
     /// reply was lost.
     replied: u32,
-    /// Whether the client is between `begin` and `commit` or `rollback`. If it then has no open transaction, the server
-    /// has aborted the transaction.
+    /// Whether the client is between `begin` and `commit` or `rollback`. This stays `true` if the server aborts the
+    /// block's transaction.
     pub(super) is_in_block: bool,
     pub(super) settings: Appended<Settings>,
 }
@@ -37,12 +40,12 @@ pub struct Session {
 pub(super) struct Settings {
     /// The session's default level, which overrides the run's.
     pub(super) level: Option<Level>,
-    /// The level of only the next transaction.
+    /// A level that applies to the next transaction only.
     pub(super) next_level: Option<Level>,
-    /// Whether the session has used its reserved transaction number. In an imported script, the first transaction of
-    /// client `n` is named T`n`.
+    /// In an imported script, each client has a transaction number reserved for its first transaction: T1 for client 1,
+    /// and so on. This field says whether the client has used that number.
     pub(super) has_used_number: bool,
-    /// Whether every statement begins a block, as after `SET autocommit = 0`.
+    /// Whether autocommit is off, as after `SET autocommit = 0`. A statement outside a block then begins a block.
     pub(super) is_manual: Appended<bool>,
 }
 
@@ -57,7 +60,7 @@ pub struct Durable {
     pub(super) schema: Option<Rc<Schema>>,
     /// The tables from `CREATE TABLE`.
     pub(super) tables: Vec<Rc<Table>>,
-    /// The next generated id of each table that has used one.
+    /// The next id to generate for each table, by the table's position. A table is listed once it has used an id.
     pub(super) ids: Map<usize, i64>,
 }
 
@@ -106,7 +109,7 @@ impl Database {
     pub(super) fn stored(durable: &Durable, config: &Config) -> Self {
         let mut store = Store::recover(&durable.rows);
         // Only `InnoDB` removes deleted keys from its indexes in a separate purge. After a restart, all committed
-        // deletions count as purged.
+        // deletions count as purged, so the purge has advanced as far as the last commit.
         store.purged = config.has_innodb_details().then_some(store.commits);
         Self {
             store,
@@ -131,7 +134,8 @@ impl Database {
 
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, request: &Request<Isolation>) {
         let Request { client, serial, ref op } = *request;
-        self.events.0.clear();
+        let Unhashed(events) = &mut self.events;
+        events.clear();
         trace!(cx, "statement", client);
         let session = self.session(client);
         if serial <= session.serial {
@@ -145,8 +149,9 @@ impl Database {
         }
         // If a statement or a reply was lost, the client has timed out. That breaks the connection, and aborts its
         // transaction.
+        let last_reply_received = op.received;
         let has_all_statements = serial == session.serial + 1;
-        let has_all_replies = session.response.is_some() && op.received == session.replied;
+        let has_all_replies = session.response.is_some() && last_reply_received == session.replied;
         let has_timed_out = !has_all_statements || !has_all_replies;
         trace!(cx, "has-timed-out");
         if has_timed_out && let Some(txn) = self.transaction_of(client) {
@@ -160,7 +165,7 @@ impl Database {
         let session = self.session(client);
         session.serial = serial;
         session.response = None;
-        session.replied = op.received;
+        session.replied = last_reply_received;
         self.dispatch(cx, client, &op.statement);
         if self.session(client).response.is_none() {
             self.persist_session(cx, client);
@@ -177,7 +182,7 @@ impl Database {
 
     /// Responds to a client's current statement, filling in the reply's serial number.
     pub(super) fn respond(&mut self, cx: &mut Cx<'_>, client: ProcessId, result: Result<Reply, Error>) {
-        self.events.0.push(Event::Responded(client, result.as_ref().err().cloned()));
+        self.add_event(Event::Responded(client, result.as_ref().err().cloned()));
         let session = self.session(client);
         let response = match result {
             Ok(reply) => {
@@ -185,7 +190,7 @@ impl Database {
                 Response::Done(Reply { serial: session.serial, ..reply })
             }
             Err(error) => {
-                let [error_name, ..] = error.translation_keys();
+                let [error_name, _cause] = error.translation_keys();
                 cx.note("isolation.fails", &[("client", Fact::Process(client)), ("error", Fact::Word(error_name))]);
                 Response::Failed
             }
@@ -193,6 +198,11 @@ impl Database {
         session.response = Some(response.clone());
         cx.reply(client, session.serial, response);
         self.persist_session(cx, client);
+    }
+
+    fn add_event(&mut self, event: Event) {
+        let Unhashed(events) = &mut self.events;
+        events.push(event);
     }
 
     fn persist_session(&mut self, cx: &mut Cx<'_>, client: ProcessId) {
@@ -208,13 +218,15 @@ impl Database {
         if txn.is_none() && !is_aborted && statement.needs_transaction() {
             txn = Some(self.begin(cx, client, statement));
         }
-        self.received.0 += 1;
-        let statement_number = self.received.0;
-        self.events.0.push(Event::Received(client, statement.clone(), statement_number));
+        let Unhashed(statements_received) = &mut self.received;
+        *statements_received += 1;
+        let statement_number = *statements_received;
+        self.add_event(Event::Received(client, statement.clone(), statement_number));
         let session = self.session(client);
-        let was_autocommit_off = session.settings.0.is_manual.0;
+        let Appended(settings) = &mut session.settings;
+        let Appended(was_autocommit_off) = settings.is_manual;
         if let Statement::SetAutocommit(is_on) = *statement {
-            session.settings.0.is_manual.0 = !is_on;
+            settings.is_manual = Appended(!is_on);
         }
         // Switching autocommit back on commits the open transaction.
         let statement = if was_autocommit_off && *statement == Statement::SetAutocommit(true) {
@@ -225,7 +237,7 @@ impl Database {
         let begins_block = statement.is_begin() || (was_autocommit_off && statement.needs_transaction());
         if statement.ends_transaction() {
             session.is_in_block = false;
-            session.settings.0.next_level = None;
+            settings.next_level = None;
         } else if begins_block {
             session.is_in_block = true;
         }
@@ -262,9 +274,10 @@ impl Database {
         self.respond(cx, client, result.map(|()| reply));
     }
 
+    /// Handles `SET TRANSACTION`, `SET SESSION TRANSACTION` and the other statements that set an isolation level.
     fn set_level(&mut self, cx: &Cx<'_>, client: ProcessId, scope: Scope, level: Level) -> Result<(), Error> {
         let txn = self.transaction_of(client);
-        let settings = &mut self.session(client).settings.0;
+        let Appended(settings) = &mut self.session(client).settings;
         match (scope, txn, cx.config().engine) {
             (Scope::Transaction, None, Engine::MySql) => settings.next_level = Some(level),
             // Outside a transaction, `PostgreSQL` only warns.
@@ -274,7 +287,8 @@ impl Database {
             | (Scope::Session | Scope::SessionTransaction, Some(txn), Engine::Postgres) => {
                 return self.change_level(cx, txn, level);
             }
-            // The level becomes the session's default only if the transaction commits.
+            // After `SET SESSION CHARACTERISTICS`, the level becomes the session's default only if the transaction
+            // commits.
             (Scope::Characteristics, Some(txn), Engine::Postgres) => self.transaction(txn).later_level = Some(level),
             (Scope::Session | Scope::SessionTransaction | Scope::Characteristics, ..) => {
                 settings.level = Some(level);
@@ -296,9 +310,13 @@ impl Database {
         self.end_statement(cx, txn);
     }
 
+    fn has_begun_any_transaction(&self) -> bool {
+        self.next_txn > 0
+    }
+
     /// Defines the table of the short statements. Fails if a table exists or a transaction has begun.
     fn create(&mut self, cx: &mut Cx<'_>, schema: &Rc<Schema>) -> Result<(), Error> {
-        if self.has_table || self.next_txn > 0 {
+        if self.has_table || self.has_begun_any_transaction() {
             return Err(Error::TableExists(self.catalog.tables[0].name().clone()));
         }
         self.catalog = Catalog::new(&[], Some(schema), cx.config());
@@ -310,7 +328,7 @@ impl Database {
     /// Adds a table, before the first transaction.
     fn define(&mut self, cx: &mut Cx<'_>, definition: &TableDefinition) -> Result<(), Error> {
         let has_short_table = self.has_table && self.catalog.declared().is_empty();
-        if self.next_txn > 0 || has_short_table {
+        if self.has_begun_any_transaction() || has_short_table {
             return Err(Error::refused(format!("CREATE TABLE {}", definition.name)));
         }
         let table = self.catalog.define(definition, cx.config())?;

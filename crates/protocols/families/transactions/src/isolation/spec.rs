@@ -3,6 +3,7 @@
 use super::key::Key;
 use super::short::{KeyType, parse_key};
 use super::store::Row;
+use super::terminals::Terminals;
 use super::{Config, DATABASE, Engine, Isolation, Level, Mutant, oracle, properties};
 use consistory_kernel::{ClientPolicy, Setup, World};
 use consistory_protocol_api::anomaly_matrix::{self, AnomalyMatrix, Column};
@@ -47,6 +48,11 @@ const MATRIX: AnomalyMatrix = AnomalyMatrix::new(
     "isolation.matrix.partly",
 );
 
+/// Returns the monitor's record of the clients' recent statements, which also counts commits, aborts and cycles.
+fn terminals(world: &World<Isolation>) -> &Terminals {
+    &world.monitor().terminals.0
+}
+
 impl Spec for Isolation {
     folder!("isolation");
     const PROPERTIES: &'static [Property] = properties::ROWS;
@@ -62,7 +68,7 @@ impl Spec for Isolation {
     const KEY_METRICS: &'static [&'static str] = &["aborts"];
     const NODES_MAX: u16 = 1;
     const ANOMALY_MATRIX: Option<&'static AnomalyMatrix> = Some(&MATRIX);
-    // In these operations and scripts, `#` is a placeholder for a number. If that is 7, `#000` becomes 7000.
+    // In these operations and scripts, `#` is replaced by a number. For example, the number 7 turns `#000` into 7000.
     const EXPLORED_OPERATIONS: &'static [&'static str] = &["begin", "read all", "write x #", "write y #", "commit"];
     const RANDOM_SCRIPTS: &'static [&'static str] = &[
         "write x #; write y #",
@@ -82,9 +88,9 @@ impl Spec for Isolation {
     ];
     const CLOSING_OPERATION: Option<&'static str> = Some("rollback");
     const FIGURES: &'static [LiveMetric<Self>] = &[
-        ("isolation.metric.cycles", |world| Some(world.monitor().terminals.0.cycles)),
-        ("isolation.metric.commits", |world| Some(world.monitor().terminals.0.commits)),
-        ("isolation.metric.aborts", |world| Some(world.monitor().terminals.0.aborts)),
+        ("isolation.metric.cycles", |world| Some(terminals(world).cycles)),
+        ("isolation.metric.commits", |world| Some(terminals(world).commits)),
+        ("isolation.metric.aborts", |world| Some(terminals(world).aborts)),
     ];
 
     fn defaults() -> Setup<Self> {
@@ -97,10 +103,11 @@ impl Spec for Isolation {
     fn setting_notes(_: u16, config: &Config, notes: &mut SettingNotes) {
         // Clock jumps and clock skew have no effect on this protocol.
         notes.ignore(&["jump", "skew"], "isolation.setting.no_clock");
-        // Warn that `page_locks` has no effect in `MySQL`, unless the SQL importer has set it. The importer always
-        // switches on both `page_locks` and `server_details`.
+        // `page_locks` has no effect in `MySQL`, so the user gets a warning. An imported SQL script gets no warning,
+        // because there it was the importer that switched on `page_locks`. The importer also sets `server_details`.
         let is_imported_script = config.server_details;
-        notes.ignore_if(config.engine == Engine::MySql && !is_imported_script, &["page_locks"], "engine");
+        let responsible_parameter = "engine";
+        notes.ignore_if(config.engine == Engine::MySql && !is_imported_script, &["page_locks"], responsible_parameter);
         if (config.engine, config.level) == (Engine::Postgres, Level::ReadUncommitted) {
             notes.adjust("level", "isolation.setting.read_uncommitted");
         }
@@ -109,7 +116,7 @@ impl Spec for Isolation {
     fn run_notes(world: &World<Self>, notes: &mut SettingNotes) {
         // Warn if a statement overrides the `level` setting, but only in a run with SQL. A run without SQL may be one
         // of the course's puzzles, and the warning would give away its solution.
-        let terminals = &world.monitor().terminals.0;
+        let terminals = terminals(world);
         if terminals.has_sql && terminals.has_own_level {
             notes.adjust("level", "isolation.setting.own_level");
         }
@@ -126,38 +133,45 @@ impl Spec for Isolation {
     /// - `sees c1 x 1`: a plain read of `x` by `c1` would now return 1.
     /// - `got c1 x 1`: a result in the last transaction of `c1` has the row `x` with the value 1.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        // Accept a client's name with any number, and then check that the client exists.
+        // `parse` needs the number of clients. Pass a huge number, and check afterwards that the client exists.
         let client_count_max = u16::MAX - 1;
         let client_named =
             |name| names_of(world).parse(client_count_max, name).filter(|id| world.client(*id).is_some());
         let key_named = |word| parse_key(word, KeyType::Text).map(Key::short);
         let key_and_value_columns =
             world.disk(DATABASE).and_then(|disk| disk.catalog(world.config()).tables[0].key_value_columns());
-        let value_column = key_and_value_columns.map(|[_, value]| value);
-        let value_of = |row: &Row| row[value_column?].integer();
+        let value_of = |row: &Row| {
+            let [_key_column, value_column] = key_and_value_columns?;
+            row[value_column].integer()
+        };
         match *words {
             ["value", key, value] => {
                 let expected = if value == "nil" { None } else { Some(value.parse().ok()?) };
                 let stored = world.disk(DATABASE)?.rows.get(&key_named(key)?);
-                Some(stored.and_then(|version| value_of(version.row.as_ref()?)) == expected)
+                let row = stored.and_then(|version| version.row.as_ref());
+                Some(row.and_then(value_of) == expected)
             }
             ["blocked", client] => {
                 let client = client_named(client)?;
-                let request = world.node(DATABASE).and_then(|node| node.locks.awaited_by(node.transaction_of(client)?));
+                let request = world.node(DATABASE).and_then(|node| {
+                    let txn = node.transaction_of(client)?;
+                    node.locks.awaited_by(txn)
+                });
                 Some(request.is_some())
             }
             ["sees", client, key, value] => {
                 let client = client_named(client)?;
                 let key = key_named(key)?;
                 let seen = world.node(DATABASE).and_then(|node| {
-                    let snapshot = node.current_snapshot(node.transaction_of(client)?);
-                    value_of(node.store.visible(&key, snapshot)?.row.as_ref()?)
+                    let txn = node.transaction_of(client)?;
+                    let version = node.store.visible(&key, node.current_snapshot(txn))?;
+                    version.row.as_ref().and_then(value_of)
                 });
                 Some(seen == Some(value.parse().ok()?))
             }
             ["got", client, key, value] => {
                 let value = value.parse().ok()?;
-                let rows = world.monitor().terminals.0.returned(client_named(client)?, &key_named(key)?);
+                let rows = terminals(world).returned(client_named(client)?, &key_named(key)?);
                 Some(rows.into_iter().any(|row| value_of(row) == Some(value)))
             }
             _ => None,

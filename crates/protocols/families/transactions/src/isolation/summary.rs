@@ -8,7 +8,7 @@ use super::results::{self, ResultRow};
 use super::store::{Row, Store, Version};
 use super::{Engine, Level, TxnId};
 
-/// A version that a read has not seen.
+/// A row's latest version, which a read has missed because it saw an older state of the row.
 #[derive(Clone, Debug)]
 pub(super) struct Unseen {
     pub(super) key: Key,
@@ -21,7 +21,8 @@ pub(super) struct Unseen {
 pub(super) struct Summary {
     /// The rows that the statement has read, written or deleted.
     pub(super) rows: Vec<(Key, Row)>,
-    /// The statement's result. For a change without `RETURNING`, it has the new values or the keys of the changed rows.
+    /// The statement's result. A write without `RETURNING` has no result in SQL, so it gets the columns that
+    /// [`shown_outputs`] chooses.
     pub(super) results: Vec<ResultRow>,
     /// The number of rows that the client reports as affected.
     pub(super) affected: usize,
@@ -50,7 +51,8 @@ impl Summary {
     }
 }
 
-/// Returns the statement's select list or, if it has none, the columns that best show what it has changed.
+/// Returns the statement's select list. If there is no such list, chooses the columns that best show what the statement
+/// has changed.
 fn shown_outputs(execution: &Execution) -> Vec<Output> {
     let prepared = &execution.prepared;
     if !prepared.outputs.is_empty() {
@@ -64,8 +66,10 @@ fn shown_outputs(execution: &Execution) -> Vec<Output> {
     let shows_only_value = prepared.is_single() && !is_sql_without_set;
     let first_column = 0;
     let columns = match prepared.table.key_value_columns() {
+        // The table has only a key column and a value column.
         Some([_, value]) if shows_only_value => vec![value],
         Some(columns) => columns.to_vec(),
+        // In any other table, an update shows its assigned columns, and other statements show the primary key.
         None if matches!(prepared.action, Action::Update(_)) => assigned,
         None if prepared.table.key().columns.is_empty() => vec![first_column],
         None => prepared.table.key().columns.clone(),
@@ -73,7 +77,8 @@ fn shown_outputs(execution: &Execution) -> Vec<Output> {
     columns.into_iter().map(|column| Output::Value(Expression::Field(column))).collect()
 }
 
-/// Returns the first newer version that would have changed the result of a plain read.
+/// Finds the first row whose latest version a plain read has missed. A row counts only if that version would have
+/// changed the result of the read.
 fn unseen(execution: &Execution, store: &Store) -> Option<Unseen> {
     let prepared = &execution.prepared;
     let filter = &prepared.filter;

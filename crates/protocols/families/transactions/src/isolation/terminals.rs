@@ -1,4 +1,5 @@
-//! What the diagram shows of the past: the last statements, each client's transaction, and the last cycle, anomaly or error.
+//! What the diagram shows of the past: the last statements, each client's transaction, and the last cycle,
+//! anomaly or error.
 //!
 //! A "terminal" is one client's view of its session. T0 is the transaction that sets up the data.
 
@@ -89,8 +90,11 @@ pub(super) enum Finding {
 
 /// The recent history of all terminals.
 ///
-/// When a transaction begins while no other is open, the history is cleared, except for the counters. In a run with
-/// SQL, it is cleared only once, after T0. Otherwise a script's final query would erase the lines of the script.
+/// When a transaction begins while no other transaction is open, the history is cleared. Only the totals for the whole
+/// run are kept.
+///
+/// A run with SQL clears the history only once, after T0. An SQL script often ends with a query that shows the
+/// outcome, and that query must not erase the script's lines.
 #[derive(Clone, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub(super) struct Terminals {
@@ -114,27 +118,28 @@ pub(super) struct Terminals {
     /// Whether a transaction in the last cycle has updated a row after reading an older version of it.
     pub(super) has_update_after_stale_read: bool,
     pub(super) has_lost_update: bool,
-    /// The last deadlock or, if there was none, the last wait for a lock. The number is the value of `statements` at
-    /// that time.
+    /// The last deadlock or, if there was none, the last wait for a lock. The `u32` is the number of statements that
+    /// had arrived by then.
     pub(super) contention: Option<(u32, Rc<Contention>)>,
     /// The columns of each table that statements after the setup have used, as a set of bits.
     pub(super) used_columns: Map<usize, u128>,
     pub(super) commits: u64,
-    /// The transactions that the database has aborted.
+    /// The number of transactions that the database has aborted.
     pub(super) aborts: u64,
     pub(super) cycles: u64,
 }
 
-/// Returns the edges of a deadlock: the owner of each request waits for the owner of the next, and the last for the
-/// first.
-pub(super) fn waits(cycle: &[Lock]) -> Vec<Edge> {
+/// Returns the edges of a deadlock: the owner of each request waits for the owner of the next request. The last request
+/// is followed by the first.
+pub(super) fn waits(requests: &[Lock]) -> Vec<Edge> {
     let edge = |(from, to): (&Lock, &Lock)| Edge {
         from: from.owner,
         to: to.owner,
         dependency: Dependency::Waits,
         key: from.resource.key().clone(),
     };
-    cycle.iter().zip(cycle.iter().cycle().skip(1)).map(edge).collect()
+    let next_requests = requests.iter().cycle().skip(1);
+    requests.iter().zip(next_requests).map(edge).collect()
 }
 
 impl Terminals {
@@ -153,7 +158,8 @@ impl Terminals {
                 if matches!(statement, Statement::SetLevel(..)) {
                     self.clear_if_idle();
                 }
-                // The only open transaction has just begun, so earlier findings are out of date.
+                // A run with SQL keeps its lines. But when a transaction begins while no other transaction is open, the
+                // earlier findings are out of date.
                 if self.has_sql && statement.is_begin() && self.open_count() == 1 {
                     self.finding = None;
                     self.edges.clear();
@@ -197,8 +203,9 @@ impl Terminals {
                 }
             }
             Event::Dangerous(ref conflicts) => {
-                let edge = |(from, key, to)| Edge { from, to, dependency: Dependency::ReadWrite, key };
-                self.edges = conflicts.clone().map(edge).into();
+                let edge =
+                    |(reader, key, writer)| Edge { from: reader, to: writer, dependency: Dependency::ReadWrite, key };
+                self.edges = Vec::from(conflicts.clone().map(edge));
             }
             Event::Committed(txn) => self.end(txn, Status::Committed),
             Event::Aborted(txn, ref error) => self.end(txn, Status::Aborted(error.clone())),
@@ -215,7 +222,8 @@ impl Terminals {
         }
     }
 
-    /// Returns what the recent statements of a client's last transaction have read or written for a key.
+    /// Returns the rows with this key that the client's last transaction has read or written. Only the statements that
+    /// are still in `lines` count.
     pub(super) fn returned(&self, client: ProcessId, key: &Key) -> Vec<&Row> {
         let txn = self.clients.get(&client).map(|terminal| terminal.txn);
         let summaries = self.lines.iter().filter(|line| Some(line.txn) == txn).filter_map(Line::summary);
@@ -234,8 +242,8 @@ impl Terminals {
         let Some(line) = self.lines.back_mut() else { return };
         line.prepared = Some(prepared.clone());
         // `used` is a bit mask of columns. `SELECT *` does not say which columns matter, so only its condition counts.
-        let omits_columns = prepared.outputs.len() < prepared.table.columns().len();
-        let mut used = if omits_columns { prepared.column_mask() } else { prepared.condition_column_mask() };
+        let selects_all_columns = prepared.outputs.len() >= prepared.table.columns().len();
+        let mut used = if selects_all_columns { prepared.condition_column_mask() } else { prepared.column_mask() };
         for assignment in prepared.action.assignments() {
             used |= 1 << assignment.column;
         }
@@ -248,6 +256,7 @@ impl Terminals {
         self.clients.values().filter(|terminal| terminal.status == Status::Open).count()
     }
 
+    /// Clears the history if no transaction is open. A run with SQL is cleared only right after T0.
     fn clear_if_idle(&mut self) {
         let is_right_after_setup =
             self.clients.len() == 1 && self.clients.values().all(|terminal| terminal.txn == SETUP_TXN);
@@ -280,15 +289,17 @@ impl Terminals {
 
     fn respond(&mut self, client: ProcessId, error: Option<&Error>) {
         let done = Outcome::Done(self.result.take());
+        // `Error::Aborted` only says that the transaction was aborted earlier, so it is not a new finding.
         if let Some(terminal) = self.clients.get(&client)
-            && let Some(error) = error.filter(|error| **error != Error::Aborted)
+            && let Some(error) = error
+            && *error != Error::Aborted
         {
             self.finding = Some(Finding::Error(terminal.txn, error.clone()));
         }
         let Some(line) = self.lines.iter_mut().rfind(|line| line.client == client && line.is_waiting()) else {
             return;
         };
-        // The statement has waited if another one has arrived since.
+        // If this statement is no longer the latest statement, it must have waited.
         let has_waited = line.number != Some(self.statements);
         if !has_waited && error.is_none() {
             line.outcome = done;

@@ -10,7 +10,8 @@ use super::{BROKER, Cx, Mutant};
 use consistory_kernel::{MS, Map, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 
-/// The time between the two transactions of [`Mutant::IdFirst`].
+/// Under [`Mutant::IdFirst`], the consumer stores an event's id in one transaction, and applies the event in a second
+/// transaction. This is the time between the two.
 const SECOND_TRANSACTION_DELAY: Time = 20 * MS;
 
 /// The state of the consumer.
@@ -40,7 +41,7 @@ impl Consumer {
 
     pub(super) fn on_deliver(&mut self, cx: &mut Cx<'_>, event: Event, position: Position) {
         trace!(cx, "on-deliver", event.key.fact(), event.value);
-        // The consumer handles one event at a time. The broker will deliver this one again.
+        // The consumer handles one event at a time. The broker will deliver this event again.
         if self.postponed.is_some() {
             return;
         }
@@ -51,6 +52,7 @@ impl Consumer {
             *next_offset = position.offset + 1;
             self.handle(cx, event, position);
         }
+        // A postponed event is confirmed later, once it has been applied.
         if self.postponed.is_none() {
             confirm(cx, position);
         }
@@ -66,11 +68,11 @@ impl Consumer {
         trace!(cx, "is-duplicate");
         if self.durable.ids.get(event.id) || self.volatile_ids.get(event.id) {
             trace!(cx, "skip");
-            self.skipped.0 = Some(event);
+            self.skipped = Unhashed(Some(event));
             cx.note("outbox.skips", &event.facts());
             return;
         }
-        self.skipped.0 = None;
+        self.skipped = Unhashed(None);
         if cx.config().is_idempotent() && cx.has_mutant(Mutant::IdFirst) {
             cx.apply_and_persist(&mut self.durable, Record::StoreId(event));
             cx.note("outbox.stores_id", &event.facts());

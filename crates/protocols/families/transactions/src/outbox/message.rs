@@ -29,9 +29,10 @@ pub struct Position {
     pub(super) offset: u32,
 }
 
-/// A message between nodes. The variants are listed in pairs: a request, then its response. The attributes give each
-/// message's letter and shape in the figure. The shape is filled for a request and hollow for a response. `bytes` is
-/// the message's assumed size on the network.
+/// A message between nodes. The variants are listed in pairs: a request, then its response.
+///
+/// The figure draws a message as a shape with a letter in it, which the `#[message]` attributes choose. The shape is
+/// filled for a request and hollow for a response. `bytes` is the message's assumed size on the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Message)]
 #[message(prefix = "outbox", bytes = if self.event().is_some() { 40 } else { 24 })]
 pub enum Message {
@@ -41,6 +42,7 @@ pub enum Message {
     Committed(Id, Tables),
     #[message(filled('Q', Square))]
     Query(Id, Key),
+    /// The value that was read, or `None` if the row does not exist.
     #[message(hollow('Q', Square))]
     Result(Id, Option<i64>),
     /// Passes an event of the outbox to the relay.

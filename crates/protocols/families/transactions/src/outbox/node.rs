@@ -10,17 +10,18 @@ use super::service::Service;
 use super::storage::Durable;
 use super::{BROKER, CONSUMER, Cx, DATABASE, Outbox, RELAY, SERVICE};
 use consistory_kernel::{Event as Input, ProcessId, Response, trace};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 
 /// The timeout of a request, after which its sender repeats it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The service's current request for a client.
+    /// The request that the service has sent for the client operation with this id.
     Task(Id),
     /// The database's `Change` for the oldest event of its outbox.
     Change,
     /// The relay's `Publish`.
     Publish(Event),
-    /// The `Deliver` of a partition.
+    /// The broker's `Deliver` for the partition with this number.
     Deliver(u32),
     /// The start of the consumer's second transaction under [`Mutant::IdFirst`](super::Mutant::IdFirst). This is a
     /// delay, not a timeout.
@@ -119,6 +120,8 @@ impl Node {
 
     /// If the node is the consumer and has skipped its last event as a duplicate, returns that event.
     pub(super) fn skipped(&self) -> Option<Event> {
-        if let Self::Consumer(consumer) = self { consumer.skipped.0 } else { None }
+        let Self::Consumer(consumer) = self else { return None };
+        let Unhashed(skipped_event) = consumer.skipped;
+        skipped_event
     }
 }

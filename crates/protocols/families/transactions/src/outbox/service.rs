@@ -94,7 +94,7 @@ impl Service {
         }
     }
 
-    /// Sends the current request of a task.
+    /// Sends the current request of a task. This is also called to repeat the request after a timeout.
     pub(super) fn run(&self, cx: &mut Cx<'_>, id: Id) {
         let Some(task) = self.tasks.get(&id) else { return };
         trace!(cx, "run", task.request.look().name);

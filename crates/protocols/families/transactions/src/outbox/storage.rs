@@ -51,7 +51,7 @@ impl Partition {
     }
 }
 
-/// A node's records, and the tables that follow from them.
+/// A node's disk: the log of its records, and the state that results from applying them.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
     pub(super) records: Chunks<Record>,
@@ -103,6 +103,7 @@ impl Storage for Durable {
             Record::Advance(partition) => self.partitions.entry(partition).or_default().offset += 1,
             Record::Apply { event, stores_id } => {
                 self.write_row(event);
+                // The id is marked as seen only if `stores_id` is set. An earlier mark always stays.
                 *self.ids.get_mut(event.id) |= stores_id;
             }
             Record::StoreId(event) => *self.ids.get_mut(event.id) = true,

@@ -7,7 +7,8 @@ use super::storage::Partition;
 use super::view::event_text;
 use super::{BROKER, CONSUMER, DATABASE, Outbox, RELAY, SERVICE, SOURCE, Strategy};
 use consistory_kernel::{ProcessId, World};
-use consistory_protocol_api::blocks::cards::count_badge;
+use consistory_protocol_api::blocks::applied_log::Unhashed;
+use consistory_protocol_api::blocks::cards::count_badge as text_with_count;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, node_text, obstacles};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::{Arg, Explanation, Subject, Text, Tone};
@@ -15,8 +16,9 @@ use consistory_scene::{Arg, Explanation, Subject, Text, Tone};
 pub(super) fn explain(world: &World<Outbox>, subject: Subject) -> Vec<Explanation> {
     match subject {
         Subject::Node(id) | Subject::Entry(id, _) => {
+            // A busy service is explained by its tasks. An idle service is explained like any other node.
             let tasks = if id == SERVICE { explain_tasks(world, |_| true) } else { Vec::new() };
-            if tasks.is_empty() { Vec::from_iter(explain_node(world, id)) } else { tasks }
+            if tasks.is_empty() { explain_node(world, id).into_iter().collect() } else { tasks }
         }
         Subject::Operation(client) => [
             explain_pending(world, client, rule_key(world, SERVICE)),
@@ -26,9 +28,11 @@ pub(super) fn explain(world: &World<Outbox>, subject: Subject) -> Vec<Explanatio
     }
 }
 
-/// Returns the sentence below the diagram. It describes the event that is furthest from the consumer or, if none is
-/// under way, how the consumer compares with the database.
+/// Returns the sentence below the diagram. While events are under way, the sentence describes the event that has made
+/// the least progress. Otherwise it says whether the consumer has caught up with the database.
 pub(super) fn describe(world: &World<Outbox>) -> (Text, Tone) {
+    // An event is at risk if it is committed but neither published nor in the outbox, or if it is published but not
+    // committed.
     if let Some(event) = world.monitor().at_risk.first().copied() {
         let key =
             if world.monitor().is_committed(event) { "outbox.state.unpublished" } else { "outbox.state.uncommitted" };
@@ -39,7 +43,7 @@ pub(super) fn describe(world: &World<Outbox>) -> (Text, Tone) {
     } else if let Some(event) = undelivered(world) {
         event_text("outbox.state.undelivered", event)
     } else if findings(world).unapplied > 0 {
-        count_badge("outbox.state.behind", findings(world).unapplied)
+        text_with_count("outbox.state.behind", findings(world).unapplied)
     } else if world.disk(DATABASE).is_some_and(|disk| disk.rows.is_empty()) {
         // Nothing has been written yet, so describe the service's strategy.
         Text::key(rule_key(world, SERVICE))
@@ -57,7 +61,7 @@ fn undelivered(world: &World<Outbox>) -> Option<Event> {
     world.disk(BROKER)?.partitions.values().find_map(Partition::next_event)
 }
 
-/// Returns the translation key of the sentence that states the rule which a node follows.
+/// Returns the translation key of a sentence that explains the node's job.
 fn rule_key(world: &World<Outbox>, id: ProcessId) -> &'static str {
     let config = world.config();
     match id {
@@ -66,6 +70,7 @@ fn rule_key(world: &World<Outbox>, id: ProcessId) -> &'static str {
         BROKER => "outbox.why.rule.broker",
         CONSUMER if config.is_idempotent() => "outbox.why.rule.idempotent",
         CONSUMER => "outbox.why.rule.consumer",
+        // The only remaining node is the service.
         _ => match config.strategy {
             Strategy::CommitPublish => "outbox.why.rule.commit_publish",
             Strategy::PublishCommit => "outbox.why.rule.publish_commit",
@@ -83,9 +88,9 @@ fn explain_node(world: &World<Outbox>, id: ProcessId) -> Option<Explanation> {
         Node::Broker(_) => undelivered(world).map(|event| (event, CONSUMER)),
         Node::Service(_) => None,
         Node::Consumer(consumer) => {
-            let claim = match consumer.skipped.0 {
-                Some(event) => event_text("outbox.why.skipped", event),
-                None => count_badge("outbox.why.applied", consumer.durable.history.len()),
+            let claim = match consumer.skipped {
+                Unhashed(Some(event)) => event_text("outbox.why.skipped", event),
+                Unhashed(None) => text_with_count("outbox.why.applied", consumer.durable.history.len()),
             };
             return explained(claim, obstacles(world, id, &[BROKER]));
         }
@@ -103,7 +108,8 @@ fn explain_tasks(world: &World<Outbox>, is_selected: impl Fn(ProcessId) -> bool)
         let claim = node_text("outbox.why.task", task.receiver())
             .with("request", Arg::Plain(task.request.look().name.to_owned()))
             .with("client", Arg::Process(id.client));
-        let rule = if task.request.event().is_some() { rule_key(world, SERVICE) } else { "outbox.why.rule.read" };
+        let is_write = task.request.event().is_some();
+        let rule = if is_write { rule_key(world, SERVICE) } else { "outbox.why.rule.read" };
         explanation(claim, Text::key(rule), SOURCE, obstacles(world, SERVICE, &[task.receiver()]))
     });
     explanations.collect()

@@ -11,6 +11,7 @@ use super::statistics::Synchronisation;
 use super::view::{stamp, true_time};
 use super::{MASTER, Spanner};
 use consistory_kernel::{MS, ProcessId, Time, World};
+use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::labels::named_text;
 use consistory_protocol_api::blocks::why::{local_time, node_text, number};
 use consistory_protocol_api::diagram::DiagramContext;
@@ -32,8 +33,11 @@ const UNCERTAINTY_SHOWN_MIN: Time = 8 * MS;
 pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
     let world = cx.world;
     let now = cx.now();
-    let exchanges: Vec<_> =
-        world.monitor().statistics.0.exchanges.get(&SERVER).into_iter().flatten().copied().collect();
+    let Unhashed(statistics) = &world.monitor().statistics;
+    let exchanges: Vec<_> = match statistics.exchanges.get(&SERVER) {
+        Some(exchanges) => exchanges.iter().copied().collect(),
+        None => Vec::new(),
+    };
     let history = History::new(cx);
     let figure = if world.config().poll < LONG_POLL {
         Block::of(exchange_lanes(world, &history, exchanges.last()))
@@ -41,9 +45,10 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Spanner>) -> Diagram {
         Block::column([Block::processes([SERVER, MASTER]), sawtooth(world, now, &exchanges).into()])
     };
     let note = note(world, now, exchanges.last());
-    // Minor messages shrink to dots. In this figure, no message is minor just because of its kind.
-    let is_minor = |_: &Message| false;
-    Diagram::new(figure).cards(CardDetail::Name).receding(minor_messages(cx, &is_minor)).note(note)
+    // A message that has arrived or was lost shrinks to a dot. The messages in flight stay large, whatever their kind.
+    let is_minor_kind = |_: &Message| false;
+    let shrunk_messages = minor_messages(cx, &is_minor_kind);
+    Diagram::new(figure).cards(CardDetail::Name).receding(shrunk_messages).note(note)
 }
 
 fn note(world: &World<Spanner>, now: Time, last: Option<&Synchronisation>) -> Text {
@@ -68,7 +73,12 @@ fn pending_timestamps(world: &World<Spanner>) -> Option<Vec<Time>> {
         Message::Time(times) => Some(times.to_vec()),
         _ => None,
     });
-    in_flight.or_else(|| Some(world.node(MASTER)?.time_requests.get(&SERVER)?.to_vec()))
+    if in_flight.is_some() {
+        return in_flight;
+    }
+    // No message is in flight, but the master may be holding the request.
+    let t1_and_t2 = world.node(MASTER)?.time_requests.get(&SERVER)?;
+    Some(t1_and_t2.to_vec())
 }
 
 /// Draws the exchange that is under way. If there is none, draws the last exchange and the uncertainty interval that
@@ -76,23 +86,22 @@ fn pending_timestamps(world: &World<Spanner>) -> Option<Vec<Time>> {
 fn exchange_lanes(world: &World<Spanner>, history: &History<'_>, last: Option<&Synchronisation>) -> Lanes {
     let pending = pending_timestamps(world);
     let finished = if pending.is_some() { None } else { last };
-    let readings = pending.or(finished.map(|last| last.clock.exchange.0.to_vec())).unwrap_or_default();
+    let finished_timestamps = finished.map(|last| last.clock.exchange.0);
+    let timestamps = pending.or(finished_timestamps.map(Vec::from)).unwrap_or_default();
     let end = finished.map_or(world.time(), |last| last.time);
     // The server's clock at the true time `end`.
-    let local_end = match finished {
-        Some(last) => {
-            let [.., t4] = last.clock.exchange.0;
-            t4
-        }
+    let local_end = match finished_timestamps {
+        Some([.., t4]) => t4,
         None => reading(world.config(), SERVER, local_time(world, SERVER)),
     };
-    // The exchange started at t1 on the server's clock. Adding the clock's offset, `end - local_end`, converts t1 to
-    // true time. This ignores the drift during the exchange.
-    let start = match readings.first() {
+    // The true time at which the exchange started.
+    let start = match timestamps.first() {
         Some(t1) => {
-            let true_t1 = (end + t1).saturating_sub(local_end);
-            true_t1.min(end)
+            // The duration is measured on the server's clock, which ignores the drift during the exchange.
+            let elapsed = local_end.saturating_sub(*t1);
+            end.saturating_sub(elapsed)
         }
+        // There has been no exchange yet, so put the present in the middle of the axis.
         None => end.saturating_sub(WINDOW_MIN / 2),
     };
     // The exchange fills at most half of the axis, which leaves room for the uncertainty interval after it.
@@ -101,7 +110,7 @@ fn exchange_lanes(world: &World<Spanner>, history: &History<'_>, last: Option<&S
     let heading_width = 0;
     let mut axis = TimeAxis::new("exchange", start..start + duration_shown, heading_width);
     let [master, server] = [MASTER, SERVER].map(|id| axis.lanes.card_lane(id));
-    for (number, time) in (1..).zip(readings) {
+    for (number, time) in (1..).zip(timestamps) {
         let label = Chip::plain(format!("t{number} = {}", stamp(time))).solid();
         // The master's clock shows true time, so t2 and t3 need no conversion.
         let at = match number {
@@ -156,7 +165,8 @@ fn sawtooth(world: &World<Spanner>, now: Time, exchanges: &[Synchronisation]) ->
     let time_end = axes::end(now.max(LONG_POLL));
     let uncertainty_end = axes::end(highest + headroom);
     let ends = (time_end, uncertainty_end);
-    let mut chart = Chart::new("sawtooth", Text::key("spanner.diagram.sawtooth"), ends, [seconds, duration]);
+    let tick_formats = [seconds, duration];
+    let mut chart = Chart::new("sawtooth", Text::key("spanner.diagram.sawtooth"), ends, tick_formats);
     if let Some(&(time, uncertainty)) = points.last() {
         chart.dot(CLOCK, (time, uncertainty));
         chart.label((time, uncertainty), Chip::from(named_text("ε =", rounded(uncertainty))).tone(CLOCK).strong());

@@ -11,16 +11,19 @@ use consistory_kernel::Cx;
 
 impl CommitProtocol for ThreePhaseCommit {
     type Record = Record;
+    /// A participant's state for an undecided transaction.
     type Part = SiteTxn;
+    /// What a participant remembers of a transaction that has ended.
     type Ended = Outcome;
 
-    // Defines the members of this trait that are the same for all commit protocols.
+    // Defines the items of this trait that are the same for all commit protocols.
     execution_members!();
 
     /// Returns the settings of the execution phase.
     fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
         ExecutionConfig {
             placement: placement(nodes),
+            // The manager executes every transaction, not the participant that holds the transaction's first key.
             is_executed_by_holder: false,
             work_timeout: config.work_timeout,
             lock_timeout: config.lock_timeout,

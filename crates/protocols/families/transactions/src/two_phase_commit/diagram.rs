@@ -1,4 +1,4 @@
-//! The diagram: the two phases between the lanes of the coordinator and the participants.
+//! The diagram of two-phase commit. The coordinator and each participant have a lane, with the messages between them.
 //!
 //! A [`Focus`] is the transaction that the diagram shows. A [`Doubt`] says why a participant does not know the
 //! decision, and an "informant" is a reachable node that knows it. A "note" is an entry that a node adds to the
@@ -15,7 +15,7 @@ use crate::atomic_commit::diagram::{
 use crate::atomic_commit::notes::ASKS;
 use crate::atomic_commit::{Outcome, TxnId, Vote};
 use consistory_kernel::{Fact, ProcessId, World};
-use consistory_protocol_api::blocks::cards::count_badge;
+use consistory_protocol_api::blocks::cards::count_badge as text_with_count;
 use consistory_protocol_api::blocks::labels::named_text;
 use consistory_protocol_api::diagram::PastNote;
 use consistory_protocol_api::message_style::StyledMessage;
@@ -30,6 +30,7 @@ impl CommitDiagram for TwoPhaseCommit {
         }
     }
 
+    /// Returns the state that a node is in after it has recorded this note.
     fn state_noted(note: &PastNote<'_>) -> Option<State> {
         Some(match note.key {
             notes::VOTES_YES | notes::VOTES_YES_UNLOGGED | notes::RELOCKS => State::Prepared,
@@ -93,12 +94,14 @@ impl CommitDiagram for TwoPhaseCommit {
             Some(state) => {
                 let missing: Vec<ProcessId> =
                     focus.members.nodes().filter(|id| !state.votes.contains_key(id)).collect();
+                // The coordinator is still collecting votes.
                 focus.collecting("transaction.diagram.missing_votes", COORDINATOR, &missing)
             }
             None => Doubt::transient(coordinator_text("two-phase-commit.diagram.unknown")),
         })
     }
 
+    /// Returns the voter and the vote, if the note says that the coordinator has received a vote.
     fn vote_noted(world: &World<Self>, note: &PastNote<'_>) -> Option<(ProcessId, Vote)> {
         let is_noted_vote = |vote: &Vote| note.fact("vote") == Some(Fact::Word(vote.word()));
         match note.key {
@@ -108,7 +111,7 @@ impl CommitDiagram for TwoPhaseCommit {
                 Some((participant, vote))
             }
             // A participant that starts the commit sends its own yes vote in `BeginCommit`, except under presumed
-            // commit. The coordinator records `ASKS` when it receives that message.
+            // commit. On receiving that message, the coordinator asks for the other votes, and records the note `ASKS`.
             ASKS if world.config().begin == Begin::Participant && world.config().presume != Presume::Commit => {
                 Some((note.step.record.peer, Vote::Yes))
             }
@@ -128,8 +131,8 @@ fn help_from_peer(focus: &Focus<'_, TwoPhaseCommit>, id: ProcessId) -> Option<Do
     }
     let waiting = focus.in_doubt();
     // A peer that knows the transaction and is not in doubt has not voted yet.
-    let can_abort =
-        |peer: &ProcessId| focus.reaches(id, *peer) && focus.part(*peer).is_some() && !waiting.contains(peer);
+    let knows_transaction = |peer: ProcessId| focus.part(peer).is_some();
+    let can_abort = |peer: &ProcessId| focus.reaches(id, *peer) && knows_transaction(*peer) && !waiting.contains(peer);
     let peer = focus.members.nodes().find(can_abort)?;
     Some(Doubt::transient(Text::key("two-phase-commit.diagram.unvoted_peer").with("node", Arg::Process(peer))))
 }
@@ -143,7 +146,7 @@ pub(super) fn message_label(world: &World<TwoPhaseCommit>, message: &Message) ->
             named_text(name, Text::key(vote.word()))
         }
         Message::Decision { outcome, .. } => decision_label(*outcome),
-        Message::Hello { life: incarnation } => count_badge("transaction.diagram.incarnation", *incarnation),
+        Message::Hello { life: incarnation } => text_with_count("transaction.diagram.incarnation", *incarnation),
         Message::BeginCommit { vote: None, .. }
         | Message::VoteReq { .. }
         | Message::Ack { .. }

@@ -3,6 +3,7 @@
 //!
 //! A "unique search" looks up one complete key of a unique index. A "record" is an entry that is physically in its
 //! index, even if it is marked as deleted. The "server" is the layer of `MySQL` that asks `InnoDB` for rows.
+//! The primary index is the index that "holds rows". The markers `my-…` refer to lines of the pseudocode for `MySQL`.
 
 use super::Request;
 use crate::isolation::Cx;
@@ -41,9 +42,9 @@ impl RangeScan<'_> {
     /// version. If that version does not match, the scan skips the row without waiting for its lock.
     fn is_semi_consistent(self) -> bool {
         let is_update = matches!(self.prepared.action, Action::Update(_));
-        let is_scan_of_rows = self.index.id.holds_rows() && !self.is_unique();
+        let is_primary_index_scan = self.index.id.holds_rows() && !self.is_unique();
         let needs_sort = !self.prepared.plan.is_ordered;
-        !self.is_repeatable && is_update && is_scan_of_rows && !needs_sort
+        !self.is_repeatable && is_update && is_primary_index_scan && !needs_sort
     }
 
     /// Returns whether the scan uses a secondary index and locks the row of each entry too.
@@ -82,7 +83,8 @@ impl Database {
         let needs_sort = !prepared.plan.is_ordered;
         let indexed = table.order_of(index);
         let updates_scanned_index = (bits(&assigned) & bits(&indexed)) != 0;
-        let is_ordered_update = !assigned.is_empty() && !prepared.order.is_empty();
+        let is_update = !assigned.is_empty();
+        let is_ordered_update = is_update && !prepared.order.is_empty();
         // A buffered statement first finds all its rows, and only then returns or changes them.
         let is_buffered = needs_sort || updates_scanned_index || is_ordered_update;
         while !execution.cursor.has_ended {
@@ -104,8 +106,8 @@ impl Database {
         Ok(())
     }
 
-    /// Adds the non-matching rows to `execution.seen` after a scan of a secondary index. The scan may not have visited
-    /// these rows, but the property checks count them as read.
+    /// A scan of a secondary index may never visit the rows that fail its condition. The property checks still count
+    /// those rows as read, so this method adds them to the versions that the statement has seen.
     fn see_unscanned_rows(&self, execution: &mut Execution) {
         if execution.prepared.plan.index.holds_rows() {
             return;
@@ -123,26 +125,26 @@ impl Database {
     /// Visits the next key of the current range. If there is none, locks the end of the range and moves on to the next
     /// range.
     fn advance(&mut self, cx: &mut Cx<'_>, execution: &mut Execution, scan: RangeScan<'_>) -> Result<(), Stop> {
-        let Cursor { done, waited_at, .. } = &execution.cursor;
+        let Cursor { done: last_processed, waited_at, .. } = &execution.cursor;
         // Narrow the range to what is left: the keys after the last processed key. After a wait, the scan resumes at
         // the key for which it has waited.
         let mut remaining = scan.range.clone();
         let next = if scan.is_descending() {
             // A descending scan starts by locking the gap above its range.
-            if done.is_none() && scan.is_repeatable {
+            if last_processed.is_none() && scan.is_repeatable {
                 let above = self.entry_from(&remaining.end);
                 self.lock_gap(cx, Request { owner: execution.txn, key: &above, kind: Kind::Gap, mode: scan.mode });
             }
-            if let Some(done) = done {
-                remaining.end = remaining.end.min(done.clone());
+            if let Some(last_processed) = last_processed {
+                remaining.end = remaining.end.min(last_processed.clone());
             }
             if let Some(waited_at) = waited_at {
                 remaining.end = remaining.end.min(waited_at.after());
             }
             self.store.keys(&remaining).next_back()
         } else {
-            if let Some(done) = done {
-                remaining.start = remaining.start.max(done.after());
+            if let Some(last_processed) = last_processed {
+                remaining.start = remaining.start.max(last_processed.after());
             }
             if let Some(waited_at) = waited_at {
                 remaining.start = remaining.start.max(waited_at.clone());
@@ -184,7 +186,7 @@ impl Database {
         let row = version.as_ref().and_then(|version| version.row.clone());
         // Ignore the row if an update has moved the row to another entry of this index.
         let row = row.filter(|row| index.entry(&key, row) == *entry);
-        // A secondary entry is stale if the row's current version has another entry.
+        // A primary entry is always current. A secondary entry is current only if it still leads to a row.
         let is_current_entry = row.is_some() || index.id.holds_rows();
         let is_match = Self::is_selected(cx, execution, row.as_ref())?;
         let is_record = self.store.has_record(entry);
@@ -210,7 +212,8 @@ impl Database {
                 let row_request = Request { owner, key: &key, kind: Kind::Record, mode };
                 let locks_row = scan.locks_rows() && row.as_ref().is_some_and(|row| scan.passes_pushdown(row));
                 // Below repeatable read, the lock on a row that does not match is released again. The exception is a
-                // read of a single unique key, which the optimizer performs in advance.
+                // read of a single unique key. The optimizer performs that read before the query runs, and keeps
+                // the lock.
                 let is_single_lookup = scan.is_unique() && prepared.plan.ranges.len() == 1 && prepared.action.is_read();
                 let keeps_lock = is_repeatable || is_match || (is_single_lookup && is_current_entry);
                 // The entry also stays locked while the statement waits for the lock on the row.
@@ -231,6 +234,7 @@ impl Database {
             execution.seen.insert(key.clone(), version.clone());
             if is_match {
                 trace!(cx, "my-apply");
+                // Only `PostgreSQL` has to record its reads, so `is_recorded` is always `true` here.
                 execution.found.push_back(Found { key, version, is_recorded: true });
             }
         }
@@ -238,6 +242,8 @@ impl Database {
     }
 
     /// Locks an entry. Returns `false` if `SKIP LOCKED` passes over it instead.
+    ///
+    /// If `keeps_lock` is `false` and the lock is free, the lock is released again at once.
     fn lock_or_skip(
         &mut self,
         cx: &Cx<'_>,
@@ -277,7 +283,10 @@ impl Database {
             return self.lock_beyond(cx, execution, scan, &Range { end, ..Range::all(index.id) });
         }
         // Continue above the range. If the statement has waited for an entry there, resume at that entry.
-        let start = waited_at.map_or(&range.end, |key| key.max(&range.end)).clone();
+        let start = match waited_at {
+            Some(key) => key.max(&range.end).clone(),
+            None => range.end.clone(),
+        };
         let next = self.entry_from(&start);
         // `InnoDB` itself recognises where an equality search ends. At repeatable read and above, it also recognises
         // where a range of the primary index ends. In all other cases, the server must see an entry beyond the range.
@@ -289,8 +298,8 @@ impl Database {
                 self.lock_beyond(cx, execution, scan, &Range { start, ..Range::all(index.id) })
             };
         }
-        // A range that ends exactly at an existing row needs no further gap lock. The exception is the gap at the end
-        // of the index, which only a unique search leaves unlocked.
+        // A range that ends exactly at an existing row needs no lock on the gap after that row. If the row is the last
+        // in the index, however, every scan except a unique search still locks the gap.
         let ends_at_row = index.id.holds_rows() && range.last().is_some_and(|last| self.store.has_record(&last));
         let locks_index_end = next.is_end() && !scan.is_unique();
         if is_repeatable && (!ends_at_row || locks_index_end) {

@@ -13,7 +13,7 @@ pub struct TableDefinition {
     pub indexes: Vec<IndexDefinition>,
     /// The table's `CHECK` constraints.
     pub checks: Vec<CheckDefinition>,
-    /// The first generated id.
+    /// The value at which generated ids start, as in `AUTO_INCREMENT = 100`.
     pub first_id: i64,
     /// The number of sessions in the imported script that this table comes from. Each session becomes a client.
     ///
@@ -44,7 +44,7 @@ pub struct ColumnDefinition {
     pub default: Option<Expression>,
     /// How the column's ids are generated, if it has generated ids.
     pub generation: Option<Generation>,
-    /// `ON UPDATE CURRENT_TIMESTAMP`.
+    /// Whether an update of the row sets this column to the current time: `ON UPDATE CURRENT_TIMESTAMP`.
     pub has_update_time: bool,
 }
 

@@ -81,13 +81,13 @@ impl Operator {
         }
     }
 
-    /// Returns whether the operator compares two values by their order.
+    /// Returns whether the operator is `=`, `<>`, `<`, `<=`, `>` or `>=`.
     pub(crate) fn is_comparison(self) -> bool {
         self.precedence() == Precedence::Comparison && self != Self::Like
     }
 }
 
-/// A function of values.
+/// A scalar function of SQL, or a helper function that implements a rule of `MySQL`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Function {
@@ -166,7 +166,7 @@ impl Expression {
         match self {
             Self::Not(operand) | Self::IsNull(operand) => vec![operand],
             Self::Binary(left, _, right) => vec![left, right],
-            Self::In(operand, list) => [&**operand].into_iter().chain(list).collect(),
+            Self::In(operand, list) => core::iter::once(operand.as_ref()).chain(list).collect(),
             Self::Call(_, arguments) => arguments.iter().collect(),
             _ => Vec::new(),
         }
@@ -219,8 +219,8 @@ impl Expression {
     }
 }
 
-/// The digests of released runs must not change. An expression such as `value > 5` is therefore hashed as the pair
-/// `(">", 5)`. Any other expression is hashed as its text.
+/// An expression is hashed as its text, with one exception. Released runs hash an expression such as `value > 5` as the
+/// pair `(">", 5)`, and their digests must not change.
 impl Hash for Expression {
     fn hash<H: Hasher>(&self, state: &mut H) {
         match self.as_operation_on_value() {

@@ -13,8 +13,8 @@ pub struct Query {
     pub selection: Selection,
     /// The select list, or the `RETURNING` list of a statement that changes rows.
     pub outputs: Vec<Output>,
-    /// How a wait for a lock ends. With `Some`, a timeout or a cancellation makes the statement fail as soon as it has
-    /// to wait. With `None`, the statement waits until it has the lock.
+    /// The event that interrupts the statement if it has to wait for a lock. The statement then fails at once. With
+    /// `None`, the statement waits until it has the lock.
     pub until: Option<Interruption>,
 }
 
@@ -34,7 +34,8 @@ impl Interruption {
 
     /// Returns the clause that this interruption adds to a statement, with a leading space.
     pub fn clause(self) -> String {
-        let (words, _) = Self::CLAUSES[self as usize];
+        let variant_index = self as usize;
+        let (words, _) = Self::CLAUSES[variant_index];
         format!(" {}", words.to_ascii_uppercase())
     }
 }

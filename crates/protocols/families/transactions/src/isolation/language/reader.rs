@@ -104,10 +104,11 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads the longest run of characters that pass a test.
-    pub(super) fn take(&mut self, test: impl Fn(char) -> bool) -> &'a str {
-        let start = self.rest.trim_start();
-        self.rest = start.trim_start_matches(test);
-        &start[..start.len() - self.rest.len()]
+    pub(super) fn take(&mut self, accepts: impl Fn(char) -> bool) -> &'a str {
+        let text = self.rest.trim_start();
+        self.rest = text.trim_start_matches(accepts);
+        let consumed_length = text.len() - self.rest.len();
+        &text[..consumed_length]
     }
 
     pub(super) fn name(&mut self) -> Option<Name> {
@@ -120,14 +121,15 @@ impl<'a> Reader<'a> {
     }
 
     fn number_text(&mut self) -> &'a str {
-        let start = self.rest.trim_start();
-        let after_sign = start.trim_start_matches(['+', '-']);
+        let text = self.rest.trim_start();
+        let after_sign = text.trim_start_matches(['+', '-']);
         self.rest = after_sign.trim_start_matches(|next: char| next.is_ascii_digit() || next == '.');
-        &start[..start.len() - self.rest.len()]
+        let consumed_length = text.len() - self.rest.len();
+        &text[..consumed_length]
     }
 
-    /// Reads a quoted text after its opening quote. Inside the text, a quote is doubled, and a hexadecimal code between
-    /// backslashes stands for a character: `\23\` is U+0023.
+    /// Reads a quoted text after its opening quote. There are two kinds of escapes. Two quotes in a row stand for one
+    /// quote. A hexadecimal code between backslashes stands for a character, so `\23\` is U+0023.
     fn quoted(&mut self, quote: char) -> Option<String> {
         let mut text = String::new();
         loop {
@@ -163,6 +165,7 @@ impl<'a> Reader<'a> {
             operator.precedence() > outer && !(is_short && is_sql_only)
         };
         loop {
+            // Try each spelling in turn. `skip` consumes the first spelling that matches.
             let mut operators = Operator::SPELLINGS.into_iter().filter(|(_, operator)| applies(*operator));
             if let Some((_, operator)) = operators.find(|(symbol, _)| self.skip(symbol)) {
                 left = Expression::binary(left, operator, self.tighter_than(operator.precedence())?);
@@ -183,6 +186,7 @@ impl<'a> Reader<'a> {
     }
 
     fn operand(&mut self, outer: Precedence) -> Option<Expression> {
+        // Fail if the expression has too many operands.
         self.operands_left = self.operands_left.checked_sub(1)?;
         if outer <= Precedence::Not && self.skip("not") {
             Some(Expression::Not(self.tighter_than(Precedence::Not)?.into()))
@@ -228,6 +232,7 @@ impl<'a> Reader<'a> {
             self.expect("' second")?;
             Some(Expression::Interval(seconds))
         } else if self.skip("excluded .") {
+            // In an upsert, `excluded.x` is the column `x` of the row that could not be inserted.
             self.name().map(Expression::Proposed)
         } else if self.rest.trim_start().starts_with(|next: char| next.is_ascii_digit() || "+-".contains(next)) {
             Value::number(self.number_text()).map(Expression::Literal)

@@ -58,6 +58,7 @@ impl Filter {
             if !follows_equalities || is_too_many || allowed.iter().any(Range::is_all) {
                 break;
             }
+            // Each range so far fixes the earlier columns. Append each allowed range of this column to that prefix.
             let mut narrowed = Vec::new();
             for Range { start: prefix, .. } in &ranges {
                 for Range { start, end } in &allowed {
@@ -71,6 +72,7 @@ impl Filter {
 
     /// Returns whether the condition allows only one value of a column.
     pub(super) fn is_fixed(&self, table: &Table, column: usize) -> bool {
+        // Only the shape of the ranges matters here, so any index will do.
         let column = Column { table, position: column, index: IndexId::FIRST, engine: Engine::MySql };
         let ranges = self.condition.as_ref().map(|condition| column.ranges_satisfying(condition)).unwrap_or_default();
         matches!(&ranges[..], [only] if only.point().is_some())
@@ -91,10 +93,10 @@ impl Filter {
     }
 
     /// Returns whether the condition consists only of bounds such as `a >= 5`. Each bound must compare a constant with
-    /// one of the columns in the bit set `fields`.
-    pub(super) fn only_bounds(&self, fields: u128) -> bool {
+    /// one of the columns in the bit set `columns`.
+    pub(super) fn only_bounds(&self, columns: u128) -> bool {
         let is_bound = |(column, operator, _): (usize, Operator, Value)| {
-            has_bit(fields, column) && !matches!(operator, Operator::Unequal | Operator::Like)
+            has_bit(columns, column) && !matches!(operator, Operator::Unequal | Operator::Like)
         };
         self.condition.iter().flat_map(Expression::conjuncts).all(|term| comparison(term).is_some_and(is_bound))
     }
@@ -108,12 +110,13 @@ impl Filter {
         if self.is_single { self.ranges.first().map(|only| &only.start) } else { None }
     }
 
-    /// Returns whether a row in the range is selected. `None` stands for a row that does not exist.
+    /// Returns whether a row satisfies the condition. `None` stands for a row that does not exist. The row's key is not
+    /// compared with `keys`.
     pub(crate) fn selects(&self, row: Option<&Row>) -> bool {
         row.is_some_and(|row| self.condition.as_ref().is_none_or(|condition| condition.holds(row)))
     }
 
-    /// Returns whether a row in the range is selected because of its key alone, regardless of its other columns.
+    /// Returns whether a row satisfies the condition because of its key alone, regardless of its other columns.
     pub(crate) fn always_selects(&self, row: &[Value]) -> bool {
         let Some(condition) = &self.condition else { return true };
         let uses_only_key = (condition.column_mask() & !self.key_column_mask) == 0;
@@ -172,8 +175,7 @@ struct Column<'a> {
 impl Column<'_> {
     /// Returns ranges that contain every value of the column for which `condition` can be true.
     fn ranges_satisfying(self, condition: &Expression) -> Vec<Range> {
-        let outcome = true;
-        self.ranges_where(condition, outcome)
+        self.ranges_where(condition, true)
     }
 
     /// Returns ranges that contain every value of the column for which `condition` can evaluate to `outcome`.
@@ -187,7 +189,7 @@ impl Column<'_> {
         if let Expression::Binary(left, operator @ (Operator::And | Operator::Or), right) = condition {
             let left = self.ranges_where(left, outcome);
             let right = self.ranges_where(right, outcome);
-            // A true `AND` and a false `OR` both constrain both operands.
+            // If an `AND` is true, both operands are true. If an `OR` is false, both operands are false.
             let constrains_both = if *operator == Operator::And { outcome } else { !outcome };
             if constrains_both {
                 return intersection(&left, &right);
@@ -205,7 +207,8 @@ impl Column<'_> {
         }
         let Some(accepted) = self.accepted(condition) else { return all };
         let ranges = if outcome { accepted } else { complement(&accepted, &self.non_null()) };
-        // Recognise `<>` and `NOT IN` by their result: several ranges that are not single values.
+        // `a <> 5` and `a NOT IN (5, 7)` give several wide ranges. `a IN (5, 7)` also gives several ranges, but each of
+        // them is a single value.
         let is_exclusion = ranges.len() > 1 && ranges[0].point().is_none();
         if self.engine == Engine::Postgres && (is_exclusion || is_pattern) { all } else { ranges }
     }
@@ -231,11 +234,15 @@ impl Column<'_> {
         let point = |value: &Value| Range::with_prefix(self.key(value));
         let ranges = match condition {
             Expression::IsNull(operand) if **operand == this_column => {
-                let is_nullable = !self.non_null().is_all();
-                return Some(if is_nullable { vec![point(&Value::Null)] } else { Vec::new() });
+                let can_be_null = !self.non_null().is_all();
+                return Some(if can_be_null { vec![point(&Value::Null)] } else { Vec::new() });
             }
             Expression::In(operand, list) if **operand == this_column => {
-                list.iter().map(|item| Some(point(&item.constant()?))).collect::<Option<_>>()?
+                let mut points = Vec::new();
+                for item in list {
+                    points.push(point(&item.constant()?));
+                }
+                points
             }
             _ => {
                 let (_, operator, value) = comparison(condition).filter(|(column, ..)| *column == self.position)?;
@@ -258,6 +265,7 @@ impl Column<'_> {
             Operator::AtMost => vec![below, equal],
             Operator::Greater => vec![above],
             Operator::AtLeast => vec![equal, above],
+            // The only remaining operator is `LIKE`.
             _ => {
                 /// A letter that sorts after the characters of any ordinary text, whether or not case is ignored.
                 const LAST_LETTER: char = '\u{3134A}';

@@ -73,6 +73,7 @@ impl<'a> Resolver<'a> {
         Self { rows, ..*self }
     }
 
+    /// Resolves an expression that must yield a value. An interval on its own is refused.
     pub(super) fn value(&self, expression: &Expression) -> Result<Expression, Error> {
         let typed = self.resolve(expression)?;
         if typed.class == Class::Interval { Err(refused(expression)) } else { Ok(typed.expression) }
@@ -125,10 +126,11 @@ impl<'a> Resolver<'a> {
                 self.binary(self.resolve(left)?, *operator, self.resolve(right)?)
             }
             Expression::In(operand, list) => {
-                let operands = self.resolve_all([&**operand].into_iter().chain(list))?;
-                self.unify(operands).and_then(|(mut list, _)| {
-                    let operand = list.remove(0);
-                    typed(Expression::In(operand.into(), list), Class::Boolean)
+                // Convert the operand and the list's items to one class together, and then separate them again.
+                let operand_and_items = self.resolve_all(core::iter::once(operand.as_ref()).chain(list))?;
+                self.unify(operand_and_items).and_then(|(mut converted, _class)| {
+                    let operand = converted.remove(0);
+                    typed(Expression::In(operand.into(), converted), Class::Boolean)
                 })
             }
             Expression::Call(function, arguments) => self.call(*function, self.resolve_all(arguments.iter())?),
@@ -141,7 +143,8 @@ impl<'a> Resolver<'a> {
         expressions.map(|expression| self.resolve(expression)).collect()
     }
 
-    /// Types a comparison or an arithmetic operation. Returns `None` if the operands do not suit the operator.
+    /// Builds a comparison or an arithmetic operation, and finds its class. Returns `None` if the operands do not suit
+    /// the operator.
     fn binary(&self, left: Typed, operator: Operator, right: Typed) -> Option<Typed> {
         let is_add_or_subtract = matches!(operator, Operator::Add | Operator::Subtract);
         if is_add_or_subtract && matches!((left.class, right.class), (Class::Time(_), Class::Interval)) {
@@ -179,8 +182,9 @@ impl<'a> Resolver<'a> {
         match operand.expression {
             Expression::Field(field) if operand.class == Class::Number => {
                 let columns = self.table.columns();
-                // An upsert's proposed row repeats the columns after the existing row, hence the `%`.
-                let ColumnType(kind) = columns[field % columns.len()].column_type;
+                // In an upsert, each column has two fields: one in the existing row, and one in the proposed row.
+                let column = field % columns.len();
+                let ColumnType(kind) = columns[column].column_type;
                 !matches!(kind, Kind::Integer { .. })
             }
             Expression::Literal(Value::Decimal(_)) => true,
@@ -209,11 +213,12 @@ impl<'a> Resolver<'a> {
         Some(Typed { expression: Expression::Call(function, arguments), class })
     }
 
-    /// Converts operands to a common class, and returns them with that class. The common class is the first numeric one
-    /// among the operands, or else the first that is not `Unknown`, or else `Text`.
+    /// Converts operands to a common class, and returns them with that class.
     fn unify(&self, operands: Vec<Typed>) -> Option<(Vec<Expression>, Class)> {
-        let known = || operands.iter().map(|operand| operand.class).filter(|class| *class != Class::Unknown);
-        let class = known().find(|class| class.is_number()).or(known().next()).unwrap_or(Class::Text);
+        let classes = || operands.iter().map(|operand| operand.class);
+        let first_numeric = classes().find(|class| class.is_number());
+        let first_known = classes().find(|class| *class != Class::Unknown);
+        let class = first_numeric.or(first_known).unwrap_or(Class::Text);
         if class == Class::Interval {
             return None;
         }
@@ -233,7 +238,7 @@ impl<'a> Resolver<'a> {
         }
         // Otherwise, only a quoted literal or `NULL` can be converted.
         let (Expression::Literal(literal), Class::Unknown) = (&expression, class) else { return None };
-        // The only such literal without a text is `NULL`, which is valid in every class.
+        // If the literal is not a text, it is `NULL`, which needs no conversion.
         let Some(text) = literal.text() else { return Some(expression) };
         Some(Expression::Literal(match target {
             Class::Number | Class::Unsigned => Value::number(text.trim())?,
@@ -244,6 +249,7 @@ impl<'a> Resolver<'a> {
     }
 }
 
+/// Returns the error for an expression that the database does not accept.
 fn refused(expression: &Expression) -> Error {
     Error::refused(expression.text(Spelling::Sql))
 }

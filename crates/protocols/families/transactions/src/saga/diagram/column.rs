@@ -3,6 +3,9 @@
 //!
 //! The value is also drawn as a bar of small boxes, called "units". Solid units are the current value. Dashed units are
 //! the difference that the step makes. For example, a debit of 3 from 10 leaves 7 solid units and 3 dashed units.
+//!
+//! A "chip" is a small label. A chip has a full text, and may have a brief text for when space is short. A step's
+//! "ending" is the compensation or the confirmation that follows the step.
 
 use super::{STEP_TONE, UNDO_TONE, step_key, undo_key};
 use crate::atomic_commit::op::{Action, Reply, Transaction};
@@ -50,7 +53,7 @@ pub(super) fn participant(
     scale: u32,
 ) -> Block {
     let [forward, ending] = step_chips(world, trace, id);
-    // A slim diagram always uses the plain chip.
+    // A chip is enlarged, or fills its cell. In the diagram's slim form, which saves space, the chip is left as it is.
     let chip_block = |chip: Chip| {
         let regular = if size.is_large { chip.clone().large().into() } else { Block::cell(chip.clone()).height(1) };
         regular.or_slim(chip)
@@ -58,6 +61,7 @@ pub(super) fn participant(
     let account = Account::of(world, trace, id);
     let value = balance(world, id, account).key(format!("value/{}", id.0));
     let value_and_bar = Block::list([Block::of(value.clone().large()), units(id, account, scale).into()]);
+    // The weight 0 keeps the card's content from growing into spare space.
     let card_content = value_and_bar.or_abridged(value).width(size.width - CARD_PADDING).weight(0);
     let column = Block::column([
         Frame::card(id, card_content).into(),
@@ -95,14 +99,16 @@ fn step_chips(world: &World<Saga>, trace: Option<&Trace<'_>>, id: ProcessId) -> 
 /// Returns the width, in digits, of the widest chip that shows a user-defined name of a step or a compensation.
 fn names_width(world: &World<Saga>, size: Size) -> u16 {
     let font = Font::bold(if size.is_large { LARGE_FONT_SIZE } else { REGULAR_FONT_SIZE });
-    let names = world.config().steps.iter().flat_map(|name| [Some(&name.step), name.compensation.as_ref()]).flatten();
+    let steps = &world.config().steps;
+    let step_names = steps.iter().map(|name| &name.step);
+    let compensation_names = steps.iter().filter_map(|name| name.compensation.as_ref());
     let width_in_digits = |name| {
         // Measure the name with the chip's padding and the mark of a finished step.
         let pixels = font.width(&format!(" {name} ✓ "));
         let digits = pixels / Font::REGULAR.advance('0');
         u16::try_from(round_to_u64(digits.ceil())).unwrap_or(u16::MAX)
     };
-    names.map(width_in_digits).max().unwrap_or(0)
+    step_names.chain(compensation_names).map(width_in_digits).max().unwrap_or(0)
 }
 
 /// Draws a step, a confirmation or an undo, with a mark for its progress.
@@ -126,16 +132,16 @@ fn progress_chip(full: Text, brief: Text, progress: Progress, tone: Tone) -> Chi
     }
 }
 
-/// Draws a step. The chip's text is `template`, with the argument `actions` filled in. That argument is the step's
-/// user-defined name. An unnamed step lists its actions instead.
+/// Draws a step. A step is described by its user-defined name or, if it has no name, by its actions, such as `x + 3`.
+/// The description fills the placeholder `actions` in `template`.
 fn forward_chip(world: &World<Saga>, template: Text, step: &Step) -> Chip {
     let name = StepName::of_actions(world, &step.actions);
-    let actions = |length| match name {
+    let description = |length| match name {
         Some(name) => Arg::Plain(name.step.clone()),
         None => actions_text(&step.actions, length),
     };
-    let brief = Text::key("plain").with("text", actions(BRIEF_LENGTH));
-    let chip = progress_chip(template.with("actions", actions(FULL_LENGTH)), brief, step.forward, Tone::Good);
+    let brief = text_of(description(BRIEF_LENGTH));
+    let chip = progress_chip(template.with("actions", description(FULL_LENGTH)), brief, step.forward, Tone::Good);
     let is_undone = step.forward == Progress::Done && step.undo == Progress::Done;
     let chip = if is_undone { chip.tinted() } else { chip };
     match Transaction::new(&step.actions) {
@@ -144,12 +150,18 @@ fn forward_chip(world: &World<Saga>, template: Text, step: &Step) -> Chip {
     }
 }
 
+/// Returns a text that consists only of `content`.
+fn text_of(content: Arg) -> Text {
+    Text::key("plain").with("text", content)
+}
+
 /// Draws a step and its compensation.
-fn saga_step(world: &World<Saga>, index: u32, step: &Step) -> [Chip; 2] {
-    let numbered = |key| Text::key(key).with("index", number(index));
+fn saga_step(world: &World<Saga>, step_number: u32, step: &Step) -> [Chip; 2] {
+    let numbered = |key| Text::key(key).with("index", number(step_number));
     let compensation_name = StepName::of_actions(world, &step.actions).and_then(|name| name.compensation.as_ref());
     let undo_text = |actions| numbered("saga.diagram.undo").with("actions", actions);
     let generic_text = numbered("saga.diagram.undo_brief");
+    // The step has failed, but its compensation has run anyway.
     let has_nothing_to_undo = step.forward == Progress::Failed && step.undo == Progress::Done;
     let [full, brief] = if has_nothing_to_undo {
         [numbered("saga.diagram.undo_nothing"), generic_text]
@@ -158,7 +170,7 @@ fn saga_step(world: &World<Saga>, index: u32, step: &Step) -> [Chip; 2] {
     } else if let [Action::Add(key, by)] = &step.actions[..] {
         // The compensation of `x + 3` is shown as `x − 3`.
         let inverse = |length| actions_text(&[Action::Add(*key, by.wrapping_neg())], length);
-        [undo_text(inverse(FULL_LENGTH)), Text::key("plain").with("text", inverse(BRIEF_LENGTH))]
+        [undo_text(inverse(FULL_LENGTH)), text_of(inverse(BRIEF_LENGTH))]
     } else {
         [generic_text.clone(), generic_text]
     };
@@ -226,7 +238,8 @@ fn count_dashed_units(style: Style, trace: &Trace<'_>, step: &Step, value: i64, 
         Style::Saga => step.forward == Progress::Done,
         Style::Tcc => step.confirm == Progress::Done,
     };
-    // A debit is dashed after it has been applied, and a credit is dashed until it is applied.
+    // Dashed units are units that the account does not have now. They show what an applied debit has removed, or what a
+    // credit has yet to add.
     let is_dashed = if change.is_negative() { is_applied } else { !is_applied };
     if is_dashed && value >= 0 { magnitude(change) } else { 0 }
 }
@@ -287,6 +300,7 @@ pub(super) fn bystander_line(world: &World<Saga>, trace: &Trace<'_>, step: &Step
     let actions: Vec<Action> = request.op.actions().iter().copied().filter(is_at_participant).collect();
     let reads = request.op.actions().iter().filter(|action| !action.changes());
     let (text_key, detail) = match request.reply? {
+        // `values` has the result of each read, in order. Show the first read of one of this participant's keys.
         Reply::Committed(values) => match reads.zip(values).find(|(action, _)| is_at_participant(action)) {
             Some((action, value)) => (
                 "saga.diagram.read",
@@ -309,7 +323,7 @@ fn signed(value: i64) -> String {
     value.to_string().replace('-', "−")
 }
 
-/// Formats as many actions as fit into `length` characters.
+/// Lists the actions in at most `length` characters. A list that is too long is cut off with `…`.
 fn actions_text(actions: &[Action], length: usize) -> Arg {
     let texts = actions.iter().map(|action| match *action {
         Action::Read(key) => format!("read {key}"),

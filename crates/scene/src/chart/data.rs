@@ -93,10 +93,10 @@ impl<T> Series<T> {
 pub struct Mark<T> {
     /// The values at the left and the right edge. They are equal for a point.
     pub(super) x: [f64; 2],
-    /// The values at the other two edges.
+    /// The values at the two horizontal edges. They are equal for a point.
     pub(super) y: [f64; 2],
     pub(super) label: String,
-    /// What a click opens, and the mark's value in words.
+    /// What a click opens, and a text that states the mark's value.
     pub(super) target: Option<(T, String)>,
 }
 
@@ -119,7 +119,7 @@ impl<T> Mark<T> {
         Self::area([0.0, length], [centre - HALF_THICKNESS, centre + HALF_THICKNESS])
     }
 
-    /// Makes a click on the mark open `target`, if there is one. `text` is the mark's value in words.
+    /// Makes a click on the mark open `target`, if there is one. `text` states the mark's value.
     #[must_use]
     pub fn opening(self, target: Option<T>, text: String) -> Self {
         Self { target: target.map(|target| (target, text)), ..self }

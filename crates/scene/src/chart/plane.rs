@@ -18,9 +18,9 @@ pub(crate) struct Plane {
 }
 
 impl Plane {
-    /// Creates a plane from the origin at the bottom left to the given values at the top right.
-    pub(crate) fn from_origin(rect: Rect, (right, top): (f64, f64)) -> Self {
-        Self { rect, x: Scale { start: 0.0, end: right }, y: Scale { start: 0.0, end: top } }
+    /// Creates a plane whose x axis runs from 0 to `x_max`, and whose y axis runs from 0 to `y_max`.
+    pub(crate) fn from_origin(rect: Rect, (x_max, y_max): (f64, f64)) -> Self {
+        Self { rect, x: Scale { start: 0.0, end: x_max }, y: Scale { start: 0.0, end: y_max } }
     }
 
     /// Returns the position of a pair of values. A value outside its scale is clamped to the edge.
@@ -45,8 +45,9 @@ impl Plane {
     /// Draws a grid line across the plane, with its label on the left. The line at zero is stronger.
     pub(crate) fn draw_y_tick(&self, item: &mut Item, value: f64, label: String) {
         let [start, end] = [self.x.start, self.x.end].map(|x| self.at((x, value)));
-        // `Ink::Faint` is the colour of the axes, which is stronger than the grid's `Ink::Line`.
-        let ink = if value == 0.0 { Ink::Faint } else { Ink::Line };
+        let axis_ink = Ink::Faint;
+        let grid_ink = Ink::Line;
+        let ink = if value == 0.0 { axis_ink } else { grid_ink };
         item.shapes.push(Shape::line(&[start, end], ink, line::THIN));
         item.write(label, Point { x: start.x - space::S, ..start }, FONT, Align::End, Ink::Faint);
     }

@@ -24,9 +24,9 @@ impl Scale {
         let (min, max) = finite.fold((first, first), |(min, max), value| (min.min(value), max.max(value)));
         // If all values are equal, a fixed margin keeps the scale from being empty.
         let margin = if min < max { MARGIN * (max - min) } else { 1.0 };
-        // The lower margin never extends below zero. A scale with negative values therefore starts exactly at `min`.
-        let start_limit = min.min(0.0);
-        Self { start: (min - margin).max(start_limit), end: max + margin }
+        // A scale with negative values has no lower margin. On any other scale, the margin stops at zero.
+        let start = if min < 0.0 { min } else { (min - margin).max(0.0) };
+        Self { start, end: max + margin }
     }
 
     /// Creates a scale of `count` equal bands, whose centres are at 0, 1 and so on.
@@ -38,8 +38,8 @@ impl Scale {
         Self { start: self.end, end: self.start }
     }
 
-    /// Returns the position of a value, clamped to between 0 at the start and 1 at the end. It is 0 if the scale is
-    /// empty or the value is not finite.
+    /// Returns the position of a value: 0 at the start of the scale, and 1 at its end. A value outside the scale is
+    /// clamped. The result is 0 if the scale is empty or the value is not finite.
     pub(super) fn fraction(self, value: f64) -> f64 {
         let fraction = (value - self.start) / (self.end - self.start);
         if fraction.is_finite() { fraction.clamp(0.0, 1.0) } else { 0.0 }
@@ -48,8 +48,9 @@ impl Scale {
     /// Returns the value and the label of each tick. The ticks are the multiples of the smallest round step that gives
     /// at most `count_max` of them.
     pub(super) fn ticks(self, count_max: usize) -> Vec<(f64, String)> {
-        // `step` is in millionths. `first` and `last` count the steps from zero to the outermost ticks.
+        // `step` is in millionths.
         for step in round_numbers() {
+            // The lowest tick is at `first * step`, and the highest tick is at `last * step`.
             let first = (self.start * MILLION / step).ceil();
             let last = (self.end * MILLION / step).floor();
             let count = floor_count(last - first + 1.0);

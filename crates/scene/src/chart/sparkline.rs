@@ -17,11 +17,11 @@ impl Sparkline {
     /// The element's `viewBox`.
     pub const VIEW_BOX: &str = "0 0 10000 100";
 
-    /// Creates a chart of the times from 0 to `span` and the values from 0 to `top`.
-    pub fn new(span: Time, top: f64) -> Self {
+    /// Creates a chart of the times from 0 to `time_max` and the values from 0 to `value_max`.
+    pub fn new(time_max: Time, value_max: f64) -> Self {
         // The same rectangle as `VIEW_BOX`.
         let view_box = Rect::from_top_left(0.0, 0.0, 10_000.0, 100.0);
-        Self { plane: Plane::from_origin(view_box, (as_value(span), top)) }
+        Self { plane: Plane::from_origin(view_box, (as_value(time_max), value_max)) }
     }
 
     /// Returns the path that joins the samples by straight lines.

@@ -43,7 +43,7 @@ pub struct Amount {
     is_upright: bool,
     parts: Vec<Part>,
     number: Option<Chip>,
-    /// The word that is written in the outline of missing units.
+    /// The label of the units that [`Self::missing`] has added.
     missing: Option<Text>,
 }
 
@@ -130,7 +130,8 @@ impl Element for Amount {
         let reserved = if self.number.is_some() { NUMBER_WIDTH } else { 0.0 };
         let room = if self.is_upright { rect.height } else { rect.width - reserved };
         let pitch_max = if self.is_upright { STACK_PITCH_MAX } else { ROW_PITCH_MAX };
-        let pitch = (room / total.max(self.capacity.into())).min(pitch_max);
+        let units_to_fit = total.max(f64::from(self.capacity));
+        let pitch = (room / units_to_fit).min(pitch_max);
         // The gap takes at most a quarter of the pitch, so that small units remain visible.
         let gap = (pitch / 4.0).min(space::XXS);
         let mut item = Item::new(&self.key, self.piece(rect, 0.0, total * pitch));
@@ -141,10 +142,12 @@ impl Element for Amount {
             let pieces = if is_one_bar { 1 } else { part.count };
             let units_per_piece = if is_one_bar { part.count } else { 1 };
             let length = pitch * f64::from(units_per_piece);
-            // All pieces of the part form one shape, which starts empty.
+            // All pieces of the part form one shape. Start with an empty SVG path, and append each piece's outline.
             let mut shape = Shape::polyline(&[]);
             for _ in 0..pieces {
-                shape.path += &Shape::rounded(self.piece(rect, start, (length - gap).max(1.0)), radius::CHIP).path;
+                // A piece is at least one pixel long, so that it stays visible.
+                let piece = self.piece(rect, start, (length - gap).max(1.0));
+                shape.path += &Shape::rounded(piece, radius::CHIP).path;
                 start += length;
             }
             let ink = Ink::Tone(part.tone);

@@ -11,11 +11,11 @@ use crate::graphics::{Align, as_length};
 
 /// The least height of a line with a text.
 const LINE_MIN: f64 = height::TEXT;
-/// The height that a cell reserves.
+/// The height that a cell asks for in the layout.
 const HEIGHT: f64 = height::LINE;
 /// The least height of a cell with a large text.
 const LARGE_HEIGHT_MIN: f64 = 30.0;
-/// A part grows to at most this multiple of the height that it reserves.
+/// A part grows to at most this multiple of the height that it asks for.
 const GROWTH_MAX: f64 = 2.3;
 /// The least gap between two cells.
 const GAP: f64 = space::XXS;
@@ -31,7 +31,8 @@ impl Block {
         Self::new(Division { parts: blocks.into_iter().map(Into::into).collect(), is_stacked: false })
     }
 
-    /// Divides the height equally among blocks, or [the width](Self::across) if they would get less than a line each.
+    /// Stacks blocks, and gives each the same height. If that height is less than one line of text, the blocks are
+    /// placed side by side instead, as in [`Self::across`].
     pub fn down(blocks: impl IntoIterator<Item = impl Into<Self>>) -> Self {
         Self::new(Division { parts: blocks.into_iter().map(Into::into).collect(), is_stacked: true })
     }
@@ -64,12 +65,13 @@ impl Element for Division {
         let sizing = canvas.sizing;
         let rect = Rect { height: rect.height.min(GROWTH_MAX * self.height(&sizing, rect.width)), ..rect };
         let line_height = rect.height / as_length(self.parts.len().max(1));
+        // A part's `share` is its weight, or 0 if the part is collapsed.
         let total_weight: f64 = self.parts.iter().map(|part| part.share(&sizing)).sum();
         let width_per_weight = rect.width / total_weight.max(1.0);
         let mut at = rect.corner();
         for part in &self.parts {
             if self.is_stacked && line_height >= LINE_MIN {
-                // A cell already leaves `GAP` by itself.
+                // Each cell already keeps a distance of `GAP` from its neighbours, so only the rest is added here.
                 let gap = if line_height >= ROOMY_LINE_MIN { GAP_MAX - GAP } else { 0.0 };
                 part.paint(canvas, Rect::from_top_left(at.x, at.y + gap / 2.0, rect.width, line_height - gap));
                 at.y += line_height;
@@ -102,14 +104,15 @@ impl Element for Cell {
         let width = (rect.width - gap).max(1.0);
         let height = rect.height.min(GROWTH_MAX * HEIGHT) - GAP;
         let large = chip.clone().large();
-        // A chip has a full text, and may have a shorter one. Large type must not force the shorter text on a chip
-        // whose full text fits in small type.
+        // A chip has a full text, and may have a shorter text. The full text matters more than a large font. So if the
+        // full text fits in the small font, the large font is used only if the full text fits in that font too.
         let fits_full_text = chip.natural_width(canvas) <= width;
         let large_width = if fits_full_text { large.natural_width(canvas) } else { large.short_width(canvas) };
+        let narrowest_text_width = || chip.least_width(canvas).min(chip.short_width(canvas));
         let sized = if !chip.is_bare() && rect.height >= LARGE_HEIGHT_MIN && large_width <= width {
             large
-        } else if chip.least_width(canvas).min(chip.short_width(canvas)) <= width {
-            // At least the shorter text fits in small type.
+        } else if narrowest_text_width() <= width {
+            // At least the shorter text fits in the small font.
             chip.clone()
         } else {
             chip.without_text()

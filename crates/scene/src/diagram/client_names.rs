@@ -26,7 +26,7 @@ impl Block {
 #[derive(Debug, PartialEq)]
 struct ClientNames;
 
-/// Returns the number of rows that the clients need in a width.
+/// Returns the number of rows that the clients need if each row is `width` wide.
 fn rows(sizing: &Sizing<'_>, width: f64) -> usize {
     let clients_per_row = floor_count(width / (WIDTH + GAP)).max(1);
     sizing.scene.clients.len().div_ceil(clients_per_row)
@@ -47,12 +47,15 @@ impl Element for ClientNames {
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
         let clients = &canvas.sizing.scene.clients;
-        let columns = clients.len().div_ceil(rows(&canvas.sizing, rect.width).max(1));
+        // Spread the clients evenly over the rows, instead of filling the first rows completely.
+        let row_count = rows(&canvas.sizing, rect.width).max(1);
+        let columns = clients.len().div_ceil(row_count);
         for (index, client) in clients.iter().enumerate() {
             let column = index % columns;
             let row = index / columns;
             // The centre of the client's cell in a grid that is centred horizontally.
-            let x = rect.centre.x + from_middle(column, columns, WIDTH + GAP);
+            let offset_from_centre = from_middle(column, columns, WIDTH + GAP);
+            let x = rect.centre.x + offset_from_centre;
             let y = rect.top() + (as_length(row) + 0.5) * (HEIGHT + GAP);
             canvas.place(client.id, Rect { centre: Point { x, y }, width: WIDTH, height: HEIGHT });
         }

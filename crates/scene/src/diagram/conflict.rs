@@ -26,7 +26,7 @@ pub struct Conflict {
 enum Relation {
     /// The values should have been equal.
     Unequal,
-    /// The values may be the same, although they should have differed.
+    /// The values should have differed. The sign is "=" if their texts are the same, and "≠" otherwise.
     PerhapsEqual,
     /// The facts are not two values of one thing.
     Incompatible,
@@ -126,7 +126,7 @@ impl ConflictFact {
 struct Lines {
     heights: [f64; 3],
     padding: f64,
-    /// The room below the facts, in which the lines to their evidence start.
+    /// The room below the facts, where the pointers from the facts into the diagram start.
     below: f64,
 }
 
@@ -213,12 +213,14 @@ impl Conflict {
         let subject = canvas.translate(&self.subject);
         let Some(alert) = canvas.alert().filter(|alert| alert.age != AlertAge::Current) else { return subject };
         // Name the violation's time only if time has passed since then. Otherwise just say "earlier".
+        let has_time_passed = alert.age == AlertAge::Earlier;
         let dated = match alert.sentence().arg("time") {
-            Some(time) if alert.age == AlertAge::Earlier => Text::key("figure.at-time").with("time", time.clone()),
+            Some(time) if has_time_passed => Text::key("figure.at-time").with("time", time.clone()),
             _ => Text::key("figure.earlier"),
         };
         let dated = canvas.translate(&dated.with("subject", Arg::Plain(subject.clone())));
-        if Font::HEADING.shrunk_to_fit(&dated, width).width(&dated) <= width { dated } else { subject }
+        let shrunk_font = Font::HEADING.shrunk_to_fit(&dated, width);
+        if shrunk_font.width(&dated) <= width { dated } else { subject }
     }
 
     /// Returns the height that the conflict takes in a view.
@@ -241,8 +243,10 @@ impl Conflict {
 
     /// Places the two facts side by side, with room for the sign between them.
     fn facts_across(&self, rect: Rect, padding: f64) -> Vec<(&ConflictFact, Rect)> {
-        // Both facts start without width, and share the space equally.
-        let width = Length::growing(0.0, 1.0).by_at_most(FACT_WIDTH_MAX);
+        // Both facts have the same weight, so they share the space equally.
+        let least_width = 0.0;
+        let weight = 1.0;
+        let width = Length::growing(least_width, weight).by_at_most(FACT_WIDTH_MAX);
         let gap = SIGN_WIDTH + 2.0 * padding;
         let facts = Stack::with_gaps(self.facts.iter().map(|fact| (fact, width)), gap.into());
         // Leave a pixel on each side for the borders.

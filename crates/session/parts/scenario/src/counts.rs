@@ -55,8 +55,10 @@ impl WalkthroughSteps {
         }
     }
 
-    /// Returns the first event after the walkthrough's previous step. A `say` at the present point is ignored, so that
-    /// an expectation counts the same events whether it is written directly before or directly after that `say`.
+    /// Returns the first event after the walkthrough's previous step.
+    ///
+    /// If nothing has happened since the last `say`, the `say` before it counts as the previous step. An expectation
+    /// therefore counts the same events whether it is written directly before or directly after a `say`.
     pub(crate) fn since(&self, world: &AnyWorld) -> StepId {
         let previous = if self.last == Point::of(world) { self.before_last } else { self.last };
         StepId(previous.event_count)
@@ -101,6 +103,7 @@ pub(crate) fn evaluate(
         [word, tail @ ..] if !is_event && word.text == "lost" => (Stage::Ended(StepKind::Lose), tail),
         _ => (Stage::Ended(StepKind::Deliver), rest),
     };
+    // Without a `count` clause, the expectation needs at least one match.
     let mut filter = Filter { actor: None, sender: None, facts: Vec::new(), count: 1..=u32::MAX };
     while let [word, tail @ ..] = rest {
         if is_event && word.text.contains('=') {
@@ -125,6 +128,8 @@ pub(crate) fn evaluate(
     Ok((filter.count.contains(&count), Text::key("observation.count").with("count", Arg::Number(count.into()))))
 }
 
+/// Counts the matches of an `event` expectation. `key` is either the key of a note, such as `raft.leader`, or a stage
+/// of a client's operation, such as `ok`. A *fact* is a named value in a note, such as `term=2`.
 fn count_events(timeline: &Recording, since: StepId, key: Token<'_>, filter: &Filter<'_>) -> Result<u32, SessionError> {
     // An unknown key is an error, because otherwise `expect not event KEY` would always hold for a mistyped key.
     if !STAGE_WORDS.contains(&key.text) && gallery::english_template(timeline.spec, key.text).is_none() {
@@ -132,19 +137,18 @@ fn count_events(timeline: &Recording, since: StepId, key: Token<'_>, filter: &Fi
     }
     let names = timeline.names();
     let mut count = 0;
-    // A mistyped fact, such as `idx=2`, is an error too. But a fact may be missing from some events, so it counts as
-    // mistyped only if no event with this key has it. `seen_facts` collects the filter's facts that some event has.
+    // The facts of the filter whose names occur in at least one event.
     let mut seen_facts = Vec::new();
-    let mut has_occurred = false;
+    let mut has_key_occurred = false;
     for step in (since.0..timeline.world().steps().0).map(StepId) {
         let journal = timeline.journal_of(step);
         let notes = journal.notes_of(step).iter().filter(|note| note.key == key.text);
         let operations = operations_of(journal, step).iter().filter(|event| stage_word(&event.stage) == key.text);
-        // An event is either a note, which has facts, or a stage of a client's operation.
+        // Bring both into the form `(actor, facts, stage)`. Only a note has facts, and only an operation has a stage.
         let of_notes = notes.map(|note| (note.actor, journal.facts_of(note), None));
         let of_operations = operations.map(|event| (event.client, Vec::new(), Some(&event.stage)));
         for (actor, facts, stage) in of_notes.chain(of_operations) {
-            has_occurred = true;
+            has_key_occurred = true;
             let mut is_match = filter.actor.is_none_or(|wanted| wanted == actor);
             for token in &filter.facts {
                 let (name, value) = token.text.split_once('=').unwrap_or_default();
@@ -166,7 +170,9 @@ fn count_events(timeline: &Recording, since: StepId, key: Token<'_>, filter: &Fi
             }
         }
     }
-    if has_occurred && let Some(unknown) = filter.facts.iter().find(|token| !seen_facts.contains(token)) {
+    // A mistyped fact, such as `idx=2`, is an error too. We take a fact to be mistyped if events with this key have
+    // occurred and none of them has a fact of that name.
+    if has_key_occurred && let Some(unknown) = filter.facts.iter().find(|token| !seen_facts.contains(token)) {
         return Err(unknown.unexpected("expected.fact"));
     }
     Ok(count)

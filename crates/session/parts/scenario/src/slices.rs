@@ -34,6 +34,7 @@ pub fn complete<T>(simulation: impl Future<Output = T>) -> T {
 pub async fn checkpoint() {
     let mut has_paused = false;
     let pause_once = |context: &mut Context<'_>| {
+        // `next_slice` ignores the waker, but an ordinary executor would not poll again without this call.
         context.waker().wake_by_ref();
         if has_paused {
             return Poll::Ready(());
@@ -62,9 +63,10 @@ pub async fn advance(timeline: &mut Recording, to: Time) {
 /// Moves the cursor to a moment.
 pub async fn seek(timeline: &mut Recording, moment: Moment) {
     if moment.time > timeline.tip().time() + 1 {
-        // The moment has not been simulated yet. Simulate in slices until one microsecond before the moment, so that
-        // the final seek has little left to do. Seeking `StepId::NONE` moves the cursor to the last simulated event.
+        // The moment has not been simulated yet. First go to the tip, which is the end of the simulated part.
+        // `seek_step` goes there for any step that has not happened, such as `StepId::NONE`.
         timeline.seek_step(StepId::NONE);
+        // Simulate in slices until one microsecond before the moment, so that the final seek has little left to do.
         advance(timeline, moment.time - 1).await;
     }
     timeline.seek(moment);

@@ -38,13 +38,12 @@ impl ComparisonRun {
         let until = first.timeline().tip().time().max(second.timeline().tip().time());
         // For each run, the setup of the other run.
         let other_setups = [second.setup().clone(), first.setup().clone()];
-        // The comparison's settings and script describe only the first run.
+        // A `Comparison` has one list of settings and one script. Both are taken from the first run.
         let settings = parameters::differences(first.setup()).into_iter().map(|(name, value)| (name.to_owned(), value));
-        let script_step = |(_, moment, edit): (_, Moment, _)| ScriptStep {
-            at: moment.time,
-            statement: statement(first.setup(), edit),
-        };
-        let script = first.timeline().edits().map(script_step).collect();
+        let edits = first.timeline().edits();
+        let script = edits
+            .map(|(_, moment, edit)| ScriptStep { at: moment.time, statement: statement(first.setup(), edit) })
+            .collect();
         for run in &mut runs {
             run.seek(Moment::after(now));
         }
@@ -71,7 +70,8 @@ impl ComparisonRun {
             interruption: None,
             clamped: ClampedTimes::default(),
             is_pair: true,
-            // This casts the comparison to `&dyn LargeQueries`. The field's documentation says why that happens here.
+            // The closure casts the comparison to `&dyn LargeQueries`. A cast at the place of use would link the
+            // comparison's queries into code that has no comparison.
             large_queries: |comparison| comparison,
         }
     }
@@ -92,7 +92,7 @@ impl ComparisonRun {
 
     /// Applies a statement to both runs. Fails only if neither accepts it.
     pub(super) fn edit_pair(&mut self, statement: &str) -> Result<(), SessionError> {
-        // The statements `spread` and `align` reset the election timers, and have commands of their own.
+        // `spread` and `align` reset the election timers. Each of the two has its own `EditCommand` variant.
         let command = Command::Edit(match statement {
             "spread" => EditCommand::SpreadTimers,
             "align" => EditCommand::AlignTimers,
@@ -109,7 +109,7 @@ impl ComparisonRun {
                 entry.left_out += 1;
             }
         }
-        // The address and the walkthrough of a bundled pair no longer describe these runs.
+        // If the pair is a bundled example, `origin` refers to that example. The edited runs no longer match it.
         self.origin = None;
         self.comparison.add(self.now(), statement)
     }

@@ -31,8 +31,9 @@ pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
     let mut messages: Vec<Message> =
         world.flights().map(|flight| describe(timeline, world, flight, flight.cause)).collect();
     let sides = sides(world);
-    // Mark the messages that are going to be lost. `flight` is the drawn form of `kernel_flight`.
-    for (Message { flight, loss, .. }, kernel_flight) in messages.iter_mut().zip(world.flights()) {
+    // Mark the messages that are going to be lost.
+    for (message, kernel_flight) in messages.iter_mut().zip(world.flights()) {
+        let flight = &mut message.flight;
         // A message that was sent before a partition is lost when it is due, unless the partition has healed by then.
         if flight.fate == Fate::Travelling && !world.network().can_reach(flight.from, flight.to) {
             flight.fate = Fate::Doomed { at: flight.arrives_at };
@@ -40,7 +41,7 @@ pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
         // The kernel sets `wall` if a partition or a cut link drops the message, and clears it for a random loss.
         let is_random_loss = matches!(kernel_flight.fate, consistory_kernel::Fate::Doomed { wall: false, .. });
         let is_down = world.process(flight.to).is_some_and(|receiver| receiver.status == ProcessStatus::Crashed);
-        *loss = match flight.fate {
+        message.loss = match flight.fate {
             Fate::Doomed { .. } if !is_random_loss && separates(&sides, flight.from, flight.to) => {
                 Some(Loss::Partition)
             }
@@ -56,7 +57,8 @@ pub(super) fn in_flight(timeline: &Recording) -> Vec<Message> {
 /// Returns the latest messages that were delivered or lost at the cursor's time, at most `limit`.
 pub(super) fn just_ended(timeline: &Recording, limit: usize) -> Vec<Message> {
     let now = timeline.world().time();
-    let steps = (0..timeline.world().steps().0).rev().map(StepId);
+    let StepId(step_count) = timeline.world().steps();
+    let steps = (0..step_count).rev().map(StepId);
     let records = steps.map_while(|step| Some((step, *timeline.record(step)?)));
     let steps_now = records.take_while(|(_, record)| record.time == now);
     let ends: Vec<(StepId, StepRecord)> =
@@ -70,8 +72,9 @@ pub(super) fn just_ended(timeline: &Recording, limit: usize) -> Vec<Message> {
 /// The journal does not keep the contents of messages, so this function replays the run from a keyframe.
 pub(super) fn ended(timeline: &Recording, ends: &[(StepId, StepRecord)]) -> Vec<Message> {
     // In the world just before the earliest of these steps, all of the messages are still in flight.
-    let before = ends.last().and_then(|(earliest, _)| timeline.world_after(StepId(earliest.0.checked_sub(1)?)));
-    let Some(before) = before else { return Vec::new() };
+    let Some((StepId(earliest), _)) = ends.last() else { return Vec::new() };
+    let previous_step = earliest.checked_sub(1).map(StepId);
+    let Some(before) = previous_step.and_then(|step| timeline.world_after(step)) else { return Vec::new() };
     let describe_end = |(step, record): &(StepId, StepRecord)| {
         let message_id = MessageId(record.item);
         let flight = before.flights().find(|flight| flight.id == message_id)?;
@@ -96,21 +99,24 @@ pub(super) fn ended(timeline: &Recording, ends: &[(StepId, StepRecord)]) -> Vec<
     ends.iter().rev().filter_map(describe_end).collect()
 }
 
-/// Describes a message. `latest` is the last step that involved it.
-fn describe(timeline: &Recording, world: &AnyWorld, flight: &Flight, latest: StepId) -> Message {
+/// Describes a message. For a message in flight, `latest_step` is the step that sent the message. Otherwise
+/// `latest_step` is the step that delivered or lost the message.
+fn describe(timeline: &Recording, world: &AnyWorld, flight: &Flight, latest_step: StepId) -> Message {
     let mut message = Message::new(draw_flight(timeline.spec, flight));
     message.label = label(timeline, world, flight);
-    message.content =
-        flight.body.message().and_then(|content| timeline.spec.log_content(world, [flight.from, flight.to], content));
-    let may_be_routine = |content| message.flight.is_response() || timeline.spec.is_periodic(content);
+    // The payload is `None` for a client's request and for the response to a client.
+    let payload = flight.body.message();
+    message.content = payload.and_then(|payload| timeline.spec.log_content(world, [flight.from, flight.to], payload));
     let has_entries = message.content.as_ref().is_some_and(|content| !content.entries.is_empty());
-    message.is_routine =
-        !has_entries && flight.body.message().is_some_and(may_be_routine) && is_routine(timeline, latest);
+    // Only a periodic message or a response can be routine, and only if it carries no log entries.
+    let may_be_routine = !has_entries
+        && payload.is_some_and(|payload| message.flight.is_response() || timeline.spec.is_periodic(payload));
+    message.is_routine = may_be_routine && has_routine_causes(timeline, latest_step);
     message
 }
 
 /// Returns whether a step's chain of causes leads back to a timer or a boot, without any step that has a note.
-fn is_routine(timeline: &Recording, mut step: StepId) -> bool {
+fn has_routine_causes(timeline: &Recording, mut step: StepId) -> bool {
     for _ in 0..ROUTINE_STEPS_MAX {
         let Some(record) = timeline.record(step).filter(|record| !record.has_notes()) else { return false };
         match record.kind {
@@ -128,6 +134,7 @@ pub fn label(timeline: &Recording, world: &AnyWorld, flight: &Flight) -> Text {
     match &flight.body {
         Body::Peer { message, .. } => {
             let name = || Text::plain(spec.body_name(&flight.body).unwrap_or_default());
+            // If a detail of the label is hidden in this run, the protocol supplies a label without that detail.
             let without_details =
                 timeline.hidden_details().iter().find_map(|detail| spec.label_without(world, message, detail));
             without_details.or_else(|| spec.message_label(world, message)).unwrap_or_else(name)

@@ -58,23 +58,26 @@ fn mentions(caption: &str, name: &str) -> bool {
     words.any(|word| matches!(word.strip_prefix(name), Some("" | "s")))
 }
 
-/// Finds the events that delivered or lost the latest messages of the kind `name`, no earlier than `since`. The result
-/// covers the last such message, and the messages that were in flight together with it. It has at most one event for
-/// each link, the latest first.
+/// Finds the latest *ends* of messages of the kind `name`. An end is an event that delivered or lost a message.
+///
+/// The search goes backwards from the cursor to the time `since`. It takes the first end that it meets, and then the
+/// ends of messages that were in flight at the same time as that message. The result has at most one end for each link,
+/// and lists the latest end first.
 fn latest_ends(timeline: &Recording, name: &str, since: Time) -> Vec<(StepId, StepRecord)> {
     let mut ends: Vec<(StepId, StepRecord)> = Vec::new();
     for event in (0..timeline.world().steps().0).rev().take(SEARCHED_MAX).map(StepId) {
         let Some(record) = timeline.record(event).filter(|record| record.time >= since) else { break };
-        // `cause` is the event that sent a message. Stop on reaching the sending of a message that has been found,
-        // because no message that ended earlier was in flight together with it.
-        let has_reached_a_send = ends.iter().any(|(_, later)| later.cause >= event);
+        // The `cause` of an end is the event that sent the message. The search stops once it is back at the `cause` of
+        // any collected end. Messages that ended before that event were never in flight with the collected message.
+        let has_reached_a_send = ends.iter().any(|(_, end)| end.cause >= event);
         if ends.len() == TRAILS_MAX || has_reached_a_send {
             break;
         }
-        let is_same_link = |later: &StepRecord| later.peer == record.peer && later.actor == record.actor;
+        // An end's record has the sender in `peer`, the receiver in `actor` and the message's kind in `detail`.
+        let is_same_link = |end: &StepRecord| end.peer == record.peer && end.actor == record.actor;
         if matches!(record.kind, StepKind::Deliver | StepKind::Lose)
             && timeline.spec.kind_name(record.detail) == Some(name)
-            && !ends.iter().any(|(_, later)| is_same_link(later))
+            && !ends.iter().any(|(_, end)| is_same_link(end))
         {
             ends.push((event, *record));
         }

@@ -7,12 +7,12 @@
 use consistory_kernel::{Fact, Map, ProcessId, StepId, Time};
 use consistory_protocol_api::steps::StepRule;
 
-/// How often one topic is told at most between two actions.
+/// Between two actions, a topic is told at most this many times.
 const TOLD_MAX: u32 = 3;
 /// When a node has made this many attempts, one step summarises them. Its later attempts are left out.
 const FOLDED_AT: u32 = 4;
-/// The protocol's goal, such as convergence, is evaluated whenever the narrator asks, up to this many times after each
-/// action. Later evaluations are rarer, because each can take a pass over all data.
+/// Checking the protocol's goal, such as convergence, can take a pass over all data. After an action, the goal is
+/// therefore checked at every opportunity only this many times. From then on, the checks become ever rarer.
 const GOAL_CHECKS: u32 = 256;
 
 /// What a step can be about.
@@ -22,12 +22,12 @@ pub(super) enum Topic {
     /// A summary of repeated attempts. The string is the id of the note that each attempt records.
     Summary(&'static str),
     Situation(&'static str),
-    /// The operations of workloads that have succeeded.
+    /// An operation has succeeded. This topic is counted only for workloads and for runs with many requests.
     Success,
-    /// The operations of workloads that have not succeeded.
+    /// An operation has ended without success. This topic is counted in the same cases as `Success`.
     Failure,
     Retry,
-    /// The requests of a run that has many.
+    /// A client starts a request. This topic is counted only for runs with many requests.
     Request,
     Goal,
     Loss,
@@ -63,9 +63,9 @@ pub(super) struct Folding {
     counts: Map<Topic, u32>,
     attempts: Map<(&'static str, ProcessId), Attempts>,
     notes: Vec<ToldNote>,
-    /// The receivers of the lost messages since the last fault or repair.
+    /// The receiver of each message whose loss has been told since the last fault or repair.
     losses_since_fault: Vec<ProcessId>,
-    /// The receivers of the lost messages since the last action of any kind, including a request.
+    /// The receiver of each message whose loss has been told since the last fault, repair or request.
     losses_since_action: Vec<ProcessId>,
     /// The retried operations, by client and serial number.
     retries: Vec<(ProcessId, u32)>,
@@ -106,8 +106,8 @@ impl Folding {
         is_admitted
     }
 
-    /// Like [`Self::admits`], for a note. A note is also omitted if another node's identical note has been told. A rule
-    /// can turn this off with `is_per_node`.
+    /// Like [`Self::admits`], for a note. The note is also omitted if an identical note has been told for another node.
+    /// If `rule.is_per_node` is set, other nodes' notes are not considered.
     pub(super) fn admits_note(&mut self, note: ToldNote, rule: &StepRule) -> bool {
         let is_told_for_other_node = !rule.is_per_node
             && self.notes.iter().any(|told| told.id == note.id && told.facts == note.facts && told.node != note.node);
@@ -148,8 +148,8 @@ impl Folding {
         self.goal_checks <= GOAL_CHECKS || self.goal_checks.is_power_of_two()
     }
 
-    /// Counts an attempt of a node, and decides what becomes of it. If a fault makes the attempts hopeless, only the
-    /// first is told on its own.
+    /// Counts a node's attempt, and decides whether to tell, summarise or omit it. If a fault keeps the attempts from
+    /// succeeding (`is_hopeless`), only the first attempt and the summary are told.
     pub(super) fn attempt(
         &mut self,
         id: &'static str,

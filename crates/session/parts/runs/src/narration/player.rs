@@ -24,7 +24,8 @@ impl Player {
     /// starts right after the nodes have booted.
     pub(super) fn after(run: &LiveRun, step: Option<StepId>) -> Option<Self> {
         let timeline = run.timeline();
-        let start = || timeline.world_at(timeline.current(), Moment { time: 0, ties: 0 });
+        let after_boots = Moment { time: 0, ties: 0 };
+        let start = || timeline.world_at(timeline.current(), after_boots);
         let world = step.and_then(|step| timeline.world_after(step)).or_else(start)?;
         let past_edit_count = timeline.attempts().partition_point(|attempt| attempt.step < world.steps());
         Some(Self { world, edits: run.all_edits().into_iter().skip(past_edit_count).collect() })
@@ -36,8 +37,8 @@ impl Player {
 
     /// Returns the next edit, if it precedes the next event.
     pub(super) fn due_edit(&self) -> Option<&(Moment, Edit)> {
-        // `is_due` returns whether the world's next event precedes the moment.
-        self.edits.front().filter(|(moment, _)| !self.world.is_due(*moment))
+        let has_event_before = |moment: Moment| self.world.is_due(moment);
+        self.edits.front().filter(|(moment, _)| !has_event_before(*moment))
     }
 
     /// Returns the time of the next event or edit.
@@ -73,7 +74,7 @@ impl Player {
                 *edit = enable.clone();
             }
         }
-        // This fails only in a run that has halted, in which nothing follows.
+        // This fails only if the run has halted. A halted run has no further events, so the error does not matter.
         let _ = self.world.apply(&enable, &mut Journal::disabled());
     }
 }

@@ -102,7 +102,8 @@ impl Present<'_> {
 
     /// Returns the protocol's quorum, unless a disabled rule may have changed it.
     pub(super) fn quorum(&self) -> Option<Quorum> {
-        let has_mutant = (0..).zip(self.spec.mutants).any(|(number, _)| self.world.has_mutant(number));
+        let mut numbered_mutants = (0..).zip(self.spec.mutants);
+        let has_mutant = numbered_mutants.any(|(number, _)| self.world.has_mutant(number));
         if has_mutant {
             return None;
         }
@@ -125,10 +126,12 @@ impl Present<'_> {
             absent: with_status(ProcessStatus::Absent),
             paused: with_status(ProcessStatus::Paused),
             cut_off: others.iter().copied().filter(is_cut_off).collect(),
+            // If no single link has been cut, only a partition can have cut these processes off.
             is_partition: network.cuts().next().is_none(),
         }
     }
 
+    /// Returns the [`Self::obstacles`] as a reason, or `None` if there are no obstacles.
     pub(super) fn unreachable(&self, from: ProcessId, among: impl IntoIterator<Item = ProcessId>) -> Option<Reason> {
         Some(self.obstacles(from, among)).filter(|obstacles| !obstacles.is_empty()).map(Reason::Unreachable)
     }
@@ -146,17 +149,21 @@ impl Present<'_> {
         reaches_too_few.then(|| Reason::LacksQuorum(self.obstacles(node, quorum.members.nodes()), quorum.size))
     }
 
-    /// Says which nodes can still form a quorum. Returns `None` if all members can, or if cut links allow several
-    /// groups.
+    /// Says which group of nodes can still form a quorum, or that no group can.
+    ///
+    /// Returns `None` if that group has all members. Also returns `None` if several different groups can form a quorum,
+    /// which is possible when single links are cut.
     pub(super) fn remaining_quorum(&self) -> Option<Reason> {
         let quorum = self.quorum()?;
         let running = quorum.members.nodes().filter(|id| self.status(*id) == ProcessStatus::Up);
         let mut groups =
             running.map(|id| self.reachable_members(id, quorum)).filter(|group| group.len() >= quorum.size.into());
         let Some(first) = groups.next() else { return Some(Reason::NoQuorum(quorum.size)) };
-        let lacks_members = first.len() < quorum.members.count().into();
-        let is_only_group = lacks_members && groups.all(|group| group == first);
-        is_only_group.then_some(Reason::Quorum(first, quorum.size))
+        let has_all_members = first.len() >= quorum.members.count().into();
+        if has_all_members || groups.any(|group| group != first) {
+            return None;
+        }
+        Some(Reason::Quorum(first, quorum.size))
     }
 
     /// Names the faults that are in force, or says that there are none.
@@ -191,11 +198,12 @@ impl Present<'_> {
         })
     }
 
-    /// Says that the partition separates some processes, if it does.
+    /// Returns [`Reason::Partitioned`] if there is a partition and it separates at least two processes.
     pub(super) fn partitioned(&self) -> Option<Reason> {
         let network = self.world.network();
-        let first = *network.groups().first()?.first()?;
-        self.world.process_ids().any(|id| !network.can_reach(first, id)).then_some(Reason::Partitioned)
+        let first_side = network.groups().first()?;
+        let member = *first_side.first()?;
+        self.world.process_ids().any(|id| !network.can_reach(member, id)).then_some(Reason::Partitioned)
     }
 
     /// Says what becomes of the messages to a node that is not running.
@@ -232,8 +240,8 @@ impl Present<'_> {
         None
     }
 
-    /// Returns the nodes at either end of the messages that `node` has recently sent or been sent. These are the
-    /// messages in flight, and the messages that were delivered or lost at the time `since` or later.
+    /// Returns the senders and receivers of the recent messages to or from `node`, without any clients. A message is
+    /// recent if it is in flight, or if it was delivered or lost at the time `since` or later.
     fn peers(&self, node: ProcessId, since: Time) -> BTreeSet<ProcessId> {
         let records = self.events_since(since).map(|event| event.record);
         let ended = records.filter(|record| matches!(record.kind, StepKind::Deliver | StepKind::Lose));
@@ -246,21 +254,22 @@ impl Present<'_> {
 
     /// Says why a request has had no result.
     pub(super) fn why_waiting(&self, request: &Request) -> Option<Reason> {
-        match (self.wait_at_asked_nodes(request), self.remaining_quorum()) {
-            // No other node could complete the request either.
+        match (self.reason_at_asked_nodes(request), self.remaining_quorum()) {
+            // The client cannot reach the node that it asked. But without a quorum, no other node could complete the
+            // request either, so the missing quorum is the better explanation.
             (Some(Reason::Unreachable(_)), no_quorum @ Some(Reason::NoQuorum(_))) => no_quorum,
             (reason, _) => reason,
         }
     }
 
     /// Says what has become of a request at the nodes to which it was sent.
-    fn wait_at_asked_nodes(&self, request: &Request) -> Option<Reason> {
+    fn reason_at_asked_nodes(&self, request: &Request) -> Option<Reason> {
         let Request { client, asked, invoked_at, .. } = *request;
         if self.status(asked) == ProcessStatus::Paused {
             return self.unreachable(client, [asked]);
         }
-        // The loop visits the events after the time of the invocation, the latest first. So `responded` and `crashed`
-        // list the nodes that responded or crashed after the event being visited.
+        // The loop goes backwards in time, and stops just short of `invoked_at`. So `responded` and `crashed` list the
+        // nodes that responded or crashed after the event being visited.
         let mut responded: Vec<ProcessId> =
             self.world.flights().filter(|flight| flight.to == client).map(|flight| flight.from).collect();
         let mut crashed = Vec::new();
@@ -311,6 +320,7 @@ impl Present<'_> {
     /// Iterates over the losses of messages between nodes, the latest first.
     fn losses(&self) -> impl Iterator<Item = StepRecord> {
         let records = self.events_since(RUN_START).map(|event| event.record);
+        // `detail` is the kind of the message. All messages to or from clients have the kind `CLIENT_KIND`.
         records.filter(|record| record.kind == StepKind::Lose && record.detail != Body::CLIENT_KIND)
     }
 

@@ -33,8 +33,8 @@ impl Step {
 }
 
 impl Ending {
-    /// Says why there is no further step. Some endings are followed by `state`, the text of the [present
-    /// state](super::present_state).
+    /// Says why there is no further step. For some endings, the text `state` is appended. `state` describes the
+    /// [present state](super::present_state) of the run.
     pub fn text(self, state: Text) -> Text {
         let key = match self {
             Self::Idle => "step.end.idle",
@@ -44,6 +44,7 @@ impl Ending {
             Self::LastRecord => return Text::key("step.end.recorded"),
             Self::Halted => return Text::key("kernel.limit.says"),
         };
+        // The narrator gives up after `QUIET` microseconds without a step.
         let quiet_seconds = QUIET / (1_000 * MS);
         pair("step.sentences", Text::key(key).with("seconds", plain(quiet_seconds)), state)
     }
@@ -132,6 +133,7 @@ impl Obstacles {
     /// suspecting node and the one node that it suspects.
     fn suspicion_key(&self) -> &'static str {
         let cut_off_key = if self.paused.is_empty() { "step.suspect.cut_off" } else { "step.suspect.paused_cut_off" };
+        // The first case that applies to the suspect decides. If no case applies, the suspicion is wrong.
         let cases = [
             (&self.crashed, "step.suspect.crashed"),
             (&self.absent, "step.suspect.absent"),
@@ -162,6 +164,7 @@ pub(super) fn situation_text(situation: &Situation) -> Text {
 pub(super) fn processes(ids: &[ProcessId]) -> Arg {
     // A single surplus process is named too, because "and 1 more" would be no shorter than its name.
     let shown = if ids.len() > NAMED_MAX + 1 { NAMED_MAX } else { ids.len() };
+    // The template `plain` consists of only its argument.
     let mut names: Vec<Text> =
         ids[..shown].iter().map(|id| Text::key("plain").with("text", Arg::Process(*id))).collect();
     if shown < ids.len() {
@@ -170,7 +173,7 @@ pub(super) fn processes(ids: &[ProcessId]) -> Arg {
     joined("step.and", names)
 }
 
-/// Joins texts with commas, and the last with a conjunction.
+/// Joins texts as in "a, b and c". `conjunction` is the key of the template that attaches the last text.
 fn joined(conjunction: &'static str, mut texts: Vec<Text>) -> Arg {
     let last = texts.pop().unwrap_or_else(|| Text::plain(""));
     nested(match list(texts) {

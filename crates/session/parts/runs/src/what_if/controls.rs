@@ -15,9 +15,10 @@ use consistory_resources::words::args::plain;
 use consistory_scenario::parameters::{ParameterInfo, ParameterType};
 use consistory_scene::Text;
 
-/// The two choices of a switch: off and on. `ParameterKind::SWITCH` is always a `Choice`, so the second arm is unused.
+/// The two choices of a switch: off and on.
 const SWITCH: &[Choice] = match ParameterKind::SWITCH {
     ParameterKind::Choice(choices) => choices,
+    // This arm is never taken, because `ParameterKind::SWITCH` is a `Choice`.
     _ => &[],
 };
 
@@ -33,11 +34,11 @@ pub struct Control {
     pub kind: ControlKind,
     /// The values on offer. A switch has two, in the order off, on.
     pub values: Vec<ControlValue>,
-    /// The index of the value at the run's cursor.
+    /// Which of the `values` the setting has at the run's cursor, as an index.
     pub current: usize,
-    /// Whether an action changes it during the run.
+    /// Whether an edit assigns a value to the setting during the run, as `set loss=5%` does.
     pub(super) is_assigned: bool,
-    /// Whether it switches one of the protocol's safety rules, as opposed to setting a parameter.
+    /// Whether the setting is one of the protocol's safety rules. Otherwise it is a parameter.
     is_rule: bool,
 }
 
@@ -106,11 +107,7 @@ impl Control {
             ParameterType::Choice { choices } => (ControlKind::Choice, choice_values(choices, &offered)),
             _ => (ControlKind::Scale, scale_values(&parameter.kind, offered)),
         };
-        // Find out whether any edit of the run assigns this setting. `effect_on` reports an effect for exactly the
-        // edits that assign a changed setting, so it is called with a dummy change.
-        let dummy_change = Changes::default().with(name, &parameter.value);
-        let is_assigned =
-            run.timeline().edits().any(|(.., edit)| dummy_change.effect_on(run.setup(), edit) != Effect::None);
+        let is_assigned = is_assigned_by_an_edit(run, name, &parameter.value);
         let is_rule = rules(run).any(|rule| rule.name == name);
         let current = values.iter().position(|value| value.text == parameter.value)?;
         Some(Self {
@@ -135,10 +132,20 @@ impl Control {
     }
 }
 
-fn declared_key_settings(run: &LiveRun) -> &'static [KeySetting] {
-    registry::answers(run.protocol()).map_or(&[], |inspector| inspector.key_settings())
+/// Returns whether any edit of the run assigns a value to the setting `name`.
+fn is_assigned_by_an_edit(run: &LiveRun, name: &str, current_value: &str) -> bool {
+    // A change of a setting affects exactly the edits that assign this setting. So pretend to change the setting, and
+    // look for an affected edit.
+    let change = Changes::default().with(name, current_value);
+    run.timeline().edits().any(|(.., edit)| change.effect_on(run.setup(), edit) != Effect::None)
 }
 
+fn declared_key_settings(run: &LiveRun) -> &'static [KeySetting] {
+    let inspector = registry::answers(run.protocol());
+    inspector.map_or(&[], |inspector| inspector.key_settings())
+}
+
+/// Returns whether the protocol says that the setting `name` has no effect in this run.
 fn is_ignored(run: &LiveRun, name: &str) -> bool {
     let setup = run.setup();
     let Some(inspector) = registry::answers(run.protocol()) else { return false };
@@ -218,8 +225,9 @@ pub fn suggested_values(parameter: &ParameterInfo) -> Vec<String> {
             numbers.map(|number| number.clamp(min, max).to_string()).into()
         }
         ParameterType::Ratio { max } => {
-            let is_small = start.trim_end_matches('%').parse().is_ok_and(|start: f64| start <= 20.0);
-            let values = if is_small { [0, 5, 10, 20] } else { [30, 50, 70, 90] };
+            // Offer low percentages if the run started with a low percentage, and high percentages otherwise.
+            let is_low = start.trim_end_matches('%').parse().is_ok_and(|start: f64| start <= 20.0);
+            let values = if is_low { [0, 5, 10, 20] } else { [30, 50, 70, 90] };
             // `max` is in parts per million.
             let percent_max = max / (PPM / 100);
             values.map(|percent: u32| format!("{}%", percent.min(percent_max))).into()

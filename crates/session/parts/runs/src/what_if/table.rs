@@ -1,4 +1,4 @@
-//! Chooses the settings under which a run's actions are compared.
+//! Chooses the rows of the what-if table. Each row replays the actions of the run on the screen with other settings.
 
 use super::{Changes, Control, ControlKind, ControlValue};
 use consistory_scene::Text;
@@ -14,7 +14,7 @@ pub struct Group {
     pub shared: Option<(Text, ControlValue)>,
     /// The setting in which the rows differ.
     pub control: Control,
-    /// A row for each of its values.
+    /// A row for each value of that setting.
     pub rows: Vec<Row>,
 }
 
@@ -22,14 +22,14 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Row {
-    /// The label of its value.
+    /// The label of the value that the group's setting has in this row.
     pub label: Text,
-    /// How it differs from the run on the screen.
+    /// How the row's settings differ from those of the run on the screen.
     pub changes: Changes,
 }
 
 impl Row {
-    /// Returns whether it is the run on the screen.
+    /// Returns whether this row is the run on the screen.
     pub fn is_current(&self) -> bool {
         self.changes == Changes::default()
     }
@@ -43,9 +43,10 @@ impl Row {
 pub fn groups(controls: &[Control]) -> Vec<Group> {
     match controls {
         [outer, inner] if is_combined(outer, inner) => {
-            let group_for_outer_value = |(index, value): (usize, &ControlValue)| Group {
-                shared: Some((outer.label.clone(), value.clone())),
-                ..group(inner, &with_value(Changes::default(), outer, index))
+            // Each value of `outer` gets one group, whose rows are the values of `inner`.
+            let group_for_outer_value = |(index, value): (usize, &ControlValue)| {
+                let outer_change = with_value(Changes::default(), outer, index);
+                Group { shared: Some((outer.label.clone(), value.clone())), ..group(inner, &outer_change) }
             };
             outer.values.iter().enumerate().map(group_for_outer_value).collect()
         }
@@ -59,6 +60,7 @@ fn is_combined(outer: &Control, inner: &Control) -> bool {
         && outer.values.len() * inner.values.len() <= COMBINATIONS_MAX
 }
 
+/// Returns a group with a row for each value of `control`. Every row also has the changes in `shared`.
 fn group(control: &Control, shared: &Changes) -> Group {
     let row = |(index, value): (usize, &ControlValue)| Row {
         label: value.label.clone(),

@@ -1,5 +1,7 @@
 //! Carries edits and directives over to a setup with other processes. A process's id depends on the cluster's size, so
-//! processes are matched by name. A *directive* is an instruction for a single node that is part of the setup.
+//! processes are matched by name.
+//!
+//! A *directive* is an instruction for a single node. Unlike an edit, a directive belongs to the run's setup.
 
 use consistory_kernel::{Edit, ProcessId};
 use consistory_protocol_api::AnySetup;
@@ -7,7 +9,8 @@ use consistory_scenario as scenario;
 
 /// Returns the id that the process `id` of `old` has in `new`, or `None` if `new` has no process of that name.
 pub(super) fn process(old: &AnySetup, new: &AnySetup, id: ProcessId) -> Option<ProcessId> {
-    new.names().parse(new.clients, &old.names().name(id))
+    let name = old.names().name(id);
+    new.names().parse(new.clients, &name)
 }
 
 /// Returns the corresponding edit, or `None` if it names a process that `new` lacks.
@@ -16,11 +19,13 @@ pub(crate) fn edit(old: &AnySetup, new: &AnySetup, edit: &Edit) -> Option<Edit> 
     if has_same_processes {
         return Some(edit.clone());
     }
-    match edit {
-        Edit::Partition(groups) => partition(old, new, groups),
-        // A statement refers to processes by name, so printing it and parsing it again translates their ids.
-        _ => scenario::edits_of_statement(new, &scenario::statement(old, edit)).ok()?.pop(),
+    if let Edit::Partition(groups) = edit {
+        return partition(old, new, groups);
     }
+    // A statement refers to processes by name, so printing it and parsing it again translates their ids.
+    let statement = scenario::statement(old, edit);
+    let mut parsed_edits = scenario::edits_of_statement(new, &statement).ok()?;
+    parsed_edits.pop()
 }
 
 /// Translates a partition, without the processes that `new` lacks. If the partition listed every node, the additional
@@ -37,9 +42,9 @@ fn partition(old: &AnySetup, new: &AnySetup, groups: &[Vec<ProcessId>]) -> Optio
     }
     let listed_nodes = groups.iter().flatten().filter(|id| id.0 < old.nodes).count();
     if listed_nodes == usize::from(old.nodes) {
-        let largest = sides.iter_mut().max_by_key(|side| side.iter().filter(|id| id.0 < new.nodes).count())?;
+        let largest_side = sides.iter_mut().max_by_key(|side| side.iter().filter(|id| id.0 < new.nodes).count())?;
         let is_additional = |id: &ProcessId| process(new, old, *id).is_none();
-        largest.extend((0..new.nodes).map(ProcessId).filter(is_additional));
+        largest_side.extend((0..new.nodes).map(ProcessId).filter(is_additional));
     }
     Some(Edit::Partition(sides))
 }

@@ -134,7 +134,9 @@ fn the_same_request_stays_held_when_an_earlier_action_is_removed() {
     run.act(run.new_action(), EditCommand::Hold(request), Takeover::Conflicting).expect("it is in flight");
     wait(&mut run, 100);
     run.revise(run.action_list().own[0].removal).expect("it replays");
-    let Some((.., Edit::Message(held, _))) = run.timeline().edits().last() else { panic!("the fault is gone") };
+    let Some((.., Edit::Message(held, _))) = run.timeline().edits().last() else {
+        panic!("the last edit should be the hold")
+    };
     // Without c1's write, fewer messages have been sent, so c2's request has a different id.
     assert_ne!(*held, request);
     let c2 = ProcessId(4);
@@ -153,11 +155,11 @@ fn checkpoints_undo_and_redo_each_action() {
     }
     // The first pass undoes the actions, latest first, and takes a new checkpoint before each undo. The second pass
     // restores those new checkpoints, which redoes the actions.
-    for _ in ["undo", "redo"] {
+    for pass in ["undo", "redo"] {
         for (checkpoint, expected) in std::mem::take(&mut history).into_iter().rev() {
             history.push((run.checkpoint(), state(&run)));
             run.restore(checkpoint);
-            assert_eq!(state(&run), expected);
+            assert_eq!(state(&run), expected, "{pass}");
         }
     }
 }
@@ -169,12 +171,13 @@ fn a_new_client_is_on_the_chosen_side_even_if_the_partition_does_not_list_it() {
     wait(&mut run, 50);
     // Beside n1 (id 0), the client reaches only n1. Beside n3 (id 2), it reaches the unlisted nodes n2 and n3.
     for (beside, expected) in [(0, [true, false, false]), (2, [false, true, true])] {
-        let (variant, client) = run.with_new_client(Some(ProcessId(beside))).expect("the past is the same");
+        let (with_client, client) =
+            run.with_new_client(Some(ProcessId(beside))).expect("a new client should not change the past");
         assert_eq!(
-            [0, 1, 2].map(|node| variant.timeline().world().network().can_reach(client, ProcessId(node))),
+            [0, 1, 2].map(|node| with_client.timeline().world().network().can_reach(client, ProcessId(node))),
             expected
         );
-        assert_eq!((variant.now(), counts(&variant)), (run.now(), counts(&run)));
+        assert_eq!((with_client.now(), counts(&with_client)), (run.now(), counts(&run)));
     }
     // A run cannot have more than 64 clients.
     assert!(open_text("protocol raft\nset clients=64").with_new_client(None).is_none());
@@ -188,6 +191,7 @@ fn a_link_keeps_edited_captions_and_the_arrangement() {
     // has already crashed.
     run.revise(Revision::RestoreAll).expect("it replays");
     let lines: Vec<_> = steps_until(&run, 600 * MS).iter().map(Step::line).collect();
+    // Turn the generated steps into the run's captions. The closure renders each step's text.
     run.adopt_steps(&lines, &|language, text| sentence(language, text, &|id| id.to_string()));
     // The caption has characters and words that are special in HTML or in the scenario language.
     let typed = "<b>\"n3\" \\ stops</b> # as rows";
@@ -195,6 +199,7 @@ fn a_link_keeps_edited_captions_and_the_arrangement() {
         run.now(),
         CustomText::typed(Language::Chinese, typed).expect("it is not blank"),
     ));
+    // Delete the caption at time 0.
     run.edit_caption(CaptionEdit::Delete(0));
     run.keep_arrangement(Arrangement::Ring);
 

@@ -1,4 +1,5 @@
-//! The expectations `event` and `message`, which count since the previous step, and `outcome` with a kind of error.
+//! Tests the expectations `event` and `message`, which count what has happened since the last `say` statement.
+//! Also tests `outcome` expectations that name a kind of error.
 
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Overrides, SessionError, Source, open_run, open_scenario, scenario};
@@ -87,12 +88,14 @@ fn a_step_in_which_nothing_happens_counts_nothing() {
 fn outside_of_a_script_the_whole_run_counts() {
     let run = open_run(Source::Text(&format!("{TWO_STEPS}cursor 180ms")), &Overrides::default()).unwrap().session;
     assert_eq!(scenario::expect(run.timeline(), "event raft.committed count 2"), Ok(None));
-    let error = scenario::expect(run.timeline(), "message RequestVote count 3").unwrap().unwrap();
+    let unmet = scenario::expect(run.timeline(), "message RequestVote count 3").expect("the expectation is valid");
+    let error = unmet.expect("the expectation should not be met");
     assert_eq!(english(&error), "“message RequestVote count 3” is not met: the count is 2.");
 }
 
 #[test]
 fn a_mistyped_expectation_is_an_error_even_if_negated() {
+    // Each case has an invalid expectation, and a text that the error message must contain.
     for (expectation, error_part) in [
         ("event raft.committedd", "raft.committed"),
         ("event paxos.accepted", "the key of an event"),
@@ -148,6 +151,7 @@ fn an_expectation_takes_numbers_from_its_run() {
             ("message RequestVote count $majority..", true),
             ("message RequestVote count $servers", false),
             ("not message RequestVote count $others", false),
+            // `$count:KEY` is the number of events with that key. `$KEY:term` is the term in an event with that key.
             ("message RequestVote to n2 count $count:raft.election", true),
             ("event raft.leader term=$raft.election:term", true),
         ] {
@@ -157,6 +161,7 @@ fn an_expectation_takes_numbers_from_its_run() {
                 "{expectation}"
             );
         }
+        // There is no variable `$quorum`.
         assert!(unmet(&format!("{election}expect message RequestVote count $quorum")).is_err());
     }
 }

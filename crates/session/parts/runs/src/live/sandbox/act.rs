@@ -39,7 +39,7 @@ impl Purpose {
             }
             // The ids of clients follow those of the nodes.
             Edit::Join(client) | Edit::Leave(client) if client.0 >= nodes => Self::Client(*client),
-            // An order carries either one of the protocol's own statements or a Byzantine fault.
+            // `Edit::Order` is used both for the protocol's own statements and for Byzantine faults.
             Edit::Order(_) if edit.byzantine_fault().is_none() => Self::Statement,
             Edit::Tune(..) | Edit::Rule(..) | Edit::Latency(_) => Self::Setting,
             _ => Self::Fault,
@@ -64,6 +64,7 @@ impl LiveRun {
     /// As for [`Command::Edit`](crate::Command::Edit).
     #[doc(hidden)]
     pub fn act(&mut self, id: ActionId, command: EditCommand, takeover: Takeover) -> Result<(), SessionError> {
+        // A `Set` command always counts as a setting, even for message loss, whose edit would count as a fault.
         let is_setting = matches!(command, EditCommand::Set { .. });
         let nodes = self.setup.nodes;
         for edit in self.edits_of(command)? {

@@ -49,8 +49,8 @@ impl LiveRun {
             return list;
         }
         let past_count = self.past_item_count(&plan);
-        // The timeline has one attempt for each executed item, in the order of the plan. Dropped items have none, and
-        // the attempts run out where the plan has not been simulated yet.
+        // An *attempt* is the timeline's record that an edit was applied or skipped. The attempts are in the same order
+        // as the plan's items. An item has no attempt if it was dropped, or if the simulation has not reached it yet.
         let mut attempts = self.timeline.attempts().into_iter();
         for (index, item) in plan.items.iter().enumerate() {
             if item.is_dropped() {
@@ -66,8 +66,8 @@ impl LiveRun {
                 let is_already_listed = list.own.last().is_some_and(|last| last.removal == removal);
                 if !is_already_listed {
                     let mut parts = plan.items[index..].iter().take_while(|part| part.author == item.author);
-                    let main = parts.find(|part| matches!(part.edit, Edit::Invoke { .. })).unwrap_or(item);
-                    list.own.push(self.listed(main, is_skipped, removal));
+                    let naming_part = parts.find(|part| matches!(part.edit, Edit::Invoke { .. })).unwrap_or(item);
+                    list.own.push(self.listed(naming_part, is_skipped, removal));
                 }
             } else if index >= past_count {
                 list.upcoming.push(self.listed(item, is_skipped, Revision::Drop(index)));
@@ -82,19 +82,19 @@ impl LiveRun {
     }
 
     fn label(&self, edit: &Edit) -> Text {
-        let about = |key, id: &ProcessId| Text::key(key).with("node", Arg::Process(*id));
+        let process_text = |key, id: &ProcessId| Text::key(key).with("node", Arg::Process(*id));
         match edit {
-            Edit::Crash(id, DiskOutcome::Kept) => about("listed.crash", id),
-            Edit::Restart(id) => about("listed.restart", id),
-            Edit::Pause(id) => about("listed.pause", id),
-            Edit::Resume(id) => about("listed.resume", id),
-            Edit::Rearm(id, IMMEDIATELY) => about("listed.timeout", id),
+            Edit::Crash(id, DiskOutcome::Kept) => process_text("listed.crash", id),
+            Edit::Restart(id) => process_text("listed.restart", id),
+            Edit::Pause(id) => process_text("listed.pause", id),
+            Edit::Resume(id) => process_text("listed.resume", id),
+            Edit::Rearm(id, IMMEDIATELY) => process_text("listed.timeout", id),
             Edit::Rearm(..) => Text::key("listed.timers"),
             Edit::Partition(_) => Text::key("listed.partition"),
             Edit::Heal => Text::key("listed.heal"),
-            Edit::Cut(from, to) => about("listed.cut", from).with("to", Arg::Process(*to)),
+            Edit::Cut(from, to) => process_text("listed.cut", from).with("to", Arg::Process(*to)),
             Edit::Invoke { client, op, .. } => {
-                about("listed.request", client).with("operation", nested(self.setup.spec.caption(op)))
+                process_text("listed.request", client).with("operation", nested(self.setup.spec.caption(op)))
             }
             _ => edit_text(self.setup.spec, edit, self.setup.names()),
         }

@@ -18,10 +18,10 @@ impl LiveRun {
         let used: BTreeSet<String> = self.all_edits().into_iter().filter_map(operation_text).collect();
         let sets_value = example.starts_with("write ") || example.starts_with("propose ");
         if sets_value
-            && let Some((start, value)) = example.rsplit_once(' ')
-            && let Ok(first) = value.parse::<u32>()
+            && let Some((prefix, value)) = example.rsplit_once(' ')
+            && let Ok(example_value) = value.parse::<u32>()
         {
-            let mut candidates = (first..u32::MAX).map(|value| format!("{start} {value}"));
+            let mut candidates = (example_value..u32::MAX).map(|value| format!("{prefix} {value}"));
             if let Some(unused) = candidates.find(|operation| !used.contains(operation)) {
                 return unused;
             }
@@ -44,9 +44,14 @@ impl LiveRun {
             |emphasis| scene.cards.iter().find(|card| card.emphasis == emphasis && card.status == Status::Up);
         let leader = running_card(Emphasis::Strong).or_else(|| running_card(Emphasis::Tentative))?;
         let mut members: Vec<&Card> = scene.cards.iter().filter(|card| card.status != Status::Absent).collect();
-        // The leader comes first, then the stopped nodes, then the running ones. Within each group, the ids above the
-        // leader's come before those below it. (`false` sorts before `true`.)
-        members.sort_by_key(|card| (card.id != leader.id, card.status == Status::Up, card.id < leader.id));
+        // Sort the nodes in the order in which they join the minority: the leader, stopped nodes, running nodes.
+        // Within each group, the ids above the leader's id come first. In the key, `false` sorts before `true`.
+        members.sort_by_key(|card| {
+            let is_follower = card.id != leader.id;
+            let is_running = card.status == Status::Up;
+            let has_lower_id = card.id < leader.id;
+            (is_follower, is_running, has_lower_id)
+        });
         let mut ids: Vec<ProcessId> = members.iter().map(|card| card.id).collect();
         let minority_size = (members.len() - 1) / 2;
         let mut majority = ids.split_off(minority_size);

@@ -106,7 +106,7 @@ impl Engine {
                 let error = limit("sql.too_many_tables", Tables::MAX);
                 SessionError::new(error.text.with("sql", Arg::Plain(quote(name))))
             }
-            Refusal::Part(part) => about("sql.invalid", part),
+            Refusal::Part(invalid_part) => about("sql.invalid", invalid_part),
         }
     }
 }
@@ -163,10 +163,11 @@ pub(crate) fn require_only(whole: impl Display, translated: &str) -> Result<()> 
     if words == known {
         return Ok(());
     }
-    let is_same = |(one, other): &(&&str, &&str)| one == other;
-    let common_prefix = words.iter().zip(&known).take_while(is_same).count();
+    // Strip the words that both texts have at their start and at their end. The rest is the unsupported part.
+    let common_prefix = words.iter().zip(&known).take_while(|(one, other)| one == other).count();
     let from_end = words[common_prefix..].iter().rev().zip(known[common_prefix..].iter().rev());
-    let common_suffix = from_end.take_while(is_same).count();
+    let common_suffix = from_end.take_while(|(one, other)| one == other).count();
     let untranslated = words[common_prefix..words.len() - common_suffix].join(" ");
+    // If no words are left to quote, the error quotes the whole statement.
     Err(unsupported(if untranslated.is_empty() { &whole } else { &untranslated }))
 }

@@ -7,15 +7,16 @@ use crate::errors::{Result, about};
 use crate::names::Mark;
 use crate::source::Source;
 
-/// Assigns to session 1 an unmarked transaction that begins before the first mark.
+/// Handles a text whose first transaction has no mark, such as `BEGIN; UPDATE …; T2: BEGIN`. If that transaction seems
+/// to belong to session 1 and not to the setup, its statements are marked as session 1.
 pub(crate) fn mark_first_transaction(sources: &mut [Source]) {
     let Some(first_marked) = sources.iter().position(|source| source.mark.is_some()) else { return };
     let verbs: Vec<String> = sources[..first_marked].iter().map(Source::verb).collect();
     let has_session_one = sources.iter().any(|source| source.mark == Some(Mark::Session(1)));
 
-    // Look for a `BEGIN` after the last `CREATE`. If session 1 has marks elsewhere, an unmarked transaction that ends
-    // before the first mark is part of the setup, so the search starts after that transaction.
+    // Look for the transaction's `BEGIN` between the last `CREATE` and the first mark.
     let mut search_start = verbs.iter().rposition(|verb| verb == "create").map_or(0, |last| last + 1);
+    // If the text does use a mark for session 1, complete transactions without marks belong to the setup. Skip them.
     if has_session_one && let Some(last_end) = sources[..first_marked].iter().rposition(Source::ends_transaction) {
         search_start = search_start.max(last_end + 1);
     }
@@ -47,21 +48,23 @@ pub(crate) fn mark_first_transaction(sources: &mut [Source]) {
 /// Refuses a `BEGIN` in a session whose open transaction has already read or written rows. Such a `BEGIN` shows that
 /// the sessions have been guessed wrongly from the comments.
 pub(crate) fn check_guesses(sources: &[Source]) -> Result<()> {
+    // The sessions that have an open transaction.
     let mut open: Vec<Option<Mark>> = Vec::new();
-    let mut has_used_rows: Vec<Option<Mark>> = Vec::new();
+    // The sessions whose open transaction has read or written rows.
+    let mut active: Vec<Option<Mark>> = Vec::new();
     for source in sources {
-        if source.is_begin() && has_used_rows.contains(&source.mark) {
+        if source.is_begin() && active.contains(&source.mark) {
             return Err(source.locate(about("sql.unclear_session", source.text())));
         }
         if source.is_begin() {
             open.push(source.mark);
         }
         if source.is_on_rows() && open.contains(&source.mark) {
-            has_used_rows.push(source.mark);
+            active.push(source.mark);
         }
         if source.ends_transaction() {
             open.retain(|mark| *mark != source.mark);
-            has_used_rows.retain(|mark| *mark != source.mark);
+            active.retain(|mark| *mark != source.mark);
         }
     }
     Ok(())
@@ -82,6 +85,7 @@ pub(crate) fn count_from_one(sources: &mut [Source]) {
 /// session 1. This function inserts a copy for session 2 after it.
 pub(crate) fn with_copies(sources: &[Source]) -> Vec<Source> {
     let mut all = Vec::new();
+    // Any statement that is not for both sessions forms a block of its own, and is not copied.
     for block in sources.chunk_by(|one, other| one.is_for_both && other.is_for_both) {
         all.extend_from_slice(block);
         let copies = block.iter().filter(|source| source.is_for_both);

@@ -30,7 +30,8 @@ const LEVEL_NAMES: [&str; 4] = [
 pub struct Finding {
     /// The number of such orders.
     pub count: usize,
-    /// The order in which the trouble happens after the fewest statements. Fewer changes of session break a tie.
+    /// The order that reaches the trouble after the fewest statements. If several orders are equally short, this is
+    /// the order that switches sessions least often.
     shortest: Option<Witness>,
 }
 
@@ -121,10 +122,10 @@ impl Orders {
                 }
                 _ => statements.push(statement.clone()),
             }
-            // This call only serves to track which transactions are open.
+            // Let `blocks` track which transactions are open. The call's result is not needed here.
             blocks.record_and_needs_commit(statement.client, &statement.typed);
         }
-        // Drop the plain reads at the end, provided that the script leaves no transaction open.
+        // If the script leaves no transaction open, the plain reads at its end only display the result. Drop them.
         let is_final_query = |last: &mut Statement| last.is_plain_read() && blocks.open().next().is_none();
         while statements.pop_if(is_final_query).is_some() {}
         let count_without_commits = statements.len();
@@ -186,7 +187,8 @@ impl Orders {
         Ok(false)
     }
 
-    /// Returns the shortest order with a trouble at the level with this index, and the settings with which it runs.
+    /// Returns the order that reaches `trouble` soonest, as a script and the settings to run it with. `level` is an
+    /// index into [`Self::results`].
     pub fn shortest(&self, level: usize, trouble: Trouble) -> Option<(Script, Overrides)> {
         let witness = self.results.get(level)?.findings[trouble as usize].shortest.as_ref()?;
         let mut sessions: Vec<_> = self.sessions.iter().map(|statements| statements.iter()).collect();
@@ -226,7 +228,7 @@ impl Orders {
             self.add_to_results(&prefix);
             return;
         }
-        // Each extension needs its own world. `repeat_n` saves the clone for the last one.
+        // Each extension needs its own world. `repeat_n` yields clones, and finally the original world.
         let worlds = core::iter::repeat_n(prefix.world, next.len());
         for ((session, sent), mut world) in next.into_iter().zip(worlds) {
             let journal = &mut Journal::disabled();
@@ -234,7 +236,7 @@ impl Orders {
             let edit = Edit::Invoke { client: self.sessions[session][sent].client, op, target: None };
             world.apply(&edit, journal).expect("the client exists");
             let order = [&prefix.order[..], &[session]].concat();
-            // After the last statement, all queued statements need time to run.
+            // After the last statement, the run continues for long enough that all queued statements can run.
             let is_last = order.len() == self.sessions.iter().map(Vec::len).sum::<usize>();
             let queue_time = if is_last { rest_after(order.len()) } else { 0 };
             world.run_to(Moment::after(world.time() + INTERVAL + queue_time), journal);
@@ -264,12 +266,13 @@ impl Orders {
 
 /// Returns the number of ways to interleave sequences of these lengths, unless it exceeds [`ORDERS_MAX`].
 fn interleavings(lengths: impl Iterator<Item = usize>) -> Option<usize> {
-    // The multinomial coefficient, built up one element at a time so that every division is exact.
-    let mut placed = 0;
+    // The result is the multinomial coefficient. For the lengths 2 and 3, that is 5! / (2! * 3!). The loop takes one
+    // factor of the numerator and one of the denominator at a time: 1/1 * 2/2 * 3/1 * 4/2 * 5/3. Every partial product
+    // is itself a multinomial coefficient, so no division leaves a remainder.
+    let divisors = lengths.flat_map(|length| 1..=length);
     let mut total = 1;
-    for placed_of_sequence in lengths.flat_map(|length| 1..=length) {
-        placed += 1;
-        total = total * placed / placed_of_sequence;
+    for (factor, divisor) in (1..).zip(divisors) {
+        total = total * factor / divisor;
         if total > ORDERS_MAX {
             return None;
         }

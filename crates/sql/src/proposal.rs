@@ -27,7 +27,7 @@ struct Column {
 #[derive(Default)]
 struct Table {
     columns: Vec<Column>,
-    /// Whether an `INSERT` names its columns, and leaves out `id`.
+    /// Whether the database must generate the ids, because an `INSERT` has a list of columns without `id`.
     generates_ids: bool,
 }
 
@@ -170,19 +170,19 @@ impl Table {
             _ => format!("{} {}{}", column.name, column.type_name(), if column.is_unique { " UNIQUE" } else { "" }),
         };
         let definitions: Vec<String> = self.columns.iter().enumerate().map(definition).collect();
-        // If the key is generated, the `INSERT` leaves out that one column.
-        let skipped = usize::from(self.generates_ids);
+        // If the key is generated, the `INSERT` leaves out the key column and starts at column 1.
+        let first_column = usize::from(self.generates_ids);
         let keys = self.columns[0].required_values();
-        // No rows are proposed if the script inserts its own, and looks for no others.
+        // No rows are proposed if the script inserts rows itself, and looks for no key that it has not inserted.
         let inserts_own_rows = keys.is_empty() && !self.columns[0].inserted.is_empty();
-        let count = if inserts_own_rows { 0 } else { keys.len().max(ROWS_MIN) };
+        let row_count = if inserts_own_rows { 0 } else { keys.len().max(ROWS_MIN) };
         let row_text = |row: usize| {
-            let columns = self.columns.iter().enumerate().skip(skipped);
+            let columns = self.columns.iter().enumerate().skip(first_column);
             let values: Vec<String> = columns.map(|(position, column)| column.value(row, position == 0)).collect();
             format!("({})", values.join(", "))
         };
-        let rows: Vec<String> = (0..count).map(row_text).collect();
-        let names: Vec<&str> = self.columns.iter().skip(skipped).map(|column| &*column.name).collect();
+        let rows: Vec<String> = (0..row_count).map(row_text).collect();
+        let names: Vec<&str> = self.columns.iter().skip(first_column).map(|column| &*column.name).collect();
         let insertion = format!("INSERT INTO {name} ({}) VALUES {};\n", names.join(", "), rows.join(", "));
         format!("CREATE TABLE {name} ({});\n{}", definitions.join(", "), if rows.is_empty() { "" } else { &insertion })
     }
@@ -250,6 +250,7 @@ impl Column {
     }
 }
 
+/// Returns the value of a literal other than `NULL`.
 fn literal(expression: &Expression) -> Option<Value> {
     match expression {
         Expression::Literal(Value::Null) => None,

@@ -11,8 +11,11 @@ use consistory_protocols::transactions::isolation::language::Interruption;
 
 /// Bare numbers in comments are taken for steps only if there are at least this many.
 const STEPS_MIN: usize = 3;
-/// For every six steps, one duplicate step number is tolerated. More duplicates mean that each session numbers its
-/// steps separately.
+/// Bare numbers are taken for steps only if each is at most this much greater than the previous number. The first
+/// number is compared with 0. This allows single gaps, as in 2, 3, 5.
+const STEP_INCREMENT_MAX: u32 = 2;
+/// One duplicate step number is tolerated for this many steps. More duplicates mean that each session numbers its steps
+/// separately.
 const STEPS_PER_DUPLICATE: usize = 6;
 
 /// The number of a step.
@@ -52,6 +55,7 @@ pub(crate) fn arrange(sources: &mut Vec<Source>) {
         let mut keyed: Vec<(u64, Source)> = keys.into_iter().zip(sources.drain(start..end)).collect();
         let is_moved = !keyed.is_sorted_by_key(|(key, _)| *key);
         keyed.sort_by_key(|(key, _)| *key);
+        // The flag causes a note to the user. One note is enough, so only the first statement gets the flag.
         let (_, first) = &mut keyed[0];
         first.is_reordered = is_moved;
         sources.splice(start..start, keyed.into_iter().map(|(_, source)| source));
@@ -62,8 +66,9 @@ pub(crate) fn arrange(sources: &mut Vec<Source>) {
 /// Returns the statements of each session, if there are several sessions and each has all its statements in one block.
 fn blocks(sources: &[Source]) -> Option<Vec<&[Source]>> {
     let blocks: Vec<&[Source]> = sources.chunk_by(|one, other| one.mark == other.mark).collect();
-    let is_new = |index: usize| blocks[..index].iter().all(|earlier| earlier[0].mark != blocks[index][0].mark);
-    (blocks.len() > 1 && (0..blocks.len()).all(is_new)).then_some(blocks)
+    let is_first_of_its_session =
+        |index: usize| blocks[..index].iter().all(|earlier| earlier[0].mark != blocks[index][0].mark);
+    (blocks.len() > 1 && (0..blocks.len()).all(is_first_of_its_session)).then_some(blocks)
 }
 
 /// Returns each statement's step as its sort key, if the sessions share one list of steps. A statement without a number
@@ -72,9 +77,10 @@ fn by_steps(sources: &[Source]) -> Option<Vec<u64>> {
     let steps: Vec<Step> = sources.iter().filter_map(|source| source.step).collect();
     let mut numbers: Vec<u32> = steps.iter().map(|step| step.number).collect();
     numbers.sort_unstable();
-    // Bare numbers look like steps if they count up from the start. Single numbers may be missing, as in 2, 3, 5.
-    let are_consecutive =
-        numbers.len() >= STEPS_MIN && numbers[0] <= 2 && numbers.windows(2).all(|pair| pair[1] - pair[0] <= 2);
+    // Bare numbers look like steps if they start low and count up.
+    let are_consecutive = numbers.len() >= STEPS_MIN
+        && numbers[0] <= STEP_INCREMENT_MAX
+        && numbers.windows(2).all(|pair| pair[1] - pair[0] <= STEP_INCREMENT_MAX);
     // A number beside a statement that returns no rows cannot be a result.
     let has_number_on_non_query = sources.iter().any(|source| source.step.is_some() && source.verb() != "select");
     let are_steps = steps.iter().all(|step| step.is_certain)
@@ -89,6 +95,7 @@ fn by_steps(sources: &[Source]) -> Option<Vec<u64>> {
         let mut number = block.iter().find_map(|source| source.step)?.number;
         for source in block {
             let next = source.step.map_or(number, |step| step.number);
+            // Within a session, the step numbers must not decrease.
             if next < number {
                 return None;
             }
@@ -143,26 +150,28 @@ fn by_waits(sources: &[Source]) -> Option<Vec<u64>> {
     Some(keys)
 }
 
-/// Finds the statements that give up waiting for a lock, and sets their `until`.
+/// Finds the statements that give up waiting for a lock. The reason, a timeout or a cancellation, is stored in `until`.
 ///
-/// A statement may have given up if it has no output, and the next statement belongs to the same session. It counts as
-/// timed out if a timeout has been set. Without a timeout, it counts as cancelled if the text says that it waits and
-/// the session goes on to try another statement.
+/// A statement may have given up if the text shows no output for it, and its session sends the very next statement:
+///
+/// - The statement has timed out if the script has set a timeout.
+/// - Otherwise the statement was cancelled, if the text says that it waits and the next statement is a further attempt.
 fn mark_interruptions(sources: &mut [Source]) {
     // The sessions that have set a timeout. `None` stands for the setup, whose settings apply to all sessions.
     let mut with_timeout: Vec<Option<Mark>> = Vec::new();
     for index in 1..sources.len() {
         let (earlier, later) = sources.split_at_mut(index);
         let source = &mut earlier[index - 1];
+        let next = &later[0];
         if is_timeout(source) {
             with_timeout.push(source.mark);
         }
-        if source.mark != later[0].mark || source.is_answered || !source.is_on_rows() {
+        if source.mark != next.mark || source.is_answered || !source.is_on_rows() {
             continue;
         }
         let is_last_session = later.iter().all(|other| other.mark == source.mark);
         // The next statement is a further attempt if it waits too, or if no other session is left to release the lock.
-        let is_followed_by_attempt = later[0].is_on_rows() && (is_last_session || later[0].is_said_to_wait);
+        let is_followed_by_attempt = next.is_on_rows() && (is_last_session || next.is_said_to_wait);
         if with_timeout.contains(&source.mark) || with_timeout.contains(&None) {
             source.until.get_or_insert(Interruption::Timeout);
         } else if source.is_said_to_wait && is_followed_by_attempt {

@@ -1,7 +1,7 @@
 //! Gives the names `T1`, `T2`, … to sessions that have labels of their own, such as `[alice]`, `2.mysql>` or `A_TX`.
 //!
 //! A label may be the prefix of a line, a heading above statements, or the title of a column. Each function rewrites
-//! the lines in place, into a layout that the rest of the reader knows.
+//! the lines in place, into a layout that the later stages understand.
 
 use super::aligned::is_title_line;
 use super::markdown::cell_lines;
@@ -38,6 +38,7 @@ impl Prefix {
     /// Returns the prefix of a line, if a statement follows it and it is not already a known name of a session.
     fn of(line: &str) -> Option<Self> {
         let line = line.trim_start();
+        // Whether a text begins with a statement, possibly after a session's name such as `T1:`.
         let has_code = |text: &str| {
             let text = folded(text);
             let code = after_mark(text.trim()).unwrap_or(text.trim());
@@ -51,7 +52,7 @@ impl Prefix {
         if line.starts_with(['-', '#', '/', '|', '*', '=']) || may_begin(line) || has_code(line) {
             return None;
         }
-        // The prefix ends at the first of these signs that a statement follows.
+        // A prefix ends with one of these signs. Take the first sign that has a statement after it.
         let mut ends = head(line).match_indices(['>', ':', '：', '$', '#', ']']).map(|(at, sign)| at + sign.len());
         let text = &line[..ends.find(|end| has_code(&line[*end..]))?];
         let is_short = text.split_whitespace().count() <= WORDS_MAX;
@@ -60,7 +61,8 @@ impl Prefix {
         (is_short && !has_markup_or_quote && !has_mark).then(|| Self { text: text.to_owned(), is_prompt: false })
     }
 
-    /// Returns the session number that the prefix contains: as a name, as its only digit, or as a letter from A to D.
+    /// Returns the session number in the prefix. The number may come from a session's name (`Session 2`), from the
+    /// prefix's only digit (`2.mysql>`), or from a letter between A and D (`B_TX`). All three examples give 2.
     fn number(&self) -> Option<u8> {
         if let [(_, name)] = names_in(&self.text)[..]
             && let Mark::Session(number) = name.mark
@@ -68,7 +70,8 @@ impl Prefix {
             return Some(number);
         }
         let words = || self.text.split(|next: char| !next.is_alphanumeric());
-        // A digit that stands alone, as in `1:` or `[1] A:`, numbers a step and not a session.
+        // In prefixes such as `1:` or `[1] A:`, the digit is the number of a step and not of a session. We recognise
+        // these prefixes by a word of one character and by a final colon or bracket.
         let has_lone_character = words().any(|word| word.len() == 1);
         let is_step = has_lone_character && self.text.ends_with([':', '：', ']']);
         if !is_step && let Some(digit) = only_digit(&self.text) {
@@ -88,7 +91,7 @@ impl Prefix {
             Some(session) if self.is_prompt && rest.starts_with(|next: char| !next.is_alphanumeric()) => {
                 format!("T{session}{rest}")
             }
-            // The prompt has no session, or it only begins like this prefix, as `shop2=#` does.
+            // Leave the line alone if the prompt has no session, or if the line has a longer prompt such as `shop2=#`.
             _ if self.is_prompt => return,
             // `[alice] BEGIN` becomes `T1> BEGIN`.
             Some(session) if begins_statement => format!("T{session}> {rest}"),
@@ -114,10 +117,11 @@ pub(super) fn name_prefixes(lines: &mut [Numbered]) {
     // the prefixes in order of appearance, and ignores any prefix that occurs only once.
     let by_number: Vec<Option<u8>> = prefixes.iter().map(Prefix::number).collect();
     let is_repeated = |position: usize| uses.iter().filter(|used| **used == position).count() > 1;
+    let positions_with_sessions = (0..prefixes.len()).zip(1..);
     let by_appearance: Vec<Option<u8>> =
-        (0..prefixes.len()).zip(1..).map(|(position, session)| is_repeated(position).then_some(session)).collect();
+        positions_with_sessions.map(|(position, session)| is_repeated(position).then_some(session)).collect();
     // A *turn* is a stretch of consecutive statements of one session. Two turns show that the prefixes denote sessions.
-    // Prompts need three, because a prompt also changes with the current database, but then rarely changes back.
+    // Prompts need three turns. A prompt also changes when the user switches databases, but users rarely switch back.
     let turns_min = if prefixes.iter().any(|prefix| prefix.is_prompt) { 3 } else { 2 };
     let tells_apart = |sessions: &Vec<Option<u8>>| {
         let mut turns: Vec<u8> = uses.iter().filter_map(|position| sessions[*position]).collect();
@@ -125,13 +129,14 @@ pub(super) fn name_prefixes(lines: &mut [Numbered]) {
         turns.len() >= turns_min
     };
     let mut sessions = [by_number, by_appearance].into_iter().find(tells_apart);
-    // If the text has headings such as `Session 1`, those decide, and not the prefixes.
+    // Headings such as `Session 1` take precedence over the prefixes.
     if sessions.is_some() && has_titles(lines) {
         sessions = None;
     }
     for (position, prefix) in prefixes.iter().enumerate() {
         let session = sessions.as_ref().and_then(|sessions| sessions[position]);
         let is_only_prompt = prefixes.len() == 1 && prefix.text.ends_with(['>', '$', '#']);
+        // A meaningless prefix is removed even though it names no session.
         // `Table:` is a label that `mysql` prints in the result of `SHOW CREATE TABLE`.
         let is_meaningless = is_only_prompt || prefix.text == ">" || prefix.text == "Table:";
         if session.is_some() || is_meaningless {
@@ -142,23 +147,29 @@ pub(super) fn name_prefixes(lines: &mut [Numbered]) {
     }
 }
 
-/// Returns whether some line is only the name of a session.
+/// Returns whether some line is only a session's name with a noun. `Session A` counts, but `A:` does not.
 fn has_titles(lines: &[Numbered]) -> bool {
     lines
         .iter()
         .any(|line| matches!(Label::read(&folded(&line.text)), Some(Label::Bare(name)) if !name.style.noun.is_empty()))
 }
 
-/// Returns the label of the line at `index`, if that is a heading such as `-- Alice:` or `-- 1 ses` above a statement.
+/// If the line at `index` is a heading above a statement, returns the heading's label. The label is either a name
+/// (`Alice` in `-- Alice:`) or a word with a digit (`conn 1` in `-- conn 1`).
 fn heading_label(lines: &[Numbered], index: usize) -> Option<String> {
     let line = lines[index].text.trim();
     let label = line.trim_start_matches(['-', '#', ' ', '!']).split(':').next()?.trim();
     let is_name = line.ends_with(':') && is_capitalised(label) && label.chars().all(char::is_alphabetic);
     let is_numbered =
         line.starts_with(['-', '#']) && only_digit(label).is_some() && label.contains(char::is_alphabetic);
-    let has_other_noun = label.split(|next: char| !next.is_alphabetic()).any(|word| is_among(word, NON_SESSION_NOUNS));
-    let is_label = (is_name || is_numbered) && !has_other_noun && label.split(' ').count() <= 2;
-    (is_label && may_begin(lines.get(index + 1)?.text.trim())).then(|| label.to_owned())
+    let has_non_session_noun =
+        label.split(|next: char| !next.is_alphabetic()).any(|word| is_among(word, NON_SESSION_NOUNS));
+    let has_at_most_two_words = label.split(' ').count() <= 2;
+    if !(is_name || is_numbered) || has_non_session_noun || !has_at_most_two_words {
+        return None;
+    }
+    let next_line = lines.get(index + 1)?.text.trim();
+    may_begin(next_line).then(|| label.to_owned())
 }
 
 /// Rewrites headings such as `-- Alice:` to `-- Session 1`, if they evidently denote sessions. That is the case if a
@@ -178,7 +189,8 @@ pub(super) fn name_headings(lines: &mut [Numbered]) {
     let [(first_line, _), .., (last_line, _)] = &headings[..] else { return };
     let [first_label, second_label, ..] = &labels[..] else { return };
     let differ_only_in_number = first_label.replace(char::is_numeric, "") == second_label.replace(char::is_numeric, "");
-    // The transactions overlap if each heading is followed by a `BEGIN`, and nothing ends before the last heading.
+    // The transactions overlap if a `BEGIN` follows each heading, and there is no `COMMIT` or `ROLLBACK` between the
+    // first heading and the last heading.
     let is_concurrent = differ_only_in_number
         && headings.iter().all(|(index, _)| is_begin(&lines[index + 1].text))
         && !lines[*first_line..*last_line].iter().any(|line| is_end(&line.text));
@@ -204,10 +216,12 @@ fn only_digit(label: &str) -> Option<u8> {
     (digits.next().is_none() && (1..=SESSIONS_MAX).contains(&digit)).then_some(digit)
 }
 
-/// Gives titles to two sessions that only their indentation tells apart.
+/// Handles two sessions that are written side by side without titles, with the second session indented far to the
+/// right. Inserts a line with the titles `Session 1` and `Session 2` above the two columns.
 pub(super) fn name_indented(lines: &mut Vec<Numbered>) {
     // Returns the offset of a `BEGIN`, `COMMIT` or `ROLLBACK` that stands far to the right, and so in a second column.
     let right_start = |line: &Numbered| {
+        // Take the text after the line's last gap of two or more spaces.
         let code = line.text.trim_end().rsplit("  ").next()?.trim_start();
         let start = line.text.trim_end().len() - code.len();
         (start >= INDENT_MIN && line.text.is_ascii() && (is_begin(code) || is_end(code))).then_some(start)
@@ -224,7 +238,7 @@ pub(super) fn name_indented(lines: &mut Vec<Numbered>) {
         return;
     }
     let is_title = |line: &Numbered| matches!(Label::read(&line.text), Some(Label::Bare(_)));
-    // With more than two titles, the text already names its sessions by titles.
+    // Up to two titles can be stray column titles. More titles would be headings that already name the sessions.
     if lines.iter().filter(|line| is_title(line)).count() <= 2 {
         // Replace any stray titles of the two sessions with one line that has each title above its column.
         for line in lines.iter_mut().filter(|line| is_title(line)) {
@@ -247,7 +261,8 @@ pub(super) fn uncomment_other_session(line: &mut String) {
     }
 }
 
-/// Names the sessions in each table with bars: in the titles of its columns, or else in each of its rows.
+/// Names the sessions in each table whose lines start with `|`. If the table has a column for each session, the names
+/// go into the columns' titles. Otherwise they go into the rows.
 pub(super) fn name_columns(lines: &mut [Numbered]) {
     let mut start = 0;
     while start < lines.len() {
@@ -257,6 +272,7 @@ pub(super) fn name_columns(lines: &mut [Numbered]) {
         } else {
             mark_rows(&mut lines[start..start + length]);
         }
+        // `length` is 0 if no table starts here. In that case, go on to the next line.
         start += length.max(1);
     }
 }

@@ -6,7 +6,7 @@ use super::{html, labels};
 use crate::names::{Label, read_name};
 use crate::typed::{folded, head};
 
-/// A noun for a session of up to this length, such as `conn`, is an abbreviation.
+/// The noun in a session's name counts as an abbreviation if it has at most this many bytes, like `conn` in `conn 2`.
 const ABBREVIATION_BYTES_MAX: usize = 4;
 
 /// A line, or a part of one.
@@ -20,7 +20,8 @@ pub(super) struct Numbered {
 pub(super) fn lines(text: &str) -> Vec<Numbered> {
     let pasted = (1..).zip(text.lines()).map(|(number, line)| Numbered { number, text: line.to_owned() });
     let mut lines = Vec::new();
-    for Numbered { number, text } in html::with_bars(pasted.collect()) {
+    let without_html_tables = html::with_bars(pasted.collect());
+    for Numbered { number, text } in without_html_tables {
         lines.extend(parts(without_frame(&text)).into_iter().map(|part| Numbered { number, text: part.to_owned() }));
     }
     labels::name_prefixes(&mut lines);
@@ -50,13 +51,15 @@ fn without_frame(line: &str) -> &str {
 /// Splits a line that has lost its line breaks, as text copied from a web page may have. It is split after the end of a
 /// statement or sentence, if a session's title, a prompt or a client's output follows.
 fn parts(line: &str) -> Vec<&str> {
+    // Only the prompts of known clients count, such as `mysql>`. These are the prompts that reveal their `engine`.
     let has_prompt = Prompt::read(line).is_some_and(|prompt| prompt.engine.is_some());
     let mut parts = Vec::new();
     let mut start = 0;
     let mut is_quoted = false;
     for (offset, character) in line.char_indices() {
-        // Outside a literal, a quote after a letter is an apostrophe.
-        if character == '\'' && (is_quoted || !line[..offset].ends_with(char::is_alphabetic)) {
+        // A `'` opens or closes a string literal, unless it is an apostrophe in prose, as in `it's`.
+        let is_apostrophe = || !is_quoted && line[..offset].ends_with(char::is_alphabetic);
+        if character == '\'' && !is_apostrophe() {
             is_quoted = !is_quoted;
         }
         if is_quoted || !";.)".contains(character) {
@@ -81,15 +84,18 @@ fn follows_in_transcript(rest: &str) -> bool {
     is_prompt || rest.starts_with("Query OK")
 }
 
-/// Returns whether `rest` begins with a session's title that is attached to the `previous` character, as in
-/// `COMMIT;Session 2`. A name without a space could be a column, as in `t.Session1`, so it counts only between a
-/// semicolon and a colon.
+/// Returns whether `rest` begins with a session's title. `previous` is the character directly before `rest`. For
+/// `COMMIT;Session 2`, `previous` is `;` and `rest` is `Session 2`.
 fn is_attached_title(rest: &str, previous: char) -> bool {
+    // Take only the start of `rest`, and replace its typographic characters with ASCII.
     let text = folded(head(rest));
     let Some((name, after)) = read_name(&text) else { return false };
     // The title must be capitalised and unabbreviated: `Session 2` counts, but `session 2` and `Conn 2` do not.
     let is_spelled_out = name.style.noun.len() > ABBREVIATION_BYTES_MAX && !text.starts_with(char::is_lowercase);
     let has_space = text[..text.len() - after.len()].contains(' ');
-    let is_title = if previous == ';' { after.starts_with(':') || has_space } else { has_space };
+    // A name without a space could be a column's name, as in `t.Session1`. We accept it only if it has a semicolon
+    // before it and a colon after it, as in `COMMIT;Session1:`.
+    let is_title = has_space || (previous == ';' && after.starts_with(':'));
+    // `Label::certain` gives the name only if the text is certainly meant to name a session.
     is_spelled_out && is_title && Label::read(&text).and_then(Label::certain).is_some()
 }

@@ -14,6 +14,9 @@ use std::collections::BTreeSet;
 /// mean transaction, session and window.
 const POST_WORDS: [&str; 9] = ["session", "terminal", "connection", "client", "thread", "txn", "事务", "会话", "窗口"];
 
+/// How often the database in the prompts of `psql` may change for no visible reason.
+const DATABASE_CHANGES_MAX: usize = 1;
+
 /// The SQL that has been found in a pasted text so far.
 #[derive(Default)]
 pub(super) struct Sheet {
@@ -23,8 +26,8 @@ pub(super) struct Sheet {
     has_named_prompts: bool,
     /// Whether the text has one of the [`POST_WORDS`], and so probably contains prose.
     pub(super) is_post: bool,
-    /// The databases in the successive `psql` prompts that name no session, such as `shop` in `shop=#`. The list is
-    /// cleared by anything that could explain a change of prompt: a session's name, a comment, or the command `\c`.
+    /// The databases that recent `psql` prompts have shown, such as `shop` in `shop=#`. Each change of database adds an
+    /// entry. A session's name, a comment or the command `\c` could explain a change, so each of these clears the list.
     databases: Vec<String>,
     /// The names of the tables that the text has created so far.
     tables: BTreeSet<String>,
@@ -52,6 +55,7 @@ impl Sheet {
         if begins_with(&piece.text, "create table") {
             self.tables.extend(table_name(&piece.text).map(str::to_owned));
         }
+        // Prose about sessions (`hint`), a comment or a session's name could explain why the next prompt is different.
         if piece.hint.is_some() || piece.text.contains("--") || Label::read(&piece.text).is_some() {
             self.databases.clear();
         }
@@ -100,12 +104,18 @@ impl Sheet {
         } else if self.databases.last().is_none_or(|last| last != prompt.title) {
             self.databases.push(prompt.title.to_owned());
         }
-        if self.databases.len() > 2 { Err(place.error("sql.unnamed_prompt", prompt.title)) } else { Ok(None) }
+        let change_count = self.databases.len().saturating_sub(1);
+        if change_count > DATABASE_CHANGES_MAX {
+            Err(place.error("sql.unnamed_prompt", prompt.title))
+        } else {
+            Ok(None)
+        }
     }
 
     /// Refuses an instruction such as ``In session 2, run `COMMIT`.``, and remembers any other statement in prose.
     pub(super) fn note_prose(&mut self, text: &str, place: Place) -> Result<()> {
-        // Prose that ends with a colon only introduces the code below it.
+        // A line is an instruction if it names a session (`Hint::Title`). A line that ends with a colon is not an
+        // instruction, because it only introduces the code below it.
         let is_instruction = matches!(hint_after(None, text), Some(Hint::Title(_))) && !text.ends_with(':');
         // The texts between pairs of backticks.
         let spans = text.split('`').skip(1).step_by(2);
@@ -161,6 +171,7 @@ pub(super) fn is_single_statement(line: &str) -> bool {
 /// Returns whether a quoted statement could be meant to run. This excludes queries of the system catalog, and patterns
 /// such as `SELECT … FOR UPDATE`.
 fn is_runnable(statement: &str) -> bool {
+    // These texts occur in `information_schema.…`, `performance_schema.…` and names such as `pg_locks`.
     let is_diagnostic = ["_schema.", " pg_"].iter().any(|catalog| statement.contains(catalog));
     // A character outside ASCII is taken to be `…` or a placeholder, such as the Chinese for "table name". But if the
     // statement has a string literal, the character may be ordinary data.

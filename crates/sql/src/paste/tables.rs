@@ -14,7 +14,7 @@ use crate::errors::{Engine, Result};
 use crate::names::{Label, Name};
 use crate::typed::folded;
 
-/// A step may have a label in place of a number, such as `(a)`. This is the greatest length of such a label.
+/// The greatest length of a step's label, such as `(a)`. Some tables have these labels instead of step numbers.
 const STEP_CHARS_MAX: usize = 4;
 const BARS: [char; 4] = ['|', '│', '┃', '║'];
 /// The words and word stems, in English and Chinese, that show that a column holds explanations.
@@ -37,6 +37,7 @@ pub(super) struct Table {
 /// Returns the session that a column's title names.
 pub(super) fn session(title: &str) -> Option<Name> {
     let title = folded(&cell_lines(title).join(" ").replace('`', ""));
+    // Any label counts if it names exactly one session: `T1`, `T1, blocks` or `T1 waits`.
     let name = match Label::read(&title)? {
         Label::Bare(name) | Label::Remarked(name) | Label::Mention(name) => name,
         Label::Columns => return None,
@@ -74,6 +75,7 @@ fn may_have_sql(cell: &str) -> bool {
 impl Table {
     /// Adds the statements to the sheet, row by row and from left to right.
     pub(super) fn read(&self, engine: Engine, sheet: &mut Sheet) -> Result<()> {
+        // Each session's column is read by its own stream. The other columns have `None`.
         let stream = |title: &String| session(title).map(|name| Stream::new(engine, Context::Column(name)));
         let mut streams: Vec<Option<Stream>> = self.titles.iter().map(stream).collect();
         let has_sessions = has_sessions(&self.titles);
@@ -84,13 +86,14 @@ impl Table {
             return Ok(());
         }
         for Cell { column, place, text } in &self.cells {
-            if let Some(Some(stream)) = streams.get_mut(*column) {
+            if let Some(stream) = streams.get_mut(*column).and_then(Option::as_mut) {
                 let mut place = *place;
                 for line in cell_lines(text) {
                     stream.read(&line, place, sheet)?;
                     place.column += line.chars().count() + 1;
                 }
             } else if let Some(interruption) = interruption(text) {
+                // The cell reports that a timeout or a cancellation has ended a statement's wait for a lock.
                 sheet.push_answer(Answer { interruption: Some(interruption), ..Answer::AFTER_WAIT }, *place);
             } else if has_statement(text) && !is_remark_column.get(*column).copied().unwrap_or(false) {
                 // The column has a statement, but its title names no session.
@@ -123,35 +126,53 @@ fn split_at_bars(line: &str) -> Vec<String> {
 /// An outer bar leaves an empty text: `|a|b|` is split into four texts, and `a|b` into two.
 fn fit_borders(texts: &mut Vec<String>, titles: &[String]) {
     let titles_have_left_bar = titles[0].is_empty();
-    if titles_have_left_bar && !texts[0].is_empty() {
-        texts.insert(0, String::new());
-    }
-    // An empty text in the middle comes from `||`, which may be an SQL operator. Such a row keeps its surplus cells.
-    let has_double_bar = match &texts[..] {
-        [_first, middle @ .., _last] => middle.iter().any(String::is_empty),
-        _ => false,
+    let is_first_cell_known = if titles_have_left_bar {
+        fit_under_left_bar(texts, titles.len());
+        true
+    } else {
+        fit_without_left_bar(texts, titles.len())
     };
-    if titles_have_left_bar && !has_double_bar {
-        while texts.len() > titles.len() && texts.last().is_some_and(|text| text.trim().is_empty()) {
-            texts.pop();
-        }
-    }
-    if !titles_have_left_bar && texts.len() > titles.len() {
-        // Drop a placeholder such as `...` or `-`.
-        texts.pop_if(|text| text.contains(['.', '-']) && !text.contains(char::is_alphanumeric));
-    }
-    // The row has both outer bars, although the titles have none.
-    let is_enclosed = !titles_have_left_bar && texts[0].is_empty() && texts.len() == titles.len() + 2;
-    if is_enclosed {
-        texts.remove(0);
-    }
     // Remove the row's right bar if the titles have none. This is safe only if we know where the row's first cell is.
-    // For example, `|a|` under the titles `x|y` could have its `a` in either column.
-    let is_first_cell_known = titles_have_left_bar || is_enclosed || !texts[0].is_empty();
     let titles_lack_right_bar = titles.last().is_some_and(|title| !title.is_empty());
     if is_first_cell_known && titles_lack_right_bar && texts.len() == titles.len() + 1 {
         texts.pop_if(|text| text.is_empty());
     }
+}
+
+/// Fits a row to titles that start with a bar. Gives the row a left bar, and removes surplus blank cells at its end.
+fn fit_under_left_bar(texts: &mut Vec<String>, title_count: usize) {
+    if !texts[0].is_empty() {
+        texts.insert(0, String::new());
+    }
+    // An empty text in the middle comes from `||`, which may be an SQL operator. A row with `||` keeps all its cells.
+    let has_double_bar = match &texts[..] {
+        [_first, middle @ .., _last] => middle.iter().any(String::is_empty),
+        _ => false,
+    };
+    if !has_double_bar {
+        while texts.len() > title_count && texts.last().is_some_and(|text| text.trim().is_empty()) {
+            texts.pop();
+        }
+    }
+}
+
+/// Fits a row to titles that do not start with a bar. Returns whether we know where the row's first cell is.
+fn fit_without_left_bar(texts: &mut Vec<String>, title_count: usize) -> bool {
+    if texts.len() > title_count {
+        // Drop a surplus last cell if it is only a placeholder, such as `...` or `-`.
+        texts.pop_if(|text| text.contains(['.', '-']) && !text.contains(char::is_alphanumeric));
+    }
+    let row_has_left_bar = texts[0].is_empty();
+    if !row_has_left_bar {
+        return true;
+    }
+    // Under the titles `x|y`, the row `|a|b|` has two surplus texts, so its first bar must be a border. The row `|a|`
+    // is ambiguous: `a` could be in either column.
+    let has_both_borders = texts.len() == title_count + 2;
+    if has_both_borders {
+        texts.remove(0);
+    }
+    has_both_borders
 }
 
 /// Turns the texts of a row into cells. The first text belongs to the column `first_column`.
@@ -172,7 +193,7 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
     // The titles are on line 0, or on line 1 if the top of a box precedes them.
     let start = usize::from(is_boxed);
     let Some(top) = lines.get(start).map(|line| line.trim()).filter(|line| line.contains(BARS)) else {
-        // The top of a box without titles is skipped as an empty table.
+        // There are no titles. If the first line is the top of a box, skip that line by returning an empty table.
         return Ok(is_boxed.then_some(Table { titles: Vec::new(), cells: Vec::new(), length: 1 }));
     };
     let titles = split_at_bars(top);
@@ -180,6 +201,7 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
     let has_sessions = titles.len() <= COLUMNS_MAX + 2 && has_sessions(&titles);
     let has_border = top.starts_with(BARS);
     let has_rule = lines.get(start + 1).is_some_and(|line| is_rule(line) && line.contains(['|', '+', '┼']));
+    // A statement, a comment or the output of `SHOW CREATE TABLE` may contain bars too.
     let is_sql = may_begin(top) || (top.starts_with("--") && !has_sessions) || shown_table(top).is_some();
     let has_both_borders = has_border && top.ends_with(BARS);
     let looks_like_table = has_sessions || has_rule || has_both_borders;
@@ -226,10 +248,10 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
     if is_result {
         rows.clear();
     }
-    // One row is skipped if it names the sessions. Otherwise the first row is read like any other.
-    let title_rows = usize::from(has_sessions);
+    // If the first row names the sessions, it is a title row and yields no cells. Otherwise it is read like any other.
+    let title_row_count = usize::from(has_sessions);
     let mut cells = Vec::new();
-    for (index, mut texts) in rows.into_iter().skip(title_rows) {
+    for (index, mut texts) in rows.into_iter().skip(title_row_count) {
         fit_borders(&mut texts, &titles);
         if has_sessions && texts.len() > titles.len() && texts.iter().any(|text| may_have_sql(text)) {
             return Err(Place::of(number + index).error("sql.cell_count", lines[index].trim()));
@@ -269,21 +291,23 @@ pub(super) fn with_tabs(lines: &[&str], number: usize) -> Result<Option<Table>> 
     let mut is_quoted = false;
     for (line, row) in (number + 1..).zip(rows).filter(|(_, row)| !row.is_empty()) {
         let mut texts: Vec<String> = row.split('\t').map(str::to_owned).collect();
-        // Decide whether this line starts a row, or continues the previous cell. Continuing is possible only if the
-        // line's texts fit in the remaining columns.
-        let previous = cells.last().filter(|cell| cell.column + texts.len() <= titles.len());
+        // This line either starts a row or continues the last cell. It can continue that cell only if its texts fit in
+        // the remaining columns. Otherwise `continuable_cell` is `None`.
+        let continuable_cell = cells.last().filter(|cell| cell.column + texts.len() <= titles.len());
+        // A step is written like `3` or `t3`, or is a short label that other cells follow.
         let is_number = texts[0].trim().trim_start_matches(['t', 'T']).parse::<u32>().is_ok();
         let is_step = is_number || (texts.len() > 1 && texts[0].trim().chars().count() <= STEP_CHARS_MAX);
-        let is_incomplete = keeps_empty_cells && previous.is_some_and(|cell| cell.column + 1 < titles.len());
         let lacks_step = has_step_column && !is_step && texts.len() < titles.len();
-        let continues_cell = is_quoted || is_incomplete || lacks_step;
-        // The previous row may be complete and have text in its last cell. A statement on this line could then be a
-        // further line of that cell, or the first cell of a new row. We refuse to guess.
-        let is_unclear = keeps_empty_cells && previous.is_some_and(|cell| !cell.text.is_empty());
+        let is_previous_row_unfinished =
+            keeps_empty_cells && continuable_cell.is_some_and(|cell| cell.column + 1 < titles.len());
+        let continues_cell = is_quoted || is_previous_row_unfinished || lacks_step;
+        // Suppose that the previous row is complete and has text in its last cell. A statement on this line could then
+        // be a further line of that cell, or the first cell of a new row. We refuse to guess.
+        let is_unclear = keeps_empty_cells && continuable_cell.is_some_and(|cell| !cell.text.is_empty());
         if !continues_cell && is_unclear && !row.starts_with('"') && has_statement(&texts[0]) {
             return Err(Place::of(line).error("sql.unclear_column", row.trim()));
         }
-        let first_column = match previous {
+        let first_column = match continuable_cell {
             Some(cell) if continues_cell => cell.column,
             _ => 0,
         };
@@ -299,12 +323,13 @@ pub(super) fn with_tabs(lines: &[&str], number: usize) -> Result<Option<Table>> 
 /// them. Returns whether they are still open.
 fn unquote(text: &mut String, is_quoted: bool) -> bool {
     if !is_quoted {
+        // A double quote opens a cell only if a statement follows it.
         if !text.starts_with('"') || !may_begin(&text[1..]) {
             return false;
         }
         text.remove(0);
     }
-    // Quotes within the cell are doubled, so an odd number includes the closing one.
+    // A spreadsheet doubles every `"` inside a cell. So if the number of quotes is odd, one of them closes the cell.
     let is_closed = text.matches('"').count() % 2 == 1;
     if is_closed && text.ends_with('"') {
         text.pop();

@@ -56,8 +56,8 @@ impl Scope {
 
     pub(super) fn expression(&self, expr: &Expr) -> Result<Expression> {
         let translate = |operand: &Expr| self.expression(operand);
-        // Translates `operand IS TRUE` or `operand IS FALSE`. These never return `NULL`, so `NULL` is coalesced to
-        // false.
+        // `x IS TRUE` becomes `coalesce(x, false)`, and `x IS FALSE` becomes `coalesce(NOT x, false)`. The `coalesce`
+        // is needed because these tests never return `NULL`.
         let truth_test = |operand: &Expr, expected: bool| {
             let test = negated_if(!expected, translate(operand)?);
             Ok(Expression::Call(Function::Coalesce, vec![test, Expression::Literal(Value::Boolean(false))]))
@@ -67,9 +67,9 @@ impl Scope {
             Expr::CompoundIdentifier(path) => self.column(path)?,
             Expr::Nested(inner) => translate(inner)?,
             Expr::Value(literal) => Expression::Literal(value(&literal.value).ok_or_else(|| refused(expr))?),
-            // The type in `DATE '…'` or in a cast of a quoted literal is dropped, because the simulated database infers
-            // it from the context. A cast to an integer is refused.
+            // `DATE '…'` becomes `'…'`, because the simulated database infers a literal's type from the context.
             Expr::TypedString(typed) => Expression::Literal(value(&typed.value.value).ok_or_else(|| refused(expr))?),
+            // The cast of a string or of `NULL` is dropped for the same reason. Casts to integers are not supported.
             Expr::Cast { expr: inner, data_type, .. }
                 if is_string_or_null(inner) && !data_type.to_string().contains("INT") =>
             {
@@ -129,6 +129,7 @@ impl Scope {
                 Ok(Expression::Proposed(name))
             }
             Some(table) if !self.is_table(table) => {
+                // `listed` gives `t, x`, and the error should quote `t.x`.
                 let dotted_path = listed(path).replace(", ", ".");
                 Err(self.engine.unknown_column(dotted_path, &self.table_names[0]))
             }
@@ -146,7 +147,9 @@ impl Scope {
         let empty = Expression::Literal(Value::Text("".into()));
         Ok(Some(match (name.as_str(), &arguments[..]) {
             ("current_date" | "curdate", []) => Expression::Call(Function::Date, vec![now]),
+            // A clock function may have a precision, as in `now(3)`. The precision is ignored.
             (clock, [] | [Expression::Literal(_)]) if CLOCKS.contains(&clock) => now,
+            // In `MySQL`'s upsert, `VALUES(x)` is the value that was to be inserted into the column `x`.
             ("values", [Expression::Column(column)]) => Expression::Proposed(column.clone()),
             ("date_add", [time, interval]) => Expression::binary(time.clone(), Operator::Add, interval.clone()),
             ("date_sub", [time, interval]) => Expression::binary(time.clone(), Operator::Subtract, interval.clone()),

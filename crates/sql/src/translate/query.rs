@@ -21,7 +21,7 @@ use sqlparser::ast::{
 struct Target {
     table: Name,
     scope: Scope,
-    /// The index of `FORCE INDEX` or `USE INDEX`.
+    /// The index that a `FORCE INDEX` or `USE INDEX` hint names.
     index: Option<Name>,
 }
 
@@ -32,7 +32,7 @@ impl Target {
         let mut scope = Scope::new(engine, &table);
         scope.table_names.extend(alias.iter().map(|alias| alias.name.value.as_str().into()));
         let text = from.to_string();
-        // The index hint is read from the printed text. Only a hint with a single index is supported.
+        // Split a text such as `t FORCE INDEX (i)` into `t` and `i)`. Only a hint with a single index is supported.
         let hint = [" FORCE INDEX (", " FORCE KEY (", " USE INDEX (", " USE KEY ("]
             .into_iter()
             .find_map(|start| text.split_once(start));
@@ -41,7 +41,8 @@ impl Target {
             Some((before_hint, _)) if index.is_some() => before_hint,
             _ => text.as_str(),
         };
-        require_only(without_hint, &format!("{full_name} {}", clause("", alias.as_ref())))?;
+        let alias_text = clause("", alias.as_ref());
+        require_only(without_hint, &format!("{full_name} {alias_text}"))?;
         Ok(Self { table, scope, index: index.map(|index| index.trim_matches('`').into()) })
     }
 
@@ -126,7 +127,7 @@ pub(super) fn delete(delete: &ast::Delete, engine: Engine) -> Result<Query> {
     Ok(target.query(Verb::Delete, selection, outputs))
 }
 
-/// Returns the known clauses at the end of an `UPDATE` or a `DELETE`, as the parser writes them.
+/// Prints the supported clauses at the end of an `UPDATE` or a `DELETE`, in the order in which `sqlparser` prints them.
 fn final_clauses(
     condition: Option<&Expr>,
     returning: &[SelectItem],
@@ -134,7 +135,7 @@ fn final_clauses(
     limit: Option<&Expr>,
 ) -> String {
     let list_clause =
-        |keyword: &str, items: String| if items.is_empty() { items } else { format!("{keyword} {items}") };
+        |keyword: &str, items: String| if items.is_empty() { String::new() } else { format!("{keyword} {items}") };
     [
         clause("WHERE", condition),
         list_clause("RETURNING", listed(returning)),
@@ -189,7 +190,7 @@ pub(super) fn insert(insert: &ast::Insert, engine: Engine, tables: &Tables, is_u
     });
     let definition = tables.definitions().find(|known| known.name.eq_ignore_ascii_case(&table));
     let on_conflict = match &insert.on {
-        Some(on) => on_conflict(on, &scope, &|index| tables.columns_of_index(&table, index))?,
+        Some(on) => on_conflict(on, &scope, &|constraint| tables.columns_of_index(&table, constraint))?,
         None if is_upsert => {
             let all = definition.iter().flat_map(|definition| &definition.columns);
             let assignments = all.map(|column| Assignment {
@@ -228,8 +229,8 @@ fn on_conflict(on: &OnInsert, scope: &Scope, columns_of: &dyn Fn(&str) -> Option
         Some(ConflictTarget::Columns { columns, predicate: None }) => {
             columns.iter().map(|column| column.value.as_str().into()).collect()
         }
-        Some(target @ ConflictTarget::OnConstraint(index)) => {
-            columns_of(&name(index)?).ok_or_else(|| unsupported(target))?
+        Some(target @ ConflictTarget::OnConstraint(constraint)) => {
+            columns_of(&name(constraint)?).ok_or_else(|| unsupported(target))?
         }
         Some(other) => return Err(unsupported(other)),
         None => Vec::new(),

@@ -15,7 +15,7 @@ fn search(engine: &str, text: &str) -> Orders {
     let overrides = overrides(&format!("engine={engine}"));
     let script = Script::read(text, Engine::of(&overrides.settings)).unwrap();
     let mut orders = Orders::new(&script, &overrides).unwrap();
-    // An arbitrary small portion, so that the search is interrupted many times.
+    // Advance by only a few statements at a time, so that the search is interrupted many times.
     while !orders.advance(7).unwrap() {}
     orders
 }
@@ -27,9 +27,11 @@ fn counts(orders: &Orders, level: &str) -> [usize; 3] {
     result.findings.each_ref().map(|finding| finding.count)
 }
 
-/// Two sessions of four statements have 70 orders. In 10 of them, one session commits before the other reads, which
-/// leaves 60 in which the snapshots allow write skew. In 36, both reads precede both updates, which is what matters
-/// when reads see uncommitted data or take locks.
+/// Two sessions of four statements have 70 orders.
+///
+/// With snapshots, write skew is avoided only if one session commits before the other reads. That is the case in 10
+/// orders, which leaves 60. If reads see uncommitted data or take locks, an order goes wrong only if both reads precede
+/// both updates. That is the case in 36 orders.
 #[test]
 fn each_level_has_its_own_counts() {
     let postgres = search("postgres", DOCTORS);
@@ -60,7 +62,9 @@ fn the_shortest_order_reproduces_the_problem_that_it_was_reported_for() {
 #[test]
 fn the_search_ignores_isolation_levels_and_final_queries_and_adds_missing_commits() {
     let text = DOCTORS.replace("BEGIN", "BEGIN ISOLATION LEVEL SERIALIZABLE");
-    for (text, adds_commit) in [(format!("{text}\nT1: SELECT * FROM d"), false), (text.replace("; COMMIT", ""), true)] {
+    let with_final_query = format!("{text}\nT1: SELECT * FROM d");
+    let without_commits = text.replace("; COMMIT", "");
+    for (text, adds_commit) in [(with_final_query, false), (without_commits, true)] {
         let orders = search("postgres", &text);
         assert_eq!(counts(&orders, "read-committed"), [0, 0, 60]);
         assert_eq!(orders.notes().iter().any(|note| note.key == "sql.orders.commit"), adds_commit);
@@ -70,8 +74,11 @@ fn the_search_ignores_isolation_levels_and_final_queries_and_adds_missing_commit
 #[test]
 fn too_many_orders_and_a_single_session_are_refused() {
     let reads = "read x;".repeat(10);
+    // The final `begin` keeps the reads from being dropped as queries at the end of the script.
+    let two_long_sessions = format!("T1: {reads}\nT2: {reads} begin");
+    let one_session = format!("T1: {reads}");
     // The first error names the limit of 50,000 orders. The second says that several sessions are needed.
-    for (text, expected) in [(format!("T1: {reads}\nT2: {reads} begin"), "50"), (format!("T1: {reads}"), "several")] {
+    for (text, expected) in [(two_long_sessions, "50"), (one_session, "several")] {
         let script = Script::read(&text, Engine::Postgres).unwrap();
         let error = Orders::new(&script, &overrides("")).err().expect(expected);
         assert!(english(&error.text).contains(expected), "{}", english(&error.text));

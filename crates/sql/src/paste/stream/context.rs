@@ -8,12 +8,12 @@ use crate::typed::folded;
 /// The kind of text around a line. It decides which lines may be dropped as output or prose.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::paste) enum Context {
-    /// A plain script. A line is kept even on weak evidence, such as a misspelled verb or a comment.
+    /// A plain script. A line is kept even if it only resembles SQL, for example if it has a misspelled verb or a `--`.
     Script,
     /// The lines after a prompt, after output, or at the top of a code fence. Most lines that do not look like SQL are
     /// output here, so they are dropped.
     Transcript,
-    /// Like a transcript, but in the table column of this session.
+    /// A table's column that belongs to the named session. The column is read like a transcript.
     Column(Name),
     /// The lines outside the code fences. A line is prose unless it is clearly a statement.
     Prose,
@@ -57,16 +57,18 @@ impl Context {
 
     /// Returns whether the rest of a line after a semicolon is prose or output, as in `DELETE FROM t; (blocked)`.
     pub(super) fn is_remark(self, rest: &str) -> bool {
-        // The rest has the end of a further statement, or a command of the client.
+        // Another semicolon means that a statement follows. A backslash starts a client's command, such as `\G`.
         if rest.contains([';', '；', '\\']) {
             return false;
         }
         let text = folded(rest);
         let text = text.trim();
+        // A typographic dash stands for `--`.
         let is_comment = ["--", "#", "/*", "–", "—"].iter().any(|start| text.starts_with(start));
         if text.is_empty() || is_comment || may_begin(text) || shape::find_statement(text).is_some() {
             return false;
         }
+        // An aside looks like `(blocked)`, `<- waits` or `=> 5`, or begins with a word such as `succeeds`.
         let is_aside = text.starts_with(['(', '<', '/', '-', '=']) || shape::is_outcome(text) || self.may_drop(text);
         is_aside || output::is_message(text)
     }

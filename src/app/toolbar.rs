@@ -13,9 +13,10 @@ use yew::prelude::*;
 /// The toolbar of a single run.
 #[component]
 pub(super) fn Toolbar() -> Html {
-    // The toolbar watches the run's parameters, because the title of the log panel depends on the run's protocol.
+    // The toolbar watches the run's parameters, because the title of `Panel::Feed` depends on the run's protocol.
     let store = &use_store(Watch::topics(Topics::PARAMETERS).and_view());
     let is_phone = store.read_view(|view| view.layout) == Layout::Phone;
+    // These panels have their own buttons. A menu lists the remaining panels.
     let panels_with_button: &[Panel] = if is_phone { &[] } else { &[Panel::Feed, Panel::Algorithm] };
     // An open side panel shows the details of the selection. If the panel is closed, a button offers the details.
     let offers_details = !is_phone && store.read_view(|view| view.selection.is_some() && !view.is_side_open);

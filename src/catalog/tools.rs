@@ -40,12 +40,12 @@ impl Place {
     /// Shows the tool in place of the catalog. If the tool cannot work on the open lesson or comparison, the default
     /// run is opened first.
     pub(super) fn open(self, store: &Store) {
-        let needs_other_run = match self {
+        let needs_default_run = match self {
             Self::Dialog(_) => false,
             Self::RunDialog(_) | Self::Lab(_) => store.course().is_some(),
             Self::Panel(_) => store.course().is_some() || store.read(|session| session.as_contest().is_some()),
         };
-        if needs_other_run {
+        if needs_default_run {
             // The empty address names the default run.
             let open_default_run = |store: &Store| store.try_open("");
             store.open_when_loaded(open_default_run, move |store, opened| match opened {

@@ -25,24 +25,36 @@ pub(super) fn shown_diagram(store: &Store) -> Option<Rc<Diagram>> {
     store.read(|session| session.diagram(selected.or(default_node)))
 }
 
-/// Returns the size of the view. Also sets the scroll position of a diagram that is too tall for the view. Normally the
-/// top of the diagram is visible. If the diagram has an alert about a violation, its bottom is visible, because the
-/// alert is there.
+/// The part of a diagram that is scrolled into view, if the diagram is too tall for the view.
+#[derive(PartialEq)]
+enum ScrollTarget {
+    Top,
+    /// The alert about a violation, which is at the bottom of the diagram. The view's size is included so that a resize
+    /// counts as a new target, and the view scrolls to the alert again.
+    Alert {
+        view_size: (i32, i32),
+    },
+}
+
+/// Returns the size of the view's element. Also scrolls a tall diagram to its [`ScrollTarget`].
 #[hook]
-pub(super) fn use_viewport(store: &Store, viewport: &NodeRef) -> (i32, i32) {
-    let size @ (width, _) = use_size(viewport);
+pub(super) fn use_viewport(store: &Store, view_node: &NodeRef) -> (i32, i32) {
+    let size @ (width, _) = use_size(view_node);
+    let is_measured = width > 0;
     let diagram = shown_diagram(store);
-    // Scroll to the alert only if nothing else reports the violation. Captions, comparisons and the course all have
-    // their own reports.
-    let is_in_comparison = store.is_run_in_comparison();
-    let is_only_reporter = !has_caption(store) && !is_in_comparison && store.read_view(|view| view.course.is_none());
-    let has_alert = width > 0 && is_only_reporter && diagram.is_some_and(|diagram| diagram.recent_alert().is_some());
-    // With the size among its dependencies, the effect scrolls to the alert again after a resize.
-    let size_with_alert = has_alert.then_some(size);
-    use_effect_with((size_with_alert, store.run_id(), viewport.clone()), |(size_with_alert, _, viewport)| {
-        let scroller = viewport.cast().and_then(|viewport: Element| viewport.first_element_child());
+    // Captions, comparisons and the course report a violation themselves, so the user need not see the alert there.
+    let is_reported_elsewhere =
+        has_caption(store) || store.is_run_in_comparison() || store.read_view(|view| view.course.is_some());
+    let scrolls_to_alert =
+        is_measured && !is_reported_elsewhere && diagram.is_some_and(|diagram| diagram.recent_alert().is_some());
+    let target = if scrolls_to_alert { ScrollTarget::Alert { view_size: size } } else { ScrollTarget::Top };
+    use_effect_with((target, store.run_id(), view_node.clone()), |(target, _, view_node)| {
+        let scroller = view_node.cast().and_then(|view: Element| view.first_element_child());
         if let Some(scroller) = scroller {
-            scroller.set_scroll_top(if size_with_alert.is_some() { scroller.scroll_height() } else { 0 });
+            scroller.set_scroll_top(match target {
+                ScrollTarget::Top => 0,
+                ScrollTarget::Alert { .. } => scroller.scroll_height(),
+            });
         }
     });
     size
@@ -65,15 +77,15 @@ pub(super) struct Shown {
 pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), props: &ClusterViewProps) -> Shown {
     let (width, height) = size;
     let is_measured = width > 0;
-    let scale = use_font_scale(size);
+    let font_scale = use_font_scale(size);
     // `has_buttons` queries the DOM, so it is called again only after a resize.
     let has_buttons = *use_memo(size, |_| has_buttons(store));
     let (viewport, zoom) = match props.frame {
         Some(frame) if is_measured => (frame, f64::from(width) / frame.width),
-        _ => filling_viewport(store, size, scale, has_buttons),
+        _ => filling_viewport(store, size, font_scale, has_buttons),
     };
-    // While a question is open, the figure must not give the answer away. The diagram's verdicts could do so, and so
-    // could its explanatory note.
+    // While a question is open, the figure must not give the answer away. So the diagram's verdicts are hidden.
+    // In a framed figure, the diagram's explanatory note is hidden too.
     let has_open_question = store.read_view(|view| view.question.is_some());
     let viewport = match (has_open_question, props.frame) {
         (true, Some(_)) => viewport.without_verdicts().with_blank_note(),
@@ -111,13 +123,15 @@ pub(super) fn use_figure(store: &Store, scene: &Rc<Scene>, size: (i32, i32), pro
 }
 
 /// Returns the viewport of a figure that fills its element, and the factor by which the figure is enlarged.
-fn filling_viewport(store: &Store, (width, height): (i32, i32), scale: f64, has_buttons: bool) -> (Viewport, f64) {
+fn filling_viewport(store: &Store, (width, height): (i32, i32), font_scale: f64, has_buttons: bool) -> (Viewport, f64) {
     let width = f64::from(width);
     let height = f64::from(height);
-    let zoom = Viewport::new(width, height).scaled(scale).magnification();
+    let height_at_default_font = height / font_scale;
+    // A large view enlarges the whole figure. The figure is then laid out for a viewport that is `zoom` times smaller.
+    let zoom = Viewport::new(width, height).scaled(font_scale).magnification();
     let mut viewport = Viewport::new(width / zoom, height / zoom)
-        .scaled(scale)
-        .scrolling(may_scroll(store, height / scale))
+        .scaled(font_scale)
+        .scrolling(may_scroll(store, height_at_default_font))
         .arranged(store.read_view(|view| view.arrangement));
     if has_caption(store) {
         viewport = viewport.without_note();

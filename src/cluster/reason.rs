@@ -20,8 +20,9 @@ const BUTTONS_HEIGHT: f64 = 40.0;
 /// The properties of [`SelectionReason`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct SelectionReasonProps {
-    /// The rectangle of the selection, followed by the rectangle of the whole view. They position the box beside the
-    /// selection. `None` means that the explanation is shown inside a message's toolbar instead.
+    /// The rectangles `[selection, view]`, which position the explanation in a box beside the selection.
+    ///
+    /// This is `None` if the explanation is part of a message's toolbar, and so needs no position.
     pub(crate) selection_and_view: Option<[Rect; 2]>,
 }
 
@@ -34,14 +35,17 @@ pub(crate) fn SelectionReason(props: &SelectionReasonProps) -> Html {
     let (version_when_selected, was_playing) = *use_memo(selection, |_| (store.version(), playing));
     let has_started_playing = playing && !was_playing;
     let is_outdated = version_when_selected != store.version() || has_started_playing;
-    if props.selection_and_view.is_some() && is_outdated {
+    let is_beside_selection = props.selection_and_view.is_some();
+    if is_beside_selection && is_outdated {
         return Html::default();
     }
     let Some(selection) = selection else { return Html::default() };
     let Some(answer) = store.read_run(|run| answer(run, selection)).flatten() else { return Html::default() };
     let details = store.callback(|store: &Store, _| store.show_panel(Panel::Inspector));
+    let class = classes!("reason", is_beside_selection.then_some("reason-beside"));
+    let position = props.selection_and_view.map(position_style).unwrap_or_default();
     html! {
-        <div class={classes!("reason", props.selection_and_view.map(|_| "reason-beside"))} ~style={props.selection_and_view.map(style).unwrap_or_default()}>
+        <div {class} ~style={position}>
             <p role="status" aria-live={if playing { "off" } else { "polite" }}>
                 <strong>{ store.text(&answer.state) }</strong>
                 { answer.reason.map(|reason| store.text(&reason)) }
@@ -52,19 +56,21 @@ pub(crate) fn SelectionReason(props: &SelectionReasonProps) -> Html {
     }
 }
 
-/// Places the box below the selection, or else above it, or else at the bottom of the view.
-fn style([selected, view]: [Rect; 2]) -> String {
+/// Returns the CSS that places the box below the selection, or else above it, or else at the bottom of the view.
+fn position_style([selected, view]: [Rect; 2]) -> String {
     let width = WIDTH.min(view.width - 2.0 * GAP);
-    let left = selected.left().min(view.width - width - GAP).max(GAP);
+    let left_max = view.width - width - GAP;
+    let left = selected.left().min(left_max).max(GAP);
     // The box must not cover a card's buttons. They are usually above the card, but are below a card at the view's top.
     let gap_below = if selected.top() < BUTTONS_HEIGHT { BUTTONS_HEIGHT } else { GAP };
     let top = selected.bottom() + gap_below;
-    let room_above = selected.top() - BUTTONS_HEIGHT;
+    let buttons_top = selected.top() - BUTTONS_HEIGHT;
     let vertical = if top + HEIGHT <= view.height {
         format!("top:{top:.0}px")
     } else {
+        let fits_above = buttons_top >= HEIGHT;
         // CSS measures `bottom` upwards from the bottom edge of the view.
-        let bottom = if room_above >= HEIGHT { view.height - room_above } else { GAP };
+        let bottom = if fits_above { view.height - buttons_top } else { GAP };
         format!("bottom:{bottom:.0}px")
     };
     format!("left:{left:.0}px;width:{width:.0}px;{vertical}")

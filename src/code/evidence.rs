@@ -18,8 +18,9 @@ use yew::prelude::*;
 pub(super) fn evidence(workspace: &Rc<Workspace>, trial: &Trial, origin: Option<Text>) -> Html {
     let store = &workspace.store;
     let explanation = trial.explanation();
-    // The run's requests and faults. If there are too many to read, this list is empty, and only the faults are shown.
-    let edits = trial.story();
+    // `story` returns an empty list if the run has too many requests and faults to read. Then only the faults are
+    // shown.
+    let requests_and_faults = trial.story();
     html! {
         <>
             { trial.failure.as_ref().and_then(|failure| anomaly(store, failure, explanation)) }
@@ -28,10 +29,10 @@ pub(super) fn evidence(workspace: &Rc<Workspace>, trial: &Trial, origin: Option<
             { section(store, "workspace.active-faults", &explanation.faults) }
             { logs(workspace, explanation) }
             { section(store, "workspace.origin", &origin.into_iter().chain([trial.settings()]).collect::<Vec<_>>()) }
-            if edits.is_empty() {
+            if requests_and_faults.is_empty() {
                 { section(store, "workspace.all-faults", &trial.faults()) }
             } else {
-                { section(store, "workspace.story", &edits) }
+                { section(store, "workspace.story", &requests_and_faults) }
             }
         </>
     }
@@ -43,8 +44,8 @@ fn section(store: &Store, title: &'static str, lines: &[Text]) -> Option<Html> {
 
 /// Renders the name and the details of the failure's anomaly, if it has one.
 fn anomaly(store: &Store, failure: &Failure, explanation: &Explanation) -> Option<Html> {
-    // The title differs if the program has broken one of Raft's rules. In that case, the explanation lists
-    // the nodes' state changes (`raft_steps`) but not their final states (`raft_states`).
+    // The title names either an anomaly or a broken rule of Raft. The explanation of a broken rule is recognised by its
+    // contents: it has the nodes' state changes (`raft_steps`), but not their final states (`raft_states`).
     let is_raft_rule = !explanation.raft_steps.is_empty() && explanation.raft_states.is_empty();
     let title = Text::key(if is_raft_rule { "workspace.raft-rule" } else { "workspace.anomaly" })
         .with("name", plain(failure.anomaly?));
@@ -80,7 +81,7 @@ fn findings_and_clues(workspace: &Rc<Workspace>, explanation: &Explanation) -> H
     let store = &workspace.store;
     let event = |clue: &Clue| {
         let class = (explanation.loss.as_ref() == Some(clue)).then_some("program-loss");
-        html! { <li>{ time_button(workspace, clue.time, clue.step) }<span {class}>{ store.text(&clue.text) }</span></li> }
+        html! { <li>{ seek_button(workspace, clue.time, clue.step) }<span {class}>{ store.text(&clue.text) }</span></li> }
     };
     html! {
         <>
@@ -105,7 +106,7 @@ fn logs(workspace: &Rc<Workspace>, explanation: &Explanation) -> Option<Html> {
             <h3>{ workspace.store.text(&title) }</h3>
             <ol class="program-events">
                 for log in &explanation.logs {
-                    <li>{ time_button(workspace, log.time, None) }<samp translate="no">{ log.text.clone() }</samp></li>
+                    <li>{ seek_button(workspace, log.time, None) }<samp translate="no">{ log.text.clone() }</samp></li>
                 }
             </ol>
         }
@@ -129,12 +130,14 @@ fn actions(workspace: &Rc<Workspace>, trial: &Trial) -> Html {
     }
 }
 
-fn time_button(workspace: &Rc<Workspace>, time: Time, step: Option<StepId>) -> Html {
+/// Renders a time as a button that opens the run at that time.
+fn seek_button(workspace: &Rc<Workspace>, time: Time, step: Option<StepId>) -> Html {
     moment_button(&workspace.store, time, open_run_and(workspace, move |store| go_to(store, time, step)))
 }
 
 /// Renders a time as a button.
 pub(super) fn moment_button(store: &Store, time: Time, onclick: Callback<MouseEvent>) -> Html {
+    // The text with the key `plain` consists only of its argument.
     let time_text = Text::key("plain").with("text", Arg::Time(time));
     let label = store.text(&Text::key("workspace.show-time").with("time", Arg::Time(time)));
     html! { <button type="button" aria-label={label} {onclick}>{ store.text(&time_text) }</button> }

@@ -17,6 +17,7 @@ use consistory_course::exercise::Topic;
 use consistory_scene::Text;
 use consistory_session::{Session, SessionError};
 use gloo_timers::future::TimeoutFuture;
+use std::ops::ControlFlow;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -59,10 +60,11 @@ pub(crate) fn BankForm() -> Html {
             let token = token.clone();
             spawn_local(async move {
                 let report = |progress| {
-                    if !token.is_cancelled() {
-                        status.set(progress);
+                    if token.is_cancelled() {
+                        return ControlFlow::Break(());
                     }
-                    !token.is_cancelled()
+                    status.set(progress);
+                    ControlFlow::Continue(())
                 };
                 let saved = match bank {
                     Ok(bank) => save(&store, bank, &report).await,
@@ -76,7 +78,8 @@ pub(crate) fn BankForm() -> Html {
         let variants = variants.setter();
         move |event: Event| variants.set(input_value(&event).parse().unwrap_or(Bank::VARIANTS_DEFAULT))
     });
-    let offered = VARIANTS.iter().map(|number| (number.to_string(), number.to_string())).collect();
+    // Each choice is a value and its label.
+    let variant_choices = VARIANTS.iter().map(|number| (number.to_string(), number.to_string())).collect();
     let message = match &*status {
         Status::Idle => String::new(),
         Status::Running { done, total } => {
@@ -87,16 +90,17 @@ pub(crate) fn BankForm() -> Html {
         Status::Done(total) => store.text(&Text::key("course.bank.done").with("count", count(*total))),
     };
     let is_running = matches!(*status, Status::Running { .. });
+    let can_download = !topics.is_empty() && !is_running;
     html! {
         <Page title={store.word("course.bank")}>
             <p class="course-lead">{ store.word("course.bank-says") }</p>
             { topic_choices(store, &topics) }
             <div class="course-field">
                 { label(store, "", "course-variants", "course.bank.variants") }
-                { choices(Some("course-variants".to_owned()), None, offered, &variants.to_string(), on_variants) }
+                { choices(Some("course-variants".to_owned()), None, variant_choices, &variants.to_string(), on_variants) }
             </div>
             <div class="actions">
-                { primary_button(store, "course.bank.download", !topics.is_empty() && !is_running, None, start) }
+                { primary_button(store, "course.bank.download", can_download, None, start) }
                 <span role="status" aria-busy={is_running.then_some("true")}>{ message }</span>
             </div>
             <p>{ store.word("course.bank.how") }</p>
@@ -106,26 +110,31 @@ pub(crate) fn BankForm() -> Html {
 
 /// Returns the topics that the page's address names, if it names valid ones.
 fn topics_in_address(store: &Store) -> Option<Vec<Topic>> {
-    let Address::Bank(quiz) = current_address(store)? else { return None };
+    let Address::Bank(address) = current_address(store)? else { return None };
     // This bank is created only to parse the topics, so the number of variants and the seed do not matter.
     let variants = 1;
     let seed = "";
-    let bank = Bank::new(&quiz.topics, variants, seed).ok()?;
+    let bank = Bank::new(&address.topics, variants, seed).ok()?;
     Some(bank.topics().to_vec())
 }
 
 /// Writes the questions, yielding to the browser after each, and downloads the file. `report` gets the progress, and
-/// cancels the download by returning `false`.
-async fn save(store: &Store, mut bank: Bank, report: &dyn Fn(Status) -> bool) -> Result<Status, SessionError> {
+/// cancels the download by returning `Break`.
+async fn save(
+    store: &Store,
+    mut bank: Bank,
+    report: &dyn Fn(Status) -> ControlFlow<()>,
+) -> Result<Status, SessionError> {
     let protocols: Vec<_> = bank.topics().iter().map(|topic| topic.protocol()).collect();
     load_protocols(store, &protocols).await?;
     let language = store.language();
     let translate = |run: Option<&dyn Session>, text: &Text| {
-        i18n::text(language, &run.map(i18n::process_names).unwrap_or_default(), text)
+        let process_names = run.map(i18n::process_names).unwrap_or_default();
+        i18n::text(language, &process_names, text)
     };
     while bank.advance(&translate)?.is_some() {
         let (done, total) = bank.progress();
-        if !report(Status::Running { done, total }) {
+        if report(Status::Running { done, total }).is_break() {
             return Ok(Status::Idle);
         }
         TimeoutFuture::new(0).await;

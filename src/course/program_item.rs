@@ -42,8 +42,8 @@ pub(super) struct ProgramItemProps {
 #[component]
 pub(super) fn ProgramItem(&ProgramItemProps { challenge }: &ProgramItemProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
-    // `progress::read` returns a copy, so `remove` does not change the stored progress.
-    let record = progress::read(store).challenges.remove(&program_key(challenge)).unwrap_or_default();
+    let mut progress_copy = progress::read(store);
+    let record = progress_copy.challenges.remove(&program_key(challenge)).unwrap_or_default();
     let score = record.score();
     use_score_report(store, Some(Address::Program(challenge)), record, score);
     let partial_grade = use_state_eq(Grade::default);
@@ -51,11 +51,12 @@ pub(super) fn ProgramItem(&ProgramItemProps { challenge }: &ProgramItemProps) ->
     use_handout(store, move |_, printer| handout::program(challenge, printer));
     let rerender = use_force_update();
     let is_in_assignment = use_context::<Membership>().is_some();
+    let platform_receives_score = param("graded").is_some();
     let context = Assigned {
         challenge,
         bar: html! { <AssignmentBar /> },
         onward: assignment::onward(store).unwrap_or_default(),
-        is_hosted: is_in_assignment && store.settings().embedded && param("graded").is_some(),
+        is_hosted: is_in_assignment && store.settings().embedded && platform_receives_score,
         has_hints: !assignment::has_rule(store, Rule::NoHints),
         on_change: use_callback((), move |(), ()| rerender.force_update()),
         on_partial: use_callback(partial_grade.setter(), |grade, setter| setter.set(grade)),

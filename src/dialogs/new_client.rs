@@ -54,8 +54,8 @@ pub(super) fn offer(store: &Store, scene: &Scene, client: ProcessId, send: &Call
 
 /// Replays the run with one more client on `side`, and sends an operation from that client.
 ///
-/// The operation goes to `target` if that node is on `side`. Otherwise it goes to the side's leader, or to another
-/// running node.
+/// The operation goes to `target` if that node is on `side`. Otherwise it goes to a running node on `side`,
+/// preferably the leader.
 pub(super) fn send(
     store: &Store,
     side: &Side,
@@ -64,16 +64,18 @@ pub(super) fn send(
 ) -> Result<(), SessionError> {
     let scene = store.read(|session| session.scene());
     let is_on_side = |id: &ProcessId| side.is_empty() || side.contains(id);
-    let replayed = store.read_run(|run| run.with_new_client(side.first().copied())).flatten();
+    // The new client is placed beside this node, which puts the client on `side`.
+    let neighbour = side.first().copied();
+    let replayed = store.read_run(|run| run.with_new_client(neighbour)).flatten();
     let (new_run, client) = replayed.ok_or_else(|| SessionError::new(Text::key("request.no-new-client")))?;
     let usual_target = new_run.timeline().world().client(client).map(|state| state.target);
     let running = scene.cards.iter().filter(|card| is_on_side(&card.id) && card.status == Status::Up);
     // Prefer the leader, and then the node that the client would contact anyway.
-    let best = running.max_by_key(|card| {
+    let preferred_node = running.max_by_key(|card| {
         let is_leader = card.emphasis == Emphasis::Strong;
         let is_usual_target = Some(card.id) == usual_target;
         (is_leader, is_usual_target)
     });
-    let target = target.filter(is_on_side).or(best.map(|card| card.id));
+    let target = target.filter(is_on_side).or(preferred_node.map(|card| card.id));
     store.act_in(new_run, EditCommand::Invoke { client, operation, target })
 }

@@ -2,6 +2,7 @@
 //! and pointing at either highlights both. Technical terms show their definitions.
 
 use super::{markup, terms};
+use crate::store::Store;
 use crate::ui::elements::tone_class;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_catalog::{TermLinker, replace_text};
@@ -34,8 +35,8 @@ impl PartialEq for LinkedTextProps {
 /// Renders a plain text, such as a step of a walkthrough.
 pub(crate) fn linked_sentence(text: &str) -> Html {
     let html = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-    // To remove raw HTML later, Yew relies on the number of its top-level nodes. A browser's page translator replaces
-    // text nodes, and so would break the removal. Inside a `span`, the text is one node that the translator keeps.
+    // Yew counts the top-level nodes of raw HTML, and later removes that many nodes. A browser's page translator
+    // replaces text nodes, which can make the count wrong. With a `span` around the text, the count is always one.
     let render: fn(&str) -> Html = |html| Html::from_html_unchecked(format!("<span>{html}</span>").into());
     html! { <LinkedText {html} {render} /> }
 }
@@ -66,23 +67,29 @@ pub(crate) fn LinkedText(props: &LinkedTextProps) -> Html {
             }
         }
     });
-    // A word gets no `pointerout` when the text is replaced or removed, so the effect's cleanup ends the highlight.
+    // A word gets no `pointerout` event when the text is replaced or removed. So this effect consists only of a cleanup
+    // function, which ends the highlight.
     use_effect_with((props.html.clone(), store.clone()), {
         let store = store.clone();
-        let end_highlight = move || store.pointing().point_at_word(Vec::new());
-        move |_| end_highlight
+        let cleanup = move || end_highlight(&store);
+        move |_| cleanup
     });
     let onpointerover = store.callback(|store, event: PointerEvent| {
         let word = event.target_dyn_into::<Element>().and_then(|target| target.closest(LINKED).ok().flatten());
         let targets = word.map(|word| targets_of(&word, &store.pointing().vocabulary())).unwrap_or_default();
         store.pointing().point_at_word(targets);
     });
-    let onpointerout = store.callback(|store, _| store.pointing().point_at_word(Vec::new()));
+    let onpointerout = store.callback(|store, _| end_highlight(store));
     let content = (*marked).clone();
     match props.block_class {
         Some(class) => html! { <div ref={node} {class} {onpointerover} {onpointerout}>{ content }</div> },
         None => html! { <span ref={node} {onpointerover} {onpointerout}>{ content }</span> },
     }
+}
+
+/// Tells the store that the pointer is not on any linked word.
+fn end_highlight(store: &Store) {
+    store.pointing().point_at_word(Vec::new());
 }
 
 /// Returns the things in the cluster view that a linked word names.
@@ -92,6 +99,7 @@ fn targets_of(word: &Element, vocabulary: &Vocabulary) -> Vec<Target> {
 
 /// Wraps the vocabulary's words in spans. Each thing is linked only in the first text node that mentions it.
 fn link_words(html: &str, vocabulary: &Vocabulary) -> String {
+    // The targets of each word that has been linked so far.
     let mut linked_targets: Vec<Vec<Target>> = Vec::new();
     replace_text(html, |text, output| {
         let count_before_this_node = linked_targets.len();
@@ -99,7 +107,8 @@ fn link_words(html: &str, vocabulary: &Vocabulary) -> String {
         for link in vocabulary.links(text) {
             // A name such as `amp` must not match inside an HTML entity such as `&amp;`.
             let is_in_entity = text[..link.range.start].ends_with(['&', '#']);
-            if !is_in_entity && !linked_targets[..count_before_this_node].contains(&link.targets) {
+            let linked_in_earlier_nodes = &linked_targets[..count_before_this_node];
+            if !is_in_entity && !linked_in_earlier_nodes.contains(&link.targets) {
                 let word = &text[link.range.clone()];
                 output.extend([
                     &text[copied_up_to..link.range.start],

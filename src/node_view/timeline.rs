@@ -48,9 +48,11 @@ pub(crate) fn NodeTimeline() -> Html {
     // Render nothing without the node's track, because `Track` would fall back to showing the whole run.
     let (Some(history), Some(node_track)) = (history.as_ref(), (*node_track).clone()) else { return Html::default() };
     // A question may ask the learner what the node does with its next input. Such a question has a caption of its own.
-    let caption_of = if store.is_at_decision() { History::caption_of_decision } else { History::caption };
-    let sentences = store.read_run(|run| caption_of(history, run)).unwrap_or_default();
-    let sentences: Vec<String> = sentences.iter().map(|sentence| store.text(sentence)).collect();
+    let is_at_decision = store.is_at_decision();
+    let caption =
+        store.read_run(|run| if is_at_decision { history.caption_of_decision(run) } else { history.caption(run) });
+    let sentences: Vec<String> = caption.unwrap_or_default().iter().map(|sentence| store.text(sentence)).collect();
+    // Chinese has no spaces between sentences.
     let separator = if store.language() == Language::Chinese { "" } else { " " };
     let is_playing = store.read_view(|view| view.playing);
     let has_event_buttons = false;

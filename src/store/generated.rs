@@ -1,5 +1,7 @@
-//! The generated steps of the run: captions that a narrator derives from its events where no author has written any.
-//! The cursor is the moment that the page shows. A `StepId` counts the simulator's events, not these steps.
+//! The generated steps of the run. A narrator derives these captions from the run's events, wherever no author has
+//! written captions.
+//!
+//! The cursor is the moment that the page shows. A `StepId` counts the simulator's events, not the generated steps.
 //!
 //! This module keeps the narrator ahead of the cursor, and moves the cursor from step to step.
 
@@ -19,8 +21,8 @@ const EVENTS_PER_TASK: u32 = 2_000;
 pub(super) struct Generated {
     version: Version,
     narrator: Narrator,
-    /// The index of the step that the user has gone to with Back or Next. Several steps can describe the same state,
-    /// so the cursor alone does not identify the step.
+    /// The index of the step that the user has gone to with the Back or Next button. Several steps can describe the
+    /// same state, so the cursor alone does not identify the step.
     ///
     /// If the user presses Next at the last step, this is the number of steps, which is one past the last index.
     chosen: Option<usize>,
@@ -85,16 +87,19 @@ impl Store {
         let (playing, speed) = self.read_view(|view| (view.playing, view.speed));
         // Return early if an author's captions cover the whole run.
         self.read_run(LiveRun::generated_from).flatten()?;
-        // Speeds are indices into the list of speeds. `SPEED_LONG` is a tenth of real time.
+        // `speed` is an index into the ascending list of speeds. Nobody can read along above `SPEED_LONG`, which is a
+        // tenth of real time.
         let is_too_fast = playing && speed > SPEED_LONG;
+        // Runs in a comparison or in the course get no generated steps. The run of a program can be an exception.
         let is_narrated = self.is_alone() || self.is_narrated_program();
         if is_too_fast || !is_narrated || !shows_steps(self) {
             return None;
         }
         let version = self.version()?;
         let position = self.read_run(|run| self.look_ahead(run, version)).flatten()?;
+        let has_reached_first_step = position.number > 0;
         // Playback hurries to the next step, unless the user has slowed it down to see every message.
-        let may_hurry = playing && speed >= SPEED_DEFAULT && position.number > 0;
+        let may_hurry = playing && speed >= SPEED_DEFAULT && has_reached_first_step;
         if may_hurry && let Some(next) = &position.next {
             self.clock().pace().hurry_to(next.time);
         }
@@ -129,38 +134,40 @@ impl Store {
         let Some(position) = self.generated_position() else { return };
         let now = self.read(|session| session.now());
         let playing = self.read_view(|view| view.playing);
-        // Back first returns to the current step if the cursor has moved beyond it.
-        let is_behind_cursor = |step: &Step| step.time < now || position.is_past_end;
-        let (number, target) = match direction {
+        let has_left_current_step =
+            position.current.as_ref().is_some_and(|step| step.time < now || position.is_past_end);
+        let (target_number, target) = match direction {
             Direction::Forward => (position.number + 1, position.next),
-            Direction::Back if position.current.as_ref().is_some_and(is_behind_cursor) => {
-                (position.number, position.current)
-            }
+            // If the cursor has moved beyond the current step, going back returns to that step.
+            Direction::Back if has_left_current_step => (position.number, position.current),
             Direction::Back => (position.number.saturating_sub(1), position.previous),
         };
         if let Some(generated) = self.0.generated.borrow_mut().as_mut() {
-            generated.chosen = number.checked_sub(1);
+            // Step 1 has the index 0. The number 0 means "before the first step", and becomes `None`.
+            generated.chosen = target_number.checked_sub(1);
         }
         let pauses_at_steps = pauses_at_narration(self);
-        let jumps_without_playing = playing || !pauses_at_steps || self.settings().reduced_motion;
+        // The cursor either plays up to the target, or jumps there.
+        let may_play = !playing && pauses_at_steps && !self.settings().reduced_motion;
         match target.map(|step| Goal { time: step.time, after: step.after }) {
-            Some(goal) if goal.time > now && !jumps_without_playing => self.play_to(goal),
+            Some(goal) if goal.time > now && may_play => self.play_to(goal),
             Some(goal) => self.go_to(goal),
-            None if direction == Direction::Back => self.navigate(Command::Seek { to: self.last_written_step() }),
+            None if direction == Direction::Back => self.navigate(Command::Seek { to: self.last_written_time() }),
             None => self.update_view(ViewChange::Play(false)),
         }
         self.notify_topics(Topics::FEED);
     }
 
     /// Returns the time of the last written step before the generated ones, or else 0.
-    fn last_written_step(&self) -> Time {
+    fn last_written_time(&self) -> Time {
         let last = |run: &LiveRun| {
-            let from = run.generated_from()?;
+            let generated_from = run.generated_from()?;
+            // `step_count` counts only the steps of the scenario's walkthrough.
             let has_written_steps = run.step_count() > 0;
             if !has_written_steps {
                 return None;
             }
-            run.story().lines.iter().map(|line| line.time).rfind(|time| *time < from)
+            run.story().lines.iter().map(|line| line.time).rfind(|time| *time < generated_from)
         };
         self.read_run(last).flatten().unwrap_or(0)
     }

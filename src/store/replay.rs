@@ -135,9 +135,10 @@ impl Store {
         // The new changes are added to the pending changes. A row of the table of outcomes replaces the pending
         // changes instead, because a row lists all its differences from the run on the screen.
         let pending = self.0.replays.borrow().pending.as_deref().cloned();
-        let base = if trigger == Trigger::Outcome { None } else { pending };
-        let request = Rc::new(base.unwrap_or_default().and(changes));
-        variation.actions.check(&variation.changes.clone().and(&request))?;
+        let earlier_changes = if trigger == Trigger::Outcome { None } else { pending };
+        let request = Rc::new(earlier_changes.unwrap_or_default().and(changes));
+        let changes_from_original = variation.changes.clone().and(&request);
+        variation.actions.check(&changes_from_original)?;
         self.0.replays.borrow_mut().pending = Some(request.clone());
         spawn_local(self.clone().compute(variation, request, trigger));
         self.0.view_listeners.notify(());
@@ -205,12 +206,19 @@ impl Store {
 
     /// Replaces the run on the screen with a finished replay. `new` describes the replay, and `old` the replaced run.
     fn show_replay(&self, run: LiveRun, new: Variation, old: Variation, trigger: Trigger) {
-        let has_actions_ahead = run.timeline().world().edits() < run.timeline().tip().edits();
-        // A drag causes many replays, but only its first replay gets an entry for Undo. Every replay has a new run id.
-        // So the drag has replayed before if the current id is no longer the id at the drag's start.
-        let drag_has_replayed =
-            matches!(trigger, Trigger::Drag(start_run_id) if start_run_id != self.run_id()) && self.is_replay();
-        let is_new_change = !drag_has_replayed;
+        let edits_up_to_cursor = run.timeline().world().edits();
+        let edits_in_whole_run = run.timeline().tip().edits();
+        let has_actions_ahead = edits_up_to_cursor < edits_in_whole_run;
+        // Dragging a slider causes many replays, which are undone together. So only the drag's first replay is recorded
+        // for Undo.
+        let is_new_change = match trigger {
+            Trigger::Drag(run_id_at_drag_start) => {
+                let is_run_replaced_during_drag = self.run_id() != run_id_at_drag_start;
+                let drag_has_replayed = is_run_replaced_during_drag && self.is_replay();
+                !drag_has_replayed
+            }
+            Trigger::Control | Trigger::Outcome => true,
+        };
         let session = self.swap_run(Box::new(run), is_new_change);
         if is_new_change {
             self.0.undo.borrow_mut().record(State::Run { session, variation: Some(old), is_setting: true });
@@ -230,9 +238,11 @@ impl Store {
         let view = self.read_view(Clone::clone);
         let adds_history_entry = has_own_history_entry && view.course.is_none();
         if adds_history_entry {
+            // Save the old run in the browser's current history entry, before the new run gets an entry of its own.
             self.save();
         }
         self.dismiss_notices();
+        // `stop` returns the time at which playback will pause. That time and the undo stacks are restored below.
         let pause_time = self.clock().pace().stop();
         let undo = self.0.undo.take();
         let replaced = self.replace(Opened { session, view: ViewState::default(), notice: None, unmet: Vec::new() });
@@ -241,8 +251,8 @@ impl Store {
         self.update_view(ViewChange::Arrange(view.arrangement));
         self.update_view(ViewChange::Detail(view.detail));
         self.update_view(ViewChange::LessonSettings(view.lesson_settings));
-        // `resumes` means that an open dialog has interrupted playback.
-        self.update_view(ViewChange::Play(view.playing || view.resumes));
+        let is_paused_by_dialog = view.resumes;
+        self.update_view(ViewChange::Play(view.playing || is_paused_by_dialog));
         if adds_history_entry {
             // Add a placeholder entry to the browser's history, which `save` fills in. `save` also reports any failure.
             let is_new_entry = true;

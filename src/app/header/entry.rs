@@ -59,7 +59,10 @@ impl Entry {
         // The entry that switches the language has its title in the other language.
         let lang = (self == Self::Language).then(|| store.word("header.language-tag"));
         let title = html! { <span {lang}>{ store.word(key) }</span> };
-        menu_item(store, menu, key, self.is_current(store), self.onclick(store), item_content(title, None), &[])
+        let summary = None;
+        let content = item_content(title, summary);
+        let protocols_to_prefetch = &[];
+        menu_item(store, menu, key, self.is_current(store), self.onclick(store), content, protocols_to_prefetch)
     }
 
     /// Returns the translation key of the entry's title.
@@ -110,8 +113,8 @@ impl Entry {
             Self::Catalog => open(Dialog::Catalog),
             Self::Course => store.open(COURSE),
             Self::Lab => {
-                // An experiment starts from the open run, but must not start from a lesson or a program. In that case,
-                // open the default run first. Its address is empty.
+                // An experiment starts from the open run, but must not start from a lesson or a program. So if the
+                // course is open, switch to the default run first. The empty address names the default run.
                 if store.course().is_some() {
                     store.open("");
                 }

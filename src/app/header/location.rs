@@ -58,6 +58,7 @@ fn scenario_title(store: &Store, location: &Location) -> Option<Text> {
     if let Some(item) = location.gallery_item() {
         return Some(item.title.clone());
     }
+    // A single run without a title falls back to its protocol's title, which the header already shows.
     let title = store.read(|session| session.story().title)?;
     let is_written_by_user = CustomText::is_custom(&title);
     (location.is_comparison || is_written_by_user).then_some(title)
@@ -72,10 +73,11 @@ pub(crate) fn title(store: &Store) -> String {
 /// Renders the two menus, whose items are loaded on demand.
 pub(super) fn menus(store: &Store) -> Html {
     let [protocol, scenario] = names(store, &Location::read(store));
-    let menu = |id, purpose, name: String, class, items| {
-        let label = format!("{}: {name}", store.word(purpose));
-        let button = MenuButton { id, title: Some(name), icon: None, label, class };
-        // The user waits for the items, so a failed download shows a notice.
+    let menu = |id, label_key, name: String, items| {
+        let label = format!("{}: {name}", store.word(label_key));
+        let button = MenuButton { id, title: Some(name), icon: None, label, class: "button-quiet" };
+        // The menu's items need the store's "library", which is code that is downloaded on demand. The user is waiting
+        // for the items, so the store shows a notice if the download fails.
         let is_awaited = true;
         let load_items = store.callback(move |store, _| store.request_library(is_awaited));
         menu_with(button, Some(load_items), lazy(items))
@@ -83,9 +85,9 @@ pub(super) fn menus(store: &Store) -> Html {
     html! {
         <div class="location">
             <div class="location-protocol">
-                { menu("protocol-menu", "header.choose-protocol", protocol, "button-quiet", LazyId::ProtocolMenu) }
+                { menu("protocol-menu", "header.choose-protocol", protocol, LazyId::ProtocolMenu) }
             </div>
-            { menu("scenario-menu", "header.choose-scenario", scenario, "button-quiet", LazyId::ScenarioMenu) }
+            { menu("scenario-menu", "header.choose-scenario", scenario, LazyId::ScenarioMenu) }
         </div>
     }
 }

@@ -27,7 +27,7 @@ pub(super) enum Tab {
 
 /// What the Result tab shows.
 pub(super) enum Outcome {
-    /// A finished test of this script.
+    /// A finished test, and the program that was tested.
     Test(Box<Test>, Script),
     /// A run that was read from a recording.
     Recording(Box<Trial>),
@@ -148,26 +148,27 @@ impl State {
 
     pub(super) fn apply(&mut self, event: Event) {
         match event {
-            Event::EditorLoaded if self.wanted.is_none() => self.restart(Wanted::Paused),
+            // Open a first run, unless a run was asked for while the editor was loading.
+            Event::EditorLoaded if self.wanted.is_none() => self.want_if_trusted(Wanted::Paused),
             Event::Edited(source) => self.source = source,
             Event::Replaced => {
                 // Once the text differs from the link's program, it is the user's own.
                 if !self.has_shared_source() {
                     self.is_trusted = true;
                 }
-                self.restart(Wanted::Replaced);
+                self.want_if_trusted(Wanted::Replaced);
             }
             Event::RecordSaved(record) => self.record = record,
             Event::TabSelected(tab) => self.tab = tab,
             Event::OptionsChanged(options) => {
                 self.options = *options;
                 self.clear_result();
-                self.restart(Wanted::Paused);
+                self.want_if_trusted(Wanted::Paused);
             }
             Event::StageSelected(stage) => {
                 if let Some(options) = self.stages().into_iter().nth(stage) {
                     self.options = options;
-                    self.restart(Wanted::Paused);
+                    self.want_if_trusted(Wanted::Paused);
                 }
             }
             Event::RunRequested => {
@@ -178,9 +179,9 @@ impl State {
             Event::RunOpened { run_id } => self.run_id = Some(run_id),
             Event::TestRequested => self.begin_test(),
             Event::TestAdvanced(testing) if self.test_id() == Some(testing.id) => self.testing = Some(testing),
-            Event::TestFinished(id, outcome) if self.test_id() == Some(id) => self.conclude(outcome),
+            Event::TestFinished(id, outcome) if self.test_id() == Some(id) => self.show_outcome(outcome),
             Event::TestStopped => self.clear_result(),
-            Event::RecordingOpened(trial) => self.conclude(Outcome::Recording(trial)),
+            Event::RecordingOpened(trial) => self.show_outcome(Outcome::Recording(trial)),
             // The user has asked for something else in the meantime.
             Event::EditorLoaded | Event::TestAdvanced(_) | Event::TestFinished(..) => {}
         }
@@ -253,7 +254,7 @@ impl State {
 
     /// Asks for a new run, but only if the program is trusted. The check applies to paused runs too, because opening a
     /// run with scripted faults executes the program.
-    fn restart(&mut self, run: Wanted) {
+    fn want_if_trusted(&mut self, run: Wanted) {
         if self.is_trusted {
             self.want(run);
         }
@@ -272,7 +273,9 @@ impl State {
         self.testing = Some(Testing { id: self.next_request(), passed: 0, total, is_shrinking: false });
     }
 
-    fn conclude(&mut self, outcome: Outcome) {
+    /// Stores the outcome, and asks for the failed or recorded run. After a test that has passed, it asks for a run of
+    /// the editor's text.
+    fn show_outcome(&mut self, outcome: Outcome) {
         self.clear_result();
         if outcome.trial().is_some() {
             self.tab = Tab::Result;

@@ -39,10 +39,11 @@ pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &E
         let lesson = lesson.clone();
         move |_, printer| handout::lesson(&lesson, printer)
     });
-    // Which glossary terms are marked in a text depends on the protocol of the open run. Texts outside the figures look
-    // for that run in the page's store, so open the lesson's first run there. A memo does this before the texts are
-    // rendered.
+    // The glossary marks different terms for each protocol. The essay's paragraphs take the protocol from the run in
+    // the page's store, so the lesson's first run is opened in that store. Unlike an effect, a memo runs before the
+    // paragraphs are rendered.
     use_memo(lesson.steps[0].clip.clone(), |clip| {
+        // Forget the names in the previous diagram, so that the paragraphs do not highlight them.
         store.pointing().set_vocabulary(Vocabulary::default());
         if let Ok((run, end)) = clip.open_at_end() {
             player::show(store, run, end.time, player::CLIP_MAX);
@@ -56,10 +57,12 @@ pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &E
     });
     let on_step = Callback::from({
         let article = article.clone();
-        move |(step, _)| _ = scroll_to(&article, step)
+        move |(step, _is_asked_by_reader)| {
+            scroll_to(&article, step);
+        }
     });
-    // The link to the step-by-step version of the lesson names the first step explicitly. Without a step in the link,
-    // that version would skip every step that is recorded as seen. Merely scrolling past a step records it as seen.
+    // By default, the step-by-step version of the lesson skips the steps that the reader has seen. Scrolling through
+    // the essay marks its steps as seen. So the link asks explicitly for the first step.
     let step_by_step = Address::Document(origin.clone(), Some(lesson.steps[0].id.clone()));
     let ending_props = LessonProps { lesson: lesson.clone(), address: Some(address.clone()), step: 0, on_step };
     html! {
@@ -76,11 +79,12 @@ pub(in crate::course) fn EssayPage(EssayProps { lesson, origin, step, note }: &E
     }
 }
 
-/// Scrolls to the heading of a step, and focuses it. An embedded essay does not take the focus from its host page.
+/// Scrolls to the heading of a step, and focuses it.
 fn scroll_to(article: &NodeRef, step: usize) -> Option<()> {
     let selector = format!(".essay-step:nth-of-type({}) > h2", step + 1);
     let heading = article.cast::<Element>()?.query_selector(&selector).ok()??;
     reveal(&heading);
+    // An embedded essay must not take the focus from its host page.
     if heading.owner_document()?.has_focus().ok()? {
         focus::set_in_place(heading.dyn_into().ok());
     }

@@ -30,6 +30,7 @@ impl Skipped {
     pub(super) fn after_scrolling(self, position: QuestionPosition) -> Self {
         match (self, position) {
             (Self::ByReader, _) | (_, QuestionPosition::JustPassed) => Self::ByReader,
+            // A reader who scrolls reaches `JustPassed` first. So this question must have been jumped over.
             (_, QuestionPosition::FarBehind) => Self::ByLink,
             (_, QuestionPosition::Ahead) => Self::No,
         }
@@ -66,7 +67,7 @@ pub(super) enum Reset {
     Run,
 }
 
-/// What a figure remembers while it is live, that is, near the view.
+/// What a figure remembers while it is live. A figure is live while it is in or near the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct FigureState {
     part: Part,

@@ -12,7 +12,7 @@ use std::ops::Range;
 use yew::prelude::*;
 
 /// The scrubber's last position. 100 is the default `max` of a range input.
-const LAST_POSITION: Time = 100;
+const LAST_POSITION: u64 = 100;
 
 /// The properties of [`Transport`].
 #[derive(PartialEq, Properties)]
@@ -27,14 +27,14 @@ pub(super) struct TransportProps {
 pub(super) fn Transport(TransportProps { span, on_replay }: &TransportProps) -> Html {
     let store = &use_store(Watch::VIEW.and_clock());
     let now = store.read(|session| session.now());
+    // The latest time that the reader has reached in this run. The memo resets it for a new run.
     let latest_reached = use_memo(store.run_id(), |_| Cell::new(0));
     latest_reached.set(latest_reached.get().max(now));
     let start = span.start.min(now);
     let length = span.end.max(latest_reached.get()) - start;
-    // Adding `length / 2` rounds to the nearest position. If the length is 0, the scrubber is at its last position.
-    let position = ((now - start) * LAST_POSITION + length / 2).checked_div(length).unwrap_or(LAST_POSITION);
+    let position = nearest_position(now - start, length);
     let oninput = store.callback(move |store, event: InputEvent| {
-        if let Ok(position) = input_value(&event).parse::<Time>() {
+        if let Ok(position) = input_value(&event).parse::<u64>() {
             store.navigate(Command::Seek { to: start + length * position / LAST_POSITION });
         }
     });
@@ -53,4 +53,13 @@ pub(super) fn Transport(TransportProps { span, on_replay }: &TransportProps) -> 
             <Readout />
         </div>
     }
+}
+
+/// Converts the time that has `elapsed` in a period of this `length` to the nearest position of the scrubber.
+fn nearest_position(elapsed: Time, length: Time) -> u64 {
+    if length == 0 {
+        return LAST_POSITION;
+    }
+    // Adding half of the divisor makes the division round to the nearest integer.
+    (elapsed * LAST_POSITION + length / 2) / length
 }

@@ -20,13 +20,14 @@ use yew::prelude::*;
 /// The number of wrong answers that are listed.
 const WRONG_ANSWERS_MAX: usize = 10;
 
-/// Grades each submission in a task of its own. `only` restricts grading to the item with that index. `proceed` is
-/// called with the number of submissions graded so far; if it returns `false`, grading is cancelled and the result is
-/// `None`.
+/// Grades the submissions, and yields to the browser before each one.
+///
+/// If `only_item` is given, only the assignment's item with that index is graded. `proceed` is called with the number
+/// of submissions graded so far. If `proceed` returns `false`, grading is cancelled and the result is `None`.
 pub(super) async fn grade(
     store: &Store,
     assignment: &Assignment,
-    only: Option<usize>,
+    only_item: Option<usize>,
     submissions: &[Submission],
     proceed: &dyn Fn(usize) -> bool,
 ) -> Result<Option<Vec<GradedHandIn>>, SessionError> {
@@ -38,7 +39,7 @@ pub(super) async fn grade(
     }
     let text_of = |url: &str| documents.get(url).map(ToString::to_string);
     let grader =
-        store.loader().with_protocols(|| HandInGrader::new(assignment, only, store.language(), &text_of)).await?;
+        store.loader().with_protocols(|| HandInGrader::new(assignment, only_item, store.language(), &text_of)).await?;
     load_protocols(store, &grader.protocols()).await?;
     let mut results = Vec::with_capacity(submissions.len());
     for submission in submissions {
@@ -48,16 +49,16 @@ pub(super) async fn grade(
             return Ok(None);
         }
         // Programs are graded separately, by code that is downloaded on first use.
-        let mut programs = Vec::new();
+        let mut program_rows = Vec::new();
         for (challenge, program) in grader.programs(submission) {
             let load_program_grader = store.loader().program_grader;
             let grade_programs = load_program_grader().await.ok_or_else(download_failed)?;
             let Some(rows) = grade_programs(&[challenge], &[program], &|_| proceed(done)).await? else {
                 return Ok(None);
             };
-            programs.extend(rows);
+            program_rows.extend(rows);
         }
-        results.push(grader.grade(submission, programs));
+        results.push(grader.grade(submission, program_rows));
     }
     Ok(Some(results))
 }
@@ -88,8 +89,9 @@ pub(super) fn items(store: &Store, row: &Row) -> Html {
 /// Renders the most common wrong answers, unless there are none.
 pub(super) fn wrong_answers(store: &Store, answers: &[WrongAnswer]) -> Html {
     let item = |answer: &WrongAnswer| {
+        // If the students had different instances of an exercise, one student's answer is shown as an example.
         let key = if answer.is_example { "course.grading.wrong.example" } else { "course.grading.wrong.item" };
-        let place = Text::key(key).with("number", plain(answer.item)).with("title", nested(answer.title.clone()));
+        let item_title = Text::key(key).with("number", plain(answer.item)).with("title", nested(answer.title.clone()));
         let expected = answer
             .expected
             .clone()
@@ -98,7 +100,7 @@ pub(super) fn wrong_answers(store: &Store, answers: &[WrongAnswer]) -> Html {
             <li>
                 <strong>{ out_of(store, "course.grading.wrong.count", answer.count, answer.asked) }</strong>
                 <div>
-                    <p class="note">{ store.text(&place) }</p>
+                    <p class="note">{ store.text(&item_title) }</p>
                     <p>{ store.text(&answer.question) }</p>
                     <p class="course-mark tone-bad">{ "✗ " }{ store.text(&answer.given) }</p>
                     if let Some(expected) = expected {

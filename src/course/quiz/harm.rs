@@ -47,6 +47,7 @@ pub(super) fn use_harm_search(mistake: Option<Mistake>) -> HarmSearch {
 impl HarmSearch {
     fn progress(&self) -> Progress<'_> {
         let Some(search) = self.latest.as_ref() else { return Progress::NotStarted };
+        // The effect that clears an outdated search runs only after the component has rendered.
         let is_for_current_mistake = Some(&search.mistake) == self.mistake.as_ref();
         if !is_for_current_mistake {
             return Progress::NotStarted;

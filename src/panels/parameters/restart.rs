@@ -15,7 +15,8 @@ pub(super) fn restart(store: &Store, name: &str, value: &str) -> Result<(), Sess
 pub(super) fn restart_empty(store: &Store) -> Result<(), SessionError> {
     let text = store.read(|session| session.scenario_text());
     let header: String = text.split_inclusive('\n').filter(|line| is_header(line)).collect();
-    // An error is reported without its line and column, because the user has never seen the text of `header`.
+    // Start a run from this shortened scenario. An error is reported without its line and column, because the user has
+    // never seen the scenario's text.
     store.try_variant(&header).map_err(|problem| SessionError::new(problem.text))
 }
 

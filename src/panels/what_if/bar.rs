@@ -31,20 +31,22 @@ pub(crate) fn SettingsBar() -> Html {
     let size @ (element_width, _) = use_size(&node);
     let bar_width = f64::from(element_width) / use_font_scale(size);
     let is_phone = store.read_view(|view| view.layout) == Layout::Phone;
-    // On a phone, the buttons are in the line above, and take no room from the settings. The settings are also drawn
-    // smaller there, which has the same effect as a wider bar.
+    // `room` is the width that is available for settings of the usual size. On a phone, the buttons are in the line
+    // above and take no room. A phone also draws the settings smaller, so that more of them fit.
     let room = if is_phone { bar_width / PHONE_SCALE } else { bar_width - BUTTONS_WIDTH };
     let fits = |controls: &[Control], is_compact| {
         controls.iter().map(|control| width(store, control, is_compact)).sum::<f64>() <= room
     };
     let is_compact = !fits(&controls, /* is_compact */ false);
-    // Settings that do not fit are left out, because the panel of outcomes has them too. An embed or a lesson has no
-    // panels, so there all settings are shown, in several lines if necessary.
-    let may_show_first = |count: &usize| {
-        let is_first_on_phone = is_phone && *count == 1;
-        is_first_on_phone || !has_panels || fits(&controls[..*count], is_compact)
+    let shown_count = if has_panels {
+        // Settings that do not fit are left out, because the panel of outcomes has them too.
+        let fitting_count = (1..=controls.len()).take_while(|count| fits(&controls[..*count], is_compact)).count();
+        // A phone shows the first setting even if it does not fit.
+        if is_phone && !controls.is_empty() { fitting_count.max(1) } else { fitting_count }
+    } else {
+        // The bar is the only place for the settings, so it shows them all, in several lines if necessary.
+        controls.len()
     };
-    let shown_count = (1..=controls.len()).take_while(may_show_first).count();
     let is_open = store.read_view(View::open_panel) == Some(Panel::Outcomes);
     let toggle = store.callback(move |store, _| store.choose_panel((!is_open).then_some(Panel::Outcomes)));
     let has_status = store.replay_status() != ReplayStatus::None || store.is_replaced_by_script();

@@ -38,7 +38,7 @@ struct Computation {
 #[hook]
 pub(super) fn use_results(store: &Store, variation: Option<&Variation>, groups: &[Group]) -> Rc<Results> {
     let update = use_force_update();
-    let is_shown = use_context::<IsShown>() != Some(IsShown(false));
+    let is_shown = use_context::<IsShown>().is_none_or(|IsShown(is_shown)| is_shown);
     // The time up to which the rows are simulated. A change of this time restarts the computation. Playback extends
     // the run in every frame, so the time is updated only while playback is paused.
     let end = use_ref(|| Cell::new(None));
@@ -71,6 +71,7 @@ async fn compute(
 ) {
     let is_wanted = || !cancellation.is_cancelled();
     let mut is_render_due = crate::workers::deadline(BATCH_MS);
+    // Rows with the same changes share one outcome, which is computed only once.
     for row in rows.into_iter().filter(|row| results.of(&row.changes).is_none()) {
         TimeoutFuture::new(0).await;
         // The row's changes come on top of the settings that the user has already changed.

@@ -39,7 +39,8 @@ struct LastScript {
 /// has an error, if its tables had to be guessed, or if it seems to lack session names such as `T1:`.
 pub(super) fn run_or_review(store: &Store, pasted: Pasted) {
     let has_guessed_tables = pasted.reading.has_guessed_tables;
-    let needs_review = has_guessed_tables || pasted.reading.may_lack_marks();
+    let may_lack_session_names = pasted.reading.may_lack_marks();
+    let needs_review = has_guessed_tables || may_lack_session_names;
     let has_run = !needs_review && run(store, &pasted).is_ok();
     if !has_run {
         LAST_SCRIPT.set(Some(LastScript { pasted, run_version: store.version() }));
@@ -86,8 +87,10 @@ pub(crate) fn ScriptEditor() -> Html {
     let store = &use_store(Watch::SETTINGS);
     // The script with the user's corrections so far.
     let draft = use_state(|| initial_script(store).map(Rc::new));
+    // Whether the user has asked to try all orders of the statements.
     let is_searching = use_state_eq(|| false);
     let reading = draft.as_ref().ok().map(|pasted| pasted.reading.clone());
+    // The script is checked again only when its reading changes.
     let checked = use_memo(reading, |_| match &*draft {
         Ok(pasted) => check(pasted),
         Err(problem) => Err(problem.clone()),
@@ -107,9 +110,13 @@ pub(crate) fn ScriptEditor() -> Html {
             draft.set(Ok(next.into()));
         }
     });
-    let problem = (*checked).as_ref().err();
-    let searched_script = if *is_searching { (*checked).as_ref().ok() } else { None };
-    let faulty_index = problem.and_then(|problem| pasted.reading.index_at(problem.line?));
+    let (valid_script, problem) = match &*checked {
+        Ok(script) => (Some(script), None),
+        Err(problem) => (None, Some(problem)),
+    };
+    let searched_script = if *is_searching { valid_script } else { None };
+    let faulty_line = problem.and_then(|problem| problem.line);
+    let faulty_statement = faulty_line.and_then(|line| pasted.reading.index_at(line));
     let on_run = store.callback({
         let pasted = pasted.clone();
         move |store, _| close_after(store, run(store, &pasted))
@@ -121,7 +128,7 @@ pub(crate) fn ScriptEditor() -> Html {
     html! {
         <div class="script">
             { setup(store, &pasted, &on_change) }
-            { statements::list(store, &pasted.reading, faulty_index, &on_change) }
+            { statements::list(store, &pasted.reading, faulty_statement, &on_change) }
             <p class="field-problem" id="script-problem" role="status">
                 { problem.map(|problem| store.problem_text(&problem.clone().without_position())) }
             </p>
@@ -157,7 +164,7 @@ fn setup(store: &Store, pasted: &Pasted, on_change: &Callback<Reading>) -> Html 
     // A script without a setup of its own uses the tables of the current run. Their setup is shown read-only.
     let inherited = pasted.inherited_setup();
     let value = reading.setup.clone();
-    let is_editable = inherited.is_empty() || !value.is_empty();
+    let uses_inherited_setup = value.is_empty() && !inherited.is_empty();
     let oninput = on_change.reform(move |event: InputEvent| {
         let mut next = reading.clone();
         next.setup = event.target_unchecked_into::<HtmlTextAreaElement>().value();
@@ -166,10 +173,10 @@ fn setup(store: &Store, pasted: &Pasted, on_change: &Callback<Reading>) -> Html 
     html! {
         <>
             <label for="script-setup">{ store.word(title) }</label>
-            if is_editable {
-                <textarea id="script-setup" class="input script-sql" rows={rows.to_string()} spellcheck="false" {value} {oninput} />
-            } else {
+            if uses_inherited_setup {
                 <textarea id="script-setup" class="input script-sql" rows={ROWS_MIN.to_string()} readonly=true value={inherited} />
+            } else {
+                <textarea id="script-setup" class="input script-sql" rows={rows.to_string()} spellcheck="false" {value} {oninput} />
             }
         </>
     }

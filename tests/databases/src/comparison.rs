@@ -13,12 +13,12 @@ pub(crate) const UNEXPLAINED: &str = "different";
 /// the scenario up to that difference.
 pub(crate) fn compare(schedule: &Schedule, outcome: &Outcome) -> &'static str {
     let real = &outcome.states;
-    // Run the simulator with `page_locks` off, and then with it on. That parameter makes a predicate lock cover a whole
-    // index page.
-    if Model::run(schedule, "off") == *real {
+    // The simulator's parameter `page_locks` makes a predicate lock cover a whole index page. Try both of its values.
+    let run_with_page_locks = |value| Model::run(schedule, value);
+    if run_with_page_locks("off") == *real {
         return "identical";
     }
-    let simulated = Model::run(schedule, "on");
+    let simulated = run_with_page_locks("on");
     let Some(index) = simulated.iter().zip(real).position(|(ours, theirs)| ours != theirs) else {
         return "identical with predicate locks on the index page";
     };

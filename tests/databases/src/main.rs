@@ -118,6 +118,7 @@ fn main() -> Result<()> {
     if seed_argument.is_some() {
         return random_tables_result;
     }
+    // The remaining checks need a server that is configured to behave like the simplified simulator.
     server = engine.start(programs, Settings::Simplified)?;
     println!("Short statements on text keys");
     let text_keys_result = check_random(engine, &mut *server, count, None);
@@ -143,14 +144,14 @@ fn count_results(schedule: &Schedule, real: &[States], results: &mut BTreeMap<St
     }
 }
 
-/// Compares `count` random schedules. `create` is the simulator's statement that creates the table with integer keys.
-/// If `create` is `None`, the schedules use the table with text keys.
-fn check_random(engine: Engine, server: &mut dyn Server, count: u64, create: Option<&'static str>) -> Result<()> {
+/// Compares `count` random schedules. `create_table` is the simulator's statement that creates the table with integer
+/// keys. If `create_table` is `None`, the schedules use the table with text keys.
+fn check_random(engine: Engine, server: &mut dyn Server, count: u64, create_table: Option<&'static str>) -> Result<()> {
     let mut verdicts = BTreeMap::<&str, u32>::new();
     let mut results = BTreeMap::<String, u32>::new();
     let mut deletions = 0_u32;
     for seed in 1..=count {
-        let schedule = Schedule::random(engine, seed, create);
+        let schedule = Schedule::random(engine, seed, create_table);
         let outcome = server::run(server, &schedule).with_context(|| schedule.scenario())?;
         count_results(&schedule, &outcome.states, &mut results);
         if schedule.first_deletion.is_some() {

@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-/// The server's options. They turn off the network listener, waiting for the disk, background work, and the delay
-/// before the search for a deadlock.
+/// The server's options. They turn off the network listener, `fsync`, autovacuum and JIT compilation. They also make
+/// the server look for a deadlock almost at once.
 const SETTINGS: &str = "-c listen_addresses= -c fsync=off -c autovacuum=off -c jit=off -c deadlock_timeout=1ms";
 /// The further options of [`Settings::Simplified`]. They force index scans, which visit rows in key order as the
 /// simulator does. The high limits keep predicate locks on rows from being promoted to locks on their page.
@@ -33,10 +33,14 @@ impl Cluster {
     fn start(programs: &Path, settings: Settings) -> Result<Self> {
         let cluster = Self { programs: programs.to_owned(), folder: tempfile::tempdir()? };
         #[cfg(unix)]
-        if std::os::unix::fs::MetadataExt::uid(&cluster.folder.path().metadata()?) == 0 {
-            // The server refuses to run as root.
+        {
+            use std::os::unix::fs::{MetadataExt, chown};
+            const ROOT: u32 = 0;
             const NOBODY: Option<u32> = Some(65_534);
-            std::os::unix::fs::chown(cluster.folder.path(), NOBODY, NOBODY)?;
+            // The server runs as the folder's owner, and refuses to run as root.
+            if cluster.folder.path().metadata()?.uid() == ROOT {
+                chown(cluster.folder.path(), NOBODY, NOBODY)?;
+            }
         }
         cluster.execute("initdb", &["--no-sync", "--no-locale", "--auth=trust", "--username=postgres"])?;
         let extra_settings = if settings == Settings::Simplified { SIMPLIFIED_SETTINGS } else { "" };
@@ -92,7 +96,7 @@ struct Session {
 impl Session {
     fn connect(cluster: &Cluster) -> Result<Self> {
         let mut command = cluster.command("psql");
-        // `psql` prints a row as `a=1`, with `=` between the columns.
+        // The field separator is `=`, so `psql` prints a row with two columns as `a=1`.
         command.args(["--no-psqlrc", "--no-align", "--tuples-only", "--field-separator==", "--username=postgres"]);
         command.arg("--pset=null=NULL");
         let mut session = Self { psql: Terminal::start(command)?, pid: String::new(), sql: String::new() };
@@ -156,20 +160,25 @@ impl Server for Postgres {
 
     fn prepare_tables(&mut self, setup: &str, level: &str) -> Result<()> {
         self.observer.query("drop table if exists p, q")?;
-        setup.lines().try_for_each(|statement| self.observer.query(statement.trim_end_matches(';')).map(drop))?;
-        self.clients
-            .iter_mut()
-            .try_for_each(|client| client.query(&format!("set default_transaction_isolation = '{level}'")).map(drop))
+        for statement in setup.lines() {
+            self.observer.query(statement.trim_end_matches(';'))?;
+        }
+        for client in &mut self.clients {
+            client.query(&format!("set default_transaction_isolation = '{level}'"))?;
+        }
+        Ok(())
     }
 
     fn has_plan(&mut self, sql: &str, access: &Access) -> Result<bool> {
-        // An invalid statement has no plan, and one whose condition is false has no scan.
+        // `explain` fails for an invalid statement, whose plan is then empty.
         let plan = self.observer.query(&format!("explain (costs off) {sql}")).unwrap_or_default();
         let scans: Vec<&String> = plan
             .iter()
             .filter(|line| line.contains("Seq Scan") || (line.contains("Index ") && line.contains("Scan")))
             .collect();
-        Ok(match (&scans[..], access.index.as_deref()) {
+        let simulated_index = access.index.as_deref();
+        Ok(match (&scans[..], simulated_index) {
+            // There is no scan to compare if the statement is invalid, or if its condition is always false.
             ([], _) => true,
             ([scan], Some(index)) => scan.split(' ').any(|word| word == index),
             ([scan], None) => scan.contains("Seq Scan"),
@@ -189,6 +198,8 @@ impl Server for Postgres {
         Some(match sql_state {
             // The `commit` of a failed transaction succeeds, but rolls back.
             SUCCESS if session.sql == "commit" && lines == ["ROLLBACK"] => State::Error(lines.concat()),
+            // `Settings` also selects the format of results. The check that uses `Defaults` expects a write to report
+            // the number of changed rows. The other checks expect only rows.
             SUCCESS if self.settings == Settings::Defaults => State::Rows(rows_or_count(&session.sql, &lines)),
             SUCCESS => State::rows(lines.iter().map(String::as_str).filter(|line| is_row(line))),
             _ => State::Error(format!("ERROR: {message}")),

@@ -60,9 +60,11 @@ impl Random {
     }
 
     /// Draws a client's next statement, and returns it in the simulator's syntax and in the server's.
-    fn next(&mut self, is_in_transaction: bool, has_failed: bool) -> (String, String) {
+    fn next(&mut self, is_in_transaction: bool, last_statement_failed: bool) -> (String, String) {
         let in_both_syntaxes = |text: &str| (text.to_owned(), text.to_owned());
+        // The number picks one of 20 equally likely cases. Every case that is not listed is a read or a write.
         match (is_in_transaction, self.below(20)) {
+            // Outside a transaction, the client usually begins one, sometimes with an explicit isolation level.
             (false, 0..=1) => {
                 let level = self.pick(&LEVELS);
                 let clause = format!("isolation level {}", level.replace('-', " "));
@@ -73,9 +75,11 @@ impl Random {
                 (format!("begin {level}"), sql)
             }
             (false, 2..=15) => in_both_syntaxes("begin"),
+            // Inside a transaction, the client sometimes ends it.
             (true, 0..=3) => in_both_syntaxes("commit"),
             (true, 4) => in_both_syntaxes("rollback"),
-            (true, 5..=16) if has_failed => in_both_syntaxes("rollback"),
+            // After an error, a rollback is much more likely.
+            (true, 5..=16) if last_statement_failed => in_both_syntaxes("rollback"),
             _ if self.uses_sql => self.integer_key_statement(),
             _ => self.text_key_statement(),
         }
@@ -89,29 +93,40 @@ impl Random {
         let low = key.min(other_key);
         let high = key.max(other_key);
         // Every statement has a condition on the key, so that it scans the index, in key order.
-        // `keys` and `clause` select the rows in the simulator's syntax. `filter` selects the same rows in SQL.
-        let (keys, mut filter) = match self.below(6) {
+        let (keys, mut sql_condition) = match self.below(6) {
             0 => ("all".to_owned(), "k >= ''".to_owned()),
             1 => (format!("{low}..{high}"), format!("k between '{low}' and '{high}'")),
             _ => (key.to_owned(), format!("k = '{key}'")),
         };
-        let mut clause = String::new();
+        // A quarter of the statements also have a condition on the value.
+        let mut value_clause = String::new();
         if self.below(4) == 0 {
-            let condition = format!("{} {}", self.pick(&["<", "<=", ">", ">=", "=", "<>"]), 10 * self.below(4));
-            clause = format!(" where value {condition}");
-            filter = format!("{filter} and v {condition}");
+            let comparison = format!("{} {}", self.pick(&["<", "<=", ">", ">=", "=", "<>"]), 10 * self.below(4));
+            value_clause = format!(" where value {comparison}");
+            sql_condition = format!("{sql_condition} and v {comparison}");
         }
+        // Half of the statements are reads. Each arm returns the simulator's syntax, and then the same statement in
+        // SQL.
         match self.below(12) {
             0..=5 => {
                 let lock = self.pick(&["", "", "", "", " for share", " for update"]);
-                (format!("read {keys}{clause}{lock}"), format!("select * from t where {filter} order by k{lock}"))
+                (
+                    format!("read {keys}{value_clause}{lock}"),
+                    format!("select * from t where {sql_condition} order by k{lock}"),
+                )
             }
             6 => (
-                format!("update {keys} {value}{clause}"),
-                self.returning(&format!("update t set v = {value} where {filter}")),
+                format!("update {keys} {value}{value_clause}"),
+                self.returning(&format!("update t set v = {value} where {sql_condition}")),
             ),
-            7 => (format!("add {keys} 10{clause}"), self.returning(&format!("update t set v = v + 10 where {filter}"))),
-            8 => (format!("delete {keys}{clause}"), self.returning(&format!("delete from t where {filter}"))),
+            7 => (
+                format!("add {keys} 10{value_clause}"),
+                self.returning(&format!("update t set v = v + 10 where {sql_condition}")),
+            ),
+            8 => (
+                format!("delete {keys}{value_clause}"),
+                self.returning(&format!("delete from t where {sql_condition}")),
+            ),
             9 => self.insert(key, value),
             _ => {
                 let upsert = match self.engine {
@@ -148,6 +163,7 @@ impl Schedule {
         let mut statements = Vec::new();
         let mut is_in_transaction = [false; CLIENTS];
         let mut first_deletion = None;
+        // The first two statements fill the table.
         let inserts = match create {
             Some(_) => ["(2, 10), (10, 20)", "(3, 30)"]
                 .map(|rows| random.translated(&format!("insert into numbers values {rows}"))),
@@ -159,9 +175,9 @@ impl Schedule {
             if model.states[client] == State::Blocked {
                 continue;
             }
-            let has_failed = matches!(model.states[client], State::Error(_));
+            let last_statement_failed = matches!(model.states[client], State::Error(_));
             let (text, sql) =
-                initial_inserts.next().unwrap_or_else(|| random.next(is_in_transaction[client], has_failed));
+                initial_inserts.next().unwrap_or_else(|| random.next(is_in_transaction[client], last_statement_failed));
             let statement = Statement { client, text, sql };
             // Try the statement on a copy, so that it can still be left out.
             let mut next = model.clone();

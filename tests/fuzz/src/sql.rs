@@ -7,7 +7,9 @@ use consistory_sql::{Engine, Script};
 /// Runs an input under both engines. Returns whether at least one engine accepts it.
 pub(crate) fn check(input: &[u8]) -> bool {
     let Ok(text) = str::from_utf8(input) else { return false };
-    ["postgres", "mysql"].map(|engine| check_script(text, engine)).contains(&true)
+    let postgres_accepts = check_script(text, "postgres");
+    let mysql_accepts = check_script(text, "mysql");
+    postgres_accepts || mysql_accepts
 }
 
 /// Runs a script under an engine and checks its run. Returns whether the script was accepted.

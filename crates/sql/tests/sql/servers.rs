@@ -11,6 +11,7 @@ const TABLE: &str = "CREATE TABLE p (id int AUTO_INCREMENT PRIMARY KEY, a int, b
 const SERIALIZATION_FAILURE: &str =
     "ERROR: could not serialize access due to read/write dependencies among transactions";
 
+/// Creates [`TABLE`], runs the statements, and checks their results. `T1:` means that session 1 runs what follows.
 #[track_caller]
 fn check(engine: &str, level: &str, statements: &str, expected: &str) {
     check_script(&format!("engine={engine} level={level}"), &format!("{TABLE}{statements}"), expected);
@@ -18,14 +19,16 @@ fn check(engine: &str, level: &str, statements: &str, expected: &str) {
 
 #[test]
 fn max_for_update_locks_only_the_end_of_its_index() {
-    let statements =
-        "T1: BEGIN; SELECT max(id) FROM p FOR UPDATE\nT2: DELETE FROM p WHERE id = 2; INSERT INTO p (a) VALUES (1)";
+    let statements = "T1: BEGIN; SELECT max(id) FROM p FOR UPDATE\n\
+        T2: DELETE FROM p WHERE id = 2; INSERT INTO p (a) VALUES (1)";
     check("mysql", "repeatable-read", statements, "6 | 1 row | waits");
 }
 
 #[test]
 fn a_deletion_in_descending_order_keeps_its_lock_on_the_row_below_its_range() {
-    let statements = "T1: BEGIN; DELETE FROM p WHERE b = 2 ORDER BY id DESC LIMIT 2\nT2: DELETE FROM p WHERE id = 2";
+    // No row has `b = 2`. In the index on `b`, the row just below that value is the row with the id 2.
+    let statements = "T1: BEGIN; DELETE FROM p WHERE b = 2 ORDER BY id DESC LIMIT 2\n\
+        T2: DELETE FROM p WHERE id = 2";
     for level in ["repeatable-read", "read-committed"] {
         check("mysql", level, statements, "0 rows | waits");
     }
@@ -34,7 +37,8 @@ fn a_deletion_in_descending_order_keeps_its_lock_on_the_row_below_its_range() {
 #[test]
 fn a_dirty_read_misses_a_row_that_has_not_reached_its_index() {
     // T2 has added its row to the primary key. T2 waits for T1 before adding the row to the unique index on `a`.
-    let statements = "T1: BEGIN; INSERT INTO p VALUES (7, 70, 7)\nT2: INSERT INTO p VALUES (8, 70, 8)
+    let statements = "T1: BEGIN; INSERT INTO p VALUES (7, 70, 7)\n\
+        T2: INSERT INTO p VALUES (8, 70, 8)
         T3: SELECT id FROM p WHERE a = 70; SELECT a FROM p WHERE id = 8";
     check("mysql", "read-uncommitted", statements, "1 row | waits | 7 | 70");
 }
@@ -49,21 +53,28 @@ fn an_update_of_an_id_moves_auto_increment_past_the_id_of_an_ignored_insertion()
 
 #[test]
 fn an_impossible_condition_on_an_index_is_not_reported_as_an_unrepeatable_read() {
+    // The first query counts three rows. The second query finds none, because no row can satisfy its condition.
+    // `check` also asserts that the simulator reports no violation, such as an unrepeatable read.
     let statements = "T1: BEGIN; SELECT count(*) FROM p; SELECT id FROM p WHERE b > 1 AND b IS NULL";
     check("mysql", "serializable", statements, "3 | no rows");
 }
 
 #[test]
 fn a_sequential_scan_conflicts_with_an_insertion_that_is_still_waiting() {
-    let statements = "T1: BEGIN; SELECT count(*) FROM p\nT2: BEGIN; INSERT INTO p (id) VALUES (7)
-        T1: INSERT INTO p (id) VALUES (7)\nT2: SELECT count(*) FROM p; COMMIT";
+    let statements = "T1: BEGIN; SELECT count(*) FROM p\n\
+        T2: BEGIN; INSERT INTO p (id) VALUES (7)
+        T1: INSERT INTO p (id) VALUES (7)\n\
+        T2: SELECT count(*) FROM p; COMMIT";
     check("postgres", "serializable", statements, &format!("3 | 1 row | waits | 4 | {SERIALIZATION_FAILURE}"));
 }
 
 #[test]
-fn conflicting_equalities_take_no_predicate_lock() {
-    let statements =
-        "CREATE TABLE q (n int);\nT1: BEGIN; SELECT n FROM q WHERE n = 1 AND n = 2\nT2: BEGIN; SELECT count(*) FROM p
-        T1: INSERT INTO p VALUES (7, 7, 7)\nT2: INSERT INTO q VALUES (8); COMMIT\nT1: COMMIT";
+fn contradictory_equalities_take_no_predicate_lock() {
+    let statements = "CREATE TABLE q (n int);\n\
+        T1: BEGIN; SELECT n FROM q WHERE n = 1 AND n = 2\n\
+        T2: BEGIN; SELECT count(*) FROM p
+        T1: INSERT INTO p VALUES (7, 7, 7)\n\
+        T2: INSERT INTO q VALUES (8); COMMIT\n\
+        T1: COMMIT";
     check("postgres", "serializable", statements, "no rows | 3 | 1 row | 1 row");
 }

@@ -27,11 +27,11 @@ pub(crate) fn results_from(session: &mut dyn Session, from: u64) -> String {
 
 /// Checks the results of a script, and that both the run's link and its scenario text replay the run.
 #[track_caller]
-pub(crate) fn check_script(settings: &str, text: &str, expected: &str) {
-    let script = Script::read(text, Engine::of(&overrides(settings).settings)).expect(text);
-    let mut run = script.open(&overrides(settings)).expect(text).session;
+pub(crate) fn check_script(settings: &str, sql: &str, expected: &str) {
+    let script = Script::read(sql, Engine::of(&overrides(settings).settings)).expect(sql);
+    let mut run = script.open(&overrides(settings)).expect(sql).session;
     let first_statement_time = script.time_of(0);
-    assert_eq!(results_from(&mut run, first_statement_time), expected, "{text}");
+    assert_eq!(results_from(&mut run, first_statement_time), expected, "{sql}");
     assert_eq!(run.findings(), []);
     let run: &dyn Session = &run;
     assert_eq!(open(&run.link(ViewState::default(), codec())).unwrap().session.digest(), run.digest());
@@ -39,8 +39,8 @@ pub(crate) fn check_script(settings: &str, text: &str, expected: &str) {
 }
 
 /// Runs a script under these settings, and returns its report.
-pub(crate) fn report(settings: &str, text: &str) -> Report {
+pub(crate) fn report(settings: &str, sql: &str) -> Report {
     let overrides = overrides(settings);
-    let script = Script::read(text, Engine::of(&overrides.settings)).expect(text);
-    Report::new(&script, &mut script.open(&overrides).expect(text).session).unwrap()
+    let script = Script::read(sql, Engine::of(&overrides.settings)).expect(sql);
+    Report::new(&script, &mut script.open(&overrides).expect(sql).session).unwrap()
 }

@@ -15,9 +15,9 @@ pub(crate) fn links() {
     browser.wait_for_element(".course-drop");
     // The first two options of the list are not challenges.
     let ids = strings(
-        &browser.execute("return [...document.querySelectorAll('option')].slice(2).map((one) => one.value)", &[]),
+        &browser.execute("return [...document.querySelectorAll('option')].slice(2).map((option) => option.value)", &[]),
     );
-    let time = |id: &String| {
+    let grading_ms = |id: &String| {
         page.set_fragment(&format!("#/course/challenge/{id}"));
         browser.wait_for_element(".course-goals");
         page.wait_until_paused();
@@ -26,7 +26,7 @@ pub(crate) fn links() {
         browser.wait_for_element(".course-drop");
         browser.execute_async(GRADE, &[json!(id), json!(link)]).as_f64().expect("a time in milliseconds")
     };
-    let mut times: Vec<(f64, &String)> = ids.iter().map(|id| (time(id), id)).collect();
+    let mut times: Vec<(f64, &String)> = ids.iter().map(|id| (grading_ms(id), id)).collect();
     times.sort_by(|(one, _), (other, _)| one.total_cmp(other));
     let (median, _) = times[times.len() / 2];
     let (longest, slowest_challenge) = times[times.len() - 1];

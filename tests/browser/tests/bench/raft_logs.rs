@@ -36,14 +36,18 @@ fn log(records: usize) -> String {
             (true, true) => "candidate",
             (true, false) => "leader",
         };
-        // `from` is the index of this round's entry, counted from 1. Election rounds have appended nothing.
-        let completed_elections = if is_election { term - 1 } else { term };
-        let from = round + 1 - completed_elections;
+        // Every earlier round has appended one entry, except for the elections.
+        let earlier_elections = if is_election { term - 1 } else { term };
+        let earlier_entries = round - earlier_elections;
+        // In a record, `from` is the log index at which `entries` start. Log indices start at 1.
+        let from = earlier_entries + 1;
         let entries = if is_election { String::new() } else { format!(r#"[{term},"x = {from}"]"#) };
-        let commit = from - 1;
+        let commit = earlier_entries;
+        // One record is printed in each millisecond.
+        let ms = number;
         let state = format!(r#""role":"{role}","term":{term},"vote":{leader},"commit":{commit}"#);
         format!(
-            r#"{{"raft":{node},"members":{NODES},"seq":{round},"ms":{number},{state},"from":{from},"entries":[{entries}]}}"#
+            r#"{{"raft":{node},"members":{NODES},"seq":{round},"ms":{ms},{state},"from":{from},"entries":[{entries}]}}"#
         ) + "\n"
     };
     (0..records).map(line).collect()
@@ -78,15 +82,16 @@ pub(crate) fn in_command() {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .spawn()
-            .expect("it starts");
-        child.stdin.take().expect("it has an input").write_all(text.as_bytes()).expect("it reads");
-        // The report is larger than the pipe's buffer, so the process stays alive while its memory is measured.
-        let mut report = child.stdout.take().expect("it has an output");
+            .expect("the command starts");
+        child.stdin.take().expect("stdin is piped").write_all(text.as_bytes()).expect("the command reads the log");
+        // Wait for the report's first byte, and then measure the memory. The process is still alive at that point,
+        // because the rest of the report does not fit into the pipe's buffer.
+        let mut report = child.stdout.take().expect("stdout is piped");
         let mut first_byte = [0];
-        report.read_exact(&mut first_byte).expect("it reports");
+        report.read_exact(&mut first_byte).expect("the command prints a report");
         let peak = peak_megabytes(child.id());
         std::io::copy(&mut report, &mut std::io::sink()).expect("the report ends");
-        assert!(child.wait().expect("it ends").success());
+        assert!(child.wait().expect("the command exits").success());
         let memory = peak.map_or(String::new(), |megabytes| format!(", {megabytes:.0} MB"));
         print(&format!("logs_command_{records}"), start.elapsed().as_secs_f64(), &format!("s{memory}"));
     }

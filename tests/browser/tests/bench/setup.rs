@@ -4,7 +4,7 @@ use crate::scripts::NETWORK_IDLE;
 use consistory_browser_tests::{Browser, Page};
 use serde_json::json;
 
-/// A Raft scenario with three busy clients, and a few random faults a second.
+/// A Raft scenario with three busy clients, and a few random faults a second. `faults` is their total number.
 pub(crate) const LONG_RUN: &str = "protocol raft
 set nodes=5 clients=3 seed=1 latency=1ms..2ms
 workload c1 read=1 write=1 think=1ms

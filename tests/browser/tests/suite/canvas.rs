@@ -4,26 +4,27 @@
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
-/// Watches 60 frames. Returns whether anything was painted (`painted`), whether the canvas was narrower than the view
-/// on both sides (`narrow`), and whether paint touched an edge of the canvas that is inside the view (`clipped`).
+/// Watches 60 frames, and returns three flags. Each flag is set if its condition held in any frame:
 ///
-/// In the script, `own` is the canvas's rectangle. `endsLeft` and `endsRight` say whether the canvas stops short of the
-/// view's edge on that side.
+/// - `painted`: something was painted.
+/// - `narrow`: the canvas was narrower than the view on both sides.
+/// - `clipped`: paint touched an edge of the canvas that is inside the view.
 const WATCH_FRAMES: &str = "
     const done = arguments[0];
     const canvas = document.querySelector('.stage .canvas');
     const hasPaint = (x, width) => canvas.getContext('2d').getImageData(x, 0, width, canvas.height).data.some(Boolean);
+    const tolerancePx = 1;
     const found = { painted: false, narrow: false, clipped: false };
     (async () => {
       for (let frame = 0; frame < 60; frame++) {
         await new Promise(requestAnimationFrame);
-        const own = canvas.getBoundingClientRect();
-        const view = canvas.parentElement.getBoundingClientRect();
-        const endsLeft = own.left > view.left + 1;
-        const endsRight = own.right < view.right - 1;
+        const canvasBox = canvas.getBoundingClientRect();
+        const viewBox = canvas.parentElement.getBoundingClientRect();
+        const hasLeftGap = canvasBox.left > viewBox.left + tolerancePx;
+        const hasRightGap = canvasBox.right < viewBox.right - tolerancePx;
         found.painted ||= hasPaint(0, canvas.width);
-        found.narrow ||= endsLeft && endsRight;
-        found.clipped ||= (endsLeft && hasPaint(0, 1)) || (endsRight && hasPaint(canvas.width - 1, 1));
+        found.narrow ||= hasLeftGap && hasRightGap;
+        found.clipped ||= (hasLeftGap && hasPaint(0, 1)) || (hasRightGap && hasPaint(canvas.width - 1, 1));
       }
       done(found);
     })();";
@@ -66,8 +67,10 @@ const WATCH_VOTES: &str = "
     };
     let frames = 0;
     const delay = () => {
-      const until = performance.now() + (++frames % 3 ? 0 : 60);
-      while (performance.now() < until);
+      frames += 1;
+      const delayMs = frames % 3 === 0 ? 60 : 0;
+      const until = performance.now() + delayMs;
+      while (performance.now() < until) { /* Block the page. */ }
       if (window.votes.length < 5) requestAnimationFrame(delay);
     };
     delay();";
@@ -79,7 +82,7 @@ pub(crate) fn message_waits_for_the_card_of_its_sender(engine: Engine) {
     let page = Page::open(&browser, &address);
     page.wait_until_paused();
     let messages_text = || browser.execute("return document.querySelector('.messages-text')?.textContent ?? ''", &[]);
-    browser.wait_until("the request in the text alternative", || {
+    browser.wait_until("the request in the list of messages for screen readers", || {
         messages_text().as_str()?.contains("c1 → n1").then_some(())
     });
     browser.execute(WATCH_VOTES, &[]);

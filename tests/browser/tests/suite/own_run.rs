@@ -53,7 +53,9 @@ pub(crate) fn an_edited_caption_reaches_the_embed(engine: Engine) {
 
     browser.wait_for_element("#embed-iframe");
     // The embed's address is the first quoted attribute in the `<iframe>` snippet.
-    let script = "return document.querySelector('#embed-iframe').value.split('\"')[1].replaceAll('&amp;', '&')";
+    let script = "const snippet = document.querySelector('#embed-iframe').value;
+        const [, escapedAddress] = snippet.split('\"');
+        return escapedAddress.replaceAll('&amp;', '&')";
     let embed = Page::open(&browser, browser.execute(script, &[]).as_str().expect("an address"));
     wait_for_caption(&embed, CAPTION);
     embed.assert_no_errors();

@@ -57,7 +57,8 @@ fn make_assignment(camera: &Camera, tutorial: &mut Tutorial, challenge: &str) {
     camera.wait_for_text(tutorial.label("Hand out"));
     tutorial.click("link", "Open as a student");
     tutorial.see_quotation();
-    camera.take_with_margin("gradebook-assignment", ".course-page h1, .course-items", 16);
+    let margin_px = 16;
+    camera.take_with_margin("gradebook-assignment", ".course-page h1, .course-items", margin_px);
 }
 
 /// Makes a wrong and a right attempt at the challenge. Returns a CSV file of submissions with their two links.
@@ -83,7 +84,7 @@ fn solve(camera: &Camera, page: &Page, tutorial: &mut Tutorial) -> String {
     tutorial.click("button", "Start over");
     attempt("n3");
     tutorial.see_quotation();
-    // The tutorial names the field a second time here.
+    // The tutorial's text mentions this field a second time, so `label` checks that mention too.
     let right_link = browser.value("textbox", tutorial.label(link_field));
     tutorial.block("```csv").replace("FIRST_LINK", &wrong_link).replace("SECOND_LINK", &right_link)
 }
@@ -99,7 +100,8 @@ fn grade(camera: &Camera, tutorial: &mut Tutorial, challenge: &str, submissions:
     drop_file(browser, ".course-drop", "week-5.csv", submissions);
     camera.wait_for_text(tutorial.label("Results"));
     tutorial.see_quotation();
-    camera.take_with_margin("gradebook-results", ".course-grading h2:last-of-type, .course-grades", 12);
+    let margin_px = 12;
+    camera.take_with_margin("gradebook-results", ".course-grading h2:last-of-type, .course-grades", margin_px);
     tutorial.click("button", "student-1");
     tutorial.click("button", "All results");
 

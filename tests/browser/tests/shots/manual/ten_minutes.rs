@@ -21,6 +21,7 @@ fn tutorial() {
     tutorial.click("button", "Next");
     tutorial.see_quotation();
     camera.take("ten-minutes-election", ".app");
+    // The walkthrough is now at step 2. Continue to step 5, by which n4 has been elected.
     let next = tutorial.label("Next");
     for step in 3..=5 {
         browser.click("button", next);

@@ -64,7 +64,7 @@ fn listings() -> Result<Vec<(PathBuf, String)>> {
     let mut listings = Vec::new();
     for ((name, documented), all) in names.iter().zip(documented).zip(all) {
         let file = format!("{name}.txt");
-        let hidden = lines_missing_from(&documented, &all);
+        let hidden = added_lines(&documented, &all);
         listings.push((folder.join(HIDDEN_FOLDER).join(&file), hidden));
         listings.push((folder.join(&file), documented));
     }
@@ -86,15 +86,16 @@ fn items_of(packages: &[String], flag: &str) -> Result<Vec<String>> {
         let name = package.replace('-', "_");
         let mut list = process::cargo(["run", "--quiet", "--package=consistory-public-api", "--"]);
         let items = process::capture(list.arg(target.join(format!("doc/{name}.json"))))?;
+        // Remove the crate's own name from the items' paths.
         listings.push(items.replace(&format!("{name}::"), ""));
     }
     Ok(listings)
 }
 
-/// Returns the lines of `all` that `part` does not have.
-fn lines_missing_from(part: &str, all: &str) -> String {
-    let known: BTreeSet<&str> = part.lines().collect();
-    all.lines().filter(|line| !known.contains(line)).flat_map(|line| [line, "\n"]).collect()
+/// Returns the lines of `extended` that are not in `base`.
+fn added_lines(base: &str, extended: &str) -> String {
+    let known: BTreeSet<&str> = base.lines().collect();
+    extended.lines().filter(|line| !known.contains(line)).flat_map(|line| [line, "\n"]).collect()
 }
 
 /// Returns the removed lines, then the added ones, marked as in a diff.
@@ -107,11 +108,11 @@ fn differences(old: &str, new: &str) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{differences, lines_missing_from};
+    use super::{added_lines, differences};
 
     #[test]
     fn hidden_items_are_those_that_the_documentation_lacks() {
-        assert_eq!(lines_missing_from("pub mod a\n", "pub mod a\npub fn a::b()\n"), "pub fn a::b()\n");
+        assert_eq!(added_lines("pub mod a\n", "pub mod a\npub fn a::b()\n"), "pub fn a::b()\n");
     }
 
     #[test]

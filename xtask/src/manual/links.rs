@@ -39,9 +39,10 @@ impl Links<'_> {
 
     fn target(&self, page: &str, link: &str) -> Result<Target> {
         let (file, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
-        let is_relative = !file.is_empty() && !file.contains(':');
+        let has_scheme = file.contains(':');
+        let is_relative = !file.is_empty() && !has_scheme;
         // mdBook copies the first chapter to `index.html` in the top folder. The links in that copy are still relative
-        // to `docs/`, which is the folder of `SUMMARY`.
+        // to `docs/`. So they are resolved as if they were in the file `SUMMARY`, which is in `docs/`.
         if page == "index.html"
             && is_relative
             && let Some(path) = resolve(SUMMARY, file)
@@ -49,7 +50,8 @@ impl Links<'_> {
         {
             return Ok(Target::Moved(format!("{path}{fragment}")));
         }
-        // A link that leaves the manual's folder already leads to another part of the site.
+        // `resolve` returns `None` if the link leaves the manual's folder. That link leads to another part of the site,
+        // and needs no rewriting.
         let Some(path) = resolve(page, file) else { return Ok(Target::Unchanged) };
         if !is_relative || self.site.join(FOLDER).join(&path).is_file() {
             // The link leads to another site, to this page, or to another page of the manual.

@@ -17,8 +17,8 @@ pub(super) fn check(path: &str, text: &str) -> Option<Violation> {
         let message = "start a paragraph of the crate's documentation with **Library.** or **Implementation detail.**";
         return Some(Violation::new(path, WHOLE_FILE, message));
     }
-    (!text.contains("//! ```"))
-        .then(|| Violation::new(path, WHOLE_FILE, "add an example to the library's documentation"))
+    let has_code_block = text.contains("//! ```");
+    (!has_code_block).then(|| Violation::new(path, WHOLE_FILE, "add an example to the library's documentation"))
 }
 
 #[cfg(test)]
@@ -28,7 +28,9 @@ mod tests {
     #[test]
     fn a_crate_is_a_detail_or_a_library_with_an_example() {
         let passes = |text| check("crates/a/src/lib.rs", text).is_none();
-        assert!(passes("//! **Implementation detail.**") && passes("//! **Library.**\n//! ```\n//! ```"));
-        assert!(!passes("//! A crate.\n//! ```") && !passes("//! **Library.**"));
+        assert!(passes("//! **Implementation detail.**"));
+        assert!(passes("//! **Library.**\n//! ```\n//! ```"));
+        assert!(!passes("//! A crate.\n//! ```"));
+        assert!(!passes("//! **Library.**"));
     }
 }

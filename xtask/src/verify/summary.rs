@@ -30,6 +30,7 @@ impl fmt::Display for Summary<'_> {
                 &["the lints", "the browser suite", "the cases outside the sample"],
                 "`cargo xtask test --full` runs what CI does, and `--extended` everything.",
             ),
+            // `Full(None)` is the whole tier, whereas `Full(Some(_))` is a single job of it.
             Selection::Full(None) => (
                 &["the cases outside the sample", "the slowest steps"],
                 "`cargo xtask test --extended` runs everything.",

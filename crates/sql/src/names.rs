@@ -53,7 +53,7 @@ const ORDINALS: [[&str; 4]; 4] = [
 const DECORATION: &str = "-=*#/|_~<>[]()【】";
 
 /// The session that a statement is assigned to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Mark {
     /// `T1`, `T2`, ….
     Session(u8),

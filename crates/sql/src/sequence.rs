@@ -6,8 +6,9 @@
 
 use crate::names::Mark;
 use crate::source::Source;
-use crate::translate::{is_timeout, pause};
+use crate::translate::{TIMEOUTS, pause, timeout_setting};
 use consistory_protocols::transactions::isolation::language::Interruption;
+use std::collections::BTreeMap;
 
 /// Bare numbers in comments are taken for steps only if there are at least this many.
 const STEPS_MIN: usize = 3;
@@ -157,25 +158,46 @@ fn by_waits(sources: &[Source]) -> Option<Vec<u64>> {
 /// - The statement has timed out if the script has set a timeout.
 /// - Otherwise the statement was cancelled, if the text says that it waits and the next statement is a further attempt.
 fn mark_interruptions(sources: &mut [Source]) {
-    // The sessions that have set a timeout. `None` stands for the setup, whose settings apply to all sessions.
-    let mut with_timeout: Vec<Option<Mark>> = Vec::new();
+    let mut timeouts = Timeouts::default();
     for index in 1..sources.len() {
         let (earlier, later) = sources.split_at_mut(index);
         let source = &mut earlier[index - 1];
         let next = &later[0];
-        if is_timeout(source) {
-            with_timeout.push(source.mark);
-        }
+        timeouts.record(source);
         if source.mark != next.mark || source.is_answered || !source.is_on_rows() {
             continue;
         }
         let is_last_session = later.iter().all(|other| other.mark == source.mark);
         // The next statement is a further attempt if it waits too, or if no other session is left to release the lock.
         let is_followed_by_attempt = next.is_on_rows() && (is_last_session || next.is_said_to_wait);
-        if with_timeout.contains(&source.mark) || with_timeout.contains(&None) {
+        if timeouts.apply_to(source.mark) {
             source.until.get_or_insert(Interruption::Timeout);
         } else if source.is_said_to_wait && is_followed_by_attempt {
             source.until.get_or_insert(Interruption::Cancel);
         }
+    }
+}
+
+/// The timeouts that the statements so far have set.
+#[derive(Default)]
+struct Timeouts {
+    /// Whether a timeout is enabled, by session and variable. The session `None` is the setup.
+    is_enabled: BTreeMap<(Option<Mark>, &'static str), bool>,
+}
+
+impl Timeouts {
+    fn record(&mut self, source: &Source) {
+        if let Some(setting) = timeout_setting(source) {
+            self.is_enabled.insert((source.mark, setting.variable), setting.is_enabled);
+        }
+    }
+
+    /// Returns whether a session has a timeout. The setup's settings apply unless the session has changed them.
+    fn apply_to(&self, session: Option<Mark>) -> bool {
+        TIMEOUTS.into_iter().any(|variable| {
+            let in_session = self.is_enabled.get(&(session, variable));
+            let in_setup = self.is_enabled.get(&(None, variable));
+            in_session.or(in_setup) == Some(&true)
+        })
     }
 }

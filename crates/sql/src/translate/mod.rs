@@ -10,7 +10,7 @@ mod session;
 mod table;
 mod tokens;
 
-pub(crate) use session::{is_timeout, pause};
+pub(crate) use session::{TIMEOUTS, pause, timeout_setting};
 pub(crate) use table::Addition;
 
 use crate::errors::{Engine, Result, about};

@@ -51,8 +51,10 @@ const HARMLESS_FUNCTIONS: [&str; 12] = [
     "pg_current_xact_id",
     "pg_current_snapshot",
 ];
+/// The variable that limits a wait for a lock in `MySQL`. No value of it disables the limit.
+const MYSQL_TIMEOUT: &str = "innodb_lock_wait_timeout";
 /// The variables that limit a wait for a lock.
-const TIMEOUTS: [&str; 3] = ["innodb_lock_wait_timeout", "lock_timeout", "statement_timeout"];
+pub(crate) const TIMEOUTS: [&str; 3] = [MYSQL_TIMEOUT, "lock_timeout", "statement_timeout"];
 const LEVELS: [(&str, Level); 4] = [
     ("read uncommitted", Level::ReadUncommitted),
     ("read committed", Level::ReadCommitted),
@@ -66,8 +68,8 @@ pub(super) fn translate(words: &Words, source: &Source, engine: Engine) -> Resul
     if is_plan || IRRELEVANT.iter().any(|start| words.starts_with(start)) {
         return Ok(Some(Translated::Irrelevant));
     }
-    if is_timeout(source) {
-        return Ok(Some(Translated::Timeout));
+    if let Some(setting) = timeout_setting(source) {
+        return Ok(Some(if setting.is_enabled { Translated::Timeout } else { Translated::Irrelevant }));
     }
     if words.starts_with("select") && is_about_server(words) {
         return Ok(Some(Translated::Statement(Statement::SelectConstant)));
@@ -87,15 +89,28 @@ pub(super) fn global_if_written(statement: Statement, words: &Words) -> Translat
     if is_global { Translated::Global(statement) } else { Translated::Statement(statement) }
 }
 
-/// Returns whether a statement sets a timeout for locks. Setting it to 0 disables the timeout, and so does not count.
-pub(crate) fn is_timeout(source: &Source) -> bool {
+/// An assignment to one of the [`TIMEOUTS`].
+#[derive(Clone, Copy)]
+pub(crate) struct TimeoutSetting {
+    pub(crate) variable: &'static str,
+    /// Whether the new value is a timeout. `DEFAULT` is none, and neither is a zero in `PostgreSQL`.
+    pub(crate) is_enabled: bool,
+}
+
+/// Recognises a statement such as `SET lock_timeout = '2s'`.
+pub(crate) fn timeout_setting(source: &Source) -> Option<TimeoutSetting> {
     if source.verb() != "set" {
-        return false;
+        return None;
     }
     let words = Words::of(source);
     // The variable is at most the fourth token. The longest form has the tokens `SET`, `@@session`, `.` and the name.
-    let has_variable = words.list.iter().take(4).any(|word| TIMEOUTS.contains(&word.trim_start_matches('@')));
-    has_variable && words.list.last().is_some_and(|value| value.trim_matches('\'') != "0")
+    let is_named = |variable: &&str| words.list.iter().take(4).any(|word| word.trim_start_matches('@') == *variable);
+    let variable = TIMEOUTS.into_iter().find(is_named)?;
+    let value = words.list.last()?;
+    let is_default = value == "default";
+    let is_zero = !value.contains(|character| matches!(character, '1'..='9')) && value.contains('0');
+    let is_disabled = is_default || (is_zero && variable != MYSQL_TIMEOUT);
+    Some(TimeoutSetting { variable, is_enabled: !is_disabled })
 }
 
 /// Returns the duration in milliseconds, if a statement only sleeps, as `SELECT sleep(2)` does.

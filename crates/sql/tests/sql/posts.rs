@@ -165,6 +165,27 @@ fn a_wait_ends_as_the_text_says() {
 }
 
 #[test]
+fn a_timeout_of_zero_is_no_timeout() {
+    let waits = "1 row | waits";
+    let times_out = "1 row | ERROR: canceling statement due to lock timeout | 1 row";
+    for (in_setup, in_session, expected) in [
+        ("SET statement_timeout = 0; SET lock_timeout = 0;", "", waits),
+        ("", "SET lock_timeout = '0s';", waits),
+        ("", "SET lock_timeout = '0.5s';", times_out),
+        ("", "SET lock_timeout = '1s'; SET lock_timeout TO DEFAULT;", waits),
+        ("", "SET lock_timeout = '1s'; SET statement_timeout = 0;", times_out),
+        ("SET lock_timeout = '1s';", "", times_out),
+        ("SET lock_timeout = '1s';", "SET lock_timeout = 0;", waits),
+    ] {
+        let text = format!(
+            "{SETUP}{in_setup}\nT1: begin; delete from t where k = 1;
+             T2: {in_session} delete from t where k = 1; delete from t where k = 2;"
+        );
+        check_script("engine=postgres level=read-committed", &text, expected);
+    }
+}
+
+#[test]
 fn a_timeout_keeps_earlier_locks_only_in_mysql() {
     let text = "T1: begin; delete from t where k = 1\nT2: begin; delete from t where k = 2
         T2: delete from t where k = 1 UNTIL TIMEOUT\nT1: delete from t where k = 2";

@@ -64,6 +64,11 @@ fn null_satisfies_no_comparison_and_may_repeat_in_a_unique_index() {
 }
 
 #[test]
+fn an_error_in_the_list_of_in_fails_the_statement() {
+    check(POSTGRES, "T1: DELETE FROM bins WHERE qty NOT IN (1 / (id - id))", "ERROR: division by zero");
+}
+
+#[test]
 fn a_violated_check_constraint_fails_the_whole_statement() {
     let statements = "T1: UPDATE bins SET qty = 6 - qty; SELECT sum(qty) FROM bins";
     check(MYSQL, statements, "ERROR 3819 (HY000): Check constraint 'bins_chk_1' is violated. | 18");

@@ -26,10 +26,7 @@ impl Expression {
                 apply_logical(&evaluate(left)?, *operator, evaluate(right))
             }
             Self::Binary(left, operator, right) => apply(&evaluate(left)?, *operator, &evaluate(right)?),
-            Self::In(operand, list) => {
-                // An item whose evaluation fails is ignored.
-                Ok(is_in(&evaluate(operand)?, list.iter().filter_map(|item| evaluate(item).ok())))
-            }
+            Self::In(operand, list) => is_in(&evaluate(operand)?, list.iter().map(evaluate)),
             Self::Call(function, arguments) => {
                 call(*function, &arguments.iter().map(evaluate).collect::<Result<Vec<_>, _>>()?)
             }
@@ -75,16 +72,24 @@ fn apply_logical(left: &Value, operator: Operator, right: Result<Value, Error>) 
     })
 }
 
-/// Evaluates `IN`. Without a match, the result is `NULL` if the sought value or any item is `NULL`.
-fn is_in(sought: &Value, list: impl Iterator<Item = Value>) -> Value {
+/// Evaluates `IN`. The result is true if any item matches. Otherwise an item's error is returned, or `NULL` if the
+/// sought value or any item is `NULL`.
+fn is_in(sought: &Value, list: impl Iterator<Item = Result<Value, Error>>) -> Result<Value, Error> {
     let mut is_unknown = sought.is_null();
+    let mut first_error = None;
     for item in list {
-        if item == *sought && !item.is_null() {
-            return Value::Boolean(true);
+        match item {
+            Ok(item) if item.is_null() => is_unknown = true,
+            Ok(item) if item == *sought => return Ok(Value::Boolean(true)),
+            Ok(_) => {}
+            Err(error) => first_error = first_error.or(Some(error)),
         }
-        is_unknown |= item.is_null();
     }
-    if is_unknown { Value::Null } else { Value::Boolean(false) }
+    match first_error {
+        Some(error) => Err(error),
+        None if is_unknown => Ok(Value::Null),
+        None => Ok(Value::Boolean(false)),
+    }
 }
 
 /// Applies a comparison or an arithmetic operator.

@@ -4,6 +4,7 @@
 //! 41 may become `S-0041`. An id also keeps all its digits, even if the format hides some.
 
 use crate::cells::{DIGITS_KEPT, is_number};
+use chrono::{NaiveDate, NaiveTime, TimeDelta};
 use std::time::Duration;
 
 /// The length of the longest format that Excel accepts.
@@ -11,11 +12,10 @@ const CODE_MAX: usize = 255;
 const DAY_SECONDS: u32 = 24 * 60 * 60;
 /// A greater number of days is not shown as a date. It would be after the year 4600.
 const DAYS_MAX: f64 = 1e6;
-/// A workbook stores a date as the number of days since an epoch. The 1900 epoch is 30 December 1899. This constant
-/// counts the days from 1 March of year 0 to that epoch, because [`calendar_date`] counts from there.
-const EPOCH_1900: u64 = 693_899;
-/// The number of days from 1 March of year 0 to the 1904 epoch, which is 1 January 1904.
-const EPOCH_1904: u64 = 695_361;
+/// A workbook stores a date as the number of days since an epoch. This is the usual epoch.
+const EPOCH_1900: NaiveDate = NaiveDate::from_ymd_opt(1899, 12, 30).expect("it is a date");
+/// The other epoch that a workbook can choose.
+const EPOCH_1904: NaiveDate = NaiveDate::from_ymd_opt(1904, 1, 1).expect("it is a date");
 
 /// A cell's number format (ECMA-376, part 1, section 18.8.31), reduced to what matters for grading.
 #[derive(Debug, PartialEq)]
@@ -147,32 +147,16 @@ fn fill(slots: &[Slot], number: &str) -> String {
 /// Formats a number of days since the epoch as `YYYY-MM-DD hh:mm:ss`.
 fn date(days: &str, epoch: Epoch) -> Option<String> {
     let days = days.parse::<f64>().ok().filter(|days| (0.0..DAYS_MAX).contains(days))?;
-    let seconds = Duration::from_secs_f64((days * f64::from(DAY_SECONDS)).round()).as_secs();
-    let time = seconds % u64::from(DAY_SECONDS);
+    let elapsed = Duration::from_secs_f64((days * f64::from(DAY_SECONDS)).round());
     let epoch_day = match epoch {
         // Excel wrongly treats 1900 as a leap year, with 29 February as day 60. `EPOCH_1900` is right for the days
         // after that. For the days before it, the epoch is one day later.
-        Epoch::Year1900 if days < 60.0 => EPOCH_1900 + 1,
+        Epoch::Year1900 if days < 60.0 => EPOCH_1900.succ_opt()?,
         Epoch::Year1900 => EPOCH_1900,
         Epoch::Year1904 => EPOCH_1904,
     };
-    let date = calendar_date(epoch_day + seconds / u64::from(DAY_SECONDS))?;
-    Some(format!("{date} {:02}:{:02}:{:02}", time / 3600, time / 60 % 60, time % 60))
-}
-
-/// Formats a number of days since 1 March of year 0 as `YYYY-MM-DD`.
-fn calendar_date(days: u64) -> Option<String> {
-    // The years here begin in March, so that a leap day is the last day of its year.
-    let days_before = |year: u64| year * 365 + year / 4 - year / 100 + year / 400;
-    let year = (0..=days / 365).rfind(|year| days_before(*year) <= days)?;
-    let day_of_year = days - days_before(year);
-    // From March on, the lengths of the months repeat every five months (31, 30, 31, 30, 31), which have 153 days. So
-    // month m, counted from March as 0, begins on day (153 m + 2) / 5 of the year. Solving that for m gives the month.
-    let months_since_march = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * months_since_march + 2) / 5 + 1;
-    let month = (months_since_march + 2) % 12 + 1;
-    let calendar_year = if month <= 2 { year + 1 } else { year };
-    Some(format!("{calendar_year}-{month:02}-{day:02}"))
+    let time = epoch_day.and_time(NaiveTime::MIN).checked_add_signed(TimeDelta::from_std(elapsed).ok()?)?;
+    Some(time.to_string())
 }
 
 #[cfg(test)]

@@ -12,13 +12,14 @@ struct Forbidden {
     instead: &'static str,
 }
 
-const FORBIDDEN: [Forbidden; 6] = [
+const FORBIDDEN: [Forbidden; 7] = [
     Forbidden { code: "#[allow(", instead: "use #[expect(…, reason = \"…\")]" },
     Forbidden { code: "#![allow(", instead: "use #![expect(…, reason = \"…\")]" },
     Forbidden { code: "todo!", instead: "implement it" },
     Forbidden { code: "unimplemented!", instead: "implement it" },
     Forbidden { code: "dbg!", instead: "remove it" },
     Forbidden { code: "unsafe ", instead: "use safe code" },
+    Forbidden { code: "style=", instead: "use ~style, since a strict content security policy forbids the attribute" },
 ];
 
 const SLEEPS: [&str; 2] = ["thread::sleep", "time::sleep"];
@@ -75,11 +76,11 @@ fn check_target_cfgs(path: &str, code: &str) -> Vec<Violation> {
         .collect()
 }
 
-/// Returns whether `line` contains `word` other than as the end of a longer identifier.
+/// Returns whether `line` contains `word` other than as the end of a longer name. Yew's `~style` is such a name.
 fn has_word(line: &str, word: &str) -> bool {
     line.match_indices(word).any(|(position, _)| {
         let before = line[..position].chars().next_back();
-        !before.is_some_and(|ch| ch.is_alphanumeric() || ch == '_')
+        !before.is_some_and(|ch| ch.is_alphanumeric() || ch == '_' || ch == '~')
     })
 }
 
@@ -111,6 +112,11 @@ mod tests {
         check_lines("a.rs", "//! A.\na();\ntodo!();\nunimplemented!()\nlet b = dbg!(c);", &[3, 4, 5]);
         check_lines("a.rs", "//! No todo!\n// nor #[allow(x)]\nlet a = \"dbg!\"; my_todo!();", &[]);
         check_lines("a.rs", "//! A.\n#[expect(dead_code, reason = \"#[allow(x)]\")]", &[]);
+    }
+
+    #[test]
+    fn an_inline_style_must_be_set_as_a_property() {
+        check_lines("a.rs", "//! A.\n<p style={a} />\n<p ~style={a} />", &[2]);
     }
 
     #[test]

@@ -84,7 +84,7 @@ fn line(store: &Store, editor: &Rc<Editor>, index: usize, is_faulty: bool) -> Ht
     let session_colour = tone_class(Tone::epoch((*session).into()));
     let is_removable = true;
     html! {
-        <li key={*id} class={classes!("script-line", session_colour)} style={format!("--session:{indent}")}>
+        <li key={*id} class={classes!("script-line", session_colour)} ~style={format!("--session:{indent}")}>
             { choices(None, Some(numbered_label("sql.script.session")), sessions, &session.to_string(), on_session) }
             <textarea
                 class="input script-sql"

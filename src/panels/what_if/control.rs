@@ -202,7 +202,7 @@ fn Slider(SliderProps { control }: &SliderProps) -> Html {
                 onpointerdown={reset_drag.reform(|_| ())}
             />
             // The style sheet reserves the width of the longest value, so that nothing moves during a drag.
-            <span class="setting-value" aria-hidden="true" data-longest={labels.into_iter().max_by_key(String::len)}>{ current }</span>
+            <span class="setting-value" aria-hidden="true" data-longest={labels.into_iter().max_by_key(|label| text_width(label))}>{ current }</span>
         </>
     }
 }

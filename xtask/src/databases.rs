@@ -51,11 +51,16 @@ fn postgres_programs() -> Result<PathBuf> {
     // Debian has a folder for each installed version. If the parent folder is missing, there are no versions.
     let versions = std::fs::read_dir("/usr/lib/postgresql").into_iter().flatten().filter_map(Result::ok);
     let installed = versions.map(|version| version.path().join("bin")).filter(|bin| bin.join("initdb").is_file());
-    if let Some(folder) = installed.max() {
+    if let Some(folder) = installed.max_by_key(|bin| major_version(bin)) {
         return Ok(folder);
     }
     POSTGRES.ensure().context("install micromamba, or set CONSISTORY_POSTGRES to the folder of `initdb`")?;
     Ok(folder_of(&POSTGRES.program("initdb")))
+}
+
+/// Returns the major version in a path such as `/usr/lib/postgresql/17/bin`.
+fn major_version(bin: &Path) -> Option<u32> {
+    bin.parent()?.file_stem()?.to_str()?.parse().ok()
 }
 
 fn mysql_programs() -> Result<PathBuf> {

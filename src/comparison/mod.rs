@@ -14,7 +14,7 @@ mod sides;
 use crate::i18n::milliseconds;
 use crate::store::action::Action;
 use crate::store::pace::shows_steps;
-use crate::store::view::{SPEED_DEFAULT, SPEED_LONG};
+use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{aria_bool, button, row_button, subtitle};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
@@ -87,7 +87,7 @@ pub(crate) fn ComparisonView() -> Html {
     // Comparisons last longer than single runs, so they play faster by default.
     use_effect_with((store.clone(), store.run_id()), |(store, _)| {
         if store.read_view(|view| view.speed == SPEED_DEFAULT) {
-            store.update_view(ViewChange::Speed(SPEED_LONG));
+            store.update_view(ViewChange::Speed(SPEED_FOR_LONG_RUNS));
         }
         if let Some(name) = store.read(|session| session.as_contest()?.viewer())
             && store.viewer().is_none()

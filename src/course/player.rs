@@ -1,7 +1,7 @@
 //! Plays the clips of a lesson or an exercise in the store, and notices when the learner departs from them.
 
 use super::markup::{dialog_button, problem_list};
-use crate::store::view::{Detail, SPEED_DEFAULT, SPEED_LONG};
+use crate::store::view::{Detail, SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::viewer::Viewer;
 use crate::store::{Dialog, SPEEDS, Store, ViewChange};
 use crate::ui::elements::button;
@@ -77,7 +77,7 @@ fn speed_for(duration: Time, real_max: Time, offset: u8) -> usize {
     let fits = |index: &usize| {
         let (virtual_time, real_time) = SPEEDS[*index];
         // The next speed is ten times as high, and too high to follow a message.
-        let tolerance = if *index == SPEED_LONG { 3 } else { 1 };
+        let tolerance = if *index == SPEED_FOR_LONG_RUNS { 3 } else { 1 };
         duration.saturating_mul(real_time.into()) <= real_max * tolerance * Time::from(virtual_time)
     };
     (SPEED_DEFAULT + usize::from(offset)..SPEEDS.len()).find(fits).unwrap_or(SPEEDS.len() - 1)

@@ -10,7 +10,7 @@ mod sidebar;
 use crate::browser::media::on_colour_scheme_change;
 use crate::cluster::palette::Palette;
 use crate::cluster::{pointer_position, rules_off};
-use crate::store::view::{SPEED_DEFAULT, SPEED_LONG};
+use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{aria_bool, button};
 use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
@@ -236,7 +236,7 @@ pub(crate) fn LargeClusterView() -> Html {
             region.set(None);
             aspect.set(0);
             if store.read_view(|view| view.speed == SPEED_DEFAULT) {
-                store.update_view(ViewChange::Speed(SPEED_LONG));
+                store.update_view(ViewChange::Speed(SPEED_FOR_LONG_RUNS));
             }
         }
     });

@@ -6,7 +6,7 @@
 use super::budget::Budget;
 use super::listeners::{Listeners, Subscription};
 use super::pace::Pace;
-use super::view::SPEED_LONG;
+use super::view::SPEED_FOR_LONG_RUNS;
 use super::{NoticeKind, SPEEDS, Store, ViewChange, WeakStore};
 use consistory_kernel::Time;
 use consistory_scene::Text;
@@ -68,7 +68,7 @@ impl Clock {
     /// ends, or frames are being dropped.
     pub(crate) fn skips_animations(&self, store: &Store) -> bool {
         let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
-        playing && (speed > SPEED_LONG || self.budget.get().is_in_debt())
+        playing && (speed > SPEED_FOR_LONG_RUNS || self.budget.get().is_in_debt())
     }
 
     /// Returns whether time is passing, which for a run of a comparison is up to the comparison.

@@ -19,11 +19,11 @@ pub(super) struct CompoundAction {
 impl Store {
     /// Returns whether the page shows a single run with its panels, rather than an embed, a comparison or the course.
     pub(crate) fn is_full_page(&self) -> bool {
-        !self.settings().embedded && self.is_alone()
+        !self.settings().embedded && self.is_standalone_run()
     }
 
     /// Returns whether the run is shown by itself, on the full page or in an embed.
-    pub(super) fn is_alone(&self) -> bool {
+    pub(super) fn is_standalone_run(&self) -> bool {
         let is_comparison = || self.read(|session| session.as_contest().is_some());
         self.course().is_none() && !self.is_run_in_comparison() && !is_comparison()
     }

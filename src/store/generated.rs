@@ -7,7 +7,7 @@
 
 use super::pace::{Goal, pauses_at_narration, shows_steps};
 use super::replay::Version;
-use super::view::{SPEED_DEFAULT, SPEED_LONG};
+use super::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
 use super::{Store, ViewChange};
 use consistory_kernel::{StepId, Time};
 use consistory_session::narration::{Ending, Narrator, Step, unwritten};
@@ -87,11 +87,11 @@ impl Store {
         let (playing, speed) = self.read_view(|view| (view.playing, view.speed));
         // Return early if an author's captions cover the whole run.
         self.read_run(LiveRun::generated_from).flatten()?;
-        // `speed` is an index into the ascending list of speeds. Nobody can read along above `SPEED_LONG`, which is a
+        // `speed` is an index into the ascending list of speeds. Nobody can read along above `SPEED_FOR_LONG_RUNS`, which is a
         // tenth of real time.
-        let is_too_fast = playing && speed > SPEED_LONG;
+        let is_too_fast = playing && speed > SPEED_FOR_LONG_RUNS;
         // Runs in a comparison or in the course get no generated steps. The run of a program can be an exception.
-        let is_narrated = self.is_alone() || self.is_narrated_program();
+        let is_narrated = self.is_standalone_run() || self.is_narrated_program();
         if is_too_fast || !is_narrated || !shows_steps(self) {
             return None;
         }

@@ -141,7 +141,7 @@ impl Store {
                         store.is_replay() && store.read(|session| session.scenario()) == opened.session.scenario();
                     store.leave_course();
                     store.replace(opened);
-                    store.view_as_addressed(&fragment);
+                    store.view_as_node_in_address(&fragment);
                     store.update_view(ViewChange::Play(!is_undo && store.should_autoplay(&fragment)));
                 }
                 Err(problem) => {
@@ -187,7 +187,7 @@ impl Store {
         self.save();
         self.leave_course();
         self.replace(opened);
-        self.view_as_addressed(fragment);
+        self.view_as_node_in_address(fragment);
         // If this fails, the next save reports it.
         let _ = self.0.address.write(fragment, None, true);
     }

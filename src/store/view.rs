@@ -18,7 +18,7 @@ pub(crate) const SPEED_DEFAULT: usize = 3;
 
 /// The index of 1/10, for comparisons and large clusters. They last seconds, while a small scenario lasts a few hundred
 /// milliseconds.
-pub(crate) const SPEED_LONG: usize = 6;
+pub(crate) const SPEED_FOR_LONG_RUNS: usize = 6;
 
 /// The state of the view.
 #[derive(Clone, Debug, PartialEq)]

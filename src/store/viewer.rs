@@ -53,7 +53,7 @@ impl Store {
 
     /// Shows the view of the node that the URL `fragment` names. An embed may also name the node in its URL
     /// parameter `as`.
-    pub(crate) fn view_as_addressed(&self, fragment: &str) {
+    pub(crate) fn view_as_node_in_address(&self, fragment: &str) {
         let name_in_embed_url = || if self.settings().embedded { url::param("as") } else { None };
         if let Some(name) = viewer_of(fragment).or_else(name_in_embed_url) {
             self.view_as_named(&name);

@@ -341,7 +341,7 @@ pub(crate) fn next_button(store: &Store, title: &'static str, onclick: Callback<
 #[cfg(test)]
 mod tests {
     use super::{Phase, split_current};
-    use crate::store::view::{SPEED_DEFAULT, SPEED_LONG};
+    use crate::store::view::{SPEED_DEFAULT, SPEED_FOR_LONG_RUNS};
     use consistory_kernel::MS;
     use consistory_scene::Text;
     use consistory_session::{Walkthrough, WalkthroughLine};
@@ -352,7 +352,7 @@ mod tests {
         let story = Walkthrough { lines, is_narrated: true, ..Walkthrough::default() };
         let phases = [5, 190, 250, 270].map(|now| Phase::of(&story, now * MS, None, SPEED_DEFAULT));
         assert_eq!(phases, [Phase::Introduction, Phase::Step, Phase::Step, Phase::Ended]);
-        assert_eq!(Phase::of(&story, 270 * MS, None, SPEED_LONG), Phase::Step, "faster playback gets further");
+        assert_eq!(Phase::of(&story, 270 * MS, None, SPEED_FOR_LONG_RUNS), Phase::Step, "faster playback gets further");
         let interrupted = [290, 300].map(|now| Phase::of(&story, now * MS, Some(300 * MS), SPEED_DEFAULT));
         assert_eq!(interrupted, [Phase::Step, Phase::Outside]);
         let untold = Walkthrough { is_narrated: false, ..story };

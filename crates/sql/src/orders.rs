@@ -3,7 +3,7 @@
 
 use crate::blocks::Blocks;
 use crate::errors::{Engine, Result};
-use crate::script::{INTERVAL, Script, Statement, rest_after};
+use crate::script::{INTERVAL, Script, Statement, final_wait_for};
 use consistory_kernel::{AnyWorld, Edit, Journal, Moment, Opaque, ProcessId};
 use consistory_protocols::transactions::isolation::console::{Console, Trouble};
 use consistory_protocols::transactions::isolation::language::{self, Query};
@@ -238,7 +238,7 @@ impl Orders {
             let order = [&prefix.order[..], &[session]].concat();
             // After the last statement, the run continues for long enough that all queued statements can run.
             let is_last = order.len() == self.sessions.iter().map(Vec::len).sum::<usize>();
-            let queue_time = if is_last { rest_after(order.len()) } else { 0 };
+            let queue_time = if is_last { final_wait_for(order.len()) } else { 0 };
             world.run_to(Moment::after(world.time() + INTERVAL + queue_time), journal);
             let mut happened = prefix.happened;
             for trouble in Trouble::ALL.into_iter().filter(|trouble| Console::new(&world).has_had(*trouble)) {

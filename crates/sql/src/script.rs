@@ -184,7 +184,7 @@ impl Script {
     }
 
     fn scenario(&self) -> String {
-        let final_wait = rest_after(self.statements.len());
+        let final_wait = final_wait_for(self.statements.len());
         let mut lines = vec![
             "protocol isolation".to_owned(),
             format!("set clients={} latency=const:{}", self.sessions, duration_text(LATENCY)),
@@ -203,7 +203,7 @@ impl Script {
 ///
 /// In the worst case, all of the script's statements are still queued at that time. The wait allows one round trip for
 /// each statement, and one further message delay.
-pub(crate) fn rest_after(statement_count: usize) -> Time {
+pub(crate) fn final_wait_for(statement_count: usize) -> Time {
     let round_trip = 2 * LATENCY;
     statement_count as Time * round_trip + LATENCY
 }

@@ -13,7 +13,7 @@ use crate::cluster::{framed_cluster_view, item};
 use crate::course::controls::{self, use_task_checks};
 use crate::course::markup::{dialog_button, problem_list, second_view};
 use crate::course::player::{Phase, use_player};
-use crate::store::view::SPEED_LONG;
+use crate::store::view::SPEED_FOR_LONG_RUNS;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::timeline::speed_selector;
 use crate::ui::elements::{aria_bool, button, empty};
@@ -230,7 +230,7 @@ fn use_scrolling_into_view(store: &Store, stage: &NodeRef, is_wanted: bool) {
 /// Raises the playback speed. When the reader causes a fault, the nodes react only after a timeout. At a low speed, the
 /// reader would wait a long time for that reaction.
 fn speed_up(store: &Store) {
-    store.update_view(ViewChange::Speed(store.read_view(|view| view.speed).max(SPEED_LONG)));
+    store.update_view(ViewChange::Speed(store.read_view(|view| view.speed).max(SPEED_FOR_LONG_RUNS)));
 }
 
 /// Starts playback when the reader heals the network, because healing has no visible effect while the run is paused.

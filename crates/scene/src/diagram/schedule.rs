@@ -245,7 +245,7 @@ impl Column {
         let client = Rect { height: height::CHIP + space::XXS, ..heading.left_part(CLIENT_WIDTH) };
         canvas.place(self.client, client);
         canvas.set_outline(self.client, heading);
-        canvas.set_side(super::routing::UP);
+        canvas.set_port_side(super::routing::UP);
         let font = Font::bold(font_size::NAME);
         let mut item = Item::new(&format!("column/{}", self.client.0), heading);
         let mut at = Point { x: client.right() + INSET, ..heading.centre };

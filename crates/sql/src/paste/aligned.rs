@@ -6,9 +6,7 @@ use super::Place;
 use super::markdown::fence;
 use super::output::is_rule;
 use super::prompts::Prompt;
-use super::shape::{
-    after_mark, is_begin as begins_transaction, is_end as ends_transaction, may_begin as may_begin_statement,
-};
+use super::shape::{after_mark, begins_transaction, ends_transaction, may_begin_statement};
 use super::tables::{Cell, Table, has_sessions, has_statement, session};
 use crate::errors::Result;
 use crate::names::{Label, Name};

@@ -9,7 +9,9 @@ use super::output::is_rule;
 use super::prompts::Prompt;
 use super::prose::{Hint, Switch, hint_after, names_in};
 use super::rewrite::Numbered;
-use super::shape::{after_mark, is_among, is_begin, is_capitalised, is_end, is_statement, may_begin};
+use super::shape::{
+    after_mark, begins_transaction, ends_transaction, is_among, is_capitalised, is_statement, may_begin_statement,
+};
 use super::tables::{has_statement, is_remarks, session};
 use crate::names::{Label, Mark};
 use crate::script::SESSIONS_MAX;
@@ -42,14 +44,14 @@ impl Prefix {
         let has_code = |text: &str| {
             let text = folded(text);
             let code = after_mark(text.trim()).unwrap_or(text.trim());
-            is_statement(code) || (may_begin(code) && code.contains(';'))
+            is_statement(code) || (may_begin_statement(code) && code.contains(';'))
         };
         if let Some(prompt) = Prompt::read(line) {
             let is_unnamed = prompt.name.is_none() && has_code(prompt.input);
             return is_unnamed.then(|| Self { text: prompt.title.to_owned(), is_prompt: true });
         }
         // Comments, table rows and decorations have no prefix. Neither does a line that starts with its statement.
-        if line.starts_with(['-', '#', '/', '|', '*', '=']) || may_begin(line) || has_code(line) {
+        if line.starts_with(['-', '#', '/', '|', '*', '=']) || may_begin_statement(line) || has_code(line) {
             return None;
         }
         // A prefix ends with one of these signs. Take the first sign that has a statement after it.
@@ -85,7 +87,7 @@ impl Prefix {
     /// prefix is removed, unless it is a client's prompt.
     fn replace(&self, line: &mut String, session: Option<u8>) {
         let Some(rest) = line.trim_start().strip_prefix(&self.text) else { return };
-        let begins_statement = may_begin(rest.trim_start());
+        let begins_statement = may_begin_statement(rest.trim_start());
         *line = match session {
             // The prompt `shop=#` becomes `T1=#`.
             Some(session) if self.is_prompt && rest.starts_with(|next: char| !next.is_alphanumeric()) => {
@@ -169,7 +171,7 @@ fn heading_label(lines: &[Numbered], index: usize) -> Option<String> {
         return None;
     }
     let next_line = lines.get(index + 1)?.text.trim();
-    may_begin(next_line).then(|| label.to_owned())
+    may_begin_statement(next_line).then(|| label.to_owned())
 }
 
 /// Rewrites headings such as `-- Alice:` to `-- Session 1`, if they evidently denote sessions. That is the case if a
@@ -192,8 +194,8 @@ pub(super) fn name_headings(lines: &mut [Numbered]) {
     // The transactions overlap if a `BEGIN` follows each heading, and there is no `COMMIT` or `ROLLBACK` between the
     // first heading and the last heading.
     let is_concurrent = differ_only_in_number
-        && headings.iter().all(|(index, _)| is_begin(&lines[index + 1].text))
-        && !lines[*first_line..*last_line].iter().any(|line| is_end(&line.text));
+        && headings.iter().all(|(index, _)| begins_transaction(&lines[index + 1].text))
+        && !lines[*first_line..*last_line].iter().any(|line| ends_transaction(&line.text));
     let has_names = || lines.iter().any(|line| !names_in(head(&line.text)).is_empty());
     let has_recurring_label = turns.len() > labels.len();
     if !(has_recurring_label || is_concurrent) || has_names() {
@@ -224,13 +226,14 @@ pub(super) fn name_indented(lines: &mut Vec<Numbered>) {
         // Take the text after the line's last gap of two or more spaces.
         let code = line.text.trim_end().rsplit("  ").next()?.trim_start();
         let start = line.text.trim_end().len() - code.len();
-        (start >= INDENT_MIN && line.text.is_ascii() && (is_begin(code) || is_end(code))).then_some(start)
+        (start >= INDENT_MIN && line.text.is_ascii() && (begins_transaction(code) || ends_transaction(code)))
+            .then_some(start)
     };
     let Some(start) = lines.iter().find_map(right_start) else { return };
     // A `BEGIN` that is indented by fewer than four spaces is in the left column.
-    let is_left_begin = |line: &Numbered| !line.text.starts_with("    ") && is_begin(line.text.trim());
+    let is_left_begin = |line: &Numbered| !line.text.starts_with("    ") && begins_transaction(line.text.trim());
     let has_other_layout = |line: &Numbered| {
-        let is_marked = after_mark(line.text.trim()).is_some_and(may_begin) || line.text.contains("-- T");
+        let is_marked = after_mark(line.text.trim()).is_some_and(may_begin_statement) || line.text.contains("-- T");
         is_marked || is_title_line(&line.text) || line.text.contains(['|', '│']) || Prompt::read(&line.text).is_some()
     };
     let Some(first) = lines.iter().position(is_left_begin) else { return };
@@ -313,7 +316,8 @@ fn named_titles(table: &[Numbered]) -> Option<String> {
     let column_has = |column: usize, test: &dyn Fn(&str) -> bool| {
         rows.iter().any(|row| row.get(column).is_some_and(|cell| test(cell)))
     };
-    let begins_or_ends_transaction = |cell: &str| cell_lines(cell).iter().any(|line| is_begin(line) || is_end(line));
+    let begins_or_ends_transaction =
+        |cell: &str| cell_lines(cell).iter().any(|line| begins_transaction(line) || ends_transaction(line));
     let columns: Vec<usize> = (0..titles.len())
         .filter(|column| column_has(*column, &has_statement) && !is_remarks(&titles[*column]))
         .collect();

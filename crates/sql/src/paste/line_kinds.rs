@@ -4,7 +4,7 @@
 //! A *listing* is output of several lines: a row that is printed with one field per line, or the log of a deadlock.
 //! A *mark* is a session's name before a statement, as in `T1: BEGIN`.
 
-use super::shape::{self, after_mark, begins_with, may_begin as may_begin_statement};
+use super::shape::{self, after_mark, begins_with, may_begin_statement};
 use super::{Place, output};
 use crate::errors::Result;
 use crate::names::Label;

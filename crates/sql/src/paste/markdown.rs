@@ -1,7 +1,7 @@
 //! Removes the Markdown and HTML markup around statements.
 
 use super::prompts::Prompt;
-use super::shape::{Progress, after_mark, is_outcome, is_wordy, may_begin, mentions_wait};
+use super::shape::{Progress, after_mark, is_outcome, is_wordy, may_begin_statement, mentions_wait};
 use crate::typed::folded;
 
 /// The escape sequences of HTML and Markdown, each with the text that it stands for.
@@ -69,7 +69,7 @@ fn without_code_markup(text: &str) -> String {
     let backtick_count = text.len() - inner.len();
     let delimiter = &text[..backtick_count];
     // Backticks around a single word are the quotes of a name in `MySQL`.
-    let is_name = inner.split('`').next().is_some_and(|span| !span.contains(' ') && !may_begin(span));
+    let is_name = inner.split('`').next().is_some_and(|span| !span.contains(' ') && !may_begin_statement(span));
     // Code is enclosed in one to three backticks.
     if is_name || !(1..=3).contains(&backtick_count) {
         return text;
@@ -118,7 +118,7 @@ pub(super) fn prose_line(line: &str) -> String {
     let prefix = folded(before);
     let has_no_letters = !prefix.contains(char::is_alphabetic);
     let is_number_or_name = has_no_letters || after_mark(prefix.trim()) == Some("");
-    let is_code = !code.contains('`') && (may_begin(code) || Prompt::read(code).is_some());
+    let is_code = !code.contains('`') && (may_begin_statement(code) || Prompt::read(code).is_some());
     if is_number_or_name && is_code { format!("{before}{code}") } else { line.to_owned() }
 }
 

@@ -146,7 +146,7 @@ fn read_lines(lines: &[&str], engine: Engine) -> Result<Vec<Piece>> {
 fn looks_like_sql(line: &str) -> bool {
     let text = folded(line);
     let code = shape::after_mark(text.trim()).unwrap_or(&text);
-    let has_prompt = Prompt::read(line).is_some_and(|prompt| shape::may_begin(prompt.input));
+    let has_prompt = Prompt::read(line).is_some_and(|prompt| shape::may_begin_statement(prompt.input));
     let is_show_create_table_result = || output::shown_table(line).is_some();
     let is_row = line.split('|').any(tables::has_statement) || is_show_create_table_result();
     tables::has_statement(code) || has_prompt || is_row || aligned::is_title_line(line)

@@ -2,7 +2,7 @@
 //!
 //! A *command tag* is the line with which `psql` confirms a statement, such as `COMMIT` or `UPDATE 1`.
 
-use super::shape::{is_among, may_begin, words};
+use super::shape::{is_among, may_begin_statement, words};
 use consistory_protocols::transactions::isolation::language::Interruption;
 
 /// A comma-separated list of the prefixes by which messages are recognised. `ERROR 1` matches any of `MySQL`'s error
@@ -94,7 +94,8 @@ pub(super) fn is_rule(line: &str) -> bool {
 pub(super) fn result_length(lines: &[&str]) -> Option<usize> {
     let [titles, rule, rows @ ..] = lines else { return None };
     // The lines of a result are indented, so only an unindented line can be a statement.
-    let is_statement = |line: &str| !line.starts_with(' ') && (may_begin(line) || line.trim_end().ends_with(';'));
+    let is_statement =
+        |line: &str| !line.starts_with(' ') && (may_begin_statement(line) || line.trim_end().ends_with(';'));
     // A first line with `>` or `#` is a prompt, and not the titles of a result.
     if !is_rule(rule) || is_rule(titles) || is_statement(titles) || titles.contains(['>', '#']) {
         return None;

@@ -1,6 +1,6 @@
 //! Reads the prompts of `psql` and `mysql`.
 
-use super::shape::{is_among, may_begin, words};
+use super::shape::{is_among, may_begin_statement, words};
 use crate::errors::Engine;
 use crate::names::{Label, Name};
 use crate::typed::head;
@@ -37,7 +37,7 @@ impl<'a> Prompt<'a> {
         let word_count = title.split_whitespace().count();
         let is_comment = title.starts_with(['-', '#', '/']);
         // In `SELECT a > 1`, the `>` is an operator.
-        let is_statement = may_begin(title) && word_count > 1;
+        let is_statement = may_begin_statement(title) && word_count > 1;
         let has_plausible_title = is_only_name || title.chars().all(is_plain);
         if is_comment || is_statement || !has_plausible_title {
             return None;

@@ -81,11 +81,11 @@ pub(super) fn begins_with(text: &str, phrase: &str) -> bool {
     phrase.split(' ').all(|known| found.next().is_some_and(|(_, word)| word.eq_ignore_ascii_case(known)))
 }
 
-pub(super) fn is_begin(text: &str) -> bool {
+pub(super) fn begins_transaction(text: &str) -> bool {
     ["begin", "start transaction"].iter().any(|verb| begins_with(text, verb))
 }
 
-pub(super) fn is_end(text: &str) -> bool {
+pub(super) fn ends_transaction(text: &str) -> bool {
     ["commit", "rollback"].iter().any(|verb| begins_with(text, verb))
 }
 
@@ -175,7 +175,7 @@ pub(super) fn begins_among_prose(text: &str) -> bool {
         && verb(text).is_some()
         && text.split(' ').count() <= SHORT_STATEMENT_WORDS;
     let has_code_before_semicolon = text.split_once(';').is_some_and(|(code, _)| code.is_ascii() && !is_wordy(code));
-    if may_begin(text) && (is_short_statement || has_code_before_semicolon) {
+    if may_begin_statement(text) && (is_short_statement || has_code_before_semicolon) {
         return true;
     }
     // Chinese prose often begins with a quoted statement. A line that is not all ASCII therefore needs SQL punctuation.
@@ -196,7 +196,7 @@ pub(super) fn is_clause(text: &str) -> bool {
 }
 
 /// Returns whether a line may be the first of a statement.
-pub(super) fn may_begin(text: &str) -> bool {
+pub(super) fn may_begin_statement(text: &str) -> bool {
     let first = word(text, 0);
     let has_verb = verb(text).is_some() || (is_among(first, RARE_VERBS) && !is_capitalised(text));
     // A remark of just two words, such as `update blocks`.
@@ -242,7 +242,7 @@ pub(super) fn find_statement(text: &str) -> Option<usize> {
 
 /// Returns whether a line unmistakably begins with a statement.
 pub(crate) fn is_statement(text: &str) -> bool {
-    may_begin(text) && find_statement(text) == Some(0) && !is_sentence(text)
+    may_begin_statement(text) && find_statement(text) == Some(0) && !is_sentence(text)
 }
 
 /// Returns whether a line that begins no statement has SQL in it, so that it must not be dropped.

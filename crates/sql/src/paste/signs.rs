@@ -1,7 +1,7 @@
 //! Tells which engine a text was written for.
 
 use super::prompts::Prompt;
-use super::shape::{begins_with, is_among, may_begin as may_begin_statement, words};
+use super::shape::{begins_with, is_among, may_begin_statement, words};
 use super::{Piece, normalize_line_endings, read};
 use crate::errors::Engine;
 use crate::typed::Scanner;

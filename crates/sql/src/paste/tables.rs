@@ -7,7 +7,7 @@ use super::aligned::{COLUMNS_MAX, is_title_line};
 use super::markdown::{cell_lines, fence};
 use super::output::{interruption, is_count, is_rule, shown_table};
 use super::prompts::Prompt;
-use super::shape::{find_statement, is_statement, may_begin};
+use super::shape::{find_statement, is_statement, may_begin_statement};
 use super::stream::{Context, Stream};
 use super::{Answer, Place, Sheet};
 use crate::errors::{Engine, Result};
@@ -64,12 +64,12 @@ pub(super) fn has_statement(cell: &str) -> bool {
         let code = folded(input);
         // Skip a step number, such as `3.` or `(3)`.
         let code = code.trim().trim_start_matches(|next: char| next.is_ascii_digit() || ".() ".contains(next));
-        !code.contains("...") && (is_statement(code) || (may_begin(code) && code.ends_with(';')))
+        !code.contains("...") && (is_statement(code) || (may_begin_statement(code) && code.ends_with(';')))
     })
 }
 
 fn may_have_sql(cell: &str) -> bool {
-    cell_lines(cell).iter().any(|line| may_begin(line) || find_statement(&folded(line)).is_some())
+    cell_lines(cell).iter().any(|line| may_begin_statement(line) || find_statement(&folded(line)).is_some())
 }
 
 impl Table {
@@ -202,7 +202,7 @@ pub(super) fn with_bars(lines: &[&str], number: usize, follows_prompt: bool) -> 
     let has_border = top.starts_with(BARS);
     let has_rule = lines.get(start + 1).is_some_and(|line| is_rule(line) && line.contains(['|', '+', '┼']));
     // A statement, a comment or the output of `SHOW CREATE TABLE` may contain bars too.
-    let is_sql = may_begin(top) || (top.starts_with("--") && !has_sessions) || shown_table(top).is_some();
+    let is_sql = may_begin_statement(top) || (top.starts_with("--") && !has_sessions) || shown_table(top).is_some();
     let has_both_borders = has_border && top.ends_with(BARS);
     let looks_like_table = has_sessions || has_rule || has_both_borders;
     if is_sql || !looks_like_table {
@@ -324,7 +324,7 @@ pub(super) fn with_tabs(lines: &[&str], number: usize) -> Result<Option<Table>> 
 fn unquote(text: &mut String, is_quoted: bool) -> bool {
     if !is_quoted {
         // A double quote opens a cell only if a statement follows it.
-        if !text.starts_with('"') || !may_begin(&text[1..]) {
+        if !text.starts_with('"') || !may_begin_statement(&text[1..]) {
             return false;
         }
         text.remove(0);

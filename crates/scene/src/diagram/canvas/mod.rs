@@ -338,7 +338,7 @@ impl<'a> Canvas<'a> {
 
     /// Makes the messages of the most recently placed process start and end at one side of its box. `side` is a
     /// direction: for example, an upward direction selects the top edge.
-    pub(crate) fn set_side(&mut self, side: Point) {
+    pub(crate) fn set_port_side(&mut self, side: Point) {
         if let Some(slot) = self.slots.last_mut() {
             slot.port.side = Some(side);
         }

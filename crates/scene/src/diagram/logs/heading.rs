@@ -131,7 +131,7 @@ impl<'c, 'a> Heading<'c, 'a> {
     /// right. If `area` has room for only one line, the role goes into `role_line` instead.
     ///
     /// Returns `fact` if it did not fit, so that the caller can show it as a tag.
-    pub(super) fn with_dial<'f>(
+    pub(super) fn paint_with_dial<'f>(
         mut self,
         logs: &Logs,
         area: Rect,

@@ -222,7 +222,7 @@ impl Replicas {
                 Rect { centre: cards_area.centre.moved(x, 0.0), width: grid.card_width(), ..cards_area },
             );
             // The card's messages start and end at its top edge.
-            canvas.set_side(UP);
+            canvas.set_port_side(UP);
         }
         let placed: Vec<_> = cards.iter().filter_map(|card| Some((card.id, canvas.find(&card.id.into())?))).collect();
         for (level, bracket) in self.group.iter().chain(&self.quorums).enumerate() {

@@ -106,7 +106,7 @@ impl<'a> Labeller<'a> {
             for side in [Side::OnArrow, Side::Beside] {
                 for (index, tokens) in group.iter().zip(&wordings).take(LABELS_MAX) {
                     if let Some(token) = tokens.first()
-                        && self.label_clear(&mut tracks[*index], token, side)
+                        && self.label_without_overlap(&mut tracks[*index], token, side)
                     {
                         return true;
                     }
@@ -130,7 +130,7 @@ impl<'a> Labeller<'a> {
 
     /// Puts a token on or beside its arrow, at the nearest free place that covers no other line and leaves both ends of
     /// the arrow visible. Returns whether there is such a place.
-    pub(super) fn label_clear(&mut self, track: &mut Track, token: &Token, side: Side) -> bool {
+    pub(super) fn label_without_overlap(&mut self, track: &mut Track, token: &Token, side: Side) -> bool {
         let path = track.motion.path;
         let is_beside = side == Side::Beside;
         let ends = [0.0, track.lost_at.unwrap_or(1.0)].map(|fraction| path.at(fraction));

@@ -135,8 +135,8 @@ fn label_remaining(labeller: &mut Labeller<'_>, tracks: &mut [Track], pending: &
         let is_placed = if track.has_entries() || is_between_logs {
             labeller.label_on_route(track, &token, REPEATED_LABEL_REACH, CENTRED)
         } else {
-            labeller.label_clear(track, &token, Side::OnArrow)
-                || (are_few_in_flight && labeller.label_clear(track, &token, Side::Beside))
+            labeller.label_without_overlap(track, &token, Side::OnArrow)
+                || (are_few_in_flight && labeller.label_without_overlap(track, &token, Side::Beside))
         };
         if !is_placed && let Some(outcome) = tokens::outcome(&track.message, track.tone(), cx) {
             labeller.label_on_route(track, &outcome, WHOLE_ROUTE, CENTRED);

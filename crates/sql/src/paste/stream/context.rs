@@ -2,7 +2,7 @@
 
 use crate::names::{Label, Name};
 use crate::paste::output;
-use crate::paste::shape::{self, begins_with, has_sql, is_sentence, may_begin};
+use crate::paste::shape::{self, begins_with, has_sql, is_sentence, may_begin_statement};
 use crate::typed::folded;
 
 /// The kind of text around a line. It decides which lines may be dropped as output or prose.
@@ -27,7 +27,7 @@ impl Context {
         match self {
             Self::Prose => shape::begins_among_prose(text),
             Self::Column(_) if controls_transaction => true,
-            _ => may_begin(text) && !is_sentence(text),
+            _ => may_begin_statement(text) && !is_sentence(text),
         }
     }
 
@@ -36,9 +36,9 @@ impl Context {
         let is_code_like = match self {
             Self::Script => {
                 let names_several_sessions = Label::read(text) == Some(Label::Columns);
-                may_begin(text) || shape::is_misspelled(text) || text.contains("--") || names_several_sessions
+                may_begin_statement(text) || shape::is_misspelled(text) || text.contains("--") || names_several_sessions
             }
-            Self::Transcript | Self::Column(_) => may_begin(text),
+            Self::Transcript | Self::Column(_) => may_begin_statement(text),
             Self::Prose => return true,
         };
         let is_prose_like = !is_code_like || is_sentence(text);
@@ -65,7 +65,7 @@ impl Context {
         let text = text.trim();
         // A typographic dash stands for `--`.
         let is_comment = ["--", "#", "/*", "–", "—"].iter().any(|start| text.starts_with(start));
-        if text.is_empty() || is_comment || may_begin(text) || shape::find_statement(text).is_some() {
+        if text.is_empty() || is_comment || may_begin_statement(text) || shape::find_statement(text).is_some() {
             return false;
         }
         // An aside looks like `(blocked)`, `<- waits` or `=> 5`, or begins with a word such as `succeeds`.

@@ -15,7 +15,7 @@ use super::line_kinds::{Listing, after_step, check_command, is_title, without_st
 use super::markdown::with_comment;
 use super::prompts::{Prompt, after_continuation};
 use super::prose::{Hint, ends_transaction, hint_after};
-use super::shape::{self, Progress, after_mark, begins_with, has_sql, is_sentence, may_begin as may_begin_statement};
+use super::shape::{self, Progress, after_mark, begins_with, has_sql, is_sentence, may_begin_statement};
 use super::sheet::is_single_statement;
 use super::{Answer, Piece, Place, Sheet, output};
 use crate::errors::{Engine, Result};

@@ -407,13 +407,13 @@ impl Table {
 
     /// Returns the key of the row that an entry of any index belongs to.
     pub(super) fn row_key(&self, entry: &Key) -> Key {
-        let key_start = if entry.index.holds_rows() { 0 } else { self.indexes[entry.index.position].columns.len() };
+        let key_start = if entry.index.is_primary() { 0 } else { self.indexes[entry.index.position].columns.len() };
         Key::new(self.key().id, entry.values[key_start..].iter().cloned())
     }
 
     /// Returns the columns by which an index is ordered.
     pub(super) fn order_of(&self, index: &Index) -> Vec<usize> {
-        let key = if index.id.holds_rows() { &[] } else { &self.key().columns[..] };
+        let key = if index.id.is_primary() { &[] } else { &self.key().columns[..] };
         [&index.columns[..], key].concat()
     }
 }
@@ -426,7 +426,7 @@ impl Index {
 
     /// Returns this index's entry for the row with the given key.
     pub(super) fn entry(&self, key: &Key, row: &[Value]) -> Key {
-        if self.id.holds_rows() { key.clone() } else { self.prefix(row).extended(&key.values) }
+        if self.id.is_primary() { key.clone() } else { self.prefix(row).extended(&key.values) }
     }
 
     /// Returns an entry's values in the indexed columns, which no other row may share. Returns `None` if the index is

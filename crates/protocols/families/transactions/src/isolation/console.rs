@@ -233,7 +233,7 @@ impl<'a> Console<'a> {
 fn access(prepared: &Prepared, engine: Engine) -> Option<Access> {
     let plan = &prepared.plan;
     // In `MySQL`, even a full scan counts as using an index if it reads a secondary index.
-    let is_secondary_index = !plan.index.holds_rows();
+    let is_secondary_index = !plan.index.is_primary();
     let uses_index = plan.uses_index(prepared) || (engine == Engine::MySql && is_secondary_index);
     let index = uses_index.then(|| prepared.table.indexes[plan.index.position].name.to_string());
     let searches_rows = !plan.ranges.is_empty() && !prepared.action.is_insert();

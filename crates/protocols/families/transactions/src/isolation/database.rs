@@ -104,8 +104,8 @@ impl Database {
     pub(super) fn begin(&mut self, cx: &mut Cx<'_>, client: ProcessId, first: &Statement) -> TxnId {
         let chosen = if let Statement::Begin(level) = *first { level } else { None };
         let settings = &mut self.session(client).settings.0;
-        // `SET autocommit = 0` sets `is_manual`.
-        let has_autocommit_off = settings.is_manual.0;
+        // `SET autocommit = 0` sets `is_autocommit_off`.
+        let has_autocommit_off = settings.is_autocommit_off.0;
         let is_autocommit = !first.is_begin() && !has_autocommit_off;
         // `SET TRANSACTION` chooses a level for the next transaction only. That choice is used up now, even if `BEGIN`
         // names another level.

@@ -214,7 +214,7 @@ impl Database {
         }
         for index in &table.indexes {
             // An entry of a secondary index has no content besides its key.
-            let content = if index.id.holds_rows() { row.clone() } else { Row::default() };
+            let content = if index.id.is_primary() { row.clone() } else { Row::default() };
             execution.writes.push_back(Write::Insert(index.entry(&key, &row), content));
         }
         Ok(Stage::Writing { key, row, first_write: self.store.writes + 1 })

@@ -23,7 +23,7 @@ impl IndexId {
         Self { table, position: 0 }
     }
 
-    pub(super) fn holds_rows(self) -> bool {
+    pub(super) fn is_primary(self) -> bool {
         self.position == 0
     }
 }

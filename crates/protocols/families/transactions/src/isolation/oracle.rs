@@ -51,7 +51,7 @@ fn require_last_writes(state: &FinalState<'_, Isolation>) -> Result<(), OracleEr
     let mut stored = Map::new();
     if let Some(disk) = state.disk(DATABASE) {
         let catalog = disk.catalog(state.config());
-        for (key, version) in disk.rows.iter().filter(|(key, _)| key.index.holds_rows()) {
+        for (key, version) in disk.rows.iter().filter(|(key, _)| key.index.is_primary()) {
             stored.extend(cells(&catalog, key, version.row.as_ref(), u128::MAX));
         }
     }

@@ -233,7 +233,7 @@ impl Monitor {
                     };
                     // At serializable, `MySQL` makes reads repeatable by locks. A read through a secondary index locks
                     // only the data that its result depends on. The rest of the row may change between the reads.
-                    let used_secondary_index = !earlier.scan.plan.index.holds_rows();
+                    let used_secondary_index = !earlier.scan.plan.index.is_primary();
                     let changes_result = || {
                         let was_selected = earlier.selects(key);
                         earlier.is_affected(was_selected, earlier.row(key), read.row(key))

@@ -46,7 +46,7 @@ pub(super) struct Settings {
     /// and so on. This field says whether the client has used that number.
     pub(super) has_used_number: bool,
     /// Whether autocommit is off, as after `SET autocommit = 0`. A statement outside a block then begins a block.
-    pub(super) is_manual: Appended<bool>,
+    pub(super) is_autocommit_off: Appended<bool>,
 }
 
 #[derive(Clone, Debug, Default, Hash)]
@@ -224,9 +224,9 @@ impl Database {
         self.add_event(Event::Received(client, statement.clone(), statement_number));
         let session = self.session(client);
         let Appended(settings) = &mut session.settings;
-        let Appended(was_autocommit_off) = settings.is_manual;
+        let Appended(was_autocommit_off) = settings.is_autocommit_off;
         if let Statement::SetAutocommit(is_on) = *statement {
-            settings.is_manual = Appended(!is_on);
+            settings.is_autocommit_off = Appended(!is_on);
         }
         // Switching autocommit back on commits the open transaction.
         let statement = if was_autocommit_off && *statement == Statement::SetAutocommit(true) {

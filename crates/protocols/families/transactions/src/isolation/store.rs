@@ -163,7 +163,7 @@ impl Store {
 
     /// Returns the rows of all tables with their versions.
     pub(super) fn rows(&self) -> impl DoubleEndedIterator<Item = (&Key, &Vec<Version>)> {
-        self.chains.iter().filter(|(key, _)| key.index.holds_rows())
+        self.chains.iter().filter(|(key, _)| key.index.is_primary())
     }
 
     /// Creates an uncommitted version with the next number. It is not stored until [`Self::append`].

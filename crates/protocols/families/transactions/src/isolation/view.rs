@@ -86,7 +86,7 @@ fn final_rows(world: &World<Isolation>) -> Option<String> {
     let catalog = disk.catalog(world.config());
     // The monitor records the columns that statements have used in each table since the setup.
     let used_columns = &world.monitor().terminals.0.used_columns;
-    let rows = || disk.rows.iter().filter(|(key, _)| key.index.holds_rows());
+    let rows = || disk.rows.iter().filter(|(key, _)| key.index.is_primary());
     // The rows count as few if they would fit into a badge. Counting can stop at the first row too many.
     let has_few_rows = rows().take(BADGE_ROWS_MAX + 1).count() <= BADGE_ROWS_MAX;
     let is_from_setup = |version: &Version| version.writer == 0;

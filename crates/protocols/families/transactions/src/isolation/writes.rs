@@ -195,7 +195,7 @@ impl Database {
         };
         let old = self.store.latest(&key).cloned();
         match old.as_ref().filter(|old| old.row.is_some()) {
-            Some(old) if key.index.holds_rows() => self.check_replacement(cx, txn, &key, old)?,
+            Some(old) if key.index.is_primary() => self.check_replacement(cx, txn, &key, old)?,
             // Deleting an entry of a secondary index needs no check.
             Some(_) => {}
             None => self.check_insertion(cx, txn, &key)?,
@@ -204,7 +204,7 @@ impl Database {
         // The wrapper `Appended` only affects how the field is hashed.
         new.moved_to = Appended(moved_to);
         self.store.append(&key, new.clone());
-        if key.index.holds_rows() {
+        if key.index.is_primary() {
             if let Some(row) = &new.row {
                 self.note_written_id(&execution.prepared.table, row);
             }

@@ -8,7 +8,7 @@ use super::view::event_text;
 use super::{BROKER, CONSUMER, DATABASE, Outbox, RELAY, SERVICE, SOURCE, Strategy};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
-use consistory_protocol_api::blocks::cards::count_badge as text_with_count;
+use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::why::{explain_pending, explanation, node_text, obstacles};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::{Arg, Explanation, Subject, Text, Tone};
@@ -43,7 +43,7 @@ pub(super) fn describe(world: &World<Outbox>) -> (Text, Tone) {
     } else if let Some(event) = undelivered(world) {
         event_text("outbox.state.undelivered", event)
     } else if findings(world).unapplied > 0 {
-        text_with_count("outbox.state.behind", findings(world).unapplied)
+        count_badge("outbox.state.behind", findings(world).unapplied)
     } else if world.disk(DATABASE).is_some_and(|disk| disk.rows.is_empty()) {
         // Nothing has been written yet, so describe the service's strategy.
         Text::key(rule_key(world, SERVICE))
@@ -90,7 +90,7 @@ fn explain_node(world: &World<Outbox>, id: ProcessId) -> Option<Explanation> {
         Node::Consumer(consumer) => {
             let claim = match consumer.skipped {
                 Unhashed(Some(event)) => event_text("outbox.why.skipped", event),
-                Unhashed(None) => text_with_count("outbox.why.applied", consumer.durable.history.len()),
+                Unhashed(None) => count_badge("outbox.why.applied", consumer.durable.history.len()),
             };
             return explained(claim, obstacles(world, id, &[BROKER]));
         }

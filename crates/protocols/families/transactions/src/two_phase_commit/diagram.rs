@@ -15,7 +15,7 @@ use crate::atomic_commit::diagram::{
 use crate::atomic_commit::notes::ASKS;
 use crate::atomic_commit::{Outcome, TxnId, Vote};
 use consistory_kernel::{Fact, ProcessId, World};
-use consistory_protocol_api::blocks::cards::count_badge as text_with_count;
+use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::labels::named_text;
 use consistory_protocol_api::diagram::PastNote;
 use consistory_protocol_api::message_style::StyledMessage;
@@ -146,7 +146,7 @@ pub(super) fn message_label(world: &World<TwoPhaseCommit>, message: &Message) ->
             named_text(name, Text::key(vote.word()))
         }
         Message::Decision { outcome, .. } => decision_label(*outcome),
-        Message::Hello { life: incarnation } => text_with_count("transaction.diagram.incarnation", *incarnation),
+        Message::Hello { life: incarnation } => count_badge("transaction.diagram.incarnation", *incarnation),
         Message::BeginCommit { vote: None, .. }
         | Message::VoteReq { .. }
         | Message::Ack { .. }

@@ -309,7 +309,8 @@ impl<'a> Ring<'a> {
             !self.size.has_role() && entry_height >= height::TEXT && logs.is_election(canvas.sizing.scene);
         let role_line = is_role_below.then(|| inner.bottom_part(entry_height));
         // Draws the heading. If the fact does not fit there, it is returned, and is later drawn as a tag.
-        let unwritten_fact = Heading::new(canvas, card, rect).with_dial(logs, head, role_line, main_fact(&log.facts));
+        let unwritten_fact =
+            Heading::new(canvas, card, rect).paint_with_dial(logs, head, role_line, main_fact(&log.facts));
         if is_role_below || !logs.has_entries {
             paint_tags(canvas, card, unwritten_fact, rect);
             return;

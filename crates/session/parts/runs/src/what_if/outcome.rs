@@ -77,11 +77,8 @@ impl Replayed {
             ("outcome.skipped", self.skipped.len() as u64, Severity::Setback),
         ];
         let occurred = counts.into_iter().filter(|(_, number, _)| *number > 0);
-        let from_counts = occurred.map(|(key, number, severity)| Finding {
-            text: text_with_count(key, number),
-            severity,
-            metric: None,
-        });
+        let from_counts =
+            occurred.map(|(key, number, severity)| Finding { text: count_badge(key, number), severity, metric: None });
         let from_checks = checks_as_drawn(&self.run).into_iter().filter_map(finding);
         let mut findings: Vec<Finding> = from_counts.chain(from_checks).collect();
         // Damage comes first, since `false` sorts before `true`.
@@ -205,6 +202,6 @@ fn rounded(duration: Time) -> Time {
     if duration < MS { duration } else { (duration + MS / 2) / MS * MS }
 }
 
-fn text_with_count(key: &'static str, number: u64) -> Text {
+fn count_badge(key: &'static str, number: u64) -> Text {
     Text::key(key).with("count", count(usize::try_from(number).unwrap_or(usize::MAX)))
 }

@@ -6,7 +6,7 @@
 //! A pair is a word with its count. An [`AttemptSpan`] is one execution of a task by a worker. The functions named
 //! `…_key` return the ids by which arrows refer to the elements of the figure.
 
-use super::{clipped, lost_on, reduce_tone, task_name};
+use super::{clipped, reduce_tone, task_name, worker_that_lost_output};
 use crate::map_reduce::MapReduce;
 use crate::map_reduce::job::Counts;
 use crate::map_reduce::master::Durable;
@@ -175,7 +175,7 @@ impl Flow<'_> {
         let Some(sum) = sum else {
             return Label::new(self.text(key, task)).or_shorter(name).key(task_key(id, task)).into();
         };
-        let title = if missing.iter().any(|(_, map)| lost_on(self.world, *map).is_some()) {
+        let title = if missing.iter().any(|(_, map)| worker_that_lost_output(self.world, *map).is_some()) {
             Chip::from(self.text("map-reduce.diagram.waits", task)).tone(Tone::Bad)
         } else {
             Chip::from(self.text(key, task)).tone(reduce_tone(task))

@@ -114,7 +114,7 @@ fn split_chips(flow: &Flow<'_>) -> Vec<Chip> {
     let chip = |task: u32| {
         let chip = Chip::new(flow.text("map-reduce.diagram.split", task)).key(format!("split/{task}"));
         let chip = chip.or_shorter(Text::plain(config.name(task).to_string()));
-        match lost_on(flow.world, task) {
+        match worker_that_lost_output(flow.world, task) {
             Some(_) => chip.tone(Tone::Bad).dashed(),
             None if is_done(task) => chip.tone(Tone::Good).tinted(),
             None => chip.dashed(),
@@ -127,7 +127,7 @@ fn split_chips(flow: &Flow<'_>) -> Vec<Chip> {
 
 /// If a map task's output is lost, returns the worker that ran the task last. The output is lost if all attempts to run
 /// the task have ended, and none of their workers still has the output.
-fn lost_on(world: &World<MapReduce>, task: u32) -> Option<ProcessId> {
+fn worker_that_lost_output(world: &World<MapReduce>, task: u32) -> Option<ProcessId> {
     // The monitor has one span for each attempt.
     let mut attempts = world.monitor().spans.iter().filter(|span| span.attempt.task == task);
     let has_output = |id| flow::worker(world, id).is_some_and(|worker| worker.outputs.contains_key(&task));
@@ -186,8 +186,8 @@ fn note(world: &World<MapReduce>) -> (Text, Tone) {
             tasks if tasks.is_empty() => Text::key("map-reduce.diagram.finished"),
             tasks => Text::key("map-reduce.diagram.repeated").with("tasks", task_list(tasks)),
         }
-    } else if let Some(worker) = (0..config.maps).find_map(|task| lost_on(world, task)) {
-        let tasks = (0..config.maps).filter(|task| lost_on(world, *task) == Some(worker));
+    } else if let Some(worker) = (0..config.maps).find_map(|task| worker_that_lost_output(world, task)) {
+        let tasks = (0..config.maps).filter(|task| worker_that_lost_output(world, *task) == Some(worker));
         return (node_text("map-reduce.diagram.lost", worker).with("tasks", task_list(tasks.collect())), Tone::Bad);
     } else if done < config.maps as usize {
         count_badge("map-reduce.diagram.mapping", done).with("total", number(config.maps))

@@ -98,7 +98,7 @@ impl State<'_> {
     fn heading(&self, id: IndexId) -> Text {
         let table = &self.catalog.tables[id.table];
         let index = &table.indexes[id.position];
-        let key = match (id.holds_rows(), index.is_unique) {
+        let key = match (id.is_primary(), index.is_unique) {
             (true, false) => "isolation.index.rows",
             (true, true) => "isolation.index.primary",
             (false, true) => "isolation.index.unique",
@@ -161,7 +161,7 @@ impl State<'_> {
         let key = slot.first;
         let table = self.catalog.table_of(key);
         let row = self.catalog.describe(&table.row_key(key));
-        let chip = if key.index.holds_rows() {
+        let chip = if key.index.is_primary() {
             Chip::plain(self.catalog.value_of(key)).title(Text::plain(row))
         } else {
             let value = self.catalog.value_of(key);

@@ -88,7 +88,7 @@ impl Database {
         let index = &prepared.table.indexes[prepared.plan.index.position];
         let mut entries = Vec::new();
         for key in prepared.filter.ranges.iter().flat_map(|range| self.store.keys(range)) {
-            let is_dirty_secondary_read = view.is_dirty && !index.id.holds_rows();
+            let is_dirty_secondary_read = view.is_dirty && !index.id.is_primary();
             let version = if is_dirty_secondary_read {
                 self.indexed_version(&prepared, key)
             } else {

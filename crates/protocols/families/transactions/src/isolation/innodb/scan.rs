@@ -42,7 +42,7 @@ impl RangeScan<'_> {
     /// version. If that version does not match, the scan skips the row without waiting for its lock.
     fn is_semi_consistent(self) -> bool {
         let is_update = matches!(self.prepared.action, Action::Update(_));
-        let is_primary_index_scan = self.index.id.holds_rows() && !self.is_unique();
+        let is_primary_index_scan = self.index.id.is_primary() && !self.is_unique();
         let needs_sort = !self.prepared.plan.is_ordered;
         !self.is_repeatable && is_update && is_primary_index_scan && !needs_sort
     }
@@ -50,7 +50,7 @@ impl RangeScan<'_> {
     /// Returns whether the scan uses a secondary index and locks the row of each entry too.
     fn locks_rows(self) -> bool {
         let needs_row = self.mode == Mode::Exclusive || !self.prepared.plan.is_covering;
-        !self.index.id.holds_rows() && needs_row
+        !self.index.id.is_primary() && needs_row
     }
 
     /// Returns whether the scan uses index condition pushdown, which tests an entry before it fetches the row.
@@ -109,7 +109,7 @@ impl Database {
     /// A scan of a secondary index may never visit the rows that fail its condition. The property checks still count
     /// those rows as read, so this method adds them to the versions that the statement has seen.
     fn see_unscanned_rows(&self, execution: &mut Execution) {
-        if execution.prepared.plan.index.holds_rows() {
+        if execution.prepared.plan.index.is_primary() {
             return;
         }
         let filter = &execution.prepared.filter;
@@ -187,7 +187,7 @@ impl Database {
         // Ignore the row if an update has moved the row to another entry of this index.
         let row = row.filter(|row| index.entry(&key, row) == *entry);
         // A primary entry is always current. A secondary entry is current only if it still leads to a row.
-        let is_current_entry = row.is_some() || index.id.holds_rows();
+        let is_current_entry = row.is_some() || index.id.is_primary();
         let is_match = Self::is_selected(cx, execution, row.as_ref())?;
         let is_record = self.store.has_record(entry);
         if is_record {
@@ -195,7 +195,7 @@ impl Database {
             trace!(cx, "my-version");
             // The gap before the entry needs no lock if no matching key can be inserted there. That is so if the entry
             // is exactly the range's lower bound, or if a unique search has found an entry that is not deleted.
-            let is_start = index.id.holds_rows() && *entry == scan.range.start && !scan.is_descending();
+            let is_start = index.id.is_primary() && *entry == scan.range.start && !scan.is_descending();
             let is_gap_irrelevant = is_start || (scan.is_unique() && self.store.is_live(entry));
             let kind = if is_repeatable && !is_gap_irrelevant { Kind::NextKey } else { Kind::Record };
             if kind == Kind::NextKey {
@@ -290,7 +290,7 @@ impl Database {
         let next = self.entry_from(&start);
         // `InnoDB` itself recognises where an equality search ends. At repeatable read and above, it also recognises
         // where a range of the primary index ends. In all other cases, the server must see an entry beyond the range.
-        let innodb_detects_end = range.point().is_some() || (index.id.holds_rows() && is_repeatable);
+        let innodb_detects_end = range.point().is_some() || (index.id.is_primary() && is_repeatable);
         if !innodb_detects_end {
             return if scan.is_semi_consistent() {
                 Ok(())
@@ -300,7 +300,7 @@ impl Database {
         }
         // A range that ends exactly at an existing row needs no lock on the gap after that row. If the row is the last
         // in the index, however, every scan except a unique search still locks the gap.
-        let ends_at_row = index.id.holds_rows() && range.last().is_some_and(|last| self.store.has_record(&last));
+        let ends_at_row = index.id.is_primary() && range.last().is_some_and(|last| self.store.has_record(&last));
         let locks_index_end = next.is_end() && !scan.is_unique();
         if is_repeatable && (!ends_at_row || locks_index_end) {
             trace!(cx, "my-last-gap");

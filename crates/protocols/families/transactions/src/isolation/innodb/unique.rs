@@ -30,7 +30,7 @@ impl Database {
         );
         let mode = if overwrites_duplicate { Mode::Exclusive } else { Mode::Shared };
         trace!(cx, "my-is-duplicate");
-        if key.index.holds_rows() {
+        if key.index.is_primary() {
             self.check_row_key(cx, execution, Request { owner, key, kind: Kind::Record, mode })?;
         } else {
             self.check_unique_entry(cx, execution, Request { owner, key, kind: Kind::NextKey, mode })?;

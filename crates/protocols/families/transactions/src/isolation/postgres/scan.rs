@@ -26,7 +26,7 @@ fn histories_in(chain: &[Version]) -> impl Iterator<Item = &[Version]> {
 fn is_scanned(prepared: &Prepared, key: &Key, version: &Version) -> bool {
     let index = &prepared.table.indexes[prepared.plan.index.position];
     let entry =
-        if index.id.holds_rows() { Some(key.clone()) } else { version.row.as_ref().map(|row| index.entry(key, row)) };
+        if index.id.is_primary() { Some(key.clone()) } else { version.row.as_ref().map(|row| index.entry(key, row)) };
     entry.is_some_and(|entry| prepared.plan.ranges.iter().any(|range| range.contains(&entry)))
 }
 
@@ -48,7 +48,7 @@ impl Database {
         // A simple scan of the primary index visits one key at a time, in key order. Any other scan first finds all its
         // rows.
         let is_in_key_order = !cx.config().server_details
-            && prepared.plan.index.holds_rows()
+            && prepared.plan.index.is_primary()
             && prepared.order.is_empty()
             && !updates_key;
         loop {
@@ -99,7 +99,7 @@ impl Database {
         let is_lazy = prepared.limit.is_some() && prepared.plan.is_ordered && !prepared.order.is_empty();
         // A scan of a secondary index may lead to any row of the table.
         let whole_table = [Range::all(prepared.table.key().id)];
-        let ranges = if prepared.plan.index.holds_rows() { &prepared.plan.ranges[..] } else { &whole_table };
+        let ranges = if prepared.plan.index.is_primary() { &prepared.plan.ranges[..] } else { &whole_table };
         let keys: Vec<Key> = ranges.iter().flat_map(|range| self.store.keys(range)).cloned().collect();
         for key in keys {
             let chain = self.store.chain(&key).to_vec();
@@ -195,7 +195,7 @@ impl Database {
         }
         // A scan of a secondary index never reaches a row that has no version in the scanned ranges.
         let has_met_nothing = read_version.is_none() && writers.is_empty();
-        if has_met_nothing && !prepared.plan.index.holds_rows() {
+        if has_met_nothing && !prepared.plan.index.is_primary() {
             return Ok(());
         }
         self.check_read(cx, execution.txn, key, read_version, &writers)

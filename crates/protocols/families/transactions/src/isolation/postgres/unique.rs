@@ -18,7 +18,7 @@ impl Database {
         key: &Key,
     ) -> Result<(), Stop> {
         let existing = self.find_duplicate(execution, key)?;
-        if existing.is_none() && key.index.holds_rows() {
+        if existing.is_none() && key.index.is_primary() {
             self.lock_row(execution.txn, key, Mode::Exclusive)?;
         }
         trace!(cx, "pg-exists");

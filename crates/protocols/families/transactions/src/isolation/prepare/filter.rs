@@ -41,7 +41,7 @@ impl Filter {
 
     /// Returns the ranges of an index that an engine scans, in order.
     pub(super) fn ranges_in(&self, table: &Table, index: &Index, engine: Engine) -> Vec<Range> {
-        let all = if index.id.holds_rows() { self.keys.clone() } else { Range::all(index.id) };
+        let all = if index.id.is_primary() { self.keys.clone() } else { Range::all(index.id) };
         let Some(condition) = &self.condition else { return vec![all] };
         if engine == Engine::MySql && is_impossible(table, condition) {
             return Vec::new();

@@ -93,7 +93,7 @@ impl Plan {
         // Decide whether a real optimiser would surely choose the same index. The choice is obvious if no other index
         // competes, and the plan either scans the primary index or searches for a single value.
         let is_single_equality = matches!(&plan.ranges[..], [only] if only.point().is_some());
-        let is_obvious = useful_count <= 1 && (plan.index.holds_rows() || is_single_equality);
+        let is_obvious = useful_count <= 1 && (plan.index.is_primary() || is_single_equality);
         let is_certain = hint.is_some() || merit.is_empty || merit.is_unique_search || is_obvious;
         Ok(Self { is_doubtful: !is_certain, ..plan })
     }
@@ -139,7 +139,7 @@ impl Plan {
             is_ordered: direction.is_some(),
             is_descending,
             is_covering: config.has_innodb_details()
-                && !index.id.holds_rows()
+                && !index.id.is_primary()
                 && prepared.action.is_read()
                 && has_all_used_columns(),
             is_doubtful: false,
@@ -156,7 +156,7 @@ impl Plan {
         let is_unique = |range: &Range| range.point().is_some_and(|point| index.unique_part(point).is_some());
         let equalities = self.ranges.iter().map(fixed_column_count).min().unwrap_or(0);
         // Avoiding a sort counts only with a `LIMIT`, or for the primary index of `PostgreSQL`.
-        let is_postgres_primary = config.engine == Engine::Postgres && index.id.holds_rows();
+        let is_postgres_primary = config.engine == Engine::Postgres && index.id.is_primary();
         let prefers_index_order = prepared.limit.is_some() || is_postgres_primary;
         // A plan without any ranges also counts as a unique search.
         let is_unique_search = self.ranges.iter().all(is_unique);

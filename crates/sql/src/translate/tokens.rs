@@ -67,8 +67,14 @@ impl Words {
 
     /// Returns the position at which a phrase first occurs.
     pub(super) fn find(&self, phrase: &str) -> Option<usize> {
+        self.positions(phrase).next()
+    }
+
+    /// Returns every position at which a phrase occurs.
+    fn positions(&self, phrase: &str) -> impl Iterator<Item = usize> {
         let phrase: Vec<&str> = phrase.split(' ').collect();
-        self.list.windows(phrase.len()).position(|window| window == phrase)
+        let windows = self.list.windows(phrase.len()).enumerate();
+        windows.filter(move |(_, window)| *window == phrase).map(|(position, _)| position)
     }
 
     pub(super) fn starts_with(&self, phrase: &str) -> bool {
@@ -134,7 +140,7 @@ fn find_constant_select(words: &Words) -> Option<usize> {
 fn refuse_phrases(words: &Words, constant_select: Option<usize>) -> Result<()> {
     // A negated phrase, such as `NOT DEFERRABLE`, is harmless.
     let is_negated = |position: usize| position > 0 && words.list[position - 1] == "not";
-    let is_used = |phrase: &str| words.find(phrase).is_some_and(|position| !is_negated(position));
+    let is_used = |phrase: &str| words.positions(phrase).any(|position| !is_negated(position));
     if let Some(phrase) = REFUSED.into_iter().find(|phrase| is_used(phrase)) {
         // `SHARE MODE` itself is supported, so the error names only the option that follows it.
         return Err(unsupported(phrase.trim_start_matches("share mode ").to_ascii_uppercase()));

@@ -384,6 +384,7 @@ fn an_error_names_the_refused_construct_and_its_line() {
         ("create table b (a int primary key, b int) engine=MyISAM", "MYISAM” is not"),
         ("create table b (a int primary key, b int references stock)", "“REFERENCES” is not"),
         ("create table b (a int primary key deferrable)", "“DEFERRABLE” is not"),
+        ("create table b (a int primary key not deferrable, b int unique deferrable)", "“DEFERRABLE” is not"),
         ("create table b (a point)", "The type point is not"),
         ("create trigger a after insert on stock for each row execute function f()", "“CREATE TRIGGER” is not"),
         ("create table stock (a int)", "each with its own name"),

@@ -33,9 +33,8 @@ const FONT_PER_HEIGHT: f64 = 0.6;
 const TEXT_EMS_MIN: f64 = 1.4;
 /// The padding that is added to that width, in ems.
 const PADDING_EMS: f64 = 0.3;
-/// Keeps tiles with short texts narrow. For each em by which a text is wider than one em, a cell may be this many ems
-/// wide. For example, a text of 3 ems allows a cell of 7 ems, measured in the largest font.
-const CELL_WIDTH_PER_TEXT_WIDTH: f64 = 3.5;
+/// Keeps tiles with short texts narrow. A cell's greatest width grows by this much for each em of text after the first.
+const CELL_WIDTH_PER_FURTHER_EM: f64 = 3.5;
 /// The greatest ratio of a cell's height to its width.
 const CELL_ASPECT_MAX: f64 = 2.2;
 /// The greatest ratio of a tile's height to its width.
@@ -176,19 +175,20 @@ impl Element for Tiles {
         let ems = |chip: &Chip| Font::bold(1.0).width(&canvas.translate(&chip.text));
         let widest_ems =
             self.chips.iter().filter(|chip| !chip.is_bare()).map(ems).fold(TEXT_EMS_MIN, f64::max) + PADDING_EMS;
+        let further_ems = widest_ems - 1.0;
         // The two pitches are the width and the height of a cell.
         let pitch_across = (rect.width / as_length(self.columns))
             .min(WIDTH_MAX)
-            .min((widest_ems - 1.0) * CELL_WIDTH_PER_TEXT_WIDTH * font_size::DISPLAY);
+            .min(further_ems * CELL_WIDTH_PER_FURTHER_EM * font_size::DISPLAY);
         let pitch_down = (rect.height / self.rows()).min(CELL_ASPECT_MAX * pitch_across);
         // A gap is a twelfth of a cell's width, or a seventh if links must be visible in it.
         let gap_divisor = if self.links.is_empty() { 12.0 } else { 7.0 };
         let gap = (pitch_across / gap_divisor).clamp(GAP, space::XL);
         let width = pitch_across - gap;
-        let height = (pitch_down - 2.0 * TITLE_HEIGHT)
-            .clamp(PREFERRED_HEIGHT, HEIGHT_MAX)
-            .min(HEIGHT_SHARE_MAX * pitch_down)
-            .min(TILE_ASPECT_MAX * width);
+        // A tile leaves room for a title above and below it, as long as the tile keeps its preferred height.
+        let wanted_height = (pitch_down - 2.0 * TITLE_HEIGHT).clamp(PREFERRED_HEIGHT, HEIGHT_MAX);
+        // But a tile must fit its cell, and must not be much taller than it is wide.
+        let height = wanted_height.min(HEIGHT_SHARE_MAX * pitch_down).min(TILE_ASPECT_MAX * width);
         let margin = ((pitch_down - height) / 2.0).min(TITLE_HEIGHT);
         let font_size_max = width / widest_ems;
         let mut described = Vec::new();

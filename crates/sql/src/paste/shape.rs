@@ -128,9 +128,9 @@ pub(super) fn is_misspelled(text: &str) -> bool {
         let same = |(one, other): &(u8, u8)| one == other;
         let common_prefix = verb.bytes().zip(typed.bytes()).take_while(same).count();
         let common_suffix = verb.bytes().rev().zip(typed.bytes().rev()).take_while(same).count();
-        // The number of letters between the common prefix and the common suffix: 2 for `selcet` and `select`.
+        // The number of letters between the common prefix and the common suffix.
         let differing = verb.len().max(typed.len()).saturating_sub(common_prefix + common_suffix);
-        // For example, `selcet` has the `e` of `select` one position too late.
+        // In a swap, two neighbouring letters differ, and the verb's first of them was typed one position too late.
         let is_swap = differing == 2
             && verb.len() == typed.len()
             && verb.as_bytes()[common_prefix] == typed.as_bytes()[common_prefix + 1];

@@ -1,7 +1,7 @@
 //! The rules of terms, votes and leaders.
 
 use super::open_checks::{OpenCheck, SecondVote};
-use super::{Check, Monitor, NodeKnowledge, Report, blame};
+use super::{CheckResult, Monitor, NodeKnowledge, Report, blame};
 use crate::raft::finding::Defect;
 use crate::raft::record::{Role, Source};
 use consistory_kernel::ProcessId;
@@ -34,7 +34,7 @@ impl NodeKnowledge {
     }
 }
 
-pub(super) fn check_term(report: &Report<'_>) -> Check {
+pub(super) fn check_term(report: &Report<'_>) -> CheckResult {
     match (report.update.before.term, report.state.term) {
         (Some(before), Some(term)) if term < before => report.blame(Defect::LowerTerm { before }),
         _ => Ok(()),
@@ -107,7 +107,7 @@ impl Monitor {
 
     /// Checks that a new vote is the node's only one in its term, and that the candidate's log is at least as up to
     /// date as the voter's.
-    pub(super) fn check_vote(&mut self, report: &Report<'_>) -> Check {
+    pub(super) fn check_vote(&mut self, report: &Report<'_>) -> CheckResult {
         let Some((term, candidate)) = self.new_vote(report) else { return Ok(()) };
         if let Some(first) = self.firm_vote(term, report.node) {
             let vote = SecondVote { voter: report.node, term, first, second: candidate };
@@ -133,7 +133,7 @@ impl Monitor {
 
     /// Checks a new leader: it must be the only one of its term, have a majority's votes, and have all committed
     /// entries.
-    pub(super) fn check_leader(&mut self, report: &Report<'_>) -> Check {
+    pub(super) fn check_leader(&mut self, report: &Report<'_>) -> CheckResult {
         let Some(term) = report.state.led_term() else { return Ok(()) };
         match self.leader(term) {
             Some(first) if first == report.node => return Ok(()),
@@ -149,7 +149,7 @@ impl Monitor {
     /// Blames a node for a second vote in one term, unless that vote may be harmless. Many programs overwrite their
     /// vote with the term's leader once they hear from that leader. This is harmless if the leader had a majority
     /// anyway.
-    pub(super) fn check_second_vote(&self, SecondVote { voter, term, first, second }: SecondVote) -> Check {
+    pub(super) fn check_second_vote(&self, SecondVote { voter, term, first, second }: SecondVote) -> CheckResult {
         let may_be_harmless = match self.leader(term) {
             Some(leader) => leader == second && self.check_voters(leader, term).is_ok(),
             // The second candidate may yet turn out to be the leader.
@@ -159,7 +159,7 @@ impl Monitor {
     }
 
     /// Checks that a leader can have had the votes of a majority. A node whose vote is unknown counts in its favour.
-    pub(super) fn check_voters(&self, leader: ProcessId, term: u32) -> Check {
+    pub(super) fn check_voters(&self, leader: ProcessId, term: u32) -> CheckResult {
         let counted = self.voters(term, leader);
         let may_have_voted = |id: ProcessId, node: &NodeKnowledge| {
             let is_vote_unknown = || !node.has_fully_reported(term) && self.firm_vote(term, id).is_none();

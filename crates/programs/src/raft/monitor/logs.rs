@@ -1,7 +1,7 @@
 //! Checks Raft's rules for logs and commits, such as Log Matching and Leader Completeness.
 
 use super::open_checks::OpenCheck;
-use super::{Check, Monitor, NodeKnowledge, Report, blame};
+use super::{CheckResult, Monitor, NodeKnowledge, Report, blame};
 use crate::raft::finding::{Commit, Defect};
 use crate::raft::log::{Indexed, Log};
 use crate::raft::record::{Continuity, Source};
@@ -41,7 +41,7 @@ impl Monitor {
     }
 
     /// Checks that a leader deletes no entry during its term, and that no node deletes a committed entry.
-    pub(super) fn check_deletion(&self, report: &Report<'_>) -> Check {
+    pub(super) fn check_deletion(&self, report: &Report<'_>) -> CheckResult {
         let Some(removed) = &report.update.log.removed else { return Ok(()) };
         if report.state.led_term().is_some() && report.state.term == report.update.before.term {
             return report.blame(Defect::LeaderDeletes(removed.clone()));
@@ -57,7 +57,7 @@ impl Monitor {
 
     /// Checks Log Matching for each new entry. Another log may have an entry with the same index and term. The two logs
     /// must then agree on that entry and on the entry before it. Earlier entries were compared when they were new.
-    pub(super) fn check_matching(&self, report: &Report<'_>) -> Check {
+    pub(super) fn check_matching(&self, report: &Report<'_>) -> CheckResult {
         let log = self.log(report.node);
         for shared in report.update.log.added.clone().filter_map(|index| log.position(index)) {
             for (other, node) in self.nodes_with_ids().filter(|(id, _)| *id != report.node) {
@@ -76,7 +76,7 @@ impl Monitor {
 
     /// Checks that a leader has the entries that were committed before its term. If the leader has the last of these
     /// entries, Log Matching implies that it has all of them.
-    pub(super) fn check_completeness(&self, leader: ProcessId, term: u32) -> Check {
+    pub(super) fn check_completeness(&self, leader: ProcessId, term: u32) -> CheckResult {
         let earlier_count = self.count_commits_while(|commit| commit.term < term);
         let latest_first = (0..earlier_count).rev().filter_map(|index| self.commits.get(index));
         // Walk back through the commits for as long as the leader lacks them, and report the oldest missing entry. The
@@ -93,7 +93,7 @@ impl Monitor {
     /// Compares the entries that a node has newly committed with the known commits. If the node has committed further
     /// than anyone before, also checks the last committed entry: committing it must have been safe, and the leaders of
     /// later terms must have it.
-    pub(super) fn check_commits(&mut self, report: &Report<'_>) -> Check {
+    pub(super) fn check_commits(&mut self, report: &Report<'_>) -> CheckResult {
         let commits_before = self.commits.len();
         for committed in self.newly_committed(report) {
             if self.commits.last().is_none_or(|last| last.entry.index < committed.index) {
@@ -157,14 +157,14 @@ impl Monitor {
     }
 
     /// Fails if a committed entry was certainly stored by less than a majority.
-    pub(super) fn check_holders(&self, commit: &Commit) -> Check {
+    pub(super) fn check_holders(&self, commit: &Commit) -> CheckResult {
         let holders = self.holders(commit);
         let Some(needed) = self.majority().filter(|needed| holders.len() < *needed) else { return Ok(()) };
         blame(commit.by, commit.term, Defect::CommitsMinority { entry: commit.entry.clone(), holders, needed })
     }
 
     /// Checks that a leader does not commit an entry of an earlier term merely because a majority stores it (§5.4.2).
-    fn check_own_term(&self, report: &Report<'_>, commit: &Commit) -> Check {
+    fn check_own_term(&self, report: &Report<'_>, commit: &Commit) -> CheckResult {
         let entry_term = commit.entry.position().term;
         let is_of_earlier_term = report.state.led_term().is_some_and(|leader_term| entry_term < leader_term);
         // The check looks at the other nodes' logs at the moment of the commit. Only `Source::Script` reports the state

@@ -69,15 +69,15 @@ struct Report<'a> {
 }
 
 impl Report<'_> {
-    fn blame(&self, defect: Defect) -> Check {
+    fn blame(&self, defect: Defect) -> CheckResult {
         blame(self.node, self.state.term.unwrap_or(0), defect)
     }
 }
 
 /// The result of checking a rule. The error is the violation.
-type Check = Result<(), Rc<Finding>>;
+type CheckResult = Result<(), Rc<Finding>>;
 
-fn blame(node: ProcessId, term: u32, defect: Defect) -> Check {
+fn blame(node: ProcessId, term: u32, defect: Defect) -> CheckResult {
     Err(Rc::new(Finding { node, term, defect }))
 }
 
@@ -151,7 +151,7 @@ impl Monitor {
 
     /// Checks a record against all rules. Rules about causes come before rules about their effects, so that the finding
     /// is close to the bug.
-    fn check(&mut self, report: &Report<'_>) -> Check {
+    fn check(&mut self, report: &Report<'_>) -> CheckResult {
         if report.record.continuity == Continuity::Start {
             self.check_restart(report)?;
         } else {

@@ -3,7 +3,7 @@
 //! A check can pass merely because some node has not yet reported everything that it did in the term. The check then
 //! stays open. The open checks are repeated whenever a node leaves a term.
 
-use super::{Check, Monitor, Report};
+use super::{CheckResult, Monitor, Report};
 use crate::raft::finding::Commit;
 use crate::raft::record::Source;
 use consistory_kernel::ProcessId;
@@ -42,9 +42,9 @@ impl OpenCheck {
 }
 
 impl Monitor {
-    /// Evaluates a check. If it passes and the record is a printed line, the check is kept to be repeated, because
-    /// other nodes' lines about the same term may still follow.
-    pub(super) fn evaluate_and_keep_open(&mut self, report: &Report<'_>, check: OpenCheck) -> Check {
+    /// Evaluates a check that `report` has triggered. If that report was read from a node's printed output, a check
+    /// that passes is kept and repeated later, because other nodes' lines about the same term may still follow.
+    pub(super) fn evaluate_and_keep_open(&mut self, report: &Report<'_>, check: OpenCheck) -> CheckResult {
         self.evaluate(&check)?;
         if report.record.source == Source::Printed {
             self.open.retain(|earlier| !check.covers(earlier));
@@ -56,11 +56,11 @@ impl Monitor {
         Ok(())
     }
 
-    pub(super) fn repeat_open_checks(&self) -> Check {
+    pub(super) fn repeat_open_checks(&self) -> CheckResult {
         self.open.iter().try_for_each(|check| self.evaluate(check))
     }
 
-    fn evaluate(&self, check: &OpenCheck) -> Check {
+    fn evaluate(&self, check: &OpenCheck) -> CheckResult {
         match check {
             OpenCheck::SecondVote(vote) => self.check_second_vote(*vote),
             OpenCheck::Election { leader, term } => self.check_voters(*leader, *term),

@@ -1,6 +1,6 @@
 //! Checks that a node's term, vote and log survive a restart (Figure 2 of the Raft paper).
 
-use super::{Check, Monitor, Report};
+use super::{CheckResult, Monitor, Report};
 use crate::raft::finding::Defect;
 use crate::raft::log::Indexed;
 use crate::raft::record::{Source, Vote};
@@ -8,7 +8,7 @@ use crate::raft::record::{Source, Vote};
 impl Monitor {
     /// Compares a node's first record after a restart with its state before the crash. A process may crash after
     /// printing a line but before persisting that state, so the state in its last line need not survive.
-    pub(super) fn check_restart(&mut self, report: &Report<'_>) -> Check {
+    pub(super) fn check_restart(&mut self, report: &Report<'_>) -> CheckResult {
         // The state in the node's last record before the crash.
         let last = report.update.before;
         // The latest state that has certainly been persisted.

@@ -128,13 +128,14 @@ impl Boxed<'_> {
     /// Draws the strip: the last cells of the log, preceded by a count such as "+3" if earlier cells are hidden. If the
     /// card has no line of text to spare, the cells are thin stripes.
     fn strip(&self, strip: &StripContent<'_>, heading: &CardHeading, translate: &dyn Fn(&Text) -> String) -> Vec<Item> {
-        let cell_height = self.variant.metrics().cell_height;
+        // The height of a cell with text. It is 0 for a variant of card that only has room for stripes.
+        let text_cell_height = self.variant.metrics().cell_height;
         let is_filled_by_heading = self.variant == Variant::Mini && heading.lines() > 2;
-        let has_room_for_text = cell_height > 0.0 && !is_filled_by_heading;
-        let height = if has_room_for_text { cell_height } else { space::S };
+        let has_room_for_text = text_cell_height > 0.0 && !is_filled_by_heading;
+        let height = if has_room_for_text { text_cell_height } else { space::S };
         // A roomy card has its footer below the strip. Other cards have only a margin there. The margin is about a
-        // quarter of a cell's height, but less than the strip's own height.
-        let margin = ((cell_height / 4.0).min(height) - 1.0).max(MARGIN_MIN);
+        // quarter of a text cell's height. If the cells are stripes, the margin is also thinner than a stripe.
+        let margin = ((text_cell_height / 4.0).min(height) - 1.0).max(MARGIN_MIN);
         let space_below = if self.variant.is_roomy() { height::ROW } else { margin };
         let top = self.rect.bottom() - space_below - height;
         let gap = f64::from(self.variant.cells().gap);

@@ -45,17 +45,22 @@ impl Context {
         is_prose_like && !has_sql(text)
     }
 
-    /// Given a line that begins no statement, returns whether the line contains or paraphrases a statement. Such a line
-    /// gets its own error, because a syntax error would mislead.
+    /// Given a line that begins no statement, returns whether the line may hide a statement or a part of one. Such a
+    /// line gets its own error, because a syntax error would mislead.
     pub(super) fn must_refuse(self, text: &str) -> bool {
+        let may_be_code = || !self.may_drop(text);
         match self {
-            Self::Script | Self::Transcript => !self.may_drop(text) && shape::find_statement(text).is_some(),
-            Self::Column(_) => !self.may_drop(text) || shape::is_paraphrase(text),
+            // A statement begins somewhere within the line.
+            Self::Script | Self::Transcript => may_be_code() && shape::find_statement(text).is_some(),
+            // A table's cell may also describe a statement in words.
+            Self::Column(_) => may_be_code() || shape::is_paraphrase(text),
+            // Prose is dropped, unless the line is a clause that has been separated from its statement.
             Self::Prose => shape::is_clause(text),
         }
     }
 
     /// Returns whether the rest of a line after a semicolon is prose or output, as in `DELETE FROM t; (blocked)`.
+    /// An SQL comment does not count, because comments are read later for the names of sessions.
     pub(super) fn is_remark(self, rest: &str) -> bool {
         // Another semicolon means that a statement follows. A backslash starts a client's command, such as `\G`.
         if rest.contains([';', '；', '\\']) {

@@ -25,11 +25,11 @@ const UNITS_PER_ROUND: u64 = 1_000;
 /// With at most this many nodes, there is room to label the arrows, and the theoretical curve is left out because it
 /// assumes many nodes.
 const FEW_NODES: u16 = 6;
-/// The least width of the network of nodes in a wide view, in characters.
+/// The least width of the network of nodes in a wide view, in digits.
 const MESH_WIDTH: u16 = 54;
-/// The width of the column with the clients and the chart in a wide view, in characters.
+/// The width of the column with the clients and the chart in a wide view, in digits.
 const SIDE_WIDTH: u16 = 30;
-/// The width of the gap between the network and the chart, in characters.
+/// The width of the gap between the network and the chart, in digits.
 const GAP_WIDTH: u16 = 2;
 /// The height of the chart in a wide view, in lines.
 const CHART_LINES: u16 = 7;

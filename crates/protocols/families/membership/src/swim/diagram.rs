@@ -21,7 +21,7 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The colour of a probe that carries no news.
 const PROBE: Tone = Tone::Epoch(1);
-/// The narrowest view in which the diagram is legible, in characters. Two cards fit side by side in this width.
+/// The narrowest view in which the diagram is legible, in digits. Two cards fit side by side in this width.
 const WIDTH_MIN: u16 = 33;
 /// A member stays the subject for this many protocol periods after a probe of it has failed or its state has changed.
 const RECENT_PERIODS: u64 = 4;

@@ -27,9 +27,9 @@ const EARLY_SCALE: u32 = 18;
 const SCALE: u32 = 60;
 /// The time at which the scale changes from [`EARLY_SCALE`] to [`SCALE`].
 const SCALE_CHANGES_AT: Time = 1_000 * MS;
-/// The width of the cards of the users and the balancer, in characters.
+/// The width of the cards of the users and the balancer, in digits.
 const CARD_WIDTH: u16 = 17;
-/// The width of the narrowest view, in characters.
+/// The width of the narrowest view, in digits.
 const WIDTH_MIN: u16 = 29;
 /// The width of the users' card in the narrowest view.
 const TIGHT_WIDTH: u16 = 13;

@@ -15,7 +15,7 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The greatest number of chunks that have a column. If there are more, those with the fewest replicas are shown.
 const COLUMNS_MAX: usize = 48;
-/// The width of the master's card, in characters.
+/// The width of the master's card, in digits.
 const MASTER_WIDTH: u16 = 11;
 /// The tone of an original replica.
 const ORIGINAL: Tone = Tone::Epoch(1);

@@ -121,7 +121,7 @@ pub(super) struct Terminals {
     /// The last deadlock or, if there was none, the last wait for a lock. The `u32` is the number of statements that
     /// had arrived by then.
     pub(super) contention: Option<(u32, Rc<Contention>)>,
-    /// The columns of each table that statements after the setup have used, as a set of bits.
+    /// The columns that statements after the setup have used, as a set of bits, by the number of their table.
     pub(super) used_columns: Map<usize, u128>,
     pub(super) commits: u64,
     /// The number of transactions that the database has aborted.
@@ -248,7 +248,9 @@ impl Terminals {
             used |= 1 << assignment.column;
         }
         if line.txn != SETUP_TXN {
-            *self.used_columns.entry(prepared.table.key().id.table).or_default() |= used;
+            let primary_index = prepared.table.key();
+            let table_number = primary_index.id.table;
+            *self.used_columns.entry(table_number).or_default() |= used;
         }
     }
 

@@ -2,8 +2,8 @@
 //!
 //! An event is "at risk" while only one of the database and the broker has it.
 //!
-//! Some publishing strategies do not guarantee every property. In the list of properties, `unless(..)` gives the
-//! translation key of the explanation.
+//! In the list of properties, `from SOURCE` cites the publication that states a property. Some publishing strategies do
+//! not guarantee every property, and `unless(..)` gives the translation key of the explanation.
 //!
 //! Fields that are wrapped in `Unhashed` do not affect a run's digest. Their value is `.0`.
 

@@ -28,9 +28,9 @@ const STACKED_MAX: usize = 3;
 const SHORT_WORD_MAX: usize = 3;
 /// The palette indices of the colours that the reduce tasks get in turn.
 const HUES: [u8; 4] = [0, 4, 2, 1];
-/// The width of the master's card beside the workers' rows, in characters.
+/// The width of the master's card beside the workers' rows, in digits.
 const MASTER_WIDTH_BESIDE: u16 = 11;
-/// The width of the master's card above the workers' rows, in characters.
+/// The width of the master's card above the workers' rows, in digits.
 const MASTER_WIDTH_ABOVE: u16 = 40;
 /// The greatest number of letters of a word in a message's label.
 const LABEL_LETTERS_MAX: usize = 8;

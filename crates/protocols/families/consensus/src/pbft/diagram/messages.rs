@@ -91,8 +91,8 @@ impl Focus<'_> {
         }
         let is_early_commit =
             |flight| Column::of_flight(flight) == Some(Column::Commit) && self.commits_early(flight.from);
-        // Normally only the new primary's view-change messages are drawn as seats. The backups get seats too if
-        // the primary is down or the network is partitioned. `view_change_senders` is `None` otherwise.
+        // A view-change message to the new primary always fills a seat. A backup has seats for these messages only if
+        // the primary is down or the network is partitioned. For a backup without seats, `view_change_senders` is `None`.
         let is_view_change_without_seat = |flight: &Flight| {
             Column::of_flight(flight) == Some(Column::ViewChange)
                 && flight.to != self.primary()

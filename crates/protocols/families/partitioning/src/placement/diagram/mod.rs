@@ -27,7 +27,7 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// With more servers than this, the cards are placed below the figure.
 const CARDS_MAX: u16 = 12;
-/// The width, in characters, below which the servers need slim frames to stay in one row.
+/// The width, in digits, below which the servers need slim frames to stay in one row.
 const SLIM_WIDTH: u16 = 64;
 /// If there are more keys than this, the diagram shows counts instead of the keys' names.
 const KEYS_MAX: u32 = 24;
@@ -35,7 +35,7 @@ const KEYS_MAX: u32 = 24;
 const NAMED_KEYS_MAX: usize = 3;
 /// The greatest number of rows in a table of servers.
 const ROWS_MAX: u16 = 8;
-/// The width of the table of servers, in characters.
+/// The width of the table of servers, in digits.
 const LOAD_TABLE_WIDTH: u16 = 32;
 
 /// How many keys a node gains and gives up in a view change.

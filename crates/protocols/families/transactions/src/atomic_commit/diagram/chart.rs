@@ -18,7 +18,7 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// The number of clients that have a lane.
 const CLIENTS_MAX: usize = 4;
-/// The narrowest view in which a few rounds fit beside the cards, in characters.
+/// The narrowest view in which a few rounds fit beside the cards, in digits.
 const NARROWEST: u16 = 41;
 /// When runs are compared side by side, a long outage of the manager is drawn on a linear time axis. An outage counts
 /// as long once it has lasted `OUTAGE_MIN`. The linear axis begins `OUTAGE_MIN` before the crash.

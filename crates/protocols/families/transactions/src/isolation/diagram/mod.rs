@@ -23,9 +23,9 @@ use consistory_scene::{Arg, Text, Tone};
 
 /// In a view that is narrower than this many characters, cards are reduced to one line.
 const NARROW: u16 = 60;
-/// The narrowest view in which two columns of statements are legible, in characters.
+/// The narrowest view in which two columns of statements are legible, in digits.
 const WIDTH_MIN: u16 = 29;
-/// The width, in characters, of a schedule that has room for statements in full SQL.
+/// The width, in digits, of a schedule that has room for statements in full SQL.
 const SQL_WIDTH: u16 = 73;
 
 pub(super) fn diagram(cx: &DiagramContext<'_, Isolation>) -> Diagram {

@@ -37,7 +37,7 @@ const INDEXES_MAX: usize = 2;
 const VALUE_LENGTH: usize = 8;
 /// The number of clients that have a lane below an index.
 const LANES_MAX: usize = 4;
-/// The width of the card's content, in characters.
+/// The width of the card's content, in digits.
 const CONTENT_WIDTH: u16 = 36;
 /// The transaction that sets up the initial data.
 const SETUP_TXN: TxnId = 0;

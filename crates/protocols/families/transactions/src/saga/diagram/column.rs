@@ -23,7 +23,7 @@ use consistory_scene::diagram::{Amount, Arrow, Block, Chip, Frame, Stroke};
 use consistory_scene::figure::Font;
 use consistory_scene::{Arg, Text, Tone};
 
-/// The greatest length of a step's description in a narrow column, in characters.
+/// The greatest length of a step's description in a narrow column, in digits.
 const BRIEF_LENGTH: usize = 8;
 /// The greatest length of a step's description in a wide column, in characters.
 const FULL_LENGTH: usize = 20;

@@ -1,8 +1,8 @@
 //! [`Schedule`]: the statements of several clients in one order, with a column for each client.
 //!
-//! The table is called the *sheet*. Each statement is one *line* of the sheet, although a long text may wrap into two
-//! *rows*. A line's *band* is its horizontal strip across the whole sheet. A line's *cell* is the part of the band that
-//! holds its text and its results. A *gutter* is the gap between two columns, where the arrows run.
+//! The table is called the *sheet*. Each statement is one *line* of the sheet, although a long text may wrap into
+//! several *rows*. A line's *band* is its horizontal strip across the whole sheet. A line's *cell* is the part of the
+//! band that holds its text and its results. A *gutter* is the gap between two columns, where the arrows run.
 
 use super::block::{Element, into_block};
 use super::canvas::{CHIP_HEIGHT, Canvas, Layer};
@@ -24,8 +24,12 @@ const CLIENT_WIDTH: f64 = 38.0;
 const NUMBER_WIDTH: f64 = 24.0;
 /// The least height of a band.
 const PITCH_MIN: f64 = height::LINE;
-/// The greatest height of a band.
+/// The greatest height of a band, unless its text needs more.
 const PITCH_MAX: f64 = height::TALL;
+/// The greatest number of rows of a line. A longer text is truncated.
+const ROWS_MAX: usize = 3;
+/// The bands may be too tall by this much, so that a rounding error does not drop a line.
+const HEIGHT_TOLERANCE: f64 = 0.5;
 /// The number of lines that remain if the schedule is abridged to fit a low view. Input prompts replace one of them.
 const LINES_MIN: usize = 4;
 /// The width of a gutter, as a fraction of the distance from one column to the next.
@@ -125,14 +129,40 @@ impl ScheduleLine {
         self
     }
 
-    /// Uses the small font, and lets the text wrap into two rows.
+    /// Uses the small font, and lets the text wrap into several rows.
     #[must_use]
     pub fn small(self) -> Self {
         Self { is_small: true, ..self }
     }
 
-    /// Chooses the line's text and font. `room` is the width that the text may take across all columns.
-    fn wording(&self, canvas: &Canvas<'_>, band: Rect, column: Rect, room: f64) -> (String, Font) {
+    fn results_width(&self, canvas: &Canvas<'_>) -> f64 {
+        self.results.iter().map(|chip| chip.natural_width(canvas) + INSET).sum()
+    }
+
+    /// Returns the width that the line's cell needs besides its text.
+    fn padding(&self, canvas: &Canvas<'_>) -> f64 {
+        self.results_width(canvas) + 2.0 * INSET
+    }
+
+    fn cell_width_max(&self, band: Rect) -> f64 {
+        let indent_share = if self.is_small { INDENT_SHARE } else { 0.0 };
+        columns_area(band).width * (1.0 - indent_share)
+    }
+
+    /// Returns the height of a band that shows the line's whole text. Only the widths of `band` and `column` matter.
+    fn least_height(&self, canvas: &Canvas<'_>, band: Rect, column: Rect) -> f64 {
+        if !self.is_small {
+            return PITCH_MIN;
+        }
+        let (text, font) = self.wording(canvas, band, column);
+        let text_width = self.cell_width_max(band).max(column.width) - self.padding(canvas);
+        let row_count = font.wrap(&text, text_width).len().min(ROWS_MAX);
+        PITCH_MIN + as_length(row_count - 1) * height::TEXT
+    }
+
+    /// Chooses the line's text and font.
+    fn wording(&self, canvas: &Canvas<'_>, band: Rect, column: Rect) -> (String, Font) {
+        let room = columns_area(band).width - self.padding(canvas);
         let small = Font { size: font_size::SMALL, is_bold: self.is_error };
         let longer = if column.width >= WIDE_COLUMN_WIDTH_MIN { self.longer.as_ref() } else { None };
         match self.preferred.iter().find(|text| small.width(text) <= room).or(longer) {
@@ -146,12 +176,11 @@ impl ScheduleLine {
     /// the colour of its own column, to show where it belongs.
     fn paint(&self, canvas: &mut Canvas<'_>, key: &str, band: Rect, column: Rect, tone: Tone) -> Rect {
         let all_columns = columns_area(band);
-        let results_width: f64 = self.results.iter().map(|chip| chip.natural_width(canvas) + INSET).sum();
-        let (text, font) = self.wording(canvas, band, column, all_columns.width - results_width - 2.0 * INSET);
-        let padding = results_width + 2.0 * INSET;
-        let rows_max = if self.is_small && all_columns.height >= 2.0 * height::TEXT { 2 } else { 1 };
-        let widest = if self.is_small { all_columns.width * (1.0 - INDENT_SHARE) } else { all_columns.width };
-        let width = (least_width(&text, font, rows_max) + padding).min(widest).max(column.width);
+        let results_width = self.results_width(canvas);
+        let (text, font) = self.wording(canvas, band, column);
+        let rows_max = if self.is_small { floor_count(all_columns.height / height::TEXT).max(1) } else { 1 };
+        let preferred_width = least_width(&text, font, rows_max) + self.padding(canvas);
+        let width = preferred_width.min(self.cell_width_max(band)).max(column.width);
         let cell = Rect::from_top_left(
             column.left().min(all_columns.right() - width),
             all_columns.top(),
@@ -203,20 +232,20 @@ impl ScheduleLine {
     }
 }
 
-/// Wraps a text into at most `rows_max` rows, which is 1 or 2. The last row takes all the remaining text, and is
-/// truncated if it is wider than `width`.
+/// Wraps a text into at most `rows_max` rows. The last row takes all the remaining text, and is truncated if it is
+/// wider than `width`.
 fn wrap_into_rows(canvas: &mut Canvas<'_>, text: &str, font: Font, width: f64, rows_max: usize) -> Vec<String> {
     let mut rows = font.wrap(text, width - INSET);
     let row_count = rows_max.min(rows.len());
-    // The wrapping may have made more than two rows. All rows after the first are joined again.
-    let last_row = if row_count == 1 { text.to_owned() } else { rows[1..].join(" ") };
+    // If the wrapping has made too many rows, the surplus rows are joined again.
+    let last_row = if row_count == 1 { text.to_owned() } else { rows[row_count - 1..].join(" ") };
     rows.truncate(row_count - 1);
     rows.push(canvas.fitted(&last_row, font, width));
     rows
 }
 
-/// Returns the least width that a text needs if it may take one row or two. For two rows, the text is broken at the
-/// space that makes the longer row shortest.
+/// Returns the width that a text needs in one row, or in two rows if `rows_max` allows that. For two rows, the text is
+/// broken at the space that makes the longer row shortest.
 fn least_width(text: &str, font: Font, rows_max: usize) -> f64 {
     let full_width = font.width(text);
     if rows_max <= 1 {
@@ -347,6 +376,36 @@ impl Schedule {
         let pitch = all.width / (as_length(self.columns.len()) - GUTTER_SHARE);
         Rect::from_top_left(all.left() + as_length(index) * pitch, all.top(), pitch * (1.0 - GUTTER_SHARE), all.height)
     }
+
+    /// Returns the bands of the last lines, as many as fit into `area`.
+    fn bands(&self, canvas: &Canvas<'_>, area: Rect) -> Vec<Rect> {
+        let least_height = |line: &ScheduleLine| line.least_height(canvas, area, self.column_part(area, line.client));
+        let least_heights: Vec<f64> = self.lines.iter().map(least_height).collect();
+        let fits = |heights: &[f64], pitch: f64| {
+            let total: f64 = heights.iter().map(|height| height.max(pitch)).sum();
+            total <= area.height + HEIGHT_TOLERANCE
+        };
+        // Lines with several rows take more than their share. The other lines move closer together to make room.
+        let mut pitch = (area.height / as_length(self.capacity)).clamp(PITCH_MIN, PITCH_MAX);
+        while pitch > PITCH_MIN && !fits(&least_heights, pitch) {
+            pitch = (pitch - 1.0).max(PITCH_MIN);
+        }
+        // If that is not enough, the oldest lines are left out.
+        let mut visible = &least_heights[..];
+        while let [_oldest, later @ ..] = visible
+            && !fits(visible, pitch)
+        {
+            visible = later;
+        }
+        let mut bands = Vec::new();
+        let mut top = area.top();
+        for least_height in visible {
+            let height = least_height.max(pitch);
+            bands.push(Rect::from_top_left(area.left(), top, area.width, height));
+            top += height;
+        }
+        bands
+    }
 }
 
 impl Element for Schedule {
@@ -368,11 +427,6 @@ impl Element for Schedule {
     }
 
     fn paint(&self, canvas: &mut Canvas<'_>, rect: Rect) {
-        let room = rect.height - HEADER_HEIGHT - self.footer_height();
-        let pitch = (room / as_length(self.capacity)).clamp(PITCH_MIN, PITCH_MAX);
-        // Half a pixel of tolerance keeps rounding errors from dropping a line.
-        let visible_count = floor_count((room + 0.5) / pitch);
-        let first_visible = self.lines.len().saturating_sub(visible_count);
         let header = rect.top_part(HEADER_HEIGHT);
         let mut sheet = Item::new("schedule", rect);
         sheet.shapes.push(Shape::rounded(rect, radius::CARD).filled(Ink::Card).stroked(Ink::Line, line::THIN));
@@ -393,15 +447,17 @@ impl Element for Schedule {
             }
         }
         canvas.add(Layer::Frames, sheet);
-        canvas.reserved.content.push(Rect::from_top_left(rect.left(), header.bottom(), rect.width, room));
+        let body = Rect::from_top_left(
+            rect.left(),
+            header.bottom(),
+            rect.width,
+            rect.height - HEADER_HEIGHT - self.footer_height(),
+        );
+        canvas.reserved.content.push(body);
+        let bands = self.bands(canvas, body);
+        let first_visible = self.lines.len() - bands.len();
         let mut cells = Vec::new();
-        for (index, line) in self.lines.iter().enumerate().skip(first_visible) {
-            let band = Rect::from_top_left(
-                rect.left(),
-                header.bottom() + as_length(index - first_visible) * pitch,
-                rect.width,
-                pitch,
-            );
+        for ((index, line), band) in self.lines.iter().enumerate().skip(first_visible).zip(bands) {
             let tone = self
                 .columns
                 .iter()

@@ -92,6 +92,10 @@ pub struct Monitor {
     pub(super) most_rows: Unhashed<usize>,
     /// The indexes whose locks the diagram has shown so far in the run.
     pub(super) locked_indexes: Unhashed<Set<IndexId>>,
+    /// Whether a statement has waited for a lock so far in the run.
+    pub(super) has_waited: Unhashed<bool>,
+    /// Whether a transaction has had predicate locks so far in the run.
+    pub(super) has_had_predicate_locks: Unhashed<bool>,
     /// For each kind of [`Trouble`], whether it has happened in the run. The index is the kind's discriminant.
     pub(super) troubles: Unhashed<[bool; 3]>,
     pub(super) terminals: Unhashed<Terminals>,
@@ -140,6 +144,8 @@ impl Observer<Isolation> for Monitor {
             !is_from_setup && (has_sql_tables || matches!(lock.resource, Resource::Gap(..)))
         };
         self.locked_indexes.0.extend(database.locks.all().filter(is_drawn).map(|lock| lock.resource.key().index));
+        self.has_waited.0 |= !database.locks.waiting.is_empty();
+        self.has_had_predicate_locks.0 |= database.conflicts.0.iter().next().is_some();
         self.check_waits(database, report);
     }
 }

@@ -49,6 +49,34 @@ enum NameWidth {
     Wide,
 }
 
+/// Whether the card draws the locked indexes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Indexes {
+    Drawn,
+    Hidden,
+}
+
+/// The rows on the card.
+struct Rows {
+    keys: Vec<Key>,
+    /// A block for each key, followed by any blank rows.
+    blocks: Vec<Block>,
+}
+
+impl Rows {
+    /// Returns a list of the rows, followed by further blocks.
+    fn above(&self, further: impl IntoIterator<Item = Block>) -> Block {
+        Block::list(self.blocks.iter().cloned().chain(further))
+    }
+}
+
+/// The indexes on the card.
+struct IndexLines {
+    all: Vec<Block>,
+    /// The index to show if there is room for only one.
+    main: Block,
+}
+
 /// Returns the card, and the arrows from each version to the next.
 pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
     let recovered;
@@ -61,38 +89,55 @@ pub(super) fn card(cx: &DiagramContext<'_, Isolation>) -> (Block, Vec<Arrow>) {
     };
     let final_monitor = cx.end().monitor();
     let Unhashed(ever_locked) = &final_monitor.locked_indexes;
-    let Unhashed(final_terminals) = &final_monitor.terminals;
-    let Unhashed(most_rows) = final_monitor.most_rows;
-    let indexes = index_lines(cx, database, ever_locked.len().min(INDEXES_MAX));
-    let room_for_rows = (ROWS_MAX - indexes.len()).max(1);
-    let keys = shown_keys(cx, database, room_for_rows);
-    let mut arrows = Vec::new();
-    let mut rows = Vec::new();
-    for key in &keys {
-        let used_columns = final_terminals.used_columns.get(&key.index.table).copied().unwrap_or(0);
-        rows.push(row(
-            cx.world.config().engine,
-            database,
-            key,
-            shown_columns(&database.catalog, key, used_columns),
-            &mut arrows,
-        ));
-    }
-    // Blank rows reserve the room for rows that appear later in the run.
-    let reserved_rows = most_rows.clamp(1, room_for_rows);
-    rows.resize(reserved_rows.max(keys.len()), row_block(Chip::plain("").bare(), NameWidth::Narrow, None, Vec::new()));
-    let has_indexes = !indexes.is_empty();
-    // The rows that are left out are counted only if no index is drawn, because an index's line indicates its own
-    // omitted entries.
-    let omitted_rows = if has_indexes { 0 } else { database.store.rows().count() - keys.len() };
-    rows.extend(indexes);
-    rows.push(other_locks(database, &keys, has_indexes).omitted(omitted_rows).into());
+    let Unhashed(has_waited) = final_monitor.has_waited;
+    let Unhashed(has_had_predicate_locks) = final_monitor.has_had_predicate_locks;
+    let index_count = ever_locked.len().min(INDEXES_MAX);
+    let room_for_rows = (ROWS_MAX - index_count).max(1);
+    let (rows, arrows) = draw_rows(cx, database, room_for_rows);
+    let without_indexes = rows.above([other_locks(database, &rows.keys, Indexes::Hidden).into()]);
     // The engine's name is usually in the card's heading. A slim card has no room for it there, so it moves into the
     // content.
     let engine = Label::heading(Text::key(cx.world.config().engine.choice().label));
-    let rows = Block::list(rows);
-    let content = rows.clone().or_slim(Block::list([engine.into(), rows]));
+    let below_engine = |content: Block| Block::list([engine.clone().into(), content]);
+    let content = if index_count == 0 {
+        without_indexes.clone().or_slim(below_engine(without_indexes))
+    } else {
+        let IndexLines { all, main } = index_lines(cx, database, index_count);
+        let predicate_locks: Option<Block> =
+            has_had_predicate_locks.then(|| other_locks(database, &rows.keys, Indexes::Drawn).into());
+        let regular = rows.above(all.into_iter().chain(predicate_locks.clone()));
+        // In the slim layout, the card is above the schedule, and has room for only the main index.
+        let main_index = || [main.clone()].into_iter().chain(predicate_locks.clone());
+        let slim = rows.above(main_index());
+        // On a phone, the card cannot have both an index and several rows. The index is kept if it explains a wait.
+        let smallest = if has_waited {
+            let (single_row, _no_further_arrows) = draw_rows(cx, database, 1);
+            single_row.above(main_index())
+        } else {
+            without_indexes
+        };
+        regular.or_slim(below_engine(slim.or_abridged(smallest)))
+    };
     (Frame::card(DATABASE, content.width(CONTENT_WIDTH).weight(0)).into(), arrows)
+}
+
+/// Draws at most `count` rows. Also returns the arrows from each version to the next.
+fn draw_rows(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> (Rows, Vec<Arrow>) {
+    let final_monitor = cx.end().monitor();
+    let Unhashed(final_terminals) = &final_monitor.terminals;
+    let Unhashed(most_rows) = final_monitor.most_rows;
+    let keys = shown_keys(cx, database, count);
+    let mut arrows = Vec::new();
+    let mut blocks = Vec::new();
+    for key in &keys {
+        let used_columns = final_terminals.used_columns.get(&key.index.table).copied().unwrap_or(0);
+        let columns = shown_columns(&database.catalog, key, used_columns);
+        blocks.push(row(cx.world.config().engine, database, key, columns, &mut arrows));
+    }
+    // Blank rows reserve the room for rows that appear later in the run.
+    let blank = row_block(Chip::plain("").bare(), NameWidth::Narrow, None, Vec::new());
+    blocks.resize(most_rows.clamp(1, count).max(keys.len()), blank);
+    (Rows { keys, blocks }, arrows)
 }
 
 /// Chooses `count` rows to show, and returns their keys in order. The priorities are:
@@ -125,7 +170,7 @@ fn shown_keys(cx: &DiagramContext<'_, Isolation>, database: &Database, count: us
 
 /// Draws `count` indexes. They normally show the present locks. In two cases they show the locks at the last wait
 /// instead: if the latest statement has caused a deadlock, and if no locks are left.
-fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> Vec<Block> {
+fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: usize) -> IndexLines {
     let Unhashed(terminals) = &cx.world.monitor().terminals;
     let mut state =
         State { catalog: &database.catalog, store: &database.store, locks: &database.locks, cycle: &[], moment: None };
@@ -156,19 +201,16 @@ fn index_lines(cx: &DiagramContext<'_, Isolation>, database: &Database, count: u
     // nothing is locked, it is the last index that is drawn.
     let last_shown = ever_locked.iter().rev().find(|index| indexes.contains(*index)).copied();
     let main = state.locked_indexes(1).first().copied().or(last_shown);
-    // In the slim layout, where the card is above the schedule, there is room for only the main index.
-    let line = |index| {
-        let line = Block::of(state.line(index, &txns));
-        if main.is_none_or(|main| main == index) { line } else { line.or_slim(Block::space(0, 0)) }
-    };
-    let mut lines: Vec<Block> = indexes.into_iter().map(line).collect();
     // Empty lines reserve the room for indexes that do not exist yet.
     let mut empty = IndexLine::new("index".to_owned(), Text::plain(""), Vec::new());
     for _ in &txns {
         empty.push(IndexLane::new(String::new(), Tone::Muted));
     }
-    lines.resize(count, empty.into());
-    lines
+    let empty = Block::of(empty);
+    let line = |index| Block::of(state.line(index, &txns));
+    let mut all: Vec<Block> = indexes.into_iter().map(line).collect();
+    all.resize(count, empty.clone());
+    IndexLines { all, main: main.map_or(empty, line) }
 }
 
 /// Returns a chip above a label, with room for an arrow at each side.
@@ -302,8 +344,12 @@ fn txn_label(key: &'static str, txn: TxnId) -> Label {
 }
 
 /// Lists the predicate locks, and the locks that are not drawn elsewhere. The rows in `keys` already show their
-/// exclusive locks. If indexes are drawn (`has_indexes`), they already show all locks except the predicate locks.
-fn other_locks(database: &Database, keys: &[Key], has_indexes: bool) -> Chips {
+/// exclusive locks. If indexes are drawn, they already show all locks except the predicate locks.
+///
+/// Without indexes, the list also counts the rows that are left out. An index indicates its own omitted entries.
+fn other_locks(database: &Database, keys: &[Key], indexes: Indexes) -> Chips {
+    let has_indexes = indexes == Indexes::Drawn;
+    let omitted_rows = if has_indexes { 0 } else { database.store.rows().count() - keys.len() };
     let is_shown = |lock: &Lock| {
         has_indexes || matches!(&lock.resource, Resource::Row(key, Mode::Exclusive) if keys.contains(key))
     };
@@ -324,5 +370,5 @@ fn other_locks(database: &Database, keys: &[Key], has_indexes: bool) -> Chips {
             chips.push(Chip::new(text).tone(tone(*txn)));
         }
     }
-    Chips::new("locks", chips).keeping_last()
+    Chips::new("locks", chips).keeping_last().omitted(omitted_rows)
 }

@@ -11,6 +11,7 @@ use super::key::{IndexId, Key};
 use super::language::{
     ColumnDefinition, ColumnType, Expression, IndexDefinition, IndexKind, Kind, Misfit, Name, TableDefinition, Value,
 };
+use super::positions::Positions;
 use super::prepare::Resolver;
 use super::short::{KeyType, Schema};
 use super::store::Row;
@@ -37,7 +38,7 @@ pub(super) struct Index {
     pub(super) name: Name,
     /// The positions of the indexed columns. The list is empty in the first index of a table without a key, whose rows
     /// are numbered instead.
-    pub(super) columns: Vec<usize>,
+    pub(super) columns: Positions,
     pub(super) is_unique: bool,
 }
 
@@ -165,7 +166,7 @@ impl Table {
         }
         definition.sessions = schema.sessions;
         let name = if config.engine == Engine::MySql { "PRIMARY".to_owned() } else { format!("{}_pkey", schema.table) };
-        let key = Index { id: IndexId::FIRST, name: name.into(), columns: vec![0], is_unique: true };
+        let key = Index { id: IndexId::FIRST, name: name.into(), columns: Positions(vec![0]), is_unique: true };
         Self {
             definition,
             indexes: vec![key],
@@ -237,7 +238,7 @@ impl Table {
             let name = self.index_name(definition, engine, &is_taken);
             let rank = IndexRank { kind: definition.kind, is_nullable_in_mysql: engine == Engine::MySql && has_null };
             // The id is a placeholder until the indexes are sorted.
-            ranked.push((rank, Index { id: IndexId::rows_of(position), name, columns, is_unique }));
+            ranked.push((rank, Index { id: IndexId::rows_of(position), name, columns: Positions(columns), is_unique }));
         }
         ranked.sort_by_key(|(rank, _)| *rank);
         let has_key = ranked.first().is_some_and(|(rank, _)| rank.can_hold_rows(engine));
@@ -246,7 +247,7 @@ impl Table {
             indexes.push(Index {
                 id: IndexId::rows_of(position),
                 name: "".into(),
-                columns: Vec::new(),
+                columns: Positions(Vec::new()),
                 is_unique: false,
             });
         }

@@ -201,7 +201,7 @@ impl Database {
         let key = if table.key().columns.is_empty() { self.next_row_number(&table) } else { table.key().prefix(&row) };
         if cx.config().engine == Engine::Postgres {
             trace!(cx, "pg-insert", key.fact());
-            for index in &new_rows.arbiters {
+            for index in new_rows.arbiters.iter() {
                 let entry = table.indexes[*index].entry(&key, &row);
                 if let Some(existing) = self.find_duplicate(execution, &entry)? {
                     trace!(cx, "pg-exists");

@@ -25,6 +25,7 @@ pub mod language;
 mod locks;
 mod op;
 mod oracle;
+mod positions;
 mod postgres;
 mod prepare;
 pub mod properties;

@@ -72,7 +72,7 @@ fn shown_outputs(execution: &Execution) -> Vec<Output> {
         // In any other table, an update shows its assigned columns, and other statements show the primary key.
         None if matches!(prepared.action, Action::Update(_)) => assigned,
         None if prepared.table.key().columns.is_empty() => vec![first_column],
-        None => prepared.table.key().columns.clone(),
+        None => prepared.table.key().columns.to_vec(),
     };
     columns.into_iter().map(|column| Output::Value(Expression::Field(column))).collect()
 }

@@ -48,7 +48,7 @@ impl Filter {
         }
         // In a non-unique index, each entry ends with the row's key. `InnoDB` can search by those key columns too.
         let columns =
-            if index.is_unique || engine == Engine::Postgres { index.columns.clone() } else { table.order_of(index) };
+            if index.is_unique || engine == Engine::Postgres { index.columns.to_vec() } else { table.order_of(index) };
         // Narrow the ranges column by column. A column helps only if equalities fix all earlier columns.
         let mut ranges = vec![Range::all(index.id)];
         for (position_in_index, column) in columns.into_iter().enumerate() {

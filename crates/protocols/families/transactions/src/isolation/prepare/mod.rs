@@ -19,6 +19,7 @@ pub use tables::{Refusal, Tables};
 use super::catalog::{Catalog, Table, bits, has_bit};
 use super::error::Error;
 use super::language::{Aggregate, Expression, Locking, Mode, Name, Order, Output, Statement, Value};
+use super::positions::Positions;
 use super::{Config, Engine};
 use core::cmp::Ordering;
 use std::rc::Rc;
@@ -51,7 +52,7 @@ pub(super) struct NewRows {
     pub(super) rows: Vec<Vec<Option<Expression>>>,
     pub(super) resolution: Resolution,
     /// The positions of the unique indexes in which a duplicate is handled by `resolution`.
-    pub(super) arbiters: Vec<usize>,
+    pub(super) arbiters: Positions,
 }
 
 /// What a statement does with rows.

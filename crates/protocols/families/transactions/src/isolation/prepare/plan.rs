@@ -112,7 +112,7 @@ impl Plan {
     fn through(prepared: &Prepared, index: &Index, config: &Config) -> Self {
         let table = &prepared.table;
         // In `MySQL`, a secondary index is ordered by its own columns and then by the primary key's columns.
-        let columns = if config.engine == Engine::MySql { table.order_of(index) } else { index.columns.clone() };
+        let columns = if config.engine == Engine::MySql { table.order_of(index) } else { index.columns.to_vec() };
         let mut ranges = prepared.filter.ranges_in(table, index, config.engine);
         if config.has_postgres_details() && prepared.filter.has_conflicting_equalities() {
             ranges.clear();

@@ -12,6 +12,7 @@ use crate::isolation::key::Range;
 use crate::isolation::language::{
     Assignment, Expression, Generation, Insertion, Name, OnConflict, Order, Output, Query, Selection, Spelling, Verb,
 };
+use crate::isolation::positions::Positions;
 use std::rc::Rc;
 
 /// Prepares a query, except for its plan. `clock` is the time of the database's clock, in seconds.
@@ -105,7 +106,11 @@ fn new_rows(insertion: &Insertion, table: &Table, resolver: &Resolver<'_>, engin
     let listed_columns = table.positions(&insertion.columns)?;
     let values_resolver = resolver.with_rows(VisibleRows::None);
     let row = |values: &Vec<Expression>| new_row(&listed_columns, values, table, &values_resolver, engine);
-    Ok(NewRows { rows: insertion.rows.iter().map(row).collect::<Result<_, _>>()?, resolution, arbiters })
+    Ok(NewRows {
+        rows: insertion.rows.iter().map(row).collect::<Result<_, _>>()?,
+        resolution,
+        arbiters: Positions(arbiters),
+    })
 }
 
 /// Returns the expression for each column of a new row, or `None` for a generated id.

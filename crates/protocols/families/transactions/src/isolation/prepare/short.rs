@@ -9,6 +9,7 @@ use crate::isolation::key::Range;
 use crate::isolation::language::{
     Aggregate, Contention, Expression, Function, Locking, Operator, Output, Statement, Value,
 };
+use crate::isolation::positions::Positions;
 use crate::isolation::short::{self, Insert, Scan};
 use std::rc::Rc;
 
@@ -94,9 +95,13 @@ fn prepare_inserts(
             vec![ResolvedAssignment { column: value_column, value: Expression::Field(COLUMN_COUNT + value_column) }];
         // The `arbiters` are the indexes in which a duplicate causes this update instead of an error.
         let primary_index = 0;
-        NewRows { rows, resolution: Resolution::Update { assignments, condition: None }, arbiters: vec![primary_index] }
+        NewRows {
+            rows,
+            resolution: Resolution::Update { assignments, condition: None },
+            arbiters: Positions(vec![primary_index]),
+        }
     } else {
-        NewRows { rows, resolution: Resolution::Fail, arbiters: Vec::new() }
+        NewRows { rows, resolution: Resolution::Fail, arbiters: Positions(Vec::new()) }
     };
     Ok(Prepared::unplanned(table, Action::Insert(new), Filter::new(table, Range::all(table.key().id), None)))
 }

@@ -160,7 +160,13 @@ impl Browser {
         if self.session.try_run("check that the control is not moving", is_stable)?.json() != &json!(true) {
             return None;
         }
-        self.session.try_run("click", element.click())
+        let clicked = self.session.try_run("click", element.click());
+        if clicked.is_none() {
+            // WebKit's driver does not scroll to a control that is partly visible, even if its centre is hidden.
+            let script = "arguments[0].scrollIntoView({ block: 'center' })";
+            self.session.try_run("scroll", self.webdriver().execute(script, vec![element.to_json().ok()?]));
+        }
+        clicked
     }
 
     /// Waits for a control and focuses it.

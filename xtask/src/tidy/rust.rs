@@ -43,6 +43,27 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
     }
     violations.extend(check_sleeps(path, &code));
     violations.extend(check_target_cfgs(path, &code));
+    violations.extend(check_hashed_lists(path, &code));
+    violations
+}
+
+/// Reports a list of `usize` in a type that derives `Hash`. Such a list is hashed as raw bytes, so its hash in a browser
+/// differs from its native hash. The wrapper `Unhashed` leaves a field out of the hash.
+fn check_hashed_lists(path: &str, code: &str) -> Vec<Violation> {
+    let mut is_in_hashed_type = false;
+    let mut violations = Vec::new();
+    for (number, line) in numbered(code) {
+        is_in_hashed_type |= line.starts_with("#[derive(") && has_word(line, "Hash");
+        let has_list = ["Vec<usize>", "VecDeque<usize>", "[usize"].iter().any(|list| line.contains(list));
+        if is_in_hashed_type && has_list && !line.contains("Unhashed<") {
+            let message = "the hash of a list of `usize` depends on the target: use integers of a fixed size";
+            violations.push(Violation::new(path, number, message));
+        }
+        // A definition ends with a closing brace, or with the semicolon of a tuple struct.
+        if line == "}" || line.ends_with(';') {
+            is_in_hashed_type = false;
+        }
+    }
     violations
 }
 
@@ -112,6 +133,23 @@ mod tests {
         check_lines("a.rs", "//! A.\na();\ntodo!();\nunimplemented!()\nlet b = dbg!(c);", &[3, 4, 5]);
         check_lines("a.rs", "//! No todo!\n// nor #[allow(x)]\nlet a = \"dbg!\"; my_todo!();", &[]);
         check_lines("a.rs", "//! A.\n#[expect(dead_code, reason = \"#[allow(x)]\")]", &[]);
+    }
+
+    #[test]
+    fn a_hashed_type_has_no_list_of_usize() {
+        let lines = [
+            "//! A.",
+            "#[derive(Hash)]",
+            "struct A {",
+            "    list: Vec<usize>,",
+            "    ignored: Unhashed<Vec<usize>>,",
+            "}",
+            "struct B(Vec<usize>);",
+            "#[derive(Hash)]",
+            "struct C([usize; 2]);",
+            "struct D(Vec<usize>);",
+        ];
+        check_lines("a.rs", &lines.join("\n"), &[4, 9]);
     }
 
     #[test]

@@ -26,7 +26,7 @@ pub(super) fn bar_chart(store: &Store, chart: &BarChart) -> Html {
         html! {
             <li class={tone_class(bar.tone)} title={format!("{name}: {value}")} ~style={height} {onclick}>
                 if is_labelled {
-                    <span class="crowd-bar-name"><b>{ index }</b>{ " " }{ name }</span>
+                    <span class="crowd-bar-name"><b>{ index }</b>{ " " }<span>{ name }</span></span>
                 }
                 if is_labelled || index == 0 {
                     <span class="crowd-bar-value">{ value }</span>

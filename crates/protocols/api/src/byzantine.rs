@@ -23,10 +23,8 @@ pub(crate) fn parse(words: &[&str], names: Names, messages: &[MessageStyle]) -> 
                 _ => return None,
             };
             let from = names.parse(0, from)?;
-            (
-                Recipients::Node(from),
-                ByzantineFault::AlterOldest(from, names.parse(u16::MAX - names.nodes(), to)?, kind),
-            )
+            let to = names.parse(u16::MAX - names.nodes(), to)?;
+            (Recipients::Node(from), ByzantineFault::AlterOldest(from, to, kind))
         }
         _ => return None,
     };

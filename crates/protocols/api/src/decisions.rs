@@ -12,8 +12,9 @@
 //!
 //! The word `paxos.why.adopts.purpose`, if there is one, says why the protocol has that rule. It takes no arguments.
 
+use crate::blocks::applied_log::digest_of;
 use crate::blocks::labels::shortened;
-use consistory_kernel::{Cx, Digest, ProcessId, Protocol};
+use consistory_kernel::{Cx, ProcessId, Protocol};
 use consistory_scene::{Arg, Text, text};
 use core::hash::Hash;
 use std::rc::Rc;
@@ -195,9 +196,7 @@ impl Decision {
 }
 
 pub(crate) fn own_topic(state: &impl Hash) -> Topic {
-    let mut digest = Digest::default();
-    state.hash(&mut digest);
-    Topic::Own(digest.value())
+    Topic::Own(digest_of(state))
 }
 
 /// Names a client's request, as in "c1's transaction “x = 1”". The simulator adds the operation.

@@ -39,13 +39,8 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
     pub fn new(timeline: &'a Timeline, selected: Option<ProcessId>) -> Self {
         let world = timeline.world().typed::<P>();
         let selected_client = selected.filter(|id| id.0 >= world.node_count());
-        Self {
-            world,
-            selected: selected.filter(|id| id.0 < world.node_count()),
-            selected_client,
-            timeline,
-            hidden: &[],
-        }
+        let selected = selected.filter(|id| id.0 < world.node_count());
+        Self { world, selected, selected_client, timeline, hidden: &[] }
     }
 
     pub(crate) fn hiding(self, hidden: &'a [String]) -> Self {
@@ -161,12 +156,12 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
         // one period is the `end` of the period that is handled next. The current period has no end. Its sides are
         // taken from the current world, which avoids a replay.
         let mut end = None;
-        for change in &changes {
-            let start = (change.id, change.record.time);
-            let sides = if end.is_none() { sides(self.world) } else { sides_after(self.timeline, change.id) };
-            partitions.push(PastPartition { sides, start, end });
-            end = Some(start);
-        }
+        let mut add_period = |first: &PastStep<'_>| {
+            let start = (first.id, first.record.time);
+            let sides = if end.is_none() { sides(self.world) } else { sides_after(self.timeline, first.id) };
+            partitions.push(PastPartition { sides, start, end: end.replace(start) });
+        };
+        changes.iter().for_each(&mut add_period);
         let has_all_recent_changes = changes.len() < NETWORK_CHANGES_MAX;
         let has_older_steps = self.world.steps().0 as usize > LOOK_BACK;
         // A partition may have begun before the oldest of the steps.
@@ -174,8 +169,7 @@ impl<'a, P: Protocol> DiagramContext<'a, P> {
             && has_older_steps
             && let Some(oldest) = self.steps().last()
         {
-            let sides = if end.is_none() { sides(self.world) } else { sides_after(self.timeline, oldest.id) };
-            partitions.push(PastPartition { sides, start: (oldest.id, oldest.record.time), end });
+            add_period(&oldest);
         }
         // A period without sides is one in which the network was whole.
         partitions.retain(|partition| !partition.sides.is_empty());

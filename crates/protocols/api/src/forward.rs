@@ -1,9 +1,11 @@
 //! [`forward!`](crate::forward): lets a protocol delegate trait methods to functions in other modules.
 
-/// Implements methods of [`Render`](crate::Render) or [`Spec`](crate::Spec) by calling functions.
+/// Implements methods of [`Protocol`](consistory_kernel::Protocol), [`Render`](crate::Render) or [`Spec`](crate::Spec)
+/// by calling functions.
 ///
 /// Each function gets the method's arguments. If the method returns an `Option`, the function may return a plain value.
-/// The methods are `diagram`, `message_label`, `log_content`, `violation` and `oracle`.
+/// The methods are `start`, `step`, `diagram`, `message_label`, `log_content`, `violation` and `oracle`. The function
+/// for `step` gets the node first, so that it can be a method of the node.
 ///
 /// ```text
 /// impl Render for Raft {
@@ -17,6 +19,16 @@
 macro_rules! forward {
     ($($method:ident => $function:expr),+ $(,)?) => {
         $($crate::forward!(@$method $function);)+
+    };
+    (@start $function:expr) => {
+        fn start(cx: &mut $crate::kernel::Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
+            ($function)(cx, durable)
+        }
+    };
+    (@step $function:expr) => {
+        fn step(cx: &mut $crate::kernel::Cx<'_, Self>, node: &mut Self::Node, event: $crate::kernel::Event<Self>) {
+            ($function)(node, cx, event);
+        }
     };
     (@diagram $function:expr) => {
         fn diagram(cx: &$crate::diagram::DiagramContext<'_, Self>) -> Option<$crate::scene::diagram::Diagram> {

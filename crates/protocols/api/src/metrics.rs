@@ -17,13 +17,8 @@ pub fn collect<P: Spec>(world: &World<P>) -> Vec<Metric> {
 
 /// Returns a widget with the metrics that currently have a value.
 pub fn widget<P: Spec>(world: &World<P>) -> Widget {
-    Widget::Figures(
-        collect(world)
-            .iter()
-            .filter(|metric| metric.value.is_some())
-            .map(|metric| Field { name: Text::key(metric.name), value: metric.formatted() })
-            .collect(),
-    )
+    let known = collect(world).into_iter().filter(|metric| metric.value.is_some());
+    Widget::Figures(known.map(|metric| Field { name: Text::key(metric.name), value: metric.formatted() }).collect())
 }
 
 /// Evaluates a scenario condition on a metric: `moved 167`, `moved 150..200` or `moved 150..`. Ranges are inclusive,

@@ -63,11 +63,8 @@ impl Names {
         let mut number = id.0;
         for group in &self.groups {
             if number < group.count {
-                return if let Some(first) = group.first {
-                    format!("{}{}", group.prefix, number + first)
-                } else {
-                    group.prefix.to_owned()
-                };
+                let suffix = group.first.map_or(String::new(), |first| (number + first).to_string());
+                return [group.prefix, &suffix].concat();
             }
             number -= group.count;
         }

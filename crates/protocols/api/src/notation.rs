@@ -27,10 +27,8 @@ pub fn parse_duration(text: &str) -> Option<Time> {
 fn parse_decimal(text: &str, places: u32) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
-    if whole.is_empty() || whole.len() > 12 || !digits(whole) || !digits(fraction) || fraction.len() > places as usize {
-        return None;
-    }
-    if text.ends_with('.') {
+    let fits = (1..=12).contains(&whole.len()) && fraction.len() <= places as usize;
+    if !fits || !digits(whole) || !digits(fraction) || text.ends_with('.') {
         return None;
     }
     let scale = 10_u64.pow(places);
@@ -40,10 +38,8 @@ fn parse_decimal(text: &str, places: u32) -> Option<u64> {
 
 /// Parses a range such as `10ms..20ms`. A single duration is both ends of the range.
 pub fn parse_range(text: &str) -> Option<(Time, Time)> {
-    let (low, high) = match text.split_once("..") {
-        Some((low, high)) => (parse_duration(low)?, parse_duration(high)?),
-        None => (parse_duration(text)?, parse_duration(text)?),
-    };
+    let (low, high) = text.split_once("..").unwrap_or((text, text));
+    let (low, high) = (parse_duration(low)?, parse_duration(high)?);
     (low <= high).then_some((low, high))
 }
 
@@ -103,8 +99,7 @@ pub fn setting_text(setting: &Setting) -> String {
 
 /// Formats a probability as a percentage with up to four decimals.
 pub fn percent_text(ratio: Ppm) -> String {
-    let text = format!("{}.{:04}", ratio / 10_000, ratio % 10_000);
-    format!("{}%", text.trim_end_matches('0').trim_end_matches('.'))
+    decimal_text(ratio.into(), 4) + "%"
 }
 
 /// Formats a distribution for display: a constant latency appears as a plain duration.
@@ -119,23 +114,12 @@ pub fn latency_text(latency: &Latency) -> String {
         Latency::Uniform(low, high) => format!("{}..{}", duration_text(*low), duration_text(*high)),
         Latency::Exponential(mean) => format!("exp:{}", duration_text(*mean)),
         Latency::Pareto { scale, shape_milli } => {
-            format!("pareto:{},{}", duration_text(*scale), thousandths(u64::from(*shape_milli)))
+            format!("pareto:{},{}", duration_text(*scale), decimal_text((*shape_milli).into(), 3))
         }
         Latency::Mixture(parts) => {
-            let part = |(weight, part): &(u32, Latency)| {
-                let weight = format!("{:.6}", Millionths(*weight));
-                format!("{}*{}", weight.trim_end_matches('0').trim_end_matches('.'), latency_text(part))
-            };
+            let part = |(weight, part): &(u32, Latency)| decimal_text((*weight).into(), 6) + "*" + &latency_text(part);
             parts.iter().map(part).collect::<Vec<_>>().join("+")
         }
-    }
-}
-
-struct Millionths(u32);
-
-impl std::fmt::Display for Millionths {
-    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(formatter, "{}.{:06}", self.0 / 1_000_000, self.0 % 1_000_000)
     }
 }
 
@@ -144,20 +128,20 @@ pub fn duration_text(time: u64) -> String {
     match time {
         0 => "0ms".to_owned(),
         1..1_000 => format!("{time}us"),
-        1_000..1_000_000 => format!("{}ms", thousandths(time)),
-        _ if time.is_multiple_of(1_000) => format!("{}s", thousandths(time / 1_000)),
-        _ => format!("{}ms", thousandths(time)),
+        1_000_000.. if time.is_multiple_of(1_000) => decimal_text(time / 1_000, 3) + "s",
+        _ => milliseconds_text(time) + "ms",
     }
 }
 
 /// Formats a duration in milliseconds, without the unit.
 pub fn milliseconds_text(time: Time) -> String {
-    thousandths(time)
+    decimal_text(time, 3)
 }
 
-/// Formats a number of thousandths as a decimal without trailing zeros.
-fn thousandths(value: u64) -> String {
-    let text = format!("{}.{:03}", value / 1_000, value % 1_000);
+/// Formats a number in units of `10^-places` as a decimal without trailing zeros.
+fn decimal_text(value: u64, places: u32) -> String {
+    let scale = 10_u64.pow(places);
+    let text = format!("{}.{:0width$}", value / scale, value % scale, width = places as usize);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
@@ -169,15 +153,7 @@ pub fn is_control(character: char) -> bool {
 
 /// Quotes and escapes a string so that it is one token of a scenario statement.
 pub fn quoted(text: &str) -> String {
-    let mut word = String::from('"');
-    for character in text.chars() {
-        if matches!(character, '"' | '\\') {
-            word.push('\\');
-        }
-        word.push(character);
-    }
-    word.push('"');
-    word
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }
 
 /// Reverses [`quoted`]. Returns `None` if the token is malformed or contains control characters.

@@ -1,5 +1,6 @@
 //! End-to-end oracles: checks of a finished run that do not use the protocol's monitor. See [`Spec::oracle`].
 
+use crate::blocks::why::alive;
 use crate::operations::ObservedTransaction;
 use crate::{AnySetup, ClientOp, Spec};
 use consistory_checks::{Budget, Case, History, Model, Recorder, Value, check_model};
@@ -140,8 +141,7 @@ impl<'a, P: Spec> FinalState<'a, P> {
 
     /// Iterates over the nodes that are up.
     pub fn nodes(&self) -> impl Iterator<Item = (ProcessId, &'a P::Node)> + use<'a, P> {
-        let world = self.world;
-        (0..world.node_count()).map(ProcessId).filter_map(move |id| Some((id, world.node(id)?)))
+        alive(self.world)
     }
 
     /// Returns the contents of a node's stable storage.

@@ -57,7 +57,7 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
         ..Scene::default()
     };
     if is_large {
-        scene.crowd = Some(draw_large_cluster(spec, world));
+        scene.crowd = Some(build_large_cluster(world, spec.looks, &|id| spec.look_of(world, id)));
         scene.traffic = traffic(spec, world);
     } else {
         scene.links = spec.links(world);
@@ -98,10 +98,6 @@ pub fn status_key(world: &AnyWorld, id: ProcessId) -> &'static str {
     if is_absent(world, id) { "kernel.status.absent" } else { "kernel.status.crashed" }
 }
 
-fn draw_large_cluster(spec: &AnySpec, world: &AnyWorld) -> LargeCluster {
-    build_large_cluster(world, spec.looks, &|id| spec.look_of(world, id))
-}
-
 /// Returns a large cluster coloured by the colour scheme with index `scheme`, or `None` if there is no such scheme.
 pub fn large_cluster_by(inspector: &AnyInspector, world: &AnyWorld, scheme: usize) -> Option<LargeCluster> {
     let styles = inspector.aspects.get(scheme)?.looks;
@@ -139,12 +135,8 @@ pub fn draw_card(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> Card {
         ..named_card(spec.names_of(world), id, status_key(world, id), Emphasis::Plain)
     });
     if let Some(process) = world.process(id) {
-        card.health = Health {
-            skew_ppm: process.skew_ppm,
-            jumped: process.jumped,
-            slow: process.slow,
-            slow_disk: process.disk_delay,
-        };
+        let (skew_ppm, jumped) = (process.skew_ppm, process.jumped);
+        card.health = Health { skew_ppm, jumped, slow: process.slow, slow_disk: process.disk_delay };
         card.status = match process.status {
             ProcessStatus::Up => Status::Up,
             ProcessStatus::Crashed => Status::Crashed,

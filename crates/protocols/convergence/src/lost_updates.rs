@@ -88,14 +88,9 @@ impl LostUpdates {
         if let Some(write) = self.0.iter_mut().find(|write| is_same(write)) {
             return write.dots.push(dot);
         }
-        self.0.push(OpenWrite {
-            key,
-            client,
-            acknowledgement: SentResponse { serial, has_arrived: false },
-            dots: vec![dot],
-            holders: NodeSet::default(),
-            readers: Map::new(),
-        });
+        let acknowledgement = SentResponse { serial, has_arrived: false };
+        let (holders, readers) = (NodeSet::EMPTY, Map::new());
+        self.0.push(OpenWrite { key, client, acknowledgement, dots: vec![dot], holders, readers });
     }
 
     fn on_read(&mut self, replica: ProcessId, Access { client, serial, key, .. }: Access) {

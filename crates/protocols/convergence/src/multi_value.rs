@@ -18,7 +18,7 @@ pub(super) fn respond<P: Protocol>(
 ) {
     let values = || versions.iter().filter(|version| Some(version.key) == key).map(|version| version.value);
     if values().count() > 2 {
-        cx.reply_extended(client, serial, reply, Siblings::new(values().collect()));
+        cx.reply_extended(client, serial, reply, Siblings(values().collect()));
     } else {
         cx.reply(client, serial, Response::Done(reply));
     }
@@ -28,12 +28,8 @@ pub(super) fn respond<P: Protocol>(
 pub(super) fn cell(version: &Version, title: &'static str) -> Cell {
     let mut cell = Cell { tone: tone_of(actors::node_of(version.writer)), ..version.cell() };
     if version.seen.total() > 0 {
-        cell.title = text!(
-            title,
-            write = cell.title,
-            dot = format!("({}, {})", actors::name(version.writer), version.number),
-            vector = version.seen.text(1)
-        );
+        let dot = format!("({}, {})", actors::name(version.writer), version.number);
+        cell.title = text!(title, write = cell.title, dot, vector = version.seen.text(1));
     }
     cell
 }

@@ -30,14 +30,8 @@ pub(super) fn insert_version<P: Protocol>(cx: &Cx<'_, P>, stored: &Versions, new
     if new.seen.total() == 0 {
         let old = rivals().next();
         trace!(cx, "apply-lww", new.key.fact(), new.value);
-        trace!(
-            cx,
-            "is-later",
-            Fact::Time(new.time),
-            actor(new.writer),
-            old.map(|old| Fact::Time(old.time)),
-            old.map(|old| actor(old.writer))
-        );
+        let (old_time, old_writer) = old.map(|old| (Fact::Time(old.time), actor(old.writer))).unzip();
+        trace!(cx, "is-later", Fact::Time(new.time), actor(new.writer), old_time, old_writer);
         if is_stored {
             trace!(cx, "replace-version");
         }

@@ -5,9 +5,12 @@
 //! always after the rows of its causes. Concurrent events may share a row, but a new event never goes back to an
 //! earlier row. A pause therefore takes no room, and a burst of events stays legible.
 
-use consistory_kernel::{Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, StepId, Time, World};
+use consistory_kernel::{
+    Flight, Map, MessageId, NodeSet, Observation, ProcessId, Protocol, StepId, StepRecord, Time, World,
+};
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::diagram::{DiagramContext, PastPartition, sides};
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_scene::diagram::{Chip, LaneEvent, LaneMessage, LanePartition, LanePoint, SpaceTime, Stroke};
 use consistory_scene::{Loss, Text, Tone, separates};
 use std::collections::VecDeque;
@@ -131,8 +134,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         self.now = observation.made_at;
         if is_up != was_up {
             self.down = if is_up { self.down.without(node) } else { self.down.with(node) };
-            let row_min = 0;
-            let row = self.take_row(node, row_min);
+            let row = self.take_row(node, 0);
             push_bounded(&mut self.status_changes, StatusChange { point: (node.index(), row), is_up, time: self.now });
         }
     }
@@ -170,15 +172,11 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
     /// retransmission, and only the time of sending is updated.
     pub(super) fn send(&mut self, from: ProcessId, to: ProcessId, data: M) {
         let Some(sent) = self.latest(from).map(|event| event.row) else { return };
+        let message = TraceMessage { from, to, data, sent, received: None, sent_at: self.now };
         let is_same = |old: &&mut TraceMessage<M>| (old.from, old.sent, old.to, old.data) == (from, sent, to, data);
         match self.messages.iter_mut().find(is_same) {
             Some(old) => old.sent_at = self.now,
-            None => {
-                push_bounded(
-                    &mut self.messages,
-                    TraceMessage { from, to, data, sent, received: None, sent_at: self.now },
-                );
-            }
+            None => push_bounded(&mut self.messages, message),
         }
     }
 
@@ -335,8 +333,7 @@ impl<E, M: Copy + PartialEq> Trace<E, M> {
         // `on_axis` calls `row_of` with the step in which the partition started. If the partition has healed, it also
         // calls `row_of` with the step in which the partition ended.
         let row_of = |step: StepId, time: Time| {
-            let is_start = step == start_step;
-            if is_start { start_row } else { self.partition_end_row(start_time, time).max(start_row) }
+            if step == start_step { start_row } else { self.partition_end_row(start_time, time).max(start_row) }
         };
         partition.on_axis(&row_of)
     }
@@ -359,11 +356,8 @@ fn losses<P: Protocol>(
 ) -> Map<(ProcessId, ProcessId, Time), (MessageId, Loss)> {
     let lost = cx.steps().filter_map(|step| {
         let loss = step.loss(partitions)?;
-        let sent_at = cx.step(step.record.cause)?.record.time;
-        let sender = step.record.peer;
-        let receiver = step.record.actor;
-        let id = MessageId(step.record.item);
-        Some(((sender, receiver, sent_at), (id, loss)))
+        let StepRecord { cause, peer: sender, actor: receiver, item, .. } = *step.record;
+        Some(((sender, receiver, cx.step(cause)?.record.time), (MessageId(item), loss)))
     });
     lost.collect()
 }
@@ -374,6 +368,5 @@ fn event_key((lane, row): LanePoint) -> String {
 
 /// Returns the messages in flight between nodes that satisfy a condition.
 pub(super) fn flights_where<P: Protocol>(world: &World<P>, condition: impl Fn(&P::Message) -> bool) -> Vec<MessageId> {
-    let is_wanted = |flight: &&Flight| flight.body.message().is_some_and(|message| condition(message.get()));
-    world.flights().filter(is_wanted).map(|flight| flight.id).collect()
+    in_flight(world).filter(|(_, message)| condition(message)).map(|(flight, _)| flight.id).collect()
 }

@@ -53,13 +53,8 @@ impl MissedHeartbeats {
         for ticks in &mut self.0 {
             *ticks = ticks.saturating_add(1);
         }
-        (0..)
-            .map(ProcessId)
-            .zip(&self.0)
-            .skip(1)
-            .filter(|(_, ticks)| **ticks == Self::LIMIT)
-            .map(|(id, _)| id)
-            .collect()
+        let servers = (0..).map(ProcessId).zip(&self.0).skip(1);
+        servers.filter(|(_, ticks)| **ticks == Self::LIMIT).map(|(id, _)| id).collect()
     }
 
     /// Returns whether a server is declared dead.
@@ -72,9 +67,7 @@ impl MissedHeartbeats {
 pub fn lanes(plot: &mut Plot, nodes: u16) -> impl Fn(ProcessId) -> (u64, u64) + use<> {
     let height = Plot::SIDE / u64::from(nodes - 1);
     let top = move |id: ProcessId| u64::from(id.0 - 1) * height;
-    plot.rows = servers(nodes)
-        .step_by((nodes - 1).div_ceil(8).into())
-        .map(|id| (top(id) + height / 2, crate::blocks::cards::process_text(id)))
-        .collect();
+    let labelled = servers(nodes).step_by((nodes - 1).div_ceil(8).into());
+    plot.rows = labelled.map(|id| (top(id) + height / 2, crate::blocks::cards::process_text(id))).collect();
     move |id| (top(id) + height / 5, top(id) + height * 4 / 5)
 }

@@ -69,13 +69,7 @@ impl ClientOp for Op {
     }
 
     fn call(&self) -> (Value, Call) {
-        (
-            Value::Nil,
-            match self {
-                Self::Read => Call::Read,
-                Self::Add(by) => Call::Increment(i64::from(*by)),
-            },
-        )
+        (Value::Nil, if let Self::Add(by) = *self { Call::Increment(by.into()) } else { Call::Read })
     }
 
     fn returned(reply: &Reply) -> Option<Value> {

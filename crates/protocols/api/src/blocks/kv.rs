@@ -21,9 +21,7 @@ impl Key {
     /// Parses a key. Returns `None` unless `name` is 1 to 8 ASCII letters, digits or underscores.
     pub fn parse(name: &str) -> Option<Self> {
         let bytes = name.as_bytes();
-        let fits = (1..=8).contains(&bytes.len());
-        let plain = bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
-        if !fits || !plain {
+        if !(1..=8).contains(&bytes.len()) || !bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'_') {
             return None;
         }
         let mut padded = [0; 8];
@@ -153,15 +151,10 @@ impl Store {
     /// Returns a snapshot chunk of at most `limit` keys starting at `offset`, and whether it is the last. The last
     /// chunk includes the sessions.
     pub fn chunk(&self, offset: u32, limit: u32) -> (Self, bool) {
-        let mut chunk = Self::default();
-        for (key, value) in self.values().skip(offset as usize).take(limit as usize) {
-            chunk.values.insert(key, value.clone());
-        }
+        let values = self.values().skip(offset as usize).take(limit as usize).map(|(key, value)| (key, value.clone()));
         let is_last = (offset + limit) as usize >= self.values.len();
-        if is_last {
-            chunk.sessions = self.sessions.clone();
-        }
-        (chunk, is_last)
+        let sessions = if is_last { self.sessions.clone() } else { Map::new() };
+        (Self { values: values.collect(), sessions }, is_last)
     }
 
     /// Adds the next snapshot chunk.
@@ -238,6 +231,14 @@ impl Store {
     }
 }
 
+impl Op {
+    /// Returns the key that the operation accesses.
+    pub fn key(self) -> Key {
+        let (Self::Read(key) | Self::Write(key, _) | Self::CompareAndSet(key, ..) | Self::Append(key, _)) = self;
+        key
+    }
+}
+
 impl fmt::Display for Op {
     /// Formats the operation in the scenario language: `read x`, `write x 1`, `cas x 1 2`, `append x 3`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -289,16 +290,11 @@ impl ClientOp for Op {
     }
 
     fn label(&self) -> Text {
-        let number = Arg::Number;
         match *self {
             Self::Read(key) => text!(kv_labels::READ, key = plain(key)),
-            Self::Write(key, value) => text!(kv_labels::WRITE, key = plain(key), value = number(value)),
-            Self::CompareAndSet(key, old, new) => {
-                text!("kv.cas", key = plain(key), old = number(old), new = number(new))
-            }
-            Self::Append(key, value) => {
-                text!(kv_labels::APPEND, key = plain(key), value = number(value))
-            }
+            Self::Write(key, value) => text!(kv_labels::WRITE, key = plain(key), value),
+            Self::CompareAndSet(key, old, new) => text!("kv.cas", key = plain(key), old, new),
+            Self::Append(key, value) => text!(kv_labels::APPEND, key = plain(key), value),
         }
     }
 
@@ -309,8 +305,7 @@ impl ClientOp for Op {
             }
             (Self::Read(key), Reply::Read(None)) => text!("kv.read.nothing", key = plain(key)),
             (Self::CompareAndSet(key, old, new), Reply::Swapped(false)) => {
-                let numbers = text!("kv.cas.refused", old = Arg::Number(old), new = Arg::Number(new));
-                numbers.with("key", plain(key))
+                text!("kv.cas.refused", old, new, key = plain(key))
             }
             (op, Reply::WrongKind) => text!("kv.wrong_kind", operation = op.to_string()),
             (op, Reply::Read(_) | Reply::Written | Reply::Swapped(_) | Reply::Appended) => op.label(),
@@ -328,13 +323,13 @@ impl ClientOp for Op {
 
     fn call(&self) -> (checks::Value, Call) {
         let number = checks::Value::Number;
-        let (key, call) = match *self {
-            Self::Read(key) => (key, Call::Read),
-            Self::Write(key, value) => (key, Call::Write(number(value))),
-            Self::CompareAndSet(key, expected, new) => (key, Call::CompareAndSet(number(expected), number(new))),
-            Self::Append(key, value) => (key, Call::Append(number(value))),
+        let call = match *self {
+            Self::Read(_) => Call::Read,
+            Self::Write(_, value) => Call::Write(number(value)),
+            Self::CompareAndSet(_, expected, new) => Call::CompareAndSet(number(expected), number(new)),
+            Self::Append(_, value) => Call::Append(number(value)),
         };
-        (checks::Value::text(&key.to_string()), call)
+        (checks::Value::text(&self.key().to_string()), call)
     }
 
     fn returned(reply: &Reply) -> Option<checks::Value> {

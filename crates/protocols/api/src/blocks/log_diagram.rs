@@ -11,7 +11,7 @@ use crate::internal::kv_labels;
 use crate::internal::timeline_diagram::duration;
 use crate::operations::in_words;
 use crate::spec::{EpochName, Spec};
-use consistory_kernel::{AnyWorld, Flight, MS, ProcessId, Time, World};
+use consistory_kernel::{AnyWorld, Flight, MS, ProcessId, Protocol, Time, World};
 use consistory_scene::diagram::{Arrangement, Boundary, Diagram, DrawnEntry, EntryLabel, Log, Logs, Remark, Seats};
 use consistory_scene::{Arg, Cell, Matrix, MatrixRow, Text, Tone, sort, text};
 use core::ops::Range;
@@ -28,7 +28,7 @@ const SUMMARY_MAX: usize = 12;
 const EMPTY_LOG: Range<u32> = 1..1;
 
 /// Returns the messages that are in flight between nodes, with their contents.
-pub fn in_flight<P: Spec>(world: &World<P>) -> impl Iterator<Item = (&Flight, &P::Message)> {
+pub fn in_flight<P: Protocol>(world: &World<P>) -> impl Iterator<Item = (&Flight, &P::Message)> {
     world.flights().filter_map(|flight| Some((flight, flight.body.message()?.get())))
 }
 
@@ -279,8 +279,7 @@ pub fn phases(keys: &[&'static str], current: Option<usize>) -> Vec<Remark> {
 pub fn lease_bar(world: &AnyWorld, id: ProcessId, until: Option<Time>, length: Time) -> Remark {
     let Some(until) = until else { return Remark::new(Text::key("diagram.log.no_lease"), Tone::Bad) };
     let left = until.saturating_sub(local_time(world, id)).min(length);
-    let left_in_whole_ms = left / MS * MS;
-    let time = Arg::Text(Box::new(duration(left_in_whole_ms)));
+    let time = duration(left / MS * MS);
     Remark::new(text!("diagram.log.lease_left", time), Tone::Good).counting_down(left, length)
 }
 

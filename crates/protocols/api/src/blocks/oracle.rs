@@ -41,9 +41,7 @@ pub fn require_linearizable_with_leases<P: Spec<Op = Op>>(
 }
 
 fn used_keys<P: Spec<Op = Op>>(state: &FinalState<'_, P>) -> impl Iterator<Item = Key> {
-    state.operations().into_iter().map(|operation| match operation.op {
-        Op::Read(key) | Op::Write(key, _) | Op::CompareAndSet(key, ..) | Op::Append(key, _) => key,
-    })
+    state.operations().into_iter().map(|operation| operation.op.key())
 }
 
 /// Requires that the recorded operations, followed by a read of each used or stored key from `store`, are linearizable.

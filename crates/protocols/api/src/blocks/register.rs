@@ -29,13 +29,6 @@ pub enum Reply {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Siblings(pub Vec<i64>);
 
-impl Siblings {
-    /// Wraps the concurrent values.
-    pub fn new(values: Vec<i64>) -> Self {
-        Self(values)
-    }
-}
-
 impl fmt::Display for Siblings {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.0.iter().map(i64::to_string).collect::<Vec<_>>().join(" | "))

@@ -51,7 +51,7 @@ pub fn condition<P: ReplicatedLog>(world: &World<P>, words: &[&str]) -> Option<b
         Some(world.node(id).is_some_and(P::is_leader))
     };
     let number = |word: &str| word.parse::<u32>().ok();
-    let holds = match *words {
+    Some(match *words {
         [keyword] if keyword == P::LEADER => observation.up().any(|(_, node)| P::is_leader(node)),
         [keyword, name] if keyword == P::LEADER => leads(name)?,
         ["leaders", count] => observation.up().filter(|(_, node)| P::is_leader(node)).count() >= count.parse().ok()?,
@@ -74,8 +74,7 @@ pub fn condition<P: ReplicatedLog>(world: &World<P>, words: &[&str]) -> Option<b
             digests.all(|digest| Some(digest) == first)
         }
         _ => return None,
-    };
-    Some(holds)
+    })
 }
 
 /// Parses the arguments of the directive `log 1 1 4`: the epochs of a node's initial entries.

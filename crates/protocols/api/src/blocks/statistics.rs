@@ -131,12 +131,10 @@ impl Histogram {
     /// Returns a percentile, which is less than 2% below the exact value.
     pub fn percentile(&self, percent: u64) -> Option<u64> {
         let mut below = 0;
-        self.buckets()
-            .find(|(_, count)| {
-                below += count;
-                below * 100 >= percent * self.count()
-            })
-            .map(|(bucket, _)| bucket)
+        self.buckets().find_map(|(bucket, count)| {
+            below += count;
+            (below * 100 >= percent * self.count()).then_some(bucket)
+        })
     }
 
     /// Returns each bucket with its number of samples, in ascending order.

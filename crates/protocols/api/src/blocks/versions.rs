@@ -26,6 +26,11 @@ pub struct Version {
 }
 
 impl Version {
+    /// Returns the writer and the sequence number, which identify the write.
+    pub fn dot(&self) -> (ProcessId, u32) {
+        (self.writer, self.number)
+    }
+
     /// Returns whether this version supersedes `other`.
     pub fn replaces(&self, other: &Self) -> bool {
         self.key == other.key && if self.seen.total() == 0 { self > other } else { self.seen.is_after(&other.seen) }
@@ -85,19 +90,18 @@ impl Versions {
 
     /// Formats the set as `x=1|2 y=3`.
     pub fn text(&self) -> String {
-        let format_key = |versions: &[Version]| {
-            let values: Vec<String> = versions.iter().map(|version| version.value.to_string()).collect();
-            format!("{}={}", versions[0].key, values.join("|"))
-        };
-        let keys: Vec<String> = self.0.chunk_by(|one, other| one.key == other.key).map(format_key).collect();
-        if keys.is_empty() { "∅".to_owned() } else { keys.join(" ") }
+        if self.0.is_empty() { "∅".to_owned() } else { self.format_keys("=", "|").collect::<Vec<_>>().join(" ") }
     }
 
     /// Formats each key with its values, for the label of a message: `x = 1 | 2`.
     pub fn assignments(&self) -> impl Iterator<Item = String> {
-        self.0.chunk_by(|one, other| one.key == other.key).map(|versions| {
+        self.format_keys(" = ", " | ")
+    }
+
+    fn format_keys(&self, equals: &'static str, separator: &'static str) -> impl Iterator<Item = String> {
+        self.0.chunk_by(|one, other| one.key == other.key).map(move |versions| {
             let values: Vec<String> = versions.iter().map(|version| version.value.to_string()).collect();
-            format!("{} = {}", versions[0].key, values.join(" | "))
+            format!("{}{equals}{}", versions[0].key, values.join(separator))
         })
     }
 }

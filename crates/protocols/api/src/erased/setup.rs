@@ -69,11 +69,8 @@ impl AnySetup {
     pub(super) fn typed<P: Protocol>(&self) -> Setup<P> {
         let Self { nodes, clients, mutants, seed, policy, limits, .. } = *self;
         let config = downcast::<P::Config>(&*self.config).clone();
-        let directives = self
-            .directives
-            .iter()
-            .map(|(node, directive)| (*node, downcast::<DirectiveOf<P>>(&**directive).clone()))
-            .collect();
+        let typed = |directive: &Rc<dyn Any>| downcast::<DirectiveOf<P>>(&**directive).clone();
+        let directives = self.directives.iter().map(|(node, directive)| (*node, typed(directive))).collect();
         Setup { nodes, clients, config, network: self.network.clone(), mutants, seed, directives, policy, limits }
     }
 }

@@ -1,8 +1,10 @@
 //! Divides the messages of an overlay network into the messages that its diagram features, and background traffic.
 
 use crate::diagram::DiagramContext;
-use consistory_kernel::{Body, Flight, MessageId, Protocol, World};
+use consistory_kernel::{Flight, MessageId, Protocol, World};
 use consistory_scene::diagram::Tie;
+
+pub use crate::blocks::log_diagram::in_flight;
 
 /// The messages in flight between nodes.
 #[derive(Default)]
@@ -29,10 +31,8 @@ impl Traffic {
         }
         // `steps` starts with the latest step. If a step delivers a message, its `item` is the message's id.
         let last_step_time = cx.steps().next().map(|step| step.record.time);
-        let arrivals = cx
-            .steps()
-            .take_while(|step| Some(step.record.time) == last_step_time)
-            .filter(|step| step.delivered().is_some());
+        let last_steps = cx.steps().take_while(|step| Some(step.record.time) == last_step_time);
+        let arrivals = last_steps.filter(|step| step.delivered().is_some());
         traffic.receding.extend(arrivals.map(|step| MessageId(step.record.item)));
         traffic
     }
@@ -42,12 +42,4 @@ impl Traffic {
 /// identified by its address in memory, so it must be borrowed from `world`.
 pub fn flight_of<'a, P: Protocol>(world: &'a World<P>, message: &P::Message) -> Option<&'a Flight> {
     in_flight(world).find(|(_, other)| core::ptr::eq(*other, message)).map(|(flight, _)| flight)
-}
-
-/// Returns the messages in flight between nodes.
-pub fn in_flight<P: Protocol>(world: &World<P>) -> impl Iterator<Item = (&Flight, &P::Message)> {
-    world.flights().filter_map(|flight| {
-        let Body::Peer { message, .. } = &flight.body else { return None };
-        Some((flight, message.get()))
-    })
 }

@@ -150,8 +150,7 @@ pub fn absent(key: Option<Key>) -> Chip {
 
 /// Returns the bracket of a quorum. While the quorum is incomplete, its label says how many members it has so far.
 pub fn bracket(members: NodeSet, needed: usize, name: Text, tone: Tone) -> Bracket {
-    let so_far = text!("diagram.quorum.so_far", quorum = name.clone());
-    let so_far = so_far.with("count", number(members.count())).with("needed", number(needed));
+    let so_far = text!("diagram.quorum.so_far", quorum = &name, count = members.count(), needed);
     let label = if usize::from(members.count()) < needed { so_far } else { name.clone() };
     Bracket::new(members.nodes(), label, tone).mentioned_as(name)
 }
@@ -257,11 +256,8 @@ impl<'a> Phase<'a> {
     /// Says how many of the `needed` responses have arrived.
     pub fn progress(&self, needed: usize) -> Text {
         let ended_without_quorum = self.end.is_some() && usize::from(self.members.count()) < needed;
-        text!(
-            if ended_without_quorum { "diagram.quorum.ended_short" } else { "diagram.quorum.replies" },
-            count = number(self.members.count()),
-            needed = number(needed)
-        )
+        let key = if ended_without_quorum { "diagram.quorum.ended_short" } else { "diagram.quorum.replies" };
+        text!(key, count = self.members.count(), needed)
     }
 
     /// Returns the operation's client, or `None` if the phase has ended.
@@ -296,14 +292,12 @@ impl Freshness {
     /// Classifies a read that has ended. `is_returned` says whether the read returned the write's value.
     pub fn of(write: &Phase<'_>, read: &Phase<'_>, is_returned: bool) -> Self {
         let are_disjoint = (write.members & read.members).is_empty();
-        let was_write_complete = write.precedes(read);
-        if !was_write_complete {
-            return if is_returned { Self::Early } else { Self::Concurrent };
-        }
-        if are_disjoint {
-            return if is_returned { Self::Lucky } else { Self::Stale };
-        }
-        if is_returned { Self::Fresh } else { Self::Lost }
+        let (when_returned, when_missed) = match (write.precedes(read), are_disjoint) {
+            (false, _) => (Self::Early, Self::Concurrent),
+            (true, true) => (Self::Lucky, Self::Stale),
+            (true, false) => (Self::Fresh, Self::Lost),
+        };
+        if is_returned { when_returned } else { when_missed }
     }
 
     /// Returns the tone of the sentence that explains the read's result.

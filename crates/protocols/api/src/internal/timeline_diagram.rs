@@ -216,9 +216,7 @@ impl TimeAxis {
             let resumes = |note: &PastNote<'_>| (note.actor(), note.time()) == (record.actor, record.time);
             let has_waited = record.kind == StepKind::Lose && history.noted(notes::RESUMED).any(resumes);
             let stroke = style(step).filter(|_| !has_waited);
-            if stroke.is_some() {
-                count += 1;
-            }
+            count += usize::from(stroke.is_some());
             match (stroke, step.loss(&history.partitions)) {
                 (Some(_), Some(loss)) => self.lanes.lost_by(loss, id, sent, ended),
                 (Some(stroke), None) => {
@@ -255,13 +253,9 @@ impl TimeAxis {
         let start = self.window.start;
         for step in history.steps.iter().rev().take_while(|step| step.record.time >= start) {
             let (Some(name), Some(tone)) = (message_name::<M>(step), tone(step)) else { continue };
-            if tone == Tone::Muted {
-                let is_latest_of_kind = named.insert(name);
-                if !is_latest_of_kind {
-                    continue;
-                }
+            if tone != Tone::Muted || named.insert(name) {
+                self.label_trail(history, step, Chip::plain(name).bare().tone(tone));
             }
-            self.label_trail(history, step, Chip::plain(name).bare().tone(tone));
         }
     }
 

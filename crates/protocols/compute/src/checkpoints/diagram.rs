@@ -70,18 +70,14 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Checkpoints>) -> Diagram {
     let is_routine = |message: &Message| matches!(message, Message::Done(..) | Message::Assign(_, Task::Compute(_)));
     // The timeline normally shows the time of `VISIBLE_STEPS` steps. If a checkpoint takes longer than three steps, the
     // timeline shows more time, so that one checkpoint does not fill it.
-    let checkpoint_duration = config.cost;
-    let step_duration = config.work.max(checkpoint_duration / 3).max(10 * MS);
+    let step_duration = config.work.max(config.cost / 3).max(10 * MS);
     timeline_diagram(VISIBLE_STEPS * step_duration, &draw).receding(minor_messages(cx, &is_routine)).note(job.note())
 }
 
 /// Finds a worker whose newest checkpoint is ahead of the last complete checkpoint. Returns the worker and the step of
 /// its newest checkpoint.
 fn worker_ahead(world: &World<Checkpoints>) -> Option<(ProcessId, u32)> {
-    let newest = |worker| {
-        let (step, _) = world.disk(worker)?.newest();
-        Some((worker, step))
-    };
+    let newest = |worker| Some((worker, world.disk(worker)?.newest().0));
     servers(world.node_count()).filter_map(newest).find(|(_, step)| *step > saved(world))
 }
 
@@ -90,10 +86,7 @@ fn worker_ahead(world: &World<Checkpoints>) -> Option<(ProcessId, u32)> {
 fn add_lanes(axis: &mut TimeAxis, workers: Vec<ProcessId>) -> (usize, Vec<usize>) {
     // With exactly two workers, the master's lane lies between theirs, so that its messages cross no lane. Otherwise
     // the master has the top lane.
-    let master_lane = match workers.len() {
-        2 => 1,
-        _ => 0,
-    };
+    let master_lane = usize::from(workers.len() == 2);
     let mut top_to_bottom = workers;
     top_to_bottom.insert(master_lane, MASTER);
     let all_lanes = top_to_bottom.iter().map(|id| axis.lanes.card_lane(*id));
@@ -308,7 +301,7 @@ impl<'a> Job<'a> {
                 continue;
             }
             if is_lost {
-                let time = Arg::Text(Box::new(duration(streak.len() as u64 * self.world.config().work)));
+                let time = duration(streak.len() as u64 * self.world.config().work);
                 let chip = Chip::new(text!("checkpoints.diagram.lost", time))
                     .or_shorter(Text::key("checkpoints.diagram.lost_briefly"));
                 axis.lanes.bar(lane, first.during.start..last.during.end, chip.tone(Tone::Bad).solid());
@@ -358,8 +351,7 @@ impl<'a> Job<'a> {
         if has_mutant(world, Mutant::RestoreNewest)
             && let Some((worker, step)) = worker_ahead(world)
         {
-            let text = node_text("checkpoints.diagram.note.ahead", worker).with("step", number(step));
-            return text.with("count", number(self.saved));
+            return text!("checkpoints.diagram.note.ahead", node = worker, step, count = self.saved);
         }
         let with_loss = |text: Text, lost_steps: u32| {
             let time = Arg::Text(Box::new(duration(u64::from(lost_steps) * world.config().work)));

@@ -13,17 +13,17 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Never, Parameter, Protocol, Time};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Never, Parameter, Protocol, Time};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Checkpoints);
 
-/// The coordinated checkpointing protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, Checkpoints>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Checkpoints;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "checkpoints")]
 pub(crate) struct Config {
@@ -73,11 +73,5 @@ impl Protocol for Checkpoints {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

@@ -1,8 +1,8 @@
 //! The master assigns the same task to all workers, and the next one once all have finished.
 
-use super::notes;
 use super::{Checkpoints, Mutant, why};
-use consistory_kernel::{Cx, Event, Fact, Latency, Map, MarkKind, ProcessId, Time, trace};
+use super::{Cx, notes};
+use consistory_kernel::{Event, Fact, Latency, Map, MarkKind, ProcessId, Time, trace};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::hashing::hash_of;
@@ -27,7 +27,6 @@ pub(crate) enum Task {
     Restore(u32),
 }
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "checkpoints", bytes = 40)]
 pub(crate) enum Message {
@@ -39,7 +38,6 @@ pub(crate) enum Message {
     Lost(TaskId),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Retry,
@@ -80,13 +78,13 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, Checkpoints>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         let mut node =
             Self { durable: durable.clone(), state: cx.is_initial_boot().then_some((0, 0)), ..Self::default() };
         if cx.me() != MASTER {
             if node.state.is_none() {
                 trace!(cx, "restart");
-                because(cx, || why::forgets(cx));
+                because(cx, || why::loses_state(cx, "checkpoints.why.forgets"));
             }
             Self::schedule_failure(cx);
         } else if cx.is_initial_boot() {
@@ -102,7 +100,7 @@ impl Node {
         node
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Checkpoints>, event: Event<Checkpoints>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Checkpoints>) {
         match event {
             Event::Timer(Timer::Retry) => {
                 trace!(cx, "retry");
@@ -115,7 +113,7 @@ impl Node {
                 self.state = None;
                 self.task = None;
                 cx.mark(MarkKind::Fault, notes::FAILS, &[]);
-                because(cx, || why::fails(cx));
+                because(cx, || why::loses_state(cx, notes::FAILS));
                 self.report(cx);
                 Self::schedule_failure(cx);
             }
@@ -152,14 +150,14 @@ impl Node {
         }
     }
 
-    fn schedule_failure(cx: &mut Cx<'_, Checkpoints>) {
+    fn schedule_failure(cx: &mut Cx<'_>) {
         if cx.config().mtbf > 0 {
             let after = cx.random_duration(&Latency::Exponential(cx.config().mtbf));
             cx.set_timer_after(Timer::Fail, after);
         }
     }
 
-    fn report(&self, cx: &mut Cx<'_, Checkpoints>) {
+    fn report(&self, cx: &mut Cx<'_>) {
         trace!(cx, "report");
         if let Some((step, state)) = self.state {
             trace!(cx, "send-done", step);
@@ -170,7 +168,7 @@ impl Node {
         }
     }
 
-    fn finish(&mut self, cx: &mut Cx<'_, Checkpoints>) {
+    fn finish(&mut self, cx: &mut Cx<'_>) {
         let Some(task) = self.task.take() else {
             trace!(cx, "abandoned");
             return;
@@ -179,10 +177,8 @@ impl Node {
         match task {
             Task::Compute((after, sum)) => {
                 trace!(cx, "compute", after + 1);
-                self.state = self
-                    .state
-                    .filter(|(step, _)| *step == after)
-                    .map(|(step, state)| (step + 1, compute(cx.me(), state, sum)));
+                let before = self.state.filter(|(step, _)| *step == after);
+                self.state = before.map(|(step, state)| (step + 1, compute(cx.me(), state, sum)));
             }
             Task::Restore(step) => {
                 trace!(cx, "restore", step);
@@ -206,14 +202,14 @@ impl Node {
         self.report(cx);
     }
 
-    fn assign(&mut self, cx: &mut Cx<'_, Checkpoints>, task: Task) {
+    fn assign(&mut self, cx: &mut Cx<'_>, task: Task) {
         self.task_id = (self.durable.incarnation, self.task_id.1 + 1);
         self.task = Some(task);
         self.done.clear();
         self.send_task(cx, cx.config().duration(task));
     }
 
-    fn send_task(&self, cx: &mut Cx<'_, Checkpoints>, takes: Time) {
+    fn send_task(&self, cx: &mut Cx<'_>, takes: Time) {
         let Some(task) = self.task else { return };
         for worker in servers(cx.node_count()).filter(|id| !self.done.contains_key(id)) {
             cx.send(worker, Message::Assign(self.task_id, task));
@@ -221,7 +217,7 @@ impl Node {
         cx.set_timer_after(Timer::Retry, takes + cx.config().retry);
     }
 
-    fn advance(&mut self, cx: &mut Cx<'_, Checkpoints>) {
+    fn advance(&mut self, cx: &mut Cx<'_>) {
         let step = self.state.map_or(0, |(step, _)| step) + u32::from(matches!(self.task, Some(Task::Compute(_))));
         let state = *self.state.insert((step, self.done.values().fold(0, |sum, state| state.wrapping_add(sum))));
         trace!(cx, "advance", step);
@@ -246,7 +242,7 @@ impl Node {
     }
 
     /// Rolls back because the worker `failed` has lost its state, or else because the master has restarted.
-    fn roll_back(&mut self, cx: &mut Cx<'_, Checkpoints>, failed: Option<ProcessId>) {
+    fn roll_back(&mut self, cx: &mut Cx<'_>, failed: Option<ProcessId>) {
         because(cx, || why::rolls_back(cx, self, failed));
         let (step, _) = *self.state.insert(self.durable.newest());
         trace!(cx, "roll-back", step);

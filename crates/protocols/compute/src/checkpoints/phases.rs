@@ -43,9 +43,7 @@ impl Kind {
 
 /// Returns the step of the last complete checkpoint.
 pub(super) fn saved(world: &World<Checkpoints>) -> u32 {
-    let Some(durable) = world.disk(MASTER) else { return 0 };
-    let (step, _) = durable.newest();
-    step
+    world.disk(MASTER).map_or(0, |durable| durable.newest().0)
 }
 
 /// Finds the note with this key in `event`, and returns the step of the computation that the note names.

@@ -55,9 +55,8 @@ impl Spec for Checkpoints {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        nodes(world).all(|id| {
-            world.node(id).and_then(|node| node.state).is_some_and(|(step, _)| step >= world.monitor().highest)
-        })
+        let state = |id| world.node(id).and_then(|node| node.state);
+        nodes(world).all(|id| state(id).is_some_and(|(step, _)| step >= world.monitor().highest))
     }
 
     forward!(oracle => oracle::check);

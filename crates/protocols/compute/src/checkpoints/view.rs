@@ -1,7 +1,7 @@
 //! Renders each node's step and checkpoints, the job's progress, and efficiency by checkpoint interval.
 
 use super::node::{Durable, Message, Node, Task, Timer};
-use super::{Checkpoints, diagram, why};
+use super::{Checkpoints, diagram, phases, why};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{count_badge, plain_card, timer_arc};
 use consistory_protocol_api::blocks::control_nodes::MASTER;
@@ -33,22 +33,17 @@ impl Render for Checkpoints {
             look(node.task)
         };
         let total = world.node_count() - 1;
+        let have = u16::try_from(node.done.len()).unwrap_or(total);
         let is_master = id == MASTER;
+        let (role, emphasis) =
+            if is_master { ("checkpoints.role.master", Emphasis::Strong) } else { (role, Emphasis::Plain) };
         Card {
             tone: if is_master { Tone::Neutral } else { tone },
             badge: node.state.map_or(Text::plain(""), |(step, _)| count_badge("checkpoints.step", step)),
-            strip: Some(strip(&node.durable, world.disk(MASTER).map_or(0, |durable| durable.newest().0))),
+            strip: Some(strip(&node.durable, phases::saved(world))),
             timer: timer_arc(world, id, Timer::Finish, "checkpoints.timer"),
-            dots: is_master.then(|| QuorumProgress {
-                have: u16::try_from(node.done.len()).unwrap_or(total),
-                quorum: total,
-                total,
-            }),
-            ..if is_master {
-                plain_card(world, id, "checkpoints.role.master", Emphasis::Strong)
-            } else {
-                plain_card(world, id, role, Emphasis::Plain)
-            }
+            dots: is_master.then_some(QuorumProgress { have, quorum: total, total }),
+            ..plain_card(world, id, role, emphasis)
         }
     }
 
@@ -83,10 +78,8 @@ impl Render for Checkpoints {
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        Some(metrics::board(
-            "checkpoints.says.board",
-            chart(world).into_iter().chain([metrics::widget(world)]).collect(),
-        ))
+        let widgets = chart(world).into_iter().chain([metrics::widget(world)]);
+        Some(metrics::board("checkpoints.says.board", widgets.collect()))
     }
 }
 
@@ -105,13 +98,9 @@ fn look(task: Option<Task>) -> (&'static str, Tone) {
 }
 
 fn strip(durable: &Durable, complete: u32) -> Strip {
-    Strip::last(
-        "checkpoints.cells",
-        durable.states.keys().map(|step| Cell {
-            committed: *step <= complete,
-            ..Cell::new(step.to_string(), Tone::Good, count_badge("checkpoints.step", *step))
-        }),
-    )
+    let cell = |step: u32| Cell::new(step.to_string(), Tone::Good, count_badge("checkpoints.step", step));
+    let cells = durable.states.keys().map(|step| Cell { committed: *step <= complete, ..cell(*step) });
+    Strip::last("checkpoints.cells", cells)
 }
 
 pub(super) fn useful_fraction(world: &World<Checkpoints>) -> Option<u64> {
@@ -125,10 +114,8 @@ fn job_mtbf(world: &World<Checkpoints>) -> Option<f64> {
 
 /// Returns Young's optimal checkpoint interval, √(2 · cost · MTBF), in steps.
 pub(super) fn young_interval(world: &World<Checkpoints>) -> Option<u64> {
-    Some(
-        round_to_u64(libm::sqrt(2.0 * to_f64(world.config().cost) * job_mtbf(world)?) / to_f64(world.config().work))
-            .max(1),
-    )
+    let interval = libm::sqrt(2.0 * to_f64(world.config().cost) * job_mtbf(world)?);
+    Some(round_to_u64(interval / to_f64(world.config().work)).max(1))
 }
 
 /// Returns the expected share of useful time, in thousandths, with a checkpoint after every `steps` steps.

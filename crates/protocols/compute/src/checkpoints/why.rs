@@ -1,12 +1,10 @@
 //! The decisions that explain a run.
 
 use super::node::{Node, Task};
-use super::{Checkpoints, Mutant, phases};
+use super::{Checkpoints, Cx, Mutant, phases};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::decisions::{Decision, listed};
 use consistory_scene::{Text, text};
-
-type Cx<'a> = consistory_kernel::Cx<'a, Checkpoints>;
 
 /// Says how far the job has come, and how much of that is safe.
 pub(super) fn data(world: &World<Checkpoints>) -> Option<Text> {
@@ -20,9 +18,8 @@ pub(super) fn computes(cx: &Cx<'_>, step: u32) -> Decision {
 }
 
 pub(super) fn saves(cx: &Cx<'_>, step: u32, line: u32) -> Decision {
-    Decision::cause(text!("checkpoints.why.saves", step, line, every = cx.config().every))
-        .awaiting(cx.peers())
-        .on_card()
+    let text = text!("checkpoints.why.saves", step, line, every = cx.config().every);
+    Decision::cause(text).awaiting(cx.peers()).on_card()
 }
 
 pub(super) fn retries(cx: &Cx<'_>, master: &Node) -> Decision {
@@ -49,12 +46,9 @@ pub(super) fn rolls_back(cx: &Cx<'_>, master: &Node, failed: Option<ProcessId>) 
     decision.uses(("lost", failed)).uses(("line", line))
 }
 
-pub(super) fn forgets(cx: &Cx<'_>) -> Decision {
-    Decision::cause(text!("checkpoints.why.forgets")).on_card().sets(("lost", Some(cx.me())))
-}
-
-pub(super) fn fails(cx: &Cx<'_>) -> Decision {
-    Decision::cause(text!("checkpoints.fails")).on_card().sets(("lost", Some(cx.me())))
+/// Explains why a worker has no state. `reason` is a translation key.
+pub(super) fn loses_state(cx: &Cx<'_>, reason: &'static str) -> Decision {
+    Decision::cause(text!(reason)).on_card().sets(("lost", Some(cx.me())))
 }
 
 pub(super) fn begins(task: Task) -> Decision {

@@ -31,14 +31,8 @@ impl Job {
                 _ => spaced.push(if character.is_alphanumeric() { character } else { ' ' }),
             }
         }
-        Self {
-            words: spaced
-                .split(' ')
-                .map(|word| word.trim_matches('\''))
-                .filter(|word| !word.is_empty())
-                .map(Rc::from)
-                .collect(),
-        }
+        let words = spaced.split(' ').map(|word| word.trim_matches('\''));
+        Self { words: words.filter(|word| !word.is_empty()).map(Rc::from).collect() }
     }
 
     /// Returns the input split of map task `task` out of `tasks`.
@@ -52,9 +46,8 @@ impl Job {
 pub(super) fn map(words: &[Rc<str>], reduces: u32) -> Vec<Counts> {
     let mut parts = vec![Counts::new(); reduces as usize];
     for word in words {
-        *parts[index(word.bytes().fold(0, |hash, byte| hash_of(hash, byte.into(), 0)), reduces as usize)]
-            .entry(Rc::clone(word))
-            .or_default() += 1;
+        let hash = word.bytes().fold(0, |hash, byte| hash_of(hash, byte.into(), 0));
+        *parts[index(hash, reduces as usize)].entry(Rc::clone(word)).or_default() += 1;
     }
     parts
 }

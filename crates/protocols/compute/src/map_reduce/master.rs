@@ -2,8 +2,8 @@
 
 use super::job::{Counts, Job};
 use super::node::{Attempt, Input, Message, TaskOutcome, Timer};
-use super::{Config, MapReduce, Mutant, job, why};
-use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, trace};
+use super::{Config, Cx, MapReduce, Mutant, job, why};
+use consistory_kernel::{Event, Fact, Map, MarkKind, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::{MissedHeartbeats, servers};
 use consistory_protocol_api::blocks::numbers::saturating_u32;
@@ -19,7 +19,7 @@ pub(crate) struct Durable {
     pub(super) output: Map<u32, Rc<Counts>>,
 }
 
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Master {
     pub(super) durable: Durable,
     /// The workers that hold the output of each completed map task.
@@ -37,18 +37,10 @@ pub(super) struct Master {
 }
 
 impl Master {
-    pub(super) fn start(cx: &mut Cx<'_, MapReduce>, durable: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, durable: &Durable) -> Self {
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
-        let mut master = Self {
-            durable: durable.clone(),
-            mapped: Map::new(),
-            last_reported: Map::new(),
-            running: Map::new(),
-            last_reducer: Unhashed(None),
-            number: 0,
-            failures: 0,
-            silence: MissedHeartbeats::new(cx.node_count()),
-        };
+        let silence = MissedHeartbeats::new(cx.node_count());
+        let mut master = Self { durable: durable.clone(), silence, ..Self::default() };
         if !cx.is_initial_boot() {
             because(cx, || why::restarts(cx, &master));
             master.restart_job(cx);
@@ -56,7 +48,7 @@ impl Master {
         master
     }
 
-    fn restart_job(&mut self, cx: &mut Cx<'_, MapReduce>) {
+    fn restart_job(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "job", cx.config().maps, cx.config().reduces);
         self.durable.start += 1;
         self.failures = 0;
@@ -77,7 +69,7 @@ impl Master {
             }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, MapReduce>, event: Event<MapReduce>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MapReduce>) {
         match event {
             Event::Timer(_) => self.tick(cx),
             Event::Message { message: Message::Submit(job), .. } => {
@@ -106,7 +98,7 @@ impl Master {
     }
 
     /// Releases an old assignment that the worker is not running, because the message was lost or the worker restarted.
-    fn check_assignment(&mut self, cx: &mut Cx<'_, MapReduce>, worker: ProcessId, current_attempt: Option<Attempt>) {
+    fn check_assignment(&mut self, cx: &mut Cx<'_>, worker: ProcessId, current_attempt: Option<Attempt>) {
         trace!(cx, "on-heartbeat");
         // The master has lost its disk. Move to a later epoch so that workers do not ignore new tasks as stale.
         if let Some(newer) =
@@ -115,10 +107,8 @@ impl Master {
             self.durable.start = newer.start;
             self.restart_job(cx);
         }
-        if self
-            .running
-            .get(&worker)
-            .is_some_and(|(attempt, ticks)| Some(*attempt) != current_attempt && *ticks >= self.timeout_ticks())
+        let assigned = self.running.get(&worker);
+        if assigned.is_some_and(|(attempt, ticks)| Some(*attempt) != current_attempt && *ticks >= self.timeout_ticks())
         {
             self.failures += 1;
             trace!(cx, "cancel");
@@ -132,7 +122,7 @@ impl Master {
         u32::from(MissedHeartbeats::LIMIT) + self.failures.min(20)
     }
 
-    fn tick(&mut self, cx: &mut Cx<'_, MapReduce>) {
+    fn tick(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "check");
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         for (_, ticks) in self.running.values_mut() {
@@ -144,12 +134,10 @@ impl Master {
             self.running.remove(&dead);
             self.forget_outputs(|_, worker| worker == dead);
             trace!(cx, "failed", dead);
-            trace!(cx, "outputs-lost", before - self.mapped.len());
-            cx.mark(
-                MarkKind::Milestone,
-                "map-reduce.misses",
-                &[("worker", Fact::Process(dead)), ("count", Fact::count(before - self.mapped.len()))],
-            );
+            let lost = before - self.mapped.len();
+            trace!(cx, "outputs-lost", lost);
+            let facts = [("worker", Fact::Process(dead)), ("count", Fact::count(lost))];
+            cx.mark(MarkKind::Milestone, "map-reduce.misses", &facts);
         }
     }
 
@@ -160,13 +148,8 @@ impl Master {
         });
     }
 
-    fn on_done(
-        &mut self,
-        cx: &mut Cx<'_, MapReduce>,
-        from: ProcessId,
-        attempt @ Attempt { start, task, .. }: Attempt,
-        outcome: TaskOutcome,
-    ) {
+    fn on_done(&mut self, cx: &mut Cx<'_>, from: ProcessId, attempt: Attempt, outcome: TaskOutcome) {
+        let Attempt { start, task, .. } = attempt;
         trace!(cx, "done", cx.config().name(task).fact(), from);
         if start != self.durable.start && !cx.has_mutant(Mutant::AcceptOldReports)
             || self.last_reported.insert(from, attempt) == Some(attempt)
@@ -210,7 +193,7 @@ impl Master {
     }
 
     /// Assigns each idle worker an unassigned task or, if backup tasks are enabled, one with a single running attempt.
-    fn schedule(&mut self, cx: &mut Cx<'_, MapReduce>) {
+    fn schedule(&mut self, cx: &mut Cx<'_>) {
         let config = cx.config().clone();
         if self.is_finished(&config) {
             return self.running.clear();
@@ -224,10 +207,8 @@ impl Master {
             if self.silence.is_dead(worker) || self.running.contains_key(&worker) {
                 continue;
             }
-            let open = phase
-                .clone()
-                .filter(|task| !self.is_done(&config, *task))
-                .map(|task| (self.running.values().filter(|(attempt, _)| attempt.task == task).count(), task));
+            let attempts = |task| self.running.values().filter(|(attempt, _)| attempt.task == task).count();
+            let open = phase.clone().filter(|task| !self.is_done(&config, *task)).map(|task| (attempts(task), task));
             let Some((attempts, task)) = open.min().filter(|(attempts, _)| *attempts <= config.backups.into()) else {
                 return;
             };
@@ -235,15 +216,9 @@ impl Master {
             trace!(cx, "all-mapped", self.mapped.len(), config.maps);
             let input = if is_mapped {
                 trace!(cx, "reduce-phase");
-                Input::Sources {
-                    from: self
-                        .mapped
-                        .iter()
-                        .flat_map(|(task, workers)| workers.iter().map(|worker| (*worker, *task)))
-                        .collect(),
-                    words: saturating_u32(self.durable.job.words.len()),
-                    timeout_ticks: self.timeout_ticks(),
-                }
+                let outputs = self.mapped.iter().flat_map(|(task, workers)| workers.iter().map(|id| (*id, *task)));
+                let words = saturating_u32(self.durable.job.words.len());
+                Input::Sources { from: outputs.collect(), words, timeout_ticks: self.timeout_ticks() }
             } else {
                 trace!(cx, "map-phase");
                 Input::Words(self.durable.job.split(task, config.maps).to_vec())

@@ -14,18 +14,18 @@ mod view;
 mod why;
 mod worker;
 
-use consistory_kernel::{Cx, Event, MS, Never, Parameter, Protocol, Time};
+use consistory_kernel::{MS, Never, Parameter, Protocol, Time};
 use consistory_protocol_api::blocks::kv::Key;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(MapReduce);
 
-/// The `MapReduce` protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, MapReduce>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct MapReduce;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "map-reduce")]
 pub(crate) struct Config {
@@ -78,11 +78,5 @@ impl Protocol for MapReduce {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

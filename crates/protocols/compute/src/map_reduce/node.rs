@@ -1,10 +1,10 @@
 //! The two roles and their messages.
 
-use super::MapReduce;
 use super::job::{Counts, Job};
 use super::master::{Durable, Master};
 use super::worker::Worker;
-use consistory_kernel::{Cx, Event, ProcessId};
+use super::{Cx, MapReduce};
+use consistory_kernel::{Event, ProcessId};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
@@ -43,7 +43,6 @@ pub(crate) enum TaskOutcome {
     Missing(Vec<(ProcessId, u32)>),
 }
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "map-reduce", bytes = self.size())]
 pub(crate) enum Message {
@@ -82,7 +81,6 @@ impl Message {
     }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Tick,
@@ -109,13 +107,13 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, MapReduce>, disk: &Durable) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, disk: &Durable) -> Self {
         let role =
             if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Worker(Worker::start(cx)) };
         Self { role, monitor_events: Unhashed::default() }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, MapReduce>, event: Event<MapReduce>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MapReduce>) {
         self.monitor_events.0.clear();
         match &mut self.role {
             Role::Master(master) => master.step(cx, event),

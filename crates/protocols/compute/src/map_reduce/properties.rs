@@ -58,12 +58,8 @@ impl Observer<MapReduce> for Monitor {
         if let Some(master) = observation.node().and_then(Node::master) {
             let Durable { start, job, output } = &master.durable;
             if !Rc::ptr_eq(job, &self.job) {
-                *self = Self {
-                    job: Rc::clone(job),
-                    started: (*start, observation.time),
-                    curve: core::mem::take(&mut self.curve),
-                    ..Self::default()
-                };
+                let curve = core::mem::take(&mut self.curve);
+                *self = Self { job: Rc::clone(job), started: (*start, observation.time), curve, ..Self::default() };
             }
             if job.words.is_empty() {
                 return;
@@ -82,21 +78,13 @@ impl Observer<MapReduce> for Monitor {
             if master.is_finished(config) {
                 self.took.get_or_insert(observation.time - self.started.1);
             }
-            return self.curve.set(
-                observation.time,
-                saturating_u32((0..config.maps + config.reduces).filter(|task| master.is_done(config, *task)).count()),
-            );
+            let done = (0..config.maps + config.reduces).filter(|task| master.is_done(config, *task));
+            return self.curve.set(observation.time, saturating_u32(done.count()));
         }
-        let current_attempt = observation
-            .node()
-            .and_then(Node::worker)
-            .and_then(Worker::current_attempt)
-            .filter(|attempt| attempt.start >= self.started.0);
-        let open = self
-            .spans
-            .iter_mut()
-            .rfind(|attempt_span| attempt_span.worker == me)
-            .filter(|attempt_span| attempt_span.ended_at.is_none());
+        let worker = observation.node().and_then(Node::worker);
+        let current_attempt =
+            worker.and_then(Worker::current_attempt).filter(|attempt| attempt.start >= self.started.0);
+        let open = self.spans.iter_mut().rfind(|span| span.worker == me).filter(|span| span.ended_at.is_none());
         if open.as_ref().map(|attempt_span| attempt_span.attempt) != current_attempt {
             if let Some(attempt_span) = open {
                 attempt_span.ended_at = Some(observation.time);

@@ -10,6 +10,7 @@ use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::capabilities::{SettingResults, Testing};
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::LiveMetric;
+use consistory_protocol_api::notation::unquoted;
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{MutantInfo, Names, Property, Spec, default_setup, folder, forward, names_of};
 use consistory_scene::Placement;
@@ -66,10 +67,7 @@ impl Spec for MapReduce {
     fn order(words: &[&str], all: Names) -> Option<(Recipients, Message)> {
         match *words {
             ["job", text] => {
-                let job = Job::tokenise(
-                    &consistory_protocol_api::notation::unquoted(text)
-                        .filter(|text| text.chars().count() <= CHARS_MAX)?,
-                );
+                let job = Job::tokenise(&unquoted(text).filter(|text| text.chars().count() <= CHARS_MAX)?);
                 (!job.words.is_empty()).then(|| (Recipients::Node(MASTER), Message::Submit(Rc::new(job))))
             }
             ["speed", name, percent] => control_nodes::parse_server_percent(all, 1, name, percent)

@@ -10,12 +10,10 @@ use consistory_protocol_api::blocks::cards::{count_badge, data_field, field, pla
 use consistory_protocol_api::blocks::control_nodes;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::capabilities::Narration;
-use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{Glyph, Render, forward, metrics};
-use consistory_scene::diagram::Diagram;
 use consistory_scene::diagram::{Chip, Table};
 use consistory_scene::{Board, Card, Cell, Curve, Emphasis, Field, LineStyle, Plot, Sign, Strip, Text, Tone, Widget};
 use core::cmp::Reverse;
@@ -57,17 +55,14 @@ impl Render for MapReduce {
                     None => "map-reduce.role.idle",
                 };
                 let task = worker.current_attempt().map(|attempt| attempt.task);
+                let outputs = worker.outputs.keys().map(|task| cell(*task, "map-reduce.state.done"));
+                let speed = (worker.speed != 100).then(|| field("map-reduce.speed", format!("{}%", worker.speed)));
                 Card {
                     tone: task.map_or(Tone::Neutral, |task| diagram::task_tone(config, task)),
                     badge: Text::plain(task.map(|task| config.name(task).to_string()).unwrap_or_default()),
                     timer: timer_arc(world, id, Timer::Finish, "map-reduce.timer"),
-                    strip: Some(Strip::last(
-                        "map-reduce.outputs",
-                        worker.outputs.keys().map(|task| cell(*task, "map-reduce.state.done")),
-                    )),
-                    fields: Vec::from_iter(
-                        (worker.speed != 100).then(|| field("map-reduce.speed", format!("{}%", worker.speed))),
-                    ),
+                    strip: Some(Strip::last("map-reduce.outputs", outputs)),
+                    fields: Vec::from_iter(speed),
                     ..plain_card(world, id, role, Emphasis::Plain)
                 }
             }
@@ -82,47 +77,38 @@ impl Render for MapReduce {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(
-            if let Message::Done(_, outcome) = message {
-                sign(!matches!(outcome, TaskOutcome::Missing(_)))
-            } else {
-                Sign::None
-            },
-            match message {
-                Message::Heartbeat(_) | Message::Release(_) => Tone::Muted,
-                Message::Assign(_, Input::Words(_))
-                | Message::Done(_, TaskOutcome::Mapped)
-                | Message::Submit(_)
-                | Message::Speed(_) => Tone::Neutral,
-                Message::Assign(attempt, _)
-                | Message::Done(attempt, _)
-                | Message::Fetch(attempt, _)
-                | Message::Part(attempt, _) => diagram::reduce_tone(attempt.task),
-            },
-        )
+        let outcome = if let Message::Done(_, outcome) = message {
+            sign(!matches!(outcome, TaskOutcome::Missing(_)))
+        } else {
+            Sign::None
+        };
+        let tone = match message {
+            Message::Heartbeat(_) | Message::Release(_) => Tone::Muted,
+            Message::Assign(_, Input::Words(_))
+            | Message::Done(_, TaskOutcome::Mapped)
+            | Message::Submit(_)
+            | Message::Speed(_) => Tone::Neutral,
+            Message::Assign(attempt, _)
+            | Message::Done(attempt, _)
+            | Message::Fetch(attempt, _)
+            | Message::Part(attempt, _) => diagram::reduce_tone(attempt.task),
+        };
+        message.look().glyph(outcome, tone)
     }
 
-    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        diagram::diagram(cx.world)
+    forward! {
+        diagram => diagram::diagram,
+        message_label => diagram::message_label,
+        violation => diagram::violation,
     }
-
-    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
-        diagram::message_label(world.config(), message)
-    }
-
-    forward!(violation => diagram::violation);
 
     fn message_fields(message: &Message) -> Vec<Field> {
         message.words().into_iter().take(8).map(|(word, count)| data_field(word, count)).collect()
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
-        Some(
-            world
-                .monitor()
-                .curve
-                .curve(Text::key("map-reduce.says.curve"), Some(world.config().maps + world.config().reduces)),
-        )
+        let tasks = world.config().maps + world.config().reduces;
+        Some(world.monitor().curve.curve(Text::key("map-reduce.says.curve"), Some(tasks)))
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
@@ -131,10 +117,8 @@ impl Render for MapReduce {
             ("map-reduce.says.slow", "speed n1 25%".into()),
             ("map-reduce.says.fast", "speed n1 100%".into()),
         ]);
-        Some(metrics::board(
-            "map-reduce.says.board",
-            [lanes(world), paste, metrics::widget(world), offers].into_iter().chain(output(world)).collect(),
-        ))
+        let widgets = [lanes(world), paste, metrics::widget(world), offers].into_iter().chain(output(world));
+        Some(metrics::board("map-reduce.says.board", widgets.collect()))
     }
 }
 
@@ -152,11 +136,9 @@ fn lanes(world: &World<MapReduce>) -> Widget {
         let [left, right] = [attempt_span.started_at, attempt_span.ended_at.unwrap_or(world.time())]
             .map(|time| (time - started).min(span) * Plot::SIDE / span);
         let (top, bottom) = lane(attempt_span.worker);
-        plot.line(
-            if attempt_span.is_repeated { LineStyle::Dashed } else { LineStyle::Thick },
-            tone(world.config(), attempt_span.attempt.task),
-            &[(left, top), (right, top), (right, bottom), (left, bottom), (left, top)],
-        );
+        let style = if attempt_span.is_repeated { LineStyle::Dashed } else { LineStyle::Thick };
+        let outline = [(left, top), (right, top), (right, bottom), (left, bottom), (left, top)];
+        plot.line(style, tone(world.config(), attempt_span.attempt.task), &outline);
     }
     Widget::Plot(plot)
 }

@@ -1,14 +1,12 @@
 //! The decisions that explain a run.
 
-use super::MapReduce;
 use super::master::Master;
 use super::node::{Attempt, Node};
+use super::{Cx, MapReduce};
 use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, MissedHeartbeats};
 use consistory_protocol_api::decisions::{Decision, first_few, joined, listed};
 use consistory_scene::{Arg, Text, text};
-
-type Cx<'a> = consistory_kernel::Cx<'a, MapReduce>;
 
 /// In a longer list of tasks, only this many are named.
 const NAMED_MAX: usize = 4;

@@ -2,8 +2,8 @@
 
 use super::job::Counts;
 use super::node::{Attempt, Input, Message, MonitorEvent, TaskOutcome, Timer};
-use super::{MapReduce, Mutant, job, why};
-use consistory_kernel::{Cx, Event, Map, ProcessId, trace};
+use super::{Cx, MapReduce, Mutant, job, why};
+use consistory_kernel::{Event, Map, ProcessId, trace};
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::numbers::permille;
 use consistory_protocol_api::decisions::{Decision, because};
@@ -37,7 +37,7 @@ pub(super) struct Worker {
 }
 
 impl Worker {
-    pub(super) fn start(cx: &mut Cx<'_, MapReduce>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>) -> Self {
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
         because(cx, || Decision::cause(text!("map-reduce.why.starts")).on_card());
         Self { speed: 100, ..Self::default() }
@@ -48,12 +48,7 @@ impl Worker {
         self.last.filter(|_| !matches!(self.stage, None | Some(Stage::Ended(_))))
     }
 
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_, MapReduce>,
-        event: Event<MapReduce>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<MapReduce>, monitor_events: &mut Vec<MonitorEvent>) {
         if matches!(event, Event::Timer(Timer::Tick)) {
             trace!(cx, "heartbeat");
         }
@@ -85,16 +80,13 @@ impl Worker {
             _ => {}
         }
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
-        cx.send(
-            MASTER,
-            match (self.last, &self.stage) {
-                (Some(attempt), Some(Stage::Ended(outcome))) => Message::Done(attempt, outcome.clone()),
-                _ => Message::Heartbeat(self.last),
-            },
-        );
+        match (self.last, &self.stage) {
+            (Some(attempt), Some(Stage::Ended(outcome))) => cx.send(MASTER, Message::Done(attempt, outcome.clone())),
+            _ => cx.send(MASTER, Message::Heartbeat(self.last)),
+        }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, MapReduce>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         let is_current = |attempt: Attempt| self.last.is_some_and(|last| last.start == attempt.start);
         match message {
             Message::Speed(speed) => self.speed = speed,
@@ -164,24 +156,24 @@ impl Worker {
     }
 
     /// Starts a stage that takes `share` thousandths of an average task's time.
-    fn work(&mut self, cx: &mut Cx<'_, MapReduce>, stage: Stage, share: u64) {
+    fn work(&mut self, cx: &mut Cx<'_>, stage: Stage, share: u64) {
         self.stage = Some(stage);
         cx.set_timer_after(Timer::Finish, cx.config().task * share / (10 * u64::from(self.speed)));
     }
 
-    fn fetch(&mut self, cx: &mut Cx<'_, MapReduce>) {
+    fn fetch(&mut self, cx: &mut Cx<'_>) {
         let (Some(attempt), Some(Stage::Fetching { missing, .. })) = (self.last, &self.stage) else { return };
         let mut wanted: Map<ProcessId, Vec<u32>> = Map::new();
         for (worker, task) in missing {
             wanted.entry(*worker).or_default().push(*task);
         }
-        while let Some((worker, tasks)) = wanted.pop_first() {
+        for (worker, tasks) in wanted {
             self.send_or_handle(cx, worker, Message::Fetch(attempt, tasks));
         }
     }
 
     /// Sends a message, or handles it directly if it is addressed to this node.
-    fn send_or_handle(&mut self, cx: &mut Cx<'_, MapReduce>, to: ProcessId, message: Message) {
+    fn send_or_handle(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {

@@ -14,10 +14,11 @@ use consistory_protocol_api::blocks::labels::{named, shortened};
 use consistory_protocol_api::blocks::why::{has_mutant, names, node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::actors;
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, Callout, CardDetail, Chip, Diagram, Frame, Input, Label, Tiles};
 use consistory_scene::figure::LABELLED_MESSAGES_MAX;
-use consistory_scene::{Arg, Text, Tone, text};
+use consistory_scene::{Arg, Cell, Text, Tone, text};
 
 /// The width of a card's content in digits, if there are at most two replicas.
 pub(crate) const WIDE_CARD: u16 = 38;
@@ -51,7 +52,7 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
     // A message is prominent if it brings its receiver a new update. Two kinds of message are always prominent:
     // - a state sent between only two replicas, to show that merging a state again changes nothing;
     // - an operation under the mutant `AnyDelivery`, because the receiver applies even duplicates.
-    let (prominent, routine): (Vec<_>, Vec<_>) = preview::messages(world).partition(|(flight, message)| {
+    let (prominent, routine): (Vec<_>, Vec<_>) = in_flight(world).partition(|(flight, message)| {
         preview::has_news(world, flight.to, message)
             || (notation.nodes == 2 && matches!(message, Message::State(_)))
             || (has_mutant(world, Mutant::AnyDelivery) && matches!(message, Message::Operations(_)))
@@ -75,6 +76,11 @@ pub(super) fn diagram<D: Datatype>(cx: &DiagramContext<'_, Crdt<D>>) -> Diagram 
 /// Returns the colour of an actor's updates.
 pub(crate) fn author_tone(actor: ProcessId) -> Tone {
     tone_of(actors::node_of(actor))
+}
+
+/// Returns a cell that has the colour of `actor`, and names it as the author.
+pub(crate) fn authored_cell(label: String, actor: ProcessId) -> Cell {
+    Cell::new(label, author_tone(actor), node_text("crdt.from", actors::node_of(actor)))
 }
 
 /// Arranges tiles in a square grid. If they do not all fit, the last place shows how many are left out. `when_empty` is
@@ -135,21 +141,17 @@ fn replica<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId, states_to_fit: &[
     };
     let content = D::draw(&view, notation).height(LINES);
     let is_merging = notation.nodes == 2
-        && preview::messages(world)
-            .any(|(flight, message)| flight.to == id && preview::will_join(world, flight, message));
-    let withheld_updates = withheld(world, id);
+        && in_flight(world).any(|(flight, message)| flight.to == id && preview::will_join(world, flight, message));
     let caption = if is_merging {
         let [merge_rule, _explanation] = D::rules(notation.kind);
         Label::heading(Text::key(merge_rule))
-    } else if let Some(text) = withheld_updates {
+    } else if let Some(text) = withheld(world, id) {
         Label::heading(text).tone(Tone::Bad)
     } else {
         // An empty caption keeps the card's height constant.
         Label::heading(Text::plain(""))
     };
-    let replication_mode = world.config().ship;
-    let sends_states = replication_mode != ReplicationMode::Operations;
-    let has_caption = notation.nodes == 2 && sends_states;
+    let has_caption = notation.nodes == 2 && world.config().ship != ReplicationMode::Operations;
     let content = if has_caption {
         Block::column([content.clone(), caption.key("rule").into()]).or_abridged(content)
     } else {
@@ -285,12 +287,11 @@ pub(super) fn violation<D: Datatype>(world: &World<Crdt<D>>, violation: &Violati
     };
     match (violation.property, &violation.nodes[..]) {
         (properties::STRONG_CONVERGENCE, &[one, other]) => {
-            let first = value(one)?;
-            let second = value(other)?;
+            let (first, second) = (value(one)?, value(other)?);
             if first == second {
                 return None;
             }
-            let sentence = node_text("crdt.diagram.diverged", one).with("other", Arg::Process(other));
+            let sentence = text!("crdt.diagram.diverged", node = one, other);
             // Both facts are neutral: a colour would suggest an author, or that one of the values is the right one.
             Some(alert(sentence, &first, &second).between(
                 "crdt.conflict.diverged",

@@ -15,22 +15,20 @@ mod tests;
 mod view;
 mod why;
 
-use consistory_kernel::{
-    Cx, Event, MS, Operation, Parameter, ParameterKind, ProcessId, Protocol, Time, World, choices,
-};
+use consistory_kernel::{Cx, MS, Operation, Parameter, ParameterKind, ProcessId, Protocol, Time, World, choices};
 use consistory_protocol_api::blocks::causality::VectorClock;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::versions::Version;
 use consistory_protocol_api::decisions::Decision;
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::key_settings::KeySetting;
-use consistory_protocol_api::{ClientOp, MutantInfo, Parameters, Property, Words, mutants, words};
-use consistory_scene::diagram::{Block, Chip, Chips, Logs};
+use consistory_protocol_api::{ClientOp, MutantInfo, Parameters, Property, Words, forward, mutants, words};
+use consistory_scene::diagram::{Block, Chip, Logs};
 use consistory_scene::{Cell, Text, Tone};
 use core::fmt::Debug;
 use core::hash::Hash;
 use core::marker::PhantomData;
-pub(crate) use diagram::{NARROW_CARD, WIDE_CARD, author_tone, tile_list};
+pub(crate) use diagram::{NARROW_CARD, WIDE_CARD, author_tone, authored_cell, tile_list};
 use node::{Durable, Message, Node};
 pub(crate) use oracle::AcceptedUpdate;
 pub(crate) use preview::{Notation, ReplicaView};
@@ -40,9 +38,11 @@ pub(crate) const WORDS: Words = words!("crdt");
 /// The valid range of [`Config::every`].
 pub(crate) const SYNC_INTERVAL: ParameterKind = ParameterKind::Duration(MS, 600_000 * MS);
 
+/// The result of an operation on the data type `D`.
+type Reply<D> = <<D as Datatype>::Op as Operation>::Reply;
+
 /// A replicated data type. A value is the state of one replica.
 pub(crate) trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
-    /// The client operation.
     type Op: ClientOp;
     /// Selects the variant of the data type, such as G-Counter or PN-Counter.
     type Kind: Copy + Debug + Default;
@@ -58,10 +58,9 @@ pub(crate) trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static 
     /// The source texts of the scenarios.
     const SCENARIOS: &'static [&'static str];
     /// The names of the scenarios.
-    const SCENARIO_FILES: &'static [consistory_protocol_api::ScenarioFile] = &[];
+    const SCENARIO_FILES: &'static [consistory_protocol_api::ScenarioFile];
     /// The translations needed to display a run.
     const WORDS: &'static [Words];
-    /// The configurable parameters.
     const PARAMETERS: &'static [Parameter<Config<Self::Kind>>];
     /// The prefix of [`Mutant::ROWS`] that breaks this data type.
     const MUTANTS: &'static [MutantInfo];
@@ -78,11 +77,11 @@ pub(crate) trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static 
     /// The translation key of the text that explains the cells and the merge rule.
     const SAYS: &'static str;
     /// The response to a successful update.
-    const DONE: <Self::Op as Operation>::Reply;
+    const DONE: Reply<Self>;
 
     /// Returns the result of a read-only operation, or `None` for an update. `updates` is the number of updates that
     /// the replica has applied.
-    fn query(&self, op: &Self::Op, updates: u32) -> Option<<Self::Op as Operation>::Reply>;
+    fn query(&self, op: &Self::Op, updates: u32) -> Option<Reply<Self>>;
     /// Computes the effect of an update at its source replica, or returns the translation key of the reason for
     /// rejecting it.
     fn prepare(&self, kind: Self::Kind, op: &Self::Op, source: Source<'_>) -> Result<Self::Effect, &'static str>;
@@ -102,15 +101,13 @@ pub(crate) trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static 
     fn join(&mut self, other: &Self);
 
     /// The specification: returns whether `reply` is a correct result of `read` at a replica that has applied exactly
-    /// `updates`, which are in a causal order. Returns `None` if the data type has no specification.
+    /// `updates`, which are in a causal order.
     fn is_correct_read(
-        _kind: Self::Kind,
-        _updates: &[AcceptedUpdate<'_, Self::Op>],
-        _read: &Self::Op,
-        _reply: &<Self::Op as Operation>::Reply,
-    ) -> Option<bool> {
-        None
-    }
+        kind: Self::Kind,
+        updates: &[AcceptedUpdate<'_, Self::Op>],
+        read: &Self::Op,
+        reply: &Reply<Self>,
+    ) -> bool;
     /// For a type that consists of registers, returns the key that an operation accesses.
     fn key(_op: &Self::Op) -> Option<Key> {
         None
@@ -123,11 +120,11 @@ pub(crate) trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static 
     /// Passes the [markers](consistory_kernel::trace!) of the data type's handler for `op`. `effect` is `None` for a
     /// read and for a rejected update. This method and the next two are called only while a step is traced, and before
     /// the state changes.
-    fn trace_request(&self, _cx: &Cx<'_, Crdt<Self>>, _op: &Self::Op, _effect: Option<&Self::Effect>) {}
+    fn trace_request(&self, cx: &Cx<'_, Crdt<Self>>, op: &Self::Op, effect: Option<&Self::Effect>);
     /// Passes the markers of [`Datatype::apply`].
-    fn trace_apply(&self, _cx: &Cx<'_, Crdt<Self>>, _effect: &Self::Effect) {}
+    fn trace_apply(&self, cx: &Cx<'_, Crdt<Self>>, effect: &Self::Effect);
     /// Passes the markers of [`Datatype::join`].
-    fn trace_join(&self, _cx: &Cx<'_, Crdt<Self>>, _other: &Self) {}
+    fn trace_join(&self, cx: &Cx<'_, Crdt<Self>>, other: &Self);
 
     /// Returns the rule by which a replica with this state applies its own update, as a clause. It is a step if the
     /// update has no effect.
@@ -151,39 +148,27 @@ pub(crate) trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static 
     }
 
     /// Returns the state of a cluster of `nodes` replicas in about 18 characters, for the label of a message.
-    fn summary(&self, _nodes: u16) -> String {
-        self.value()
-    }
+    fn summary(&self, nodes: u16) -> String;
     /// For a text type, returns the runs that an [`consistory_scene::Editor`] displays: text, author's colour, and
     /// whether the run is deleted.
     fn stretches(&self) -> Option<Vec<(String, Tone, bool)>> {
         None
     }
-    /// Draws the internal state for the diagram of a cluster of `nodes` replicas. The block's size must not depend on
-    /// the state, and the keys of its elements must start with `key`.
-    fn state_block(&self, _kind: Self::Kind, key: &str, _nodes: u16) -> Block {
-        Block::of(Chips::new(key, self.cells().iter().map(Chip::from_cell))).width(21).height(2)
-    }
-    /// Draws a replica's state, with what the messages in flight will change. The default shows no such change.
-    fn draw(replica: &ReplicaView<'_, Self>, notation: &Notation<Self>) -> Block {
-        replica.now.state_block(notation.kind, &replica.key, notation.nodes)
-    }
+    /// Draws a replica's state, with what the messages in flight will change. The keys of the block's elements must
+    /// start with [`ReplicaView::key`].
+    fn draw(replica: &ReplicaView<'_, Self>, notation: &Notation<Self>) -> Block;
     /// If the type is a key-value store, returns the replicas as rows, for a comparison with replicated logs.
     fn rows(_cx: &DiagramContext<'_, Crdt<Self>>) -> Option<Logs> {
         None
     }
     /// Returns the tiles that draw this state in a message. If there are none, the message shows its label.
-    fn tiles(&self, _notation: &Notation<Self>) -> Vec<Chip> {
-        Vec::new()
-    }
+    fn tiles(&self, notation: &Notation<Self>) -> Vec<Chip>;
     /// Returns the tiles that draw an effect in a message.
     fn effect_tiles(effect: &Self::Effect, notation: &Notation<Self>) -> Vec<Chip> {
         Self::default().delta(effect).tiles(notation)
     }
     /// Returns the translation keys of the merge rule in a few words, and of a sentence on how the state gives the value.
-    fn rules(_kind: Self::Kind) -> [&'static str; 2] {
-        ["crdt.diagram.join", Self::SAYS]
-    }
+    fn rules(kind: Self::Kind) -> [&'static str; 2];
 }
 
 /// The context in which an update originates.
@@ -210,7 +195,6 @@ impl<D: Datatype> Crdt<D> {
 
 impl<D: Clone> Copy for Crdt<D> {}
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "crdt")]
 pub(crate) struct Config<K> {
@@ -266,11 +250,5 @@ impl<D: Datatype> Protocol for Crdt<D> {
 
     const PARAMETERS: &'static [Parameter<Self::Config>] = D::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Durable<D>) -> Node<D> {
-        Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node<D>, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 }

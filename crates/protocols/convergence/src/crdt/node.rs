@@ -69,7 +69,6 @@ impl<D: Datatype> Update<D> {
     }
 }
 
-/// Messages between replicas.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "crdt", bytes = self.size(), measure = Self::measure_shared)]
 pub(crate) enum Message<D: Datatype> {
@@ -271,13 +270,10 @@ impl<D: Datatype> Node<D> {
         let update = Rc::new(Update { source, dependencies, op, effect, naive, bytes });
         trace!(cx, "update", tracing::actor(source), update.number());
         self.trace_apply(cx, &update);
-        because(cx, || why::updates(cx, self.data(), &update, (client, serial)));
+        because(cx, || why::updates(cx, self.data(), &update, client, serial));
         cx.apply_and_persist(&mut self.durable, Record::Data(Write::Apply(Rc::clone(&update), Some((client, serial)))));
-        cx.mark(
-            MarkKind::Commit,
-            "crdt.updates",
-            &[("client", Fact::Process(client)), ("number", Fact::count(update.number()))],
-        );
+        let facts = [("client", Fact::Process(client)), ("number", Fact::count(update.number()))];
+        cx.mark(MarkKind::Commit, "crdt.updates", &facts);
         cx.reply(client, serial, Response::Done(D::DONE));
         trace!(cx, "respond");
         trace!(cx, "is-operation-based", cx.config().ship.choice().name);

@@ -47,15 +47,12 @@ pub(super) fn check<D: Datatype>(state: &FinalState<'_, Crdt<D>>) -> Result<(), 
     let replicas: Vec<_> = state.nodes().map(|(_, node)| node).collect();
     require(replicas.windows(2).all(|pair| pair[0].data() == pair[1].data()), "equality of the replicas")?;
     for read in reads.iter().filter(|read| read.is_final) {
-        let is_correct = |reply: &_| {
-            D::is_correct_read(state.config().kind, &updates, &read.op, reply)
-                .ok_or(OracleError::Excused("the data type has no specification"))
-        };
+        let is_correct = |reply: &_| D::is_correct_read(state.config().kind, &updates, &read.op, reply);
         for reply in replicas.iter().filter_map(|node| node.data().query(&read.op, node.clock().total())) {
-            require(is_correct(&reply)?, "the specification of the data type")?;
+            require(is_correct(&reply), "the specification of the data type")?;
         }
         if let Outcome::Ok(reply) = &read.outcome
-            && !is_correct(reply)?
+            && !is_correct(reply)
         {
             require(updates.len() > acknowledged.len(), "the result of the final reads")?;
             return Err(OracleError::Excused("an unacknowledged or repeated update arrived during the final reads"));

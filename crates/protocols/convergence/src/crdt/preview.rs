@@ -5,6 +5,7 @@ use super::node::{Message, State, Update};
 use super::{Crdt, Datatype, Mutant};
 use consistory_kernel::{AnyWorld, Fate, Flight, ProcessId, World};
 use consistory_protocol_api::blocks::why::{has_mutant, nodes};
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use std::rc::Rc;
 
 /// The preview applies at most this many messages to each replica. This bounds the cost of a redraw.
@@ -42,11 +43,6 @@ pub(crate) struct ReplicaView<'a, D: Datatype> {
     pub next_latest: Vec<&'a D::Effect>,
 }
 
-/// Returns the messages in flight between replicas.
-pub(super) fn messages<D: Datatype>(world: &World<Crdt<D>>) -> impl Iterator<Item = (&Flight, &Message<D>)> {
-    world.flights().filter_map(|flight| Some((flight, flight.body.message()?.get())))
-}
-
 /// Returns whether a message has an update that its receiver lacks.
 pub(super) fn has_news<D: Datatype>(world: &World<Crdt<D>>, to: ProcessId, message: &Message<D>) -> bool {
     let Some(clock) = world.disk(to).map(|disk| &disk.state.clock) else { return false };
@@ -76,7 +72,7 @@ fn will_arrive(world: &AnyWorld, flight: &Flight) -> bool {
 /// Returns the state of a running replica after the next few messages to it.
 pub(super) fn next_state<D: Datatype>(world: &World<Crdt<D>>, id: ProcessId) -> Option<Rc<State<D>>> {
     let node = world.node(id)?;
-    let mut due: Vec<_> = messages(world)
+    let mut due: Vec<_> = in_flight(world)
         .filter(|(flight, message)| flight.to == id && will_arrive(world, flight) && has_news(world, id, message))
         .collect();
     due.sort_by_key(|(flight, _)| flight.arrives_at);

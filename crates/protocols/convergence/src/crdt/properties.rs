@@ -45,7 +45,7 @@ pub(crate) struct Monitor<D: Datatype> {
 impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
     fn observe(&mut self, observation: &Observation<'_, Crdt<D>>, report: &mut MonitorReport) {
         let versions = observation.disk().state.data.versions();
-        let is_stored = |_, dot| versions.iter().any(|version| (version.writer, version.number) == dot);
+        let is_stored = |_, dot| versions.iter().any(|version| version.dot() == dot);
         if self.lost_updates.0.observe(observation, observation.node().and_then(|node| node.access.0), is_stored) {
             report.reach(LOST_UPDATE);
         }

@@ -84,22 +84,15 @@ impl<D: Datatype> Render for Crdt<D> {
         let counts = |id| {
             let clock = world.disk(id).map(|disk| disk.state.clock.clone()).unwrap_or_default();
             let strip = |source| {
-                let cell = Cell::new(
-                    clock.get(source).to_string(),
-                    tone_of(actors::node_of(source)),
-                    Text::plain(actors::name(source)),
-                );
+                let name = Text::plain(actors::name(source));
+                let cell = Cell::new(clock.get(source).to_string(), diagram::author_tone(source), name);
                 let is_behind = clock.get(source) < world.monitor().updates.counts().get(source);
                 Strip::set("crdt.says.board", [if is_behind { cell.uncommitted() } else { cell }].into_iter())
             };
             sources.iter().copied().map(strip).collect()
         };
-        let mut board = replica_table::table(
-            "crdt.says.board",
-            world.node_count(),
-            sources.iter().map(|source| Text::plain(actors::name(*source))).collect(),
-            &counts,
-        );
+        let columns = sources.iter().map(|source| Text::plain(actors::name(*source))).collect();
+        let mut board = replica_table::table("crdt.says.board", world.node_count(), columns, &counts);
         let editors: Vec<Editor> = nodes(world).filter_map(|id| editor(world, id)).collect();
         if !editors.is_empty() {
             board.exhibits.push(Widget::Editors(editors));

@@ -37,7 +37,8 @@ pub(super) fn updates<D: Datatype>(
     cx: &Cx<'_, Crdt<D>>,
     data: &D,
     update: &Update<D>,
-    (client, serial): (ProcessId, u32),
+    client: ProcessId,
+    serial: u32,
 ) -> Decision {
     let rule = if cx.has_mutant(Mutant::Naive) { None } else { data.update_rule(cx, &update.op, &update.effect) };
     let has_no_effect = rule.as_ref().is_some_and(|rule| rule.weight == Weight::Step);

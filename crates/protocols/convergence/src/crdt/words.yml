@@ -15,7 +15,6 @@ crdt.only_grows: { en: "%{node} rejects the update: this type is grow-only", zh:
 
 # Diagram
 crdt.diagram.buffered: { en: "buffered: %{ops}", zh: "已缓存：%{ops}" }
-crdt.diagram.join: { en: "least upper bound", zh: "取最小上界" }
 crdt.diagram.no_updates: { en: "No updates yet. %{rule}", zh: "尚无更新。%{rule}" }
 crdt.diagram.complete: { en: "All replicas have all updates. %{rule}", zh: "所有副本都已拥有全部更新。%{rule}" }
 crdt.diagram.one_behind: { en: "%{nodes} is missing updates. %{rule}", zh: "%{nodes} 还缺少更新。%{rule}" }

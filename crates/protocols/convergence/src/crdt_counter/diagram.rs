@@ -27,14 +27,10 @@ fn shares<'a>(counters: impl IntoIterator<Item = &'a Counter>, nodes: u16) -> Se
     increment_shares.chain(used_shares(counters)).collect()
 }
 
-fn count(counter: &Counter, share: Share) -> i64 {
-    counter.0.get(&share).copied().unwrap_or(0)
-}
-
 /// Formats a share's count, with a minus sign if it counts decrements.
 fn signed(counter: &Counter, share: Share) -> String {
     let (_, subtracts) = share;
-    let count = count(counter, share);
+    let count = counter.count(share);
     let sign = if subtracts && count > 0 { "−" } else { "" };
     format!("{sign}{count}")
 }
@@ -60,7 +56,7 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
         let tagged_tile = |share: Share| {
             let (actor, _) = share;
             let tile = tile(next, share).tag(Text::plain(actors::name(actor))).key(key(share));
-            if count(now, share) == count(next, share) { tile } else { tile.dashed() }
+            if now.count(share) == next.count(share) { tile } else { tile.dashed() }
         };
         return tile_list(shown.into_iter().map(tagged_tile), "crdt.diagram.empty");
     }
@@ -68,10 +64,10 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
     Block::row(shown.into_iter().map(|share| {
         let (actor, _) = share;
         let tone = author_tone(actor);
-        let held = units(count(now, share));
-        let after_messages = units(count(next, share));
+        let held = units(now.count(share));
+        let after_messages = units(next.count(share));
         let pending = after_messages.saturating_sub(held);
-        let missing = units(count(complete, share)).saturating_sub(after_messages.max(held));
+        let missing = units(complete.count(share)).saturating_sub(after_messages.max(held));
         let text = Text::plain(format!("{}: {}", actors::name(actor), signed(now, share)));
         let stack = Amount::new(key(share), text.clone(), capacity).upright().solid(held, tone).pending(pending, tone);
         let stack = stack.missing(missing, Text::key("conflict.log.missing"));
@@ -82,11 +78,7 @@ pub(super) fn draw(replica: &ReplicaView<'_, Counter>, nodes: u16) -> Block {
 
 /// Draws one stack, because naive replication does not keep track of who has added what.
 pub(super) fn draw_total(replica: &ReplicaView<'_, Counter>) -> Block {
-    let total = |counter: &Counter| {
-        let signed =
-            counter.0.iter().map(|((_, subtracts), count)| if *subtracts { count.saturating_neg() } else { *count });
-        signed.fold(0, i64::saturating_add)
-    };
+    let total = |counter: &Counter| counter.shares().map(|(_, share)| share).fold(0, i64::saturating_add);
     let height = |counter: &Counter| units(total(counter).saturating_abs());
     // `scale` has the counters of all replicas, both now and at the end of the run. Each total must fit the stack.
     let capacity = replica.scale.iter().map(|counter| height(counter)).max().unwrap_or(0);

@@ -5,10 +5,6 @@ use crate::tracing::{actor, changed_last};
 use consistory_kernel::{ChoiceEnum, Cx, ProcessId, Set, trace};
 use consistory_protocol_api::blocks::counter::Op;
 
-fn count(counter: &Counter, owner: ProcessId, subtracts: bool) -> i64 {
-    counter.0.get(&(owner, subtracts)).copied().unwrap_or(0)
-}
-
 pub(super) fn request(cx: &Cx<'_, Registered>, counter: &Counter, op: Op, effect: Option<&Effect>) {
     let Op::Add(amount) = op else {
         let increments: i64 = counter.shares().map(|(_, share)| share.max(0)).sum();
@@ -32,19 +28,19 @@ pub(super) fn apply(cx: &Cx<'_, Registered>, counter: &Counter, &Effect { source
     }
     trace!(cx, "is-increment", amount);
     if amount >= 0 {
-        trace!(cx, "increment", count(counter, source, false), amount);
+        trace!(cx, "increment", counter.count((source, false)), amount);
     } else {
-        trace!(cx, "decrement", count(counter, source, true), -amount);
+        trace!(cx, "decrement", counter.count((source, true)), -amount);
     }
 }
 
 pub(super) fn join(cx: &Cx<'_, Registered>, local: &Counter, remote: &Counter) {
     trace!(cx, "merge");
     let owners: Set<ProcessId> = remote.0.keys().map(|(owner, _)| *owner).collect();
-    let grows = |owner, subtracts| count(remote, owner, subtracts) > count(local, owner, subtracts);
+    let grows = |owner, subtracts| remote.count((owner, subtracts)) > local.count((owner, subtracts));
     for owner in changed_last(owners.into_iter(), |owner| grows(*owner, false) || grows(*owner, true)) {
         trace!(cx, "each-replica", actor(owner));
-        trace!(cx, "max-increments", count(local, owner, false), count(remote, owner, false));
-        trace!(cx, "max-decrements", count(local, owner, true), count(remote, owner, true));
+        trace!(cx, "max-increments", local.count((owner, false)), remote.count((owner, false)));
+        trace!(cx, "max-decrements", local.count((owner, true)), remote.count((owner, true)));
     }
 }

@@ -2,23 +2,19 @@
 
 mod diagram;
 mod markers;
-mod oracle;
 
 use crate::crdt;
 use crate::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, Notation, ReplicaView, ReplicationMode, Source};
 use consistory_kernel::{Cx, Map, Parameter, ProcessId, Set, choices};
-use consistory_protocol_api::blocks::cards::tone_of;
 use consistory_protocol_api::blocks::counter::Op;
 use consistory_protocol_api::blocks::labels::listed;
 use consistory_protocol_api::blocks::register::Reply;
-use consistory_protocol_api::blocks::why::node_text;
 use consistory_protocol_api::decisions::Decision;
 use consistory_protocol_api::internal::actors;
 use consistory_protocol_api::{MutantInfo, folder};
 use consistory_scene::diagram::{Block, Chip};
 use consistory_scene::{Cell, Text, text};
 
-/// The replicated counter protocol.
 pub(crate) type Registered = Crdt<Counter>;
 
 consistory_protocol_api::register!();
@@ -27,7 +23,6 @@ consistory_protocol_api::register!();
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Counter(Map<(ProcessId, bool), i64>);
 
-/// The counter variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Kind {
     /// G-Counter: increments only.
@@ -52,6 +47,11 @@ pub(crate) struct Effect {
 }
 
 impl Counter {
+    /// Returns the total of a replica's increments, or of its decrements.
+    fn count(&self, share: (ProcessId, bool)) -> i64 {
+        self.0.get(&share).copied().unwrap_or(0)
+    }
+
     fn shares(&self) -> impl Iterator<Item = (ProcessId, i64)> {
         self.0.iter().map(|((node, subtracts), amount)| (*node, if *subtracts { -amount } else { *amount }))
     }
@@ -100,7 +100,7 @@ impl Datatype for Counter {
     /// Returns the source's entire count. The increment alone would not be idempotent.
     fn delta(&self, effect: &Effect) -> Self {
         let key = (effect.source, effect.amount < 0);
-        Self([(key, self.0.get(&key).copied().unwrap_or(0))].into())
+        Self([(key, self.count(key))].into())
     }
 
     fn join(&mut self, other: &Self) {
@@ -110,8 +110,9 @@ impl Datatype for Counter {
         }
     }
 
-    fn is_correct_read(_: Kind, updates: &[AcceptedUpdate<'_, Op>], _: &Op, reply: &Reply) -> Option<bool> {
-        Some(*reply == Reply::Read(Some(oracle::value(updates))))
+    fn is_correct_read(_: Kind, updates: &[AcceptedUpdate<'_, Op>], _: &Op, reply: &Reply) -> bool {
+        let amounts = updates.iter().map(|update| if let Op::Add(amount) = *update.op { i64::from(amount) } else { 0 });
+        *reply == Reply::Read(Some(amounts.sum()))
     }
 
     fn trace_request(&self, cx: &Cx<'_, Registered>, op: &Op, effect: Option<&Effect>) {
@@ -149,10 +150,7 @@ impl Datatype for Counter {
     }
 
     fn cells(&self) -> Vec<Cell> {
-        self.shares()
-            .map(|(actor, share)| (actors::node_of(actor), share))
-            .map(|(node, share)| Cell::new(format!("{share:+}"), tone_of(node), node_text("crdt.from", node)))
-            .collect()
+        self.shares().map(|(actor, share)| crdt::authored_cell(format!("{share:+}"), actor)).collect()
     }
 
     fn kept(&self) -> String {

@@ -19,7 +19,6 @@ use consistory_protocol_api::{MutantInfo, Property, folder};
 use consistory_scene::diagram::{Block, Chip, Logs};
 use consistory_scene::{Arg, Cell, Text, text};
 
-/// The replicated register protocol.
 pub(crate) type Registered = Crdt<Versions>;
 
 consistory_protocol_api::register!();
@@ -72,10 +71,8 @@ impl Datatype for Versions {
         let seen = if kind == Kind::MultiValue { source.clock.clone() } else { VectorClock::default() };
         let time = self.stamp(key, source.now);
         let writer = source.node;
-        Ok(Effect {
-            version: Version { key, time, writer, number: source.clock.get(writer), value, seen },
-            overwrites: false,
-        })
+        let version = Version { key, time, writer, number: source.clock.get(writer), value, seen };
+        Ok(Effect { version, overwrites: false })
     }
 
     fn naive(&self, _: Kind, effect: &Effect) -> Effect {
@@ -96,8 +93,8 @@ impl Datatype for Versions {
         }
     }
 
-    fn is_correct_read(kind: Kind, updates: &[AcceptedUpdate<'_, Op>], read: &Op, reply: &Reply) -> Option<bool> {
-        Some(oracle::allows(kind, updates, read.key(), reply))
+    fn is_correct_read(kind: Kind, updates: &[AcceptedUpdate<'_, Op>], read: &Op, reply: &Reply) -> bool {
+        oracle::allows(kind, updates, read.key(), reply)
     }
 
     fn key(op: &Op) -> Option<Key> {
@@ -146,11 +143,8 @@ impl Datatype for Versions {
     }
 
     fn kept(&self) -> String {
-        if self.0.iter().any(|version| version.seen.total() > 0) {
-            multi_value::list(self.0.iter())
-        } else {
-            self.text()
-        }
+        let has_vectors = self.0.iter().any(|version| version.seen.total() > 0);
+        if has_vectors { multi_value::list(self.0.iter()) } else { self.text() }
     }
 
     fn summary(&self, _: u16) -> String {

@@ -10,12 +10,8 @@ use consistory_protocol_api::blocks::register::{Op, Reply};
 pub(super) fn allows(kind: Kind, updates: &[AcceptedUpdate<'_, Op>], key: Key, reply: &Reply) -> bool {
     let writes = || updates.iter().filter(|update| update.op.key() == key);
     let unobserved = writes().filter(|write| !writes().any(|other| other.has_observed(write)));
-    let mut candidates: Vec<i64> = unobserved
-        .filter_map(|write| match *write.op {
-            Op::Write(_, value) => Some(value),
-            Op::Read(_) => None,
-        })
-        .collect();
+    let written = |op: &Op| if let Op::Write(_, value) = *op { Some(value) } else { None };
+    let mut candidates: Vec<i64> = unobserved.filter_map(|write| written(write.op)).collect();
     if kind == Kind::LastWriter && !candidates.is_empty() {
         return matches!(reply.values(), [value] if candidates.contains(value));
     }

@@ -64,13 +64,10 @@ pub(super) fn draw(replica: &ReplicaView<'_, TaggedSet>, notation: &Notation<Tag
         if !next.contains_key(add) {
             return tile.missing();
         }
-        let is_unchanged = now.get(add) == Some(&is_removed);
-        if is_unchanged {
-            tile
-        } else if is_removed {
-            tile.expiring()
-        } else {
-            tile.dashed()
+        match now.get(add) {
+            Some(was_removed) if *was_removed == is_removed => tile,
+            _ if is_removed => tile.expiring(),
+            _ => tile.dashed(),
         }
     };
     // Draw every add that is in `whole` or in `next`. Collecting into a map sorts the adds and removes duplicates.

@@ -22,7 +22,6 @@ use consistory_scene::diagram::{Block, Chip};
 use consistory_scene::{Arg, Cell, Text, Tone, text};
 use op::{Op, Reply, format_elements};
 
-/// The replicated set protocol.
 pub(crate) type Registered = Crdt<TaggedSet>;
 
 consistory_protocol_api::register!();
@@ -45,7 +44,6 @@ impl Tags {
     }
 }
 
-/// The set variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Kind {
     /// G-Set: elements cannot be removed.
@@ -135,8 +133,8 @@ impl Datatype for TaggedSet {
         }
     }
 
-    fn is_correct_read(kind: Kind, updates: &[AcceptedUpdate<'_, Op>], _: &Op, reply: &Reply) -> Option<bool> {
-        Some(*reply == Some(oracle::elements(kind, updates)))
+    fn is_correct_read(kind: Kind, updates: &[AcceptedUpdate<'_, Op>], _: &Op, reply: &Reply) -> bool {
+        *reply == Some(oracle::elements(kind, updates))
     }
 
     fn trace_request(&self, cx: &Cx<'_, Registered>, op: &Op, effect: Option<&Effect>) {

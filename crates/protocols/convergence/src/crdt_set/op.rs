@@ -73,14 +73,12 @@ impl ClientOp for Op {
     }
 
     fn call(&self) -> (Value, Call) {
-        (
-            Value::Nil,
-            match *self {
-                Self::Read => Call::Read,
-                Self::Add(member) => Call::Add(history_value(member)),
-                Self::Remove(member) => Call::Remove(history_value(member)),
-            },
-        )
+        let call = match *self {
+            Self::Read => Call::Read,
+            Self::Add(member) => Call::Add(history_value(member)),
+            Self::Remove(member) => Call::Remove(history_value(member)),
+        };
+        (Value::Nil, call)
     }
 
     fn returned(reply: &Reply) -> Option<Value> {

@@ -66,15 +66,11 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
     let mut all: Vec<&Element> = replica.next.elements().collect();
     // With more than two replicas, the cards are assumed to be narrow.
     let columns = if notation.nodes <= 2 { WIDE_COLUMNS } else { NARROW_COLUMNS };
-    let first_overflowing = replica.whole.elements().nth(columns * LINES);
-    let whole_text_fits = first_overflowing.is_none();
+    let whole_text_fits = replica.whole.elements().nth(columns * LINES).is_none();
     if whole_text_fits {
         // There is room to show the missing characters too, without displacing a character that the replica has.
-        all = replica
-            .whole
-            .elements()
-            .map(|element| after_messages.get(&element.id).copied().unwrap_or(element))
-            .collect();
+        let whole = replica.whole.elements();
+        all = whole.map(|element| after_messages.get(&element.id).copied().unwrap_or(element)).collect();
     }
     let stored: Map<Id, &Element> = replica.now.elements().map(|element| (element.id, element)).collect();
     let key = |id: Id| format!("{}/{}/{}", replica.key, id.time, id.writer);
@@ -85,10 +81,8 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
         }
         // If two characters are inserted at the same place, the character with the higher id comes first. `rival` is
         // the next character that was inserted at this character's place. The tooltip compares the two ids.
-        let rival = all
-            .iter()
-            .filter(|other| after_messages.contains_key(&other.id))
-            .find(|other| other.predecessor == element.predecessor && other.id < element.id);
+        let mut present = all.iter().filter(|other| after_messages.contains_key(&other.id));
+        let rival = present.find(|other| other.predecessor == element.predecessor && other.id < element.id);
         if let Some(rival) = rival
             && notation.has_metadata
             && !rival.is_removed
@@ -117,10 +111,8 @@ pub(super) fn draw(replica: &ReplicaView<'_, Rga>, notation: &Notation<Rga>) -> 
         let before = omission_tile(start);
         let after = omission_tile(all.len() - end);
         let tiles = Tiles::new(before.into_iter().chain(shown.iter().map(styled_tile)).chain(after).collect(), columns);
-        let links = shown
-            .iter()
-            .filter(|element| after_messages.contains_key(&element.id))
-            .map(|element| [element.predecessor, element.id].map(key));
+        let linked = shown.iter().filter(|element| after_messages.contains_key(&element.id));
+        let links = linked.map(|element| [element.predecessor, element.id].map(key));
         // The links are left out if the text wraps and has missing characters. A link from one line to the next would
         // then have to run around the missing characters.
         let has_nothing_missing = all.len() == after_messages.len();

@@ -39,12 +39,8 @@ pub(super) fn merge(cx: &Cx<'_, Registered>, before: &Rga, after: &Rga) {
             if skipped > 0 || !is_in_chain {
                 let predecessor = elements[..index - skipped].last();
                 trace!(cx, "each-chain", element.time(), actor(element.writer()));
-                trace!(
-                    cx,
-                    "find-predecessor",
-                    predecessor.map_or(0, |found| found.time()),
-                    predecessor.map(|found| actor(found.writer()))
-                );
+                let time = predecessor.map_or(0, |found| found.time());
+                trace!(cx, "find-predecessor", time, predecessor.map(|found| actor(found.writer())));
                 trace!(cx, "skip-newer", skipped);
             }
         }

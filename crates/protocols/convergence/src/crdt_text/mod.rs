@@ -10,11 +10,8 @@ mod why;
 use crate::crdt;
 use crate::crdt::{AcceptedUpdate, Config, Crdt, Datatype, Mutant, Notation, ReplicaView, ReplicationMode, Source};
 use consistory_kernel::{ChoiceEnum, Cx, Parameter, ParameterKind};
-use consistory_protocol_api::blocks::cards::tone_of;
 use consistory_protocol_api::blocks::labels::shortened;
-use consistory_protocol_api::blocks::why::node_text;
 use consistory_protocol_api::decisions::Decision;
-use consistory_protocol_api::internal::actors::node_of;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::notation::quoted;
 use consistory_protocol_api::{MutantInfo, folder};
@@ -25,7 +22,6 @@ use op::Reply;
 pub(crate) use rga::Element;
 pub use rga::Rga;
 
-/// The replicated text protocol.
 pub(crate) type Registered = Crdt<Rga>;
 
 consistory_protocol_api::register!();
@@ -87,11 +83,8 @@ impl Datatype for Rga {
             if first.is_removed {
                 return self.prepare_delete(*position as usize, elements.len());
             }
-            self.prepare_insert(
-                first.writer(),
-                *position as usize,
-                &elements.iter().map(|element| element.character).collect::<String>(),
-            )
+            let text: String = elements.iter().map(|element| element.character).collect();
+            self.prepare_insert(first.writer(), *position as usize, &text)
         });
         for element in relocated.as_ref().unwrap_or(elements) {
             self.integrate(*element);
@@ -108,12 +101,8 @@ impl Datatype for Rga {
         self.merge(other.elements());
     }
 
-    fn is_correct_read((): (), updates: &[AcceptedUpdate<'_, Op>], _: &Op, reply: &Reply) -> Option<bool> {
-        Some(
-            reply
-                .as_ref()
-                .is_some_and(|(text, edits)| *text == oracle::text(updates) && *edits as usize == updates.len()),
-        )
+    fn is_correct_read((): (), updates: &[AcceptedUpdate<'_, Op>], _: &Op, reply: &Reply) -> bool {
+        reply.as_ref().is_some_and(|(text, edits)| *text == oracle::text(updates) && *edits as usize == updates.len())
     }
 
     fn trace_request(&self, cx: &Cx<'_, Registered>, op: &Op, effect: Option<&Effect>) {
@@ -154,11 +143,7 @@ impl Datatype for Rga {
 
     fn cells(&self) -> Vec<Cell> {
         let cell = |element: &Element| {
-            let cell = Cell::new(
-                element.character.into(),
-                tone_of(node_of(element.writer())),
-                node_text("crdt.from", node_of(element.writer())),
-            );
+            let cell = crdt::authored_cell(element.character.into(), element.writer());
             if element.is_removed { cell.uncommitted() } else { cell }
         };
         self.elements().map(cell).collect()
@@ -167,7 +152,7 @@ impl Datatype for Rga {
     fn stretches(&self) -> Option<Vec<(String, Tone, bool)>> {
         let mut stretches: Vec<(String, Tone, bool)> = Vec::new();
         for element in self.elements() {
-            let style = (tone_of(node_of(element.writer())), element.is_removed);
+            let style = (crdt::author_tone(element.writer()), element.is_removed);
             match stretches.last_mut() {
                 Some((text, tone, is_removed)) if (*tone, *is_removed) == style => text.push(element.character),
                 Some(_) | None => stretches.push((element.character.into(), style.0, style.1)),

@@ -25,10 +25,7 @@ pub(super) fn update_rule(elements: &[Element]) -> Decision {
 
 /// Says how a merge orders two inserts at one place, or else why an insert outlives the character before it.
 pub(super) fn merge_rule(local: &Rga, merged: &Rga) -> Option<Text> {
-    let mut known: Map<Id, Element> = Map::new();
-    for element in local.elements() {
-        known.insert(element.id, *element);
-    }
+    let known: Map<Id, Element> = local.elements().map(|element| (element.id, *element)).collect();
     let all: Vec<Element> = merged.elements().copied().collect();
     let is_new = |index: usize| !known.contains_key(&all[index].id);
     let visible = || (0..all.len()).filter(|index| !all[*index].is_removed);

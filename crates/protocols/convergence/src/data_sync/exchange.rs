@@ -3,16 +3,16 @@
 use super::node::{Message, MonitorEvent, Node, Purpose, Selection};
 use super::table::{TableEntry, Write};
 use super::wire::{self, Batch};
-use super::{DataSync, Direction, Method, Mutant, notes, why};
+use super::{Cx, Direction, Method, Mutant, notes, why};
 use crate::identity::Record;
 use crate::tracing;
-use consistory_kernel::{ChoiceEnum, Cx, Fact, ProcessId, trace};
+use consistory_kernel::{ChoiceEnum, Fact, ProcessId, trace};
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 use std::rc::Rc;
 
 impl Node {
-    pub(super) fn start_exchange(&mut self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
+    pub(super) fn start_exchange(&mut self, cx: &mut Cx<'_>, peer: ProcessId) {
         because(cx, || why::syncs(cx, peer));
         // The peer would not push again what was acknowledged before the loss.
         if cx.config().method == Method::Delta && self.table.identity.has_lost_disk() {
@@ -42,7 +42,7 @@ impl Node {
     /// Requests and sends entries. The configured direction is relative to `initiator`.
     fn exchange(
         &mut self,
-        cx: &mut Cx<'_, DataSync>,
+        cx: &mut Cx<'_>,
         peer: ProcessId,
         initiator: ProcessId,
         local: Selection,
@@ -64,14 +64,9 @@ impl Node {
     }
 
     /// Descends the Merkle tree by one level: responds to each mismatching tree node with the hashes of its children.
-    pub(super) fn on_hashes(
-        &mut self,
-        cx: &mut Cx<'_, DataSync>,
-        from: ProcessId,
-        hashes: &[(u32, u64)],
-        initiator: ProcessId,
-    ) {
+    pub(super) fn on_hashes(&mut self, cx: &mut Cx<'_>, from: ProcessId, hashes: &[(u32, u64)], initiator: ProcessId) {
         let leaves = cx.config().entries.next_power_of_two();
+        let with_hash = |branch| (branch, self.table.hash_of(branch, leaves));
         let mut compared = Vec::new();
         let mut children = Vec::new();
         let mut indices = Vec::new();
@@ -81,10 +76,7 @@ impl Node {
             match branch.checked_sub(leaves) {
                 _ if !differs => {}
                 Some(index) => indices.push(index),
-                None => {
-                    children
-                        .extend([2 * branch, 2 * branch + 1].map(|child| (child, self.table.hash_of(child, leaves))));
-                }
+                None => children.extend([2 * branch, 2 * branch + 1].map(with_hash)),
             }
         }
         let differing = indices.len() + children.len() / 2;
@@ -92,18 +84,11 @@ impl Node {
         trace!(cx, "skip-equal", hashes.len() - differing);
         because(cx, || why::compares(cx, from, [differing, hashes.len()], &indices));
         if differing > 0 {
-            cx.note(
-                notes::COMPARES,
-                &[
-                    ("from", Fact::Process(from)),
-                    ("count", Fact::count(differing)),
-                    ("total", Fact::count(hashes.len())),
-                ],
-            );
+            let (count, total) = (Fact::count(differing), Fact::count(hashes.len()));
+            cx.note(notes::COMPARES, &[("from", Fact::Process(from)), ("count", count), ("total", total)]);
         }
-        self.monitor_events
-            .0
-            .push(MonitorEvent::Compared([initiator, if initiator == from { cx.me() } else { from }], compared));
+        let responder = if initiator == from { cx.me() } else { from };
+        self.monitor_events.0.push(MonitorEvent::Compared([initiator, responder], compared));
         trace!(cx, "inner-differ", children.len() / 2);
         if !children.is_empty() {
             trace!(cx, "descend");
@@ -116,7 +101,7 @@ impl Node {
         }
     }
 
-    pub(super) fn send_entries(&mut self, cx: &mut Cx<'_, DataSync>, to: ProcessId, selection: Selection) {
+    pub(super) fn send_entries(&mut self, cx: &mut Cx<'_>, to: ProcessId, selection: Selection) {
         let table = &self.table;
         let is_found_by_tree = matches!(selection, Selection::Indices(_));
         let (indices, mut purpose): (Vec<u32>, _) = match selection {
@@ -149,11 +134,8 @@ impl Node {
             let encoded = Batch::encode(&entries);
             let message = Message::Entries(if cx.config().compression { encoded.deflated() } else { encoded }, purpose);
             if is_found_by_tree {
-                self.monitor_events.0.push(MonitorEvent::SentDifferences {
-                    to,
-                    count: batch.len(),
-                    bytes: message.size(),
-                });
+                let sent = MonitorEvent::SentDifferences { to, count: batch.len(), bytes: message.size() };
+                self.monitor_events.0.push(sent);
             }
             trace!(cx, "send-batch");
             cx.send(to, message);
@@ -161,7 +143,7 @@ impl Node {
         self.monitor_events.0.push(MonitorEvent::Sent(indices.len()));
     }
 
-    pub(super) fn on_entries(&mut self, cx: &mut Cx<'_, DataSync>, from: ProcessId, encoded: &Batch, purpose: Purpose) {
+    pub(super) fn on_entries(&mut self, cx: &mut Cx<'_>, from: ProcessId, encoded: &Batch, purpose: Purpose) {
         trace!(cx, "entries", from);
         let before = self.table.changes;
         let mut is_complete = true;
@@ -178,13 +160,11 @@ impl Node {
                 is_complete = false;
             }
         }
-        if self.table.changes > before {
-            cx.note(
-                "data-sync.takes",
-                &[("from", Fact::Process(from)), ("count", Fact::count(self.table.changes - before))],
-            );
+        let count = self.table.changes - before;
+        if count > 0 {
+            cx.note("data-sync.takes", &[("from", Fact::Process(from)), ("count", Fact::count(count))]);
         }
-        if let count @ 2.. = self.table.changes - before {
+        if count > 1 {
             let decision = || Decision::cause(text!("data-sync.why.takes_many", count, from)).on_card();
             because(cx, || why::after_comparison(cx, from, purpose, decision()));
         }
@@ -211,7 +191,7 @@ impl Node {
         }
     }
 
-    fn merge_entry(&mut self, cx: &mut Cx<'_, DataSync>, from: ProcessId, purpose: Purpose, remote: TableEntry) {
+    fn merge_entry(&mut self, cx: &mut Cx<'_>, from: ProcessId, purpose: Purpose, remote: TableEntry) {
         let local = self.table.entry(remote.index).versions;
         let mut merged = local.clone();
         for version in &remote.versions.0 {
@@ -226,10 +206,8 @@ impl Node {
             because(cx, || why::after_comparison(cx, from, purpose, why::merges(cx, from, &remote, [&local, &merged])));
         }
         if merged != local {
-            cx.apply_and_persist(
-                &mut self.table,
-                Record::Data(Write::Merged(Rc::new(TableEntry::new(remote.index, merged)))),
-            );
+            let entry = Rc::new(TableEntry::new(remote.index, merged));
+            cx.apply_and_persist(&mut self.table, Record::Data(Write::Merged(entry)));
         }
         self.monitor_events.0.push(MonitorEvent::Merged(remote));
     }

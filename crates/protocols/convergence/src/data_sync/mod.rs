@@ -16,16 +16,16 @@ mod view;
 mod why;
 mod wire;
 
-use consistory_kernel::{Cx, Event, MS, Parameter, Ppm, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Parameter, Ppm, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(DataSync);
 
-/// The data synchronisation protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, DataSync>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DataSync;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "data-sync")]
 pub(crate) struct Config {
@@ -108,11 +108,5 @@ impl Protocol for DataSync {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

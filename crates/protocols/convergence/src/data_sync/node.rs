@@ -2,11 +2,11 @@
 
 use super::table::{Table, TableEntry, Write, index_of};
 use super::wire::Batch;
-use super::{Conflicts, DataSync, Mutant, notes, why};
+use super::{Conflicts, Cx, DataSync, Mutant, notes, why};
 use crate::identity::{Identity, Record};
 use crate::lost_updates::{Access, Dot};
 use crate::multi_value;
-use consistory_kernel::{Cx, Event, Fact, MarkKind, ProcessId, Request, Response, trace};
+use consistory_kernel::{Event, Fact, MarkKind, ProcessId, Request, Response, trace};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::causality::VectorClock;
@@ -21,7 +21,6 @@ use std::rc::Rc;
 pub(super) const HEADER_BYTES: usize = 28;
 pub(super) const HASH_BYTES: usize = 12;
 
-/// Messages between peers.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "data-sync", bytes = self.size())]
 pub(crate) enum Message {
@@ -107,7 +106,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, DataSync>, table: &Table) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, table: &Table) -> Self {
         trace!(cx, "start");
         let zeros = vec![0; usize::from(cx.node_count())];
         let mut node = Self {
@@ -136,7 +135,7 @@ impl Node {
         node
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, DataSync>, event: Event<DataSync>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<DataSync>) {
         self.monitor_events.0.clear();
         self.access = Unhashed(None);
         self.scrub(cx);
@@ -159,7 +158,7 @@ impl Node {
         }
     }
 
-    fn on_request(&mut self, cx: &mut Cx<'_, DataSync>, &Request { client, serial, op }: &Request<DataSync>) {
+    fn on_request(&mut self, cx: &mut Cx<'_>, &Request { client, serial, op }: &Request<DataSync>) {
         let index = index_of(op.key(), cx.config().entries);
         match op {
             Op::Read(key) => {
@@ -184,18 +183,15 @@ impl Node {
                     let written = Some(self.write(cx, key, value, Some((client, serial))));
                     self.access = Unhashed(Some(Access { client, serial, key, written }));
                     because(cx, || why::writes(cx, key, value).for_request(client, serial));
-                    cx.mark(
-                        MarkKind::Commit,
-                        notes::WRITES,
-                        &[("key", key.fact()), ("value", Fact::Number(value)), ("entry", Fact::count(index))],
-                    );
+                    let facts = [("key", key.fact()), ("value", Fact::Number(value)), ("entry", Fact::count(index))];
+                    cx.mark(MarkKind::Commit, notes::WRITES, &facts);
                 }
                 cx.reply(client, serial, Response::Done(Reply::Written));
             }
         }
     }
 
-    fn write(&mut self, cx: &mut Cx<'_, DataSync>, key: Key, value: i64, request: Option<(ProcessId, u32)>) -> Dot {
+    fn write(&mut self, cx: &mut Cx<'_>, key: Key, value: i64, request: Option<(ProcessId, u32)>) -> Dot {
         let TableEntry { index, mut versions, .. } = self.table.entry(index_of(key, cx.config().entries));
         let writer = self.actor(cx);
         let number = self.table.writes + 1;
@@ -206,16 +202,14 @@ impl Node {
         }
         let version = Version { key, time: versions.stamp(key, cx.now()), writer, number, value, seen };
         versions.insert(&version);
-        cx.apply_and_persist(
-            &mut self.table,
-            Record::Data(Write::Local(Rc::new(TableEntry::new(index, versions)), request)),
-        );
+        let entry = Rc::new(TableEntry::new(index, versions));
+        cx.apply_and_persist(&mut self.table, Record::Data(Write::Local(entry, request)));
         self.monitor_events.0.push(MonitorEvent::Wrote(index, version));
         (writer, number)
     }
 
     /// Returns the id under which this node numbers its writes. After the loss of its disk it takes a new one.
-    fn actor(&mut self, cx: &mut Cx<'_, DataSync>) -> ProcessId {
+    fn actor(&mut self, cx: &mut Cx<'_>) -> ProcessId {
         if self.table.identity == Identity::Missing {
             let identity = Identity::draw(cx, |actor| {
                 let mut versions = self.table.non_empty().flat_map(|entry| &entry.versions.0);
@@ -228,7 +222,7 @@ impl Node {
         self.table.identity.actor(cx.me())
     }
 
-    fn on_round(&mut self, cx: &mut Cx<'_, DataSync>) {
+    fn on_round(&mut self, cx: &mut Cx<'_>) {
         Self::schedule_round(cx);
         if let Some(peer) = cx.peer_after(self.last_peer) {
             self.last_peer = peer;
@@ -247,7 +241,7 @@ impl Node {
     }
 
     /// Discards entries that fail their checksum, before they can be used.
-    fn scrub(&mut self, cx: &mut Cx<'_, DataSync>) {
+    fn scrub(&mut self, cx: &mut Cx<'_>) {
         if cx.has_mutant(Mutant::NoChecksum) || core::mem::replace(&mut self.is_scrubbed, true) {
             return;
         }
@@ -267,13 +261,13 @@ impl Node {
 
     /// Requests the entries that still need `peer`'s copy. Every peer is asked, because any of them may hold a version
     /// that the others lack and believe that this node has it.
-    fn request_repairs(&self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
+    fn request_repairs(&self, cx: &mut Cx<'_>, peer: ProcessId) {
         for (index, (change, _)) in self.table.pending_repairs.iter().filter(|(_, (_, peers))| peers.contains(peer)) {
             cx.send(peer, Message::Request(Selection::Repair(*index, *change)));
         }
     }
 
-    fn schedule_round(cx: &mut Cx<'_, DataSync>) {
+    fn schedule_round(cx: &mut Cx<'_>) {
         let every = cx.config().every;
         cx.set_timer((), every / 2..=every);
     }

@@ -88,7 +88,7 @@ impl Observer<DataSync> for Monitor {
         let table = observation.disk();
         let is_on_disk = |key, dot| {
             let entry = table.entries.get(&index_of(key, observation.config.entries));
-            entry.is_some_and(|(_, entry)| entry.versions.0.iter().any(|stored| (stored.writer, stored.number) == dot))
+            entry.is_some_and(|(_, entry)| entry.versions.0.iter().any(|stored| stored.dot() == dot))
         };
         if self.lost_updates.0.observe(observation, observation.node().and_then(|node| node.access.0), is_on_disk) {
             report.reach(LOST_UPDATE);
@@ -106,9 +106,7 @@ impl Observer<DataSync> for Monitor {
                     expected.insert(version);
                 }
                 let stored = node.table.entry(index).versions;
-                let is_stored = |expected: &Version| {
-                    stored.0.iter().any(|stored| (stored.writer, stored.number) == (expected.writer, expected.number))
-                };
+                let is_stored = |expected: &Version| stored.0.iter().any(|stored| stored.dot() == expected.dot());
                 if !expected.0.is_empty() {
                     report.check(NO_LOST_UPDATE, expected.0.iter().all(is_stored), &[me]);
                 }

@@ -59,9 +59,8 @@ impl Spec for DataSync {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        alive(world)
-            .zip(alive(world).skip(1))
-            .all(|((_, one), (_, other))| one.table.non_empty().eq(other.table.non_empty()))
+        let tables = || alive(world).map(|(_, node)| &node.table);
+        tables().zip(tables().skip(1)).all(|(one, other)| one.non_empty().eq(other.non_empty()))
     }
 
     forward!(oracle => oracle::check);

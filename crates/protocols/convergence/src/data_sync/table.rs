@@ -69,33 +69,27 @@ impl Storage for Table {
     type Directive = u32;
 
     fn write(&mut self, record: &Record<Write>) {
-        let write = match record {
-            Record::Identity(identity) => {
-                self.identity = *identity;
-                return;
-            }
-            Record::Data(write) => write,
-        };
-        match write {
-            Write::Local(entry, request) => {
+        match record {
+            Record::Identity(identity) => self.identity = *identity,
+            Record::Data(Write::Local(entry, request)) => {
                 self.writes += 1;
                 if let Some((client, serial)) = *request {
                     self.served.remember(client, serial);
                 }
                 self.put(entry);
             }
-            Write::Merged(entry) => self.put(entry),
-            Write::Rot(index) => {
+            Record::Data(Write::Merged(entry)) => self.put(entry),
+            Record::Data(Write::Rot(index)) => {
                 if let Some((_, entry)) = self.entries.get_mut(index) {
                     Rc::make_mut(entry).corrupt();
                 }
             }
-            Write::Discard(index, peers) => {
+            Record::Data(Write::Discard(index, peers)) => {
                 self.put(&Rc::new(TableEntry::new(*index, Versions::default())));
                 self.pending_repairs.insert(*index, (self.changes, *peers));
                 self.discarded.insert(*index);
             }
-            Write::Restored(index, peer) => {
+            Record::Data(Write::Restored(index, peer)) => {
                 if let Some((_, peers)) = self.pending_repairs.get_mut(index) {
                     peers.remove(*peer);
                 }

@@ -9,11 +9,10 @@ use consistory_kernel::{Map, ProcessId, World};
 use consistory_protocol_api::blocks::cards::{arc, field, first_entries, plain_card, word_field};
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::versions::Version;
-use consistory_protocol_api::blocks::why::{node_text, number};
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::steps::Goal;
 use consistory_protocol_api::{Render, forward};
-use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Field, LineStyle, Plot, Strip, Text, Tone, Widget};
+use consistory_scene::{Board, Card, Cell, Emphasis, Field, LineStyle, Plot, Strip, Text, Tone, Widget, text};
 
 impl Render for DataSync {
     const NARRATION: Narration<Self> =
@@ -27,15 +26,13 @@ impl Render for DataSync {
         } else {
             ("data-sync.role.mending", Emphasis::Tentative)
         };
+        let filled = format!("{}/{}", node.table.non_empty().count(), world.config().entries);
         Card {
             tone: Tone::epoch(root),
             badge: if root == 0 { Text::key("data-sync.diagram.empty") } else { Text::plain(short(root)) },
             timer: world.timers(id).first().map(|armed| arc("data-sync.timer", armed)),
             strip: Self::stored(&node.table),
-            fields: vec![field(
-                "data-sync.field.filled",
-                format!("{}/{}", node.table.non_empty().count(), world.config().entries),
-            )],
+            fields: vec![field("data-sync.field.filled", filled)],
             ..plain_card(world, id, role, emphasis)
         }
     }
@@ -80,9 +77,8 @@ impl Render for DataSync {
             world.disk(id).into_iter().flat_map(versions).map(|held| (held.1.key, cell(held))).collect()
         });
         let monitor = world.monitor();
-        board.exhibits.extend(
-            monitor.comparison.0.as_ref().map(|comparison| Widget::Plot(tree(comparison, world.config().entries))),
-        );
+        let comparison = monitor.comparison.0.as_ref();
+        board.exhibits.extend(comparison.map(|comparison| Widget::Plot(tree(comparison, world.config().entries))));
         board.exhibits.push(Widget::Figures(vec![
             field("data-sync.says.compared", monitor.hashes.0),
             field("data-sync.says.sent", monitor.entries.0),
@@ -110,10 +106,8 @@ fn cell((entry, version): (&TableEntry, &Version)) -> Cell {
 fn tree(TreeComparison { pair, branches, .. }: &TreeComparison, entries: u32) -> Plot {
     let depth = entries.next_power_of_two().ilog2();
     let found = branches.iter().filter(|(branch, differs)| **differs && branch.ilog2() == depth).count();
-    let says = node_text("data-sync.says.tree", pair[0])
-        .with("other", Arg::Process(pair[1]))
-        .with("hashes", number(branches.len()));
-    let mut plot = Plot::new(says.with("found", number(found)).with("total", number(entries)));
+    let ([node, other], hashes) = (*pair, branches.len());
+    let mut plot = Plot::new(text!("data-sync.says.tree", node, other, hashes, found, total = entries));
     let mut across = Map::<u32, u64>::new();
     let mut last = (u32::MAX, 0);
     for &branch in branches.keys() {
@@ -133,11 +127,8 @@ fn tree(TreeComparison { pair, branches, .. }: &TreeComparison, entries: u32) ->
     };
     for (&branch, &differs) in branches.iter().rev() {
         let tone = if differs { Tone::Warning } else { Tone::Muted };
-        plot.line(
-            if differs && is_sparse { LineStyle::Thick } else { LineStyle::Thin },
-            tone,
-            &[at((branch / 2).max(1)), at(branch)],
-        );
+        let style = if differs && is_sparse { LineStyle::Thick } else { LineStyle::Thin };
+        plot.line(style, tone, &[at((branch / 2).max(1)), at(branch)]);
         if is_sparse {
             plot.line(LineStyle::Dots, tone, &[at(branch)]);
         }
@@ -145,10 +136,7 @@ fn tree(TreeComparison { pair, branches, .. }: &TreeComparison, entries: u32) ->
             plot.columns.push((at(branch).0, Text::plain((branch - (1 << depth)).to_string())));
         }
     }
-    plot.rows = (0..=depth)
-        .rev()
-        .step_by(2)
-        .map(|level| (height(level), Text::plain((1_u32 << (depth - level)).to_string())))
-        .collect();
+    let row = |level| (height(level), Text::plain((1_u32 << (depth - level)).to_string()));
+    plot.rows = (0..=depth).rev().step_by(2).map(row).collect();
     plot
 }

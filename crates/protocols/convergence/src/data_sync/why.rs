@@ -2,9 +2,9 @@
 
 use super::node::Purpose;
 use super::table::{Table, TableEntry, index_of};
-use super::{DataSync, Method, Mutant};
+use super::{Cx, DataSync, Method, Mutant};
 use crate::why::{conflict_rule, differences, rivals};
-use consistory_kernel::{Cx, ProcessId, World};
+use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels;
 use consistory_protocol_api::blocks::versions::Versions;
@@ -34,12 +34,12 @@ pub(super) fn data(world: &World<DataSync>) -> Option<Text> {
     })
 }
 
-pub(super) fn writes(cx: &Cx<'_, DataSync>, key: Key, value: i64) -> Decision {
+pub(super) fn writes(cx: &Cx<'_>, key: Key, value: i64) -> Decision {
     let entry = index_of(key, cx.config().entries);
     changes(cx, Decision::cause(text!("data-sync.why.writes", key = key.to_string(), value, entry)), entry)
 }
 
-pub(super) fn reads(cx: &Cx<'_, DataSync>, table: &Table, entry: &TableEntry) -> Decision {
+pub(super) fn reads(cx: &Cx<'_>, table: &Table, entry: &TableEntry) -> Decision {
     let decision = Decision::cause(text!("data-sync.why.reads", entry = entry.index, value = entry.versions.text()));
     // An entry that has never been written has no cause, even if a lost disk had one.
     if table.entries.contains_key(&entry.index) { decision.uses((cx.me(), entry.index)) } else { decision }
@@ -50,7 +50,7 @@ pub(super) fn refuses_read(table: &Table, entry: u32) -> Decision {
     Decision::cause(text!("data-sync.why.refuses_read", entry, nodes = listed(peers.nodes()))).missing(peers.nodes())
 }
 
-pub(super) fn syncs(cx: &Cx<'_, DataSync>, peer: ProcessId) -> Decision {
+pub(super) fn syncs(cx: &Cx<'_>, peer: ProcessId) -> Decision {
     Decision::cause(match cx.config().method {
         Method::Full => text!("data-sync.why.full", peer, count = cx.config().entries),
         Method::Delta => text!("data-sync.why.delta", peer),
@@ -59,7 +59,7 @@ pub(super) fn syncs(cx: &Cx<'_, DataSync>, peer: ProcessId) -> Decision {
 }
 
 /// Explains a comparison of `total` hashes, of which `count` differ. `leaves` are the entries among those.
-pub(super) fn compares(cx: &Cx<'_, DataSync>, from: ProcessId, [count, total]: [usize; 2], leaves: &[u32]) -> Decision {
+pub(super) fn compares(cx: &Cx<'_>, from: ProcessId, [count, total]: [usize; 2], leaves: &[u32]) -> Decision {
     let entries = cx.config().entries;
     let text = match *leaves {
         [] if count == 0 => return Decision::cause(text!("data-sync.why.equal", from)),
@@ -71,23 +71,13 @@ pub(super) fn compares(cx: &Cx<'_, DataSync>, from: ProcessId, [count, total]: [
 }
 
 /// Makes the comparison that has found the differing entries a cause of their arrival from `from`.
-pub(super) fn after_comparison(
-    cx: &Cx<'_, DataSync>,
-    from: ProcessId,
-    purpose: Purpose,
-    decision: Decision,
-) -> Decision {
+pub(super) fn after_comparison(cx: &Cx<'_>, from: ProcessId, purpose: Purpose, decision: Decision) -> Decision {
     let is_found_by_tree = cx.config().method == Method::Tree && matches!(purpose, Purpose::Copy);
     if is_found_by_tree { decision.uses(comparison(cx, from)) } else { decision }
 }
 
 /// Explains the merge of an entry that differs from the `local` one.
-pub(super) fn merges(
-    cx: &Cx<'_, DataSync>,
-    from: ProcessId,
-    remote: &TableEntry,
-    [local, merged]: [&Versions; 2],
-) -> Decision {
+pub(super) fn merges(cx: &Cx<'_>, from: ProcessId, remote: &TableEntry, [local, merged]: [&Versions; 2]) -> Decision {
     let (entry, value) = (remote.index, merged.text());
     let decision = match rivals(local, &remote.versions) {
         None if merged == local => Decision::cause(text!("data-sync.why.has_all", entry, from)),
@@ -96,7 +86,7 @@ pub(super) fn merges(
         }
         None => Decision::cause(text!("data-sync.why.takes", entry, value, from)),
         // Only corruption makes two copies of one write differ.
-        Some([new, old]) if (new.writer, new.number) == (old.writer, old.number) => {
+        Some([new, old]) if new.dot() == old.dot() => {
             Decision::step(text!("data-sync.why.unverified", entry, from, value))
         }
         Some(pair @ [new, old]) => {
@@ -110,7 +100,7 @@ pub(super) fn merges(
 }
 
 /// Explains a peer's response to a request for a discarded entry.
-pub(super) fn repairs(cx: &Cx<'_, DataSync>, table: &Table, entry: u32) -> Decision {
+pub(super) fn repairs(cx: &Cx<'_>, table: &Table, entry: u32) -> Decision {
     let Some((_, peers)) = table.pending_repairs.get(&entry) else {
         let versions = table.entry(entry).versions;
         let key = if versions.0.is_empty() { "data-sync.why.lost" } else { "data-sync.why.repaired" };
@@ -121,16 +111,16 @@ pub(super) fn repairs(cx: &Cx<'_, DataSync>, table: &Table, entry: u32) -> Decis
 }
 
 /// Reports that an entry is corrupted or discarded.
-pub(super) fn damage(cx: &Cx<'_, DataSync>, key: &'static str, table: &Table, entry: u32) -> Decision {
+pub(super) fn damage(cx: &Cx<'_>, key: &'static str, table: &Table, entry: u32) -> Decision {
     changes(cx, Decision::step(text!(key, entry, value = table.entry(entry).versions.text())), entry)
 }
 
 /// Makes a decision the cause of the card, and of later reads of an entry.
-fn changes(cx: &Cx<'_, DataSync>, decision: Decision, entry: u32) -> Decision {
+fn changes(cx: &Cx<'_>, decision: Decision, entry: u32) -> Decision {
     decision.on_card().sets((cx.me(), entry))
 }
 
 /// Identifies the comparisons of this node with a peer, whichever of them has reached the leaves.
-fn comparison(cx: &Cx<'_, DataSync>, peer: ProcessId) -> [ProcessId; 2] {
+fn comparison(cx: &Cx<'_>, peer: ProcessId) -> [ProcessId; 2] {
     [cx.me().min(peer), cx.me().max(peer)]
 }

@@ -10,8 +10,9 @@ use consistory_kernel::{MessageId, ProcessId, ProcessStatus, Time, Violation, Wo
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{named_list, plain_list};
-use consistory_protocol_api::blocks::why::{node_text, nodes, number};
+use consistory_protocol_api::blocks::why::{nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, in_flight};
 use consistory_protocol_api::internal::timeline_diagram::{duration, round_up};
 use consistory_protocol_api::message_style::StyledMessage;
@@ -87,7 +88,7 @@ impl State {
 
 fn stored(world: &World<Epidemics>, id: ProcessId, key: Key) -> Option<Item> {
     match world.node(id) {
-        Some(node) => node.get(key).map(|stored| stored.item),
+        Some(node) => node.item(key),
         None => world.disk(id)?.items.iter().find(|item| item.key == key).copied(),
     }
 }
@@ -113,11 +114,11 @@ fn assignment(key: Key, value: Option<i64>) -> String {
     value.map_or_else(|| format!("{key} †"), |value| format!("{key} = {value}"))
 }
 
-fn has_rounds(config: &Config) -> bool {
+pub(super) fn has_rounds(config: &Config) -> bool {
     matches!(config.spread, Dissemination::Rumour | Dissemination::AntiEntropy)
 }
 
-fn round_text(round: u64) -> Text {
+pub(super) fn round_text(round: u64) -> Text {
     text!("epidemics.round", round = number(round))
 }
 
@@ -156,8 +157,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Epidemics>) -> Diagram {
     let is_small = world.node_count() <= FEW_NODES;
     let mesh = Mesh::new(nodes(world).map(|id| peer(world, id)), infections(world).into_iter().chain(traffic.live));
     let mesh = Block::of(if is_small { mesh.wide() } else { mesh });
-    let latest_step = cx.steps().next();
-    let now = latest_step.map_or(0, |step| step.record.time);
+    let now = cx.steps().next().map_or(0, |step| step.record.time);
     let curve = Block::of(chart(world, now)).weight(0);
     let side = Block::column([Block::clients(), curve.clone().height(CHART_LINES)]).width(SIDE_WIDTH).weight(0);
     // A narrow view of a few nodes leaves out the chart, because the labelled arrows say the same and need the height.
@@ -219,10 +219,7 @@ fn infections(world: &World<Epidemics>) -> Vec<Tie> {
     let trail = |id| {
         let received = world.node(id)?.get(key).filter(|stored| stored.item.stamp == stamp)?;
         let trail = Tie::trail(received.from?, id, Tone::Muted);
-        let round_length = config.every;
-        let round_of_write = update.written_at / round_length;
-        let round_of_receipt = received.since / round_length;
-        let round = round_of_receipt.saturating_sub(round_of_write);
+        let round = (received.since / config.every).saturating_sub(update.written_at / config.every);
         Some(if is_labelled { trail.label(Chip::new(round_text(round)).faint()) } else { trail })
     };
     nodes(world).filter_map(trail).collect()
@@ -281,9 +278,9 @@ impl Population<'_> {
             (_, 0) if reachable == 0 && !is_anti_entropy => ("epidemics.diagram.note.residue", Tone::Bad),
             _ => ("epidemics.diagram.note.cut_off", Tone::Neutral),
         };
-        let text = text!(sentence, update = update_name(key, update.value));
-        let text = text.with("key", Arg::Plain(key.to_string())).with("count", number(susceptible));
-        (text.with("cut", number(susceptible - reachable)).with("total", number(self.states.len())), tone)
+        let (update, key) = (update_name(key, update.value), key.to_string());
+        let (cut, total) = (susceptible - reachable, self.states.len());
+        (text!(sentence, update, key, count = susceptible, cut, total), tone)
     }
 }
 
@@ -317,8 +314,7 @@ fn chart(world: &World<Epidemics>, now: Time) -> Chart {
         text!("epidemics.diagram.curve", update = update_name(key, update.value))
     });
     let axis_ends = (end, u64::from(world.node_count()));
-    let format_count = |count: u64| Text::plain(count.to_string());
-    let mut chart = Chart::new("curve", title, axis_ends, [format_time, format_count]);
+    let mut chart = Chart::new("curve", title, axis_ends, [format_time, axes::count]);
     if let Some(&(_, final_count)) = expected.last()
         && world.node_count() > FEW_NODES
     {
@@ -376,8 +372,7 @@ pub(super) fn violation(world: &World<Epidemics>, violation: &Violation) -> Opti
         let MonitorEvent::Heard(item, previous_stamp) = event else { return None };
         let written = |stamp| world.monitor().updates.get(&(item.key, stamp));
         let alert = |key| {
-            let sentence = node_text(key, id).with("update", update_name(item.key, item.value));
-            Alert::new(sentence.with("key", Arg::Plain(item.key.to_string())))
+            Alert::new(text!(key, node = id, update = update_name(item.key, item.value), key = item.key.to_string()))
         };
         // Returns a fact that shows an update's value and the time of its write.
         let write_fact = |heading, update: &Update| {

@@ -46,11 +46,9 @@ impl Node {
     /// Schedules the next round: at the next global round boundary, or one interval from now.
     pub(super) fn schedule_round(cx: &mut Cx<'_, Epidemics>, is_first: bool) {
         let every = cx.config().every;
+        let left = every - cx.now() % every;
         let wait = match cx.config().rounds {
-            Rounds::Synchronous => {
-                let left = every - cx.now() % every;
-                left..=left
-            }
+            Rounds::Synchronous => left..=left,
             Rounds::Continuous if is_first => 0..=every,
             Rounds::Continuous => every..=every,
         };
@@ -63,10 +61,7 @@ impl Node {
             let loses_interest = rumour.loses_interest(cx);
             if loses_interest {
                 because(cx, || why::stops(cx, rumour.key));
-                cx.note(
-                    "epidemics.stops",
-                    &[("key", rumour.key.fact()), ("vain", Fact::Number(i64::from(rumour.vain)))],
-                );
+                cx.note("epidemics.stops", &[("key", rumour.key.fact()), ("vain", Fact::count(rumour.vain))]);
             }
             !loses_interest
         });
@@ -172,7 +167,7 @@ impl Node {
             }
             Message::Want { keys } => {
                 trace!(cx, "update-request", from);
-                let wanted = keys.iter().filter_map(|key| self.get(*key)).map(|known| known.item).collect();
+                let wanted = keys.iter().filter_map(|key| self.item(*key)).collect();
                 self.send_items(cx, from, wanted);
             }
             Message::Update { items } => {

@@ -61,10 +61,7 @@ pub(crate) enum Message {
     },
     /// Requests the items that are newer at the initiator of anti-entropy.
     #[message(hollow('W', Diamond), name = "UpdateRequest", alias = "Want", bytes = 20 + 8 * keys.len())]
-    Want {
-        /// The keys of the requested items.
-        keys: Rc<[Key]>,
-    },
+    Want { keys: Rc<[Key]> },
     /// Items that the receiver is missing.
     #[message(hollow('U', Square), bytes = 20 + 26 * items.len())]
     Update { items: Rc<[Item]> },

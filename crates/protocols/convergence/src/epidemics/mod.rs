@@ -7,14 +7,12 @@
 //!
 //! [`item`] defines the database, [`message`] the messages, [`node`] and `gossip` the state machine, [`rumours`] the
 //! stopping rules, [`topology`] the topologies, and [`theory`] the analytical model. [`properties`] checks and
-//! measures a run, `oracle` checks its outcome, [`mutants`] lists the deliberate bugs, `view` renders it, and `why`
-//! explains it.
+//! measures a run, `oracle` checks its outcome, `view` renders it, and `why` explains it.
 
 mod diagram;
 mod gossip;
 pub(crate) mod item;
 pub(crate) mod message;
-pub(crate) mod mutants;
 pub(crate) mod node;
 pub(crate) mod op;
 mod oracle;
@@ -29,11 +27,10 @@ mod view;
 mod why;
 
 use consistory_kernel::Membership;
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::Parameters;
+use consistory_kernel::{MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use item::Database;
 use message::Message;
-use mutants::Mutant;
 use node::Node;
 use op::Op;
 use properties::Monitor;
@@ -41,7 +38,6 @@ use topology::Topology;
 
 consistory_protocol_api::register!(Epidemics);
 
-/// The gossip protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Epidemics;
 
@@ -162,12 +158,18 @@ choices! { Rounds {
     Continuous = "continuous", "epidemics.rounds.continuous";
 } }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// Starts the next gossip round.
     Call,
 }
+
+mutants! { "epidemics.mutant." {
+    /// A node accepts any received version, even if it has a newer one.
+    TakeAny = "take-any" breaks "never-older",
+    /// A node that already has an item adopts the newer timestamp but keeps its old value.
+    HalfMerge = "half-merge" breaks "only-written",
+} }
 
 impl Protocol for Epidemics {
     type Config = Config;
@@ -182,11 +184,5 @@ impl Protocol for Epidemics {
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
     const MEMBERSHIP: Option<Membership<Self>> = Some(Membership::DEFAULT);
 
-    fn start(cx: &mut Cx<'_, Self>, database: &Database) -> Node {
-        Node::start(cx, database)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => Node::start, step => Node::step);
 }

@@ -2,17 +2,16 @@
 
 use super::item::{Database, Item, StoredItem, Timestamp, Write};
 use super::message::Message;
-use super::mutants::Mutant;
 use super::op::{Op, Reply};
 use super::rumours::Rumour;
-use super::{Dissemination, Epidemics, why};
+use super::{Dissemination, Epidemics, Mutant, why};
 use consistory_kernel::{Cx, Event, Fact, ProcessId, Request, Response, Time, trace};
 use consistory_protocol_api::blocks::deduplication::DedupTable;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::because;
 
 /// The in-memory state of a node.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Node {
     /// The node's items, sorted by key.
     pub known: Vec<StoredItem>,
@@ -47,21 +46,11 @@ impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Epidemics>, database: &Database) -> Self {
         trace!(cx, "start");
         because(cx, || why::starts(cx, database));
-        let known = database.items.iter().map(|item| StoredItem { item: *item, since: 0, from: None });
-        let node = Self {
-            known: known.collect(),
-            rumours: Vec::new(),
-            connections_accepted: 0,
-            hunts_left: 0,
-            last: database.last,
-            served: database.served.clone(),
-            deeds: Vec::new(),
-        };
         Self::schedule_round(cx, true);
-        node
+        let known = database.items.iter().map(|item| StoredItem { item: *item, since: 0, from: None }).collect();
+        Self { known, last: database.last, served: database.served.clone(), ..Self::default() }
     }
 
-    /// Handles one event.
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Epidemics>, event: Event<Epidemics>) {
         self.deeds.clear();
         match event {
@@ -76,7 +65,7 @@ impl Node {
         self.known.binary_search_by_key(&key, |known| known.item.key).ok().and_then(|index| self.known.get(index))
     }
 
-    fn item(&self, key: Key) -> Option<Item> {
+    pub(super) fn item(&self, key: Key) -> Option<Item> {
         self.get(key).map(|known| known.item)
     }
 
@@ -176,11 +165,10 @@ impl Node {
     fn mail(&mut self, cx: &mut Cx<'_, Epidemics>, item: Item, from: Option<ProcessId>) {
         trace!(cx, "mail", item.key.fact());
         for peer in cx.config().peers.peers_of(cx.me(), cx.node_count()).filter(|peer| Some(*peer) != from) {
-            if !cx.is_member(peer) {
-                continue;
+            if cx.is_member(peer) {
+                cx.send(peer, Message::Mail(item));
+                self.deeds.push(MonitorEvent::Sent(item.key, item.stamp));
             }
-            cx.send(peer, Message::Mail(item));
-            self.deeds.push(MonitorEvent::Sent(item.key, item.stamp));
         }
     }
 }

@@ -7,8 +7,7 @@ use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::kv::Key;
 pub(crate) use consistory_protocol_api::blocks::register::Reply;
 use consistory_protocol_api::internal::kv_labels;
-use consistory_scene::{Arg, Text, text};
-use std::fmt;
+use consistory_scene::{Text, text};
 
 /// An operation on an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -17,17 +16,6 @@ pub(crate) enum Op {
     Read(Key),
     /// Writes a value, or deletes the item if the value is `None`.
     Write(Key, Option<i64>),
-}
-
-impl fmt::Display for Op {
-    /// Formats the operation in the scenario language: `read x`, `write x 1`, `delete x`.
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Read(key) => write!(formatter, "read {key}"),
-            Self::Write(key, Some(value)) => write!(formatter, "write {key} {value}"),
-            Self::Write(key, None) => write!(formatter, "delete {key}"),
-        }
-    }
 }
 
 impl Operation for Op {
@@ -45,7 +33,6 @@ impl Operation for Op {
 }
 
 impl Op {
-    /// Returns the key of the item.
     pub(crate) fn key(self) -> Key {
         match self {
             Self::Read(key) | Self::Write(key, _) => key,
@@ -68,16 +55,18 @@ impl ClientOp for Op {
     }
 
     fn text(&self) -> String {
-        self.to_string()
+        match self {
+            Self::Read(key) => format!("read {key}"),
+            Self::Write(key, Some(value)) => format!("write {key} {value}"),
+            Self::Write(key, None) => format!("delete {key}"),
+        }
     }
 
     fn label(&self) -> Text {
-        let name = Arg::Plain(self.key().to_string());
+        let name = self.key().to_string();
         match self {
             Self::Read(_) => text!(kv_labels::READ, key = name),
-            Self::Write(_, Some(value)) => {
-                text!(kv_labels::WRITE, key = name, value = Arg::Number(*value))
-            }
+            Self::Write(_, Some(value)) => text!(kv_labels::WRITE, key = name, value),
             Self::Write(_, None) => text!("epidemics.delete", key = name),
         }
     }

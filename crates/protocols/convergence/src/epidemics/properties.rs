@@ -5,6 +5,7 @@ use super::node::MonitorEvent;
 use super::{Config, Epidemics};
 use consistory_kernel::{Map, MonitorReport, Observation, Observer, ProcessId, Time};
 use consistory_protocol_api::blocks::kv::Key;
+use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::statistics::{NodeBitSet, TimeSeries};
 use consistory_protocol_api::internal::memo::Memo;
 use consistory_protocol_api::properties;
@@ -32,7 +33,7 @@ properties! { "epidemics.property." {
 } }
 
 /// An update and its propagation statistics.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Update {
     /// The update's position in write order, starting at 1.
     pub number: u32,
@@ -55,7 +56,11 @@ pub(crate) struct Update {
 impl Update {
     /// Returns whether `node` has ever received the update.
     pub(super) fn was_received_by(&self, node: ProcessId) -> bool {
-        self.count > 0 && (self.receivers == NodeBitSet::default() || self.receivers.contains(node))
+        self.has_reached_all() || self.count > 0 && self.receivers.contains(node)
+    }
+
+    fn has_reached_all(&self) -> bool {
+        self.count > 0 && self.receivers == NodeBitSet::default()
     }
 }
 
@@ -84,10 +89,7 @@ impl Observer<Epidemics> for Monitor {
         } else if self.absent.remove(observation.changed) {
             self.join(observation);
         }
-        let Some(node) = observation.node() else {
-            self.set_spreading(observation, false, report);
-            return;
-        };
+        let Some(node) = observation.node() else { return self.set_spreading(observation, false, report) };
         for event in &node.deeds {
             match event {
                 MonitorEvent::Asked(item) => self.write(observation, item),
@@ -128,7 +130,7 @@ impl Monitor {
         }
         let members = members(observation);
         for update in self.updates.values_mut() {
-            let had_reached_all = update.count > 0 && update.receivers == NodeBitSet::default();
+            let had_reached_all = update.has_reached_all();
             if had_reached_all || update.receivers.remove(observation.changed) {
                 update.count -= 1;
                 update.curve.push(observation.time, update.count);
@@ -148,24 +150,15 @@ impl Monitor {
         for node in others {
             all.insert(node);
         }
-        for update in
-            self.updates.values_mut().filter(|update| update.count > 0 && update.receivers == NodeBitSet::default())
-        {
+        for update in self.updates.values_mut().filter(|update| update.has_reached_all()) {
             update.receivers = all.clone();
         }
     }
 
     fn write(&mut self, observation: &Observation<'_, Epidemics>, item: &Item) {
-        let update = Update {
-            number: u32::try_from(self.updates.len() + 1).unwrap_or(u32::MAX),
-            value: item.value,
-            written_at: observation.made_at,
-            last: observation.made_at,
-            count: 0,
-            sent: 0,
-            curve: TimeSeries::default(),
-            receivers: NodeBitSet::default(),
-        };
+        let number = saturating_u32(self.updates.len() + 1);
+        let (written_at, last) = (observation.made_at, observation.made_at);
+        let update = Update { number, value: item.value, written_at, last, ..Update::default() };
         self.last = Some((item.key, item.stamp));
         self.updates.insert((item.key, item.stamp), update);
     }
@@ -248,7 +241,6 @@ impl Monitor {
     }
 }
 
-/// Returns the number of cluster members.
 fn members(observation: &Observation<'_, Epidemics>) -> u32 {
-    u32::try_from(observation.members()).unwrap_or(u32::MAX)
+    saturating_u32(observation.members())
 }

@@ -8,7 +8,6 @@ use consistory_protocol_api::blocks::kv::Key;
 /// A hot rumour: an update that a node is spreading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Rumour {
-    /// The item's key.
     pub key: Key,
     /// The timestamp of the write.
     pub stamp: Timestamp,

@@ -1,15 +1,16 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::item::Item;
-use super::mutants::Mutant;
-use super::{Config, Dissemination, Epidemics, oracle, properties};
-use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
+use super::node::Node;
+use super::rumours::Rumour;
+use super::{Config, Dissemination, Epidemics, Mutant, oracle, properties};
+use consistory_kernel::{ProcessId, Setup, World};
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::Testing;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::SampledMetric;
 use consistory_protocol_api::settings::SettingNotes;
-use consistory_protocol_api::{MutantInfo, Property, Spec, default_setup, folder, forward, parse_process};
+use consistory_protocol_api::{MutantInfo, Property, Spec, folder, forward, parse_process, sticky_setup};
 use consistory_scene::Placement;
 
 impl Spec for Epidemics {
@@ -36,12 +37,7 @@ impl Spec for Epidemics {
     ];
 
     fn defaults() -> Setup<Self> {
-        Setup {
-            // A client times out before it would retry at another node, which would execute the write again under a new
-            // timestamp.
-            policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
-            ..default_setup(9, Config::default())
-        }
+        sticky_setup(9, Config::default())
     }
 
     fn setting_notes(node_count: u16, config: &Config, notes: &mut SettingNotes) {
@@ -71,7 +67,7 @@ impl Spec for Epidemics {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let newest = world.monitor().newest();
         let heard = newest.map_or(0, |(_, update)| update.count);
-        let holds = match words {
+        Some(match words {
             ["quiet"] => world.monitor().spreading() == 0,
             ["agreed"] => is_agreed(world, |_| true),
             ["heard", "all"] => heard == u32::from(world.members()),
@@ -85,8 +81,7 @@ impl Spec for Epidemics {
                 known.is_some_and(|known| known.item.stamp >= stamp)
             }
             _ => return None,
-        };
-        Some(holds)
+        })
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
@@ -113,19 +108,14 @@ fn liveness_excuse(world: &World<Epidemics>, _: usize) -> Option<&'static str> {
 fn can_spread(world: &World<Epidemics>) -> bool {
     alive(world).any(|(id, node)| {
         let mut peers = world.config().peers.peers_of(id, world.node_count()).filter_map(|peer| world.node(peer));
-        !node.rumours.is_empty()
-            && peers.any(|peer| {
-                node.rumours
-                    .iter()
-                    .any(|rumour| peer.get(rumour.key).is_none_or(|known| known.item.stamp < rumour.stamp))
-            })
+        let lacks = |peer: &Node, rumour: &Rumour| peer.item(rumour.key).is_none_or(|item| item.stamp < rumour.stamp);
+        !node.rumours.is_empty() && peers.any(|peer| node.rumours.iter().any(|rumour| lacks(peer, rumour)))
     })
 }
 
 /// Returns whether all live nodes have the same items, of those that `is_compared` selects.
 fn is_agreed(world: &World<Epidemics>, is_compared: fn(&Item) -> bool) -> bool {
-    let observation = world.observation(ProcessId(0));
-    let mut nodes = observation.up().map(|(_, node)| node);
+    let mut nodes = alive(world).map(|(_, node)| node);
     let Some(first) = nodes.next() else { return true };
     nodes.all(|node| {
         let items = node.known.iter().map(|known| known.item).filter(is_compared);

@@ -13,7 +13,6 @@ use consistory_protocol_api::blocks::cards::{
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::statistics::NodeBitSet;
-use consistory_protocol_api::blocks::why::number;
 use consistory_protocol_api::capabilities::{LargeCluster, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
@@ -249,12 +248,11 @@ fn tone(world: &World<Epidemics>, item: &Item) -> Tone {
 
 /// Returns the label of the round that contains `time`.
 fn round(world: &World<Epidemics>, time: Time) -> Text {
-    text!("epidemics.round", round = number(time / world.config().every))
+    diagram::round_text(time / world.config().every)
 }
 
 fn timer(world: &World<Epidemics>, id: ProcessId) -> Option<TimerArc> {
-    let calls = matches!(world.config().spread, Dissemination::Rumour | Dissemination::AntiEntropy);
-    Some(arc("epidemics.timer.call", world.timers(id).first().filter(|_| calls)?))
+    Some(arc("epidemics.timer.call", world.timers(id).first().filter(|_| diagram::has_rounds(world.config()))?))
 }
 
 fn value_text(item: &Item) -> String {

@@ -2,8 +2,7 @@
 
 use super::item::{Database, Item};
 use super::message::Message;
-use super::mutants::Mutant;
-use super::{Dissemination, Epidemics, StopRule};
+use super::{Dissemination, Epidemics, Mutant, StopRule};
 use consistory_kernel::{Cx, ProcessId, World};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::key_value;
@@ -16,7 +15,7 @@ use consistory_scene::{Arg, LARGE_CLUSTER_MIN, Text, text};
 pub(super) fn data(world: &World<Epidemics>) -> Option<Text> {
     let ((key, stamp), update) = world.monitor().newest()?;
     let item = name(Item { key, stamp, value: update.value });
-    let held = || alive(world).map(|(id, node)| (id, node.get(key).map(|known| known.item)));
+    let held = || alive(world).map(|(id, node)| (id, node.item(key)));
     // A node that has no version of an item agrees with its deletion.
     let lacks = |(_, held): &(ProcessId, Option<Item>)| held.and_then(|held| held.value) != update.value;
     let (total, count) = (held().count(), held().filter(lacks).count());

@@ -30,10 +30,8 @@ pub(crate) fn expand(input: &DeriveInput) -> Result<TokenStream> {
     let variants = match &input.data {
         Data::Enum(data) if (1..=KINDS_MAX).contains(&data.variants.len()) => &data.variants,
         _ => {
-            return Err(Error::new(
-                ident.span(),
-                format!("derive `Message` for an enum with 1 to {KINDS_MAX} variants"),
-            ));
+            let message = format!("derive `Message` for an enum with 1 to {KINDS_MAX} variants");
+            return Err(Error::new(ident.span(), message));
         }
     };
     let options = ENUM.parse(&input.attrs, ident.span())?;

@@ -2,7 +2,7 @@
 //! matrix.
 
 use consistory_kernel::{Cx, Map, Observation, ProcessId, Protocol, Time, World};
-use consistory_protocol_api::blocks::cards::plain_card;
+use consistory_protocol_api::blocks::cards::{plain_card, process_text};
 use consistory_protocol_api::blocks::numbers::permille;
 use consistory_protocol_api::blocks::replica_table;
 use consistory_protocol_api::blocks::statistics::Histogram;
@@ -121,14 +121,12 @@ const CELLS: &str = "detection.cells";
 
 /// Returns the label for a node's status.
 pub(crate) fn status_text(id: ProcessId, status: Status) -> Text {
-    node_text(
-        match status {
-            Status::Alive => "detection.alive",
-            Status::Suspect => "detection.suspect",
-            Status::Dead => "detection.dead",
-        },
-        id,
-    )
+    let key = match status {
+        Status::Alive => "detection.alive",
+        Status::Suspect => "detection.suspect",
+        Status::Dead => "detection.dead",
+    };
+    node_text(key, id)
 }
 
 fn cell(label: String, id: ProcessId, status: Status) -> Cell {
@@ -160,12 +158,8 @@ pub(crate) fn board<P: Detector>(world: &World<P>, other: Option<Widget>) -> Boa
             .map(|status| cell(if status == Status::Dead { "×" } else { "?" }.into(), about, status))
     };
     let row = |observer| shown().map(|about| Strip::set(CELLS, mark(observer, about).into_iter())).collect();
-    let mut board = replica_table::table(
-        "detection.says.board",
-        world.node_count(),
-        shown().map(consistory_protocol_api::blocks::cards::process_text).collect(),
-        &row,
-    );
+    let columns = shown().map(process_text).collect();
+    let mut board = replica_table::table("detection.says.board", world.node_count(), columns, &row);
     board.left_out[1] = usize::from(world.node_count()) - board.columns.len();
     board.exhibits = other.into_iter().chain([metrics::widget(world)]).collect();
     board

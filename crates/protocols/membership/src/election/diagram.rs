@@ -18,7 +18,7 @@ use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::overlay_diagram::{Traffic, flight_of};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, CardDetail, Chip, Diagram, Mesh, Peer, Tie};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::{Text, Tone, text};
 
 /// The colour of a node that can still win. On a ring, each candidate has its own colour instead.
 pub(super) const CANDIDATE: Tone = Tone::Epoch(2);
@@ -104,10 +104,8 @@ impl View<'_> {
 
     /// Returns the links of the ring, each with the trail of the highest-ranked token that has crossed it.
     fn ring_ties(&self) -> Vec<Tie> {
-        let mut links = Map::new();
-        for id in nodes(self.world) {
-            links.insert(id, Tie::link(id, self.world.config().successor(id)));
-        }
+        let link = |id| (id, Tie::link(id, self.world.config().successor(id)));
+        let mut links: Map<_, _> = nodes(self.world).map(link).collect();
         // Candidates are visited from the lowest rank up, so a higher candidate's trail replaces a lower candidate's.
         for id in self.by_rank() {
             let Some(campaign) = self.campaign(id) else { continue };
@@ -193,9 +191,8 @@ pub(super) fn violation(world: &World<Election>, violation: &Violation) -> Optio
     let rival =
         alive(world).find(|(id, node)| world.config().is_higher(*id, higher) && node.leads(*id)).map(|(id, _)| id);
     let alert = match rival {
-        Some(rival) => {
-            Alert::new(pair_text("election.diagram.split_brain", winner, higher).with("leader", Arg::Process(rival)))
-                .marking([rival])
+        Some(leader) => {
+            Alert::new(text!("election.diagram.split_brain", node = winner, other = higher, leader)).marking([leader])
         }
         None => Alert::new(pair_text("election.diagram.lower_won", winner, higher)),
     };

@@ -12,23 +12,20 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Never, Parameter, ProcessId, Protocol, Time, choices};
+use consistory_kernel::{MS, Never, Parameter, ProcessId, Protocol, Time, choices};
 use consistory_protocol_api::blocks::hashing;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Election);
 
-/// The leader election protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Election;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "election")]
 pub(crate) struct Config {
-    /// The election algorithm.
     #[parameter(fixed, choice, default = Algorithm::Bully)]
     algorithm: Algorithm,
     /// The order of node ids on the ring.
@@ -136,11 +133,5 @@ impl Protocol for Election {
         timer == node::Timer::Campaign
     }
 
-    fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {
-        node::Node::start(cx)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => |cx, &()| node::Node::start(cx), step => node::Node::step);
 }

@@ -10,7 +10,6 @@ use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "election", bytes = 24)]
 pub(crate) enum Message {
@@ -40,7 +39,6 @@ pub(crate) enum Message {
     Heartbeat,
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     /// No leader was heard from in time, so the node starts an election.
@@ -231,9 +229,8 @@ impl Node {
                 trace!(cx, "is-highest", cx.config().id(me), cx.config().highest_id());
                 if cx.config().is_highest(me) {
                     trace!(cx, "highest");
-                    because(cx, || {
-                        Decision::milestone(text!("election.why.wins_highest", id = cx.config().id(me))).on_card()
-                    });
+                    let wins = || text!("election.why.wins_highest", id = cx.config().id(me));
+                    because(cx, || Decision::milestone(wins()).on_card());
                     return self.win(cx, cx.now());
                 }
                 trace!(cx, "call-higher");

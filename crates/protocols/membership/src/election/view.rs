@@ -32,18 +32,14 @@ impl Render for Election {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let look = usize::from(look_of(world, id, node));
+        let emphasis = [Emphasis::Tentative, Emphasis::Plain, Emphasis::Strong, Emphasis::Plain][look];
         Card {
             tone: if node.leader.is_some() { diagram::LEADER } else { diagram::CANDIDATE },
             badge: text!("election.badge", id = number(world.config().id(id))),
             fields: Vec::from_iter(node.leader.map(|leader| text_field("election.role.leader", process_text(leader)))),
             timer: timer_arc(world, id, Timer::Win, "election.timer.win")
                 .or_else(|| timer_arc(world, id, Timer::Campaign, "election.timer.stand")),
-            ..plain_card(
-                world,
-                id,
-                Self::LARGE_CLUSTER.looks[look].says,
-                [Emphasis::Tentative, Emphasis::Plain, Emphasis::Strong, Emphasis::Plain][look],
-            )
+            ..plain_card(world, id, Self::LARGE_CLUSTER.looks[look].says, emphasis)
         }
     }
 
@@ -88,8 +84,7 @@ fn leader(world: &World<Election>) -> Option<Text> {
 }
 
 fn situation(world: &World<Election>) -> Option<Situation> {
-    let leaders: Vec<ProcessId> =
-        alive(world).filter(|(id, node)| node.leader == Some(*id)).map(|(id, _)| id).collect();
+    let leaders: Vec<_> = alive(world).filter(|(id, node)| node.leads(*id)).map(|(id, _)| id).collect();
     let may_end_it = |flight: &Flight| {
         let deposes = match flight.body.message().map(Opaque::get) {
             Some(Message::Coordinator | Message::Heartbeat) => {

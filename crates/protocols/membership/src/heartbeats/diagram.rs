@@ -15,7 +15,7 @@ use consistory_protocol_api::internal::timeline_diagram::{
     History, TimeAxis, aged, duration, minor_messages, round_up, timeline_diagram,
 };
 use consistory_scene::diagram::{Alert, Block, Chart, Chip, Diagram, Lanes, Stroke};
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::{Arg, Text, Tone, text};
 use core::cmp::Reverse;
 use core::ops::Range;
 
@@ -110,6 +110,10 @@ fn default_observer(world: &World<Heartbeats>, history: &History<'_>) -> Process
 }
 
 impl Observer<'_> {
+    fn is_pair(&self) -> bool {
+        self.world.node_count() == 2
+    }
+
     /// Returns the peers, ordered from the longest silence to the shortest.
     fn by_silence(&self) -> Vec<(ProcessId, &PeerState)> {
         let mut peers: Vec<_> = self.node.peers.iter().map(|(peer, state)| (*peer, state)).collect();
@@ -127,7 +131,7 @@ impl Observer<'_> {
     }
 
     fn lanes(&self, window: Range<Time>) -> Lanes {
-        let is_pair = self.world.node_count() == 2;
+        let is_pair = self.is_pair();
         let is_large = self.world.node_count() > LANES_MAX;
         let heading_width = if is_pair { BELIEF_HEADING_WIDTH } else { HEADING_WIDTH };
         let mut axis = TimeAxis::new("arrivals", window, heading_width);
@@ -202,10 +206,9 @@ impl Observer<'_> {
         }
         // The closure is called for each step that delivered or lost a heartbeat.
         axis.add_trails(self.history, &|step| {
-            let is_pair = self.world.node_count() == 2;
             let is_lost = step.delivered().is_none();
             let is_last_delivery = last.is_some_and(|last| last.id == step.id);
-            let is_shown = is_pair || is_lost || is_last_delivery;
+            let is_shown = self.is_pair() || is_lost || is_last_delivery;
             (step.record.actor == self.id && is_shown).then_some(Stroke::thin(HEARTBEAT))
         });
     }
@@ -214,7 +217,7 @@ impl Observer<'_> {
     /// as a bar below the peer's `lane`.
     fn draw_silences(&self, axis: &mut TimeAxis, lane: usize, peer: ProcessId) {
         let now = self.history.now;
-        let is_pair = self.world.node_count() == 2;
+        let is_pair = self.is_pair();
         // With two nodes, the nodes' lanes follow the belief lane.
         let lane = if is_pair { BELIEF_LANE + 1 + self.id.index() } else { lane };
         let draw = if is_pair { Lanes::labelled_span } else { Lanes::bar };
@@ -222,8 +225,7 @@ impl Observer<'_> {
         for Silence { during, declared_at } in self.silences(peer).into_iter().rev().take(SILENCES_MAX) {
             // The silence's interval stops at the verdict. The time after the verdict is drawn separately.
             let end = declared_at.unwrap_or(during.end);
-            let whole_milliseconds = (end - during.start) / MS;
-            let length = duration(whole_milliseconds * MS);
+            let length = duration((end - during.start) / MS * MS);
             let was_ended_by_heartbeat = declared_at.is_none() && end < now;
             if was_ended_by_heartbeat {
                 let is_wholly_visible = during.start >= axis.window.start;
@@ -249,13 +251,9 @@ impl Observer<'_> {
             let is_early = config.detector == Method::Timeout && end - during.start + MS < config.timeout;
             // A silence may have begun before the part of the run that the history covers.
             let is_start_known = during.start > self.history.since || self.history.since == 0;
-            let key = if declared_at.is_some() && is_early && is_start_known {
-                "heartbeats.diagram.early"
-            } else {
-                "heartbeats.diagram.silent"
-            };
-            let text = node_text(key, peer).with("time", Arg::Text(Box::new(length.clone())));
-            let chip = Chip::new(text).or_shorter(length);
+            let is_premature = declared_at.is_some() && is_early && is_start_known;
+            let key = if is_premature { "heartbeats.diagram.early" } else { "heartbeats.diagram.silent" };
+            let chip = Chip::new(text!(key, node = peer, time = &length)).or_shorter(length);
             draw(&mut axis.lanes, lane, during.start..end, aged(chip.tone(HEARTBEAT), during.end, now));
         }
         // Draw the time that remains until the timeout, unless the peer has already been declared dead.
@@ -356,11 +354,8 @@ impl Observer<'_> {
         let world = self.world;
         let peer_text = |key, peer| node_text(key, self.id).with("other", Arg::Process(peer));
         if let Some(peer) = declared_dead(self.node).find(|peer| world.node(*peer).is_some()) {
-            let key = if is_paused(world, peer) {
-                "heartbeats.diagram.note.paused"
-            } else {
-                "heartbeats.diagram.note.running"
-            };
+            let is_paused = is_paused(world, peer);
+            let key = if is_paused { "heartbeats.diagram.note.paused" } else { "heartbeats.diagram.note.running" };
             return (peer_text(key, peer), Tone::Bad);
         }
         let crashed = self.node.peers.iter().find(|(peer, _)| world.node(**peer).is_none());
@@ -402,13 +397,10 @@ pub(super) fn violation(violation: &Violation) -> Option<Alert> {
         return None;
     }
     let &[observer, peer] = &violation.nodes[..] else { return None };
-    Some(
-        Alert::new(node_text("heartbeats.diagram.violation", observer).with("other", Arg::Process(peer)))
-            .marking([verdict_key(peer)])
-            .between(
-                "heartbeats.conflict.unforgiven",
-                worded("heartbeats.conflict.heard", "heartbeats.diagram.alive").at(peer),
-                worded("heartbeats.diagram.belief", "heartbeats.conflict.dead"),
-            ),
-    )
+    let alert = Alert::new(text!("heartbeats.diagram.violation", node = observer, other = peer));
+    Some(alert.marking([verdict_key(peer)]).between(
+        "heartbeats.conflict.unforgiven",
+        worded("heartbeats.conflict.heard", "heartbeats.diagram.alive").at(peer),
+        worded("heartbeats.diagram.belief", "heartbeats.conflict.dead"),
+    ))
 }

@@ -10,9 +10,9 @@ pub(crate) mod properties;
 mod spec;
 mod view;
 
-use consistory_kernel::{Cx, Event, MS, Never, Parameter, Protocol, Time, choices};
+use consistory_kernel::{MS, Never, Parameter, Protocol, Time, choices};
 use consistory_protocol_api::blocks::numbers::to_f64;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(Heartbeats);
 
@@ -20,7 +20,6 @@ consistory_protocol_api::register!(Heartbeats);
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Heartbeats;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "heartbeats")]
 pub(crate) struct Config {
@@ -83,11 +82,8 @@ impl Protocol for Heartbeats {
         timer != node::Timer::Heartbeat
     }
 
-    fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {
-        node::Node::start(cx)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, &event);
+    forward! {
+        start => |cx, &()| node::Node::start(cx),
+        step => |node, cx, event| node::Node::step(node, cx, &event),
     }
 }

@@ -12,7 +12,6 @@ use consistory_protocol_api::blocks::why::number;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::{Arg, text};
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "heartbeats", bytes = 24)]
 pub(crate) enum Message {
@@ -21,7 +20,6 @@ pub(crate) enum Message {
     Heartbeat(u32),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Heartbeat,
@@ -122,14 +120,8 @@ impl Node {
                 trace!(cx, "declare", peer);
                 trace!(cx, "dead");
                 because(cx, || detection::verdict(state.declaration(cx, peer), cx.me(), peer));
-                cx.mark(
-                    MarkKind::Milestone,
-                    notes::DECLARES,
-                    &[
-                        ("other", Fact::Process(peer)),
-                        ("time", Fact::Time(cx.now().saturating_sub(state.last_heartbeat_at))),
-                    ],
-                );
+                let silence = Fact::Time(cx.now().saturating_sub(state.last_heartbeat_at));
+                cx.mark(MarkKind::Milestone, notes::DECLARES, &[("other", Fact::Process(peer)), ("time", silence)]);
                 Some(MonitorEvent::Declared(peer))
             }
             Event::Message { from, message: Message::Heartbeat(number) } => {

@@ -26,19 +26,14 @@ impl Render for Heartbeats {
             let config = world.config();
             let silence = local_time(world, id).saturating_sub(state.last_heartbeat_at);
             let (have, mark, says) = match config.detector {
-                Method::Timeout => (
-                    silence,
-                    config.timeout,
-                    node_text("heartbeats.silent", *peer).with("time", Arg::Time(silence / MS * MS)),
-                ),
+                Method::Timeout => {
+                    let time = Arg::Time(silence / MS * MS);
+                    (silence, config.timeout, text!("heartbeats.silent", node = peer, time))
+                }
                 Method::Phi => {
-                    let phi = state.arrivals.phi(config, silence);
-                    (
-                        phi,
-                        1_000 * u64::from(config.threshold),
-                        node_text("heartbeats.phi", *peer)
-                            .with("phi", Arg::Plain(format!("{}.{}", phi / 1_000, phi % 1_000 / 100))),
-                    )
+                    let have = state.arrivals.phi(config, silence);
+                    let phi = format!("{}.{}", have / 1_000, have % 1_000 / 100);
+                    (have, 1_000 * u64::from(config.threshold), text!("heartbeats.phi", node = peer, phi))
                 }
             };
             Gauge { says, have: saturating_u32(have), mark: saturating_u32(mark), of: saturating_u32(mark * 5 / 4) }
@@ -67,13 +62,11 @@ impl Render for Heartbeats {
     }
 
     fn node_fields(world: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
-        node.peers
-            .iter()
-            .map(|(peer, state)| Field {
-                name: node_text("heartbeats.says.patience", *peer),
-                value: axes::time(state.timeout(world.config())),
-            })
-            .collect()
+        let patience = |(peer, state): (&ProcessId, &PeerState)| Field {
+            name: node_text("heartbeats.says.patience", *peer),
+            value: axes::time(state.timeout(world.config())),
+        };
+        node.peers.iter().map(patience).collect()
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
@@ -85,9 +78,8 @@ impl Render for Heartbeats {
 /// Returns the observer, peer, detector state and duration of the longest current silence.
 pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, ProcessId, &PeerState, Time)> {
     let all = alive(world).flat_map(|(id, node)| {
-        node.peers
-            .iter()
-            .map(move |(peer, state)| (id, *peer, state, local_time(world, id).saturating_sub(state.last_heartbeat_at)))
+        let now = local_time(world, id);
+        node.peers.iter().map(move |(peer, state)| (id, *peer, state, now.saturating_sub(state.last_heartbeat_at)))
     });
     all.max_by_key(|(.., silence)| *silence)
 }
@@ -98,12 +90,8 @@ fn phi_chart(world: &World<Heartbeats>) -> Option<Widget> {
     let end = state.timeout(config);
     let threshold = 1_000 * u64::from(config.threshold);
     let says = node_text("heartbeats.says.growth", id).with("other", Arg::Process(peer));
-    let mut chart = Chart::new(
-        "chart",
-        says,
-        (axes::end(end), axes::end((threshold + 2_000).next_multiple_of(2_000))),
-        [axes::time, |phi| axes::count(phi / 1_000)],
-    );
+    let ends = (axes::end(end), axes::end((threshold + 2_000).next_multiple_of(2_000)));
+    let mut chart = Chart::new("chart", says, ends, [axes::time, |phi| axes::count(phi / 1_000)]);
     chart.line(axes::theory(), [(0, threshold), (u64::MAX, threshold)]);
     for (style, until) in [(axes::theory(), end), (Stroke::thick(axes::MEASURED), silence.min(end))] {
         chart.line(style, (0..=40).map(|step| until * step / 40).map(|time| (time, state.arrivals.phi(config, time))));

@@ -12,7 +12,7 @@ use consistory_protocol_api::blocks::cards::count_badge;
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::numbers::{round_to_u64, to_f64};
-use consistory_protocol_api::blocks::why::{alive, has_mutant, node_text, nodes, number};
+use consistory_protocol_api::blocks::why::{alive, has_mutant, nodes, number};
 use consistory_protocol_api::diagram::{DiagramContext, PastStep};
 use consistory_protocol_api::internal::timeline_diagram::{History, TimeAxis, aged, minor_messages, timeline_diagram};
 use consistory_scene::diagram::{Alert, Chip, Diagram, Lanes, Stroke};
@@ -346,9 +346,8 @@ impl<'a> Timeline<'a> {
         let mut end = now;
         for request in self.requests.iter().rev() {
             if request.highest < highest {
-                let chip = self
-                    .chip(with_token("leases.diagram.highest", highest), highest)
-                    .or_shorter(with_token("leases.token", highest));
+                let chip = self.chip(with_token("leases.diagram.highest", highest), highest);
+                let chip = chip.or_shorter(with_token("leases.token", highest));
                 axis.lanes.labelled_span(lane, request.time()..end, aged(chip, end, now));
                 highest = request.highest;
                 end = request.time();
@@ -386,15 +385,11 @@ impl<'a> Timeline<'a> {
         let pick_key = |token_key, plain_key| if self.has_tokens { token_key } else { plain_key };
         if let Some(request) = self.latest_stale().filter(|request| request.time() >= recently) {
             let text = |key| token_text(key, request.step.record.peer, request.token);
-            return match request.change {
-                Some((old, new)) => (
-                    text(pick_key("leases.diagram.note.lost", "leases.plain.lost"))
-                        .with("old", number(old))
-                        .with("new", number(new)),
-                    Tone::Bad,
-                ),
-                None => (text("leases.diagram.note.rejected").with("highest", number(request.highest)), Tone::Neutral),
+            let Some((old, new)) = request.change else {
+                return (text("leases.diagram.note.rejected").with("highest", number(request.highest)), Tone::Neutral);
             };
+            let lost = text(pick_key("leases.diagram.note.lost", "leases.plain.lost"));
+            return (lost.with("old", number(old)).with("new", number(new)), Tone::Bad);
         }
         // The workers that act as if they held the lease, each with its token.
         let believers = || alive(world).filter_map(|(id, node)| node.current_update.map(|(token, _)| (id, token)));
@@ -410,11 +405,10 @@ impl<'a> Timeline<'a> {
                 token_text(pick_key("leases.diagram.note.unfenced", "leases.plain.unfenced"), id, token)
             }
             (Some((id, token)), _) => token_text("leases.diagram.note.fenced", id, token),
-            (None, Some(id)) => token_text(
-                pick_key("leases.diagram.note.holder", "leases.plain.holder"),
-                id,
-                world.disk(LOCK).map_or(0, |disk| disk.token),
-            ),
+            (None, Some(id)) => {
+                let token = world.disk(LOCK).map_or(0, |disk| disk.token);
+                token_text(pick_key("leases.diagram.note.holder", "leases.plain.holder"), id, token)
+            }
             (None, None) => Text::key(pick_key("leases.diagram.note.free", "leases.plain.free")),
         };
         (note, Tone::Neutral)
@@ -429,9 +423,7 @@ pub(super) fn message_label(message: &Message) -> Text {
         Message::Granted { token, .. } => with_token("leases.diagram.message.granted", token),
         Message::Read((token, _)) => with_token("leases.diagram.message.read", token),
         Message::Counter(_, value) => named("Value", value),
-        Message::Write((token, _), value) => {
-            with_token("leases.diagram.message.write", token).with("value", number(value))
-        }
+        Message::Write((token, _), value) => text!("leases.diagram.message.write", token, value),
         Message::Rejected(token) => with_token("leases.diagram.message.rejected", token),
     }
 }
@@ -463,9 +455,8 @@ pub(super) fn violation(world: &World<Leases>, violation: &Violation) -> Option<
     // The monitor remembers the lease that the last grant has replaced.
     let Unhashed((previous_token, time_left)) = world.monitor().replaced;
     let alert = |key| {
-        Alert::new(node_text(key, holder).with("token", number(lock.durable.token)))
-            .marking([holder])
-            .marking([remaining_key(LOCK, lock.durable.token)])
+        let token = lock.durable.token;
+        Alert::new(text!(key, node = holder, token)).marking([holder]).marking([remaining_key(LOCK, token)])
     };
     let previous_leases = nodes(world).filter(|id| *id > STORE).map(|id| remaining_key(id, previous_token));
     let grant_fact = |value_key| worded("leases.conflict.granted", value_key);

@@ -11,24 +11,21 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Never, Parameter, Protocol, Time};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Never, Parameter, Protocol, Time};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Leases);
 
-/// The lease protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Leases;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "leases")]
 pub(crate) struct Config {
     /// Whether the store checks fencing tokens.
     #[parameter(fixed, switch, default = true)]
     fencing: bool,
-    /// The lease duration.
     #[parameter(fixed, duration = 100 * MS..=600_000 * MS, default = 300 * MS)]
     lease: Time,
 }
@@ -54,11 +51,5 @@ impl Protocol for Leases {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

@@ -14,7 +14,6 @@ pub(super) const STORE: ProcessId = ProcessId(1);
 /// Identifies an increment by the fencing token and the worker's sequence number.
 pub(super) type UpdateId = (u32, u32);
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "leases", bytes = 32)]
 pub(crate) enum Message {
@@ -33,7 +32,6 @@ pub(crate) enum Message {
     Rejected(u32),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Tick,
@@ -89,9 +87,8 @@ impl Node {
             }
             if !cx.has_mutant(Mutant::NoGrace) {
                 trace!(cx, "grace");
-                because(cx, || {
-                    Decision::step(text!("leases.why.grace", time = Arg::Time(cx.config().lease))).on_card()
-                });
+                let time = Arg::Time(cx.config().lease);
+                because(cx, || Decision::step(text!("leases.why.grace", time)).on_card());
                 node.grant(cx, LOCK);
             }
         }
@@ -108,13 +105,8 @@ impl Node {
                     because(cx, || asks().awaiting([LOCK]).on_card().uses(("answer", cx.me())));
                 }
                 cx.set_timer_after(Timer::Tick, cx.config().lease / 3);
-                cx.send(
-                    LOCK,
-                    Message::Acquire {
-                        token: self.current_update.map_or(0, |update| update.0),
-                        requested_at: cx.now(),
-                    },
-                );
+                let token = self.current_update.map_or(0, |update| update.0);
+                cx.send(LOCK, Message::Acquire { token, requested_at: cx.now() });
             }
             Event::Timer(Timer::Expiry) => {
                 trace!(cx, "lease-timeout");
@@ -135,11 +127,8 @@ impl Node {
                         && self.current_update.is_none_or(|update| update.0 <= token)
                     {
                         trace!(cx, "hold");
-                        because(cx, || {
-                            Decision::cause(text!("leases.why.holds", token, time = Arg::Time(left)))
-                                .on_card()
-                                .uses(token)
-                        });
+                        let holds = || text!("leases.why.holds", token, time = Arg::Time(left));
+                        because(cx, || Decision::cause(holds()).on_card().uses(token));
                         cx.set_timer_after(Timer::Expiry, left);
                         self.start_update(cx, token);
                     }
@@ -196,11 +185,8 @@ impl Node {
             because(cx, || why::grants(self, from));
             cx.persist(Rc::new(self.durable.clone()));
             cx.report_epoch(self.durable.token.into());
-            cx.mark(
-                MarkKind::Leader,
-                notes::GRANTS,
-                &[("holder", Fact::Process(from)), ("token", Fact::count(self.durable.token))],
-            );
+            let facts = [("holder", Fact::Process(from)), ("token", Fact::count(self.durable.token))];
+            cx.mark(MarkKind::Leader, notes::GRANTS, &facts);
         } else {
             trace!(cx, "is-other", from, token, holder, self.durable.token);
             if holder != Some(from) || token != self.durable.token {
@@ -232,11 +218,8 @@ impl Node {
             trace!(cx, "reject");
             let rejects = || text!("leases.why.rejects", holder = from, token, highest = durable.token);
             because(cx, || Decision::step(rejects()).missing([from]).uses(durable.token));
-            cx.mark(
-                MarkKind::Milestone,
-                notes::REFUSES,
-                &[holder, ("token", Fact::count(token)), ("highest", Fact::count(durable.token))],
-            );
+            let facts = [holder, ("token", Fact::count(token)), ("highest", Fact::count(durable.token))];
+            cx.mark(MarkKind::Milestone, notes::REFUSES, &facts);
             self.monitor_event.0 = Some(MonitorEvent::Rejected);
             return cx.send(from, Message::Rejected(token));
         }

@@ -53,9 +53,8 @@ impl Spec for Leases {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        alive(world)
-            .filter_map(|(_, node)| Some(node.current_update?.0))
-            .eq(world.disk(STORE).map(|durable| durable.token))
+        let tokens = alive(world).filter_map(|(_, node)| Some(node.current_update?.0));
+        tokens.eq(world.disk(STORE).map(|durable| durable.token))
     }
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {

@@ -25,21 +25,18 @@ impl Render for Leases {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let token = u64::from(node.current_update.map_or(node.durable.token, |update| update.0));
-        let (role, emphasis, fact) = match id {
-            LOCK => (
-                "leases.role.lock",
-                Emphasis::Plain,
-                holder(world).map(|holder| text_field("leases.holder", process_text(holder))),
-            ),
-            STORE => ("leases.role.store", Emphasis::Plain, None),
-            _ if node.current_update.is_some() => ("leases.role.holder", Emphasis::Strong, None),
-            _ => ("leases.role.waits", Emphasis::Plain, None),
+        let (role, emphasis) = match id {
+            LOCK => ("leases.role.lock", Emphasis::Plain),
+            STORE => ("leases.role.store", Emphasis::Plain),
+            _ if node.current_update.is_some() => ("leases.role.holder", Emphasis::Strong),
+            _ => ("leases.role.waits", Emphasis::Plain),
         };
+        let holder = if id == LOCK { holder(world) } else { None };
         Card {
             tone: Tone::epoch(token),
             badge: if token == 0 { Text::plain("") } else { TOKEN.of(token) },
             timer: timer_arc(world, id, Timer::Expiry, "leases.timer"),
-            fields: Vec::from_iter(fact),
+            fields: Vec::from_iter(holder.map(|holder| text_field("leases.holder", process_text(holder)))),
             role: if id == STORE { count_badge(role, node.durable.counter) } else { Text::key(role) },
             ..plain_card(world, id, role, emphasis)
         }
@@ -69,10 +66,8 @@ impl Render for Leases {
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let (token, value) = token_and_value(message);
-        [field("leases.says.token", token)]
-            .into_iter()
-            .chain(value.map(|value| field("leases.counter", value)))
-            .collect()
+        let counter = value.map(|value| field("leases.counter", value));
+        [field("leases.says.token", token)].into_iter().chain(counter).collect()
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {

@@ -4,11 +4,11 @@
 //! message that has arrived or been lost. A helper is a node that pings the target on behalf of the prober.
 
 use super::members::{MemberState, Update};
-use super::node::{Message, MessageKind, MonitorEvent, Timer};
+use super::node::{Message, MessageKind, MonitorEvent, Node, Timer};
 use super::notes;
 use super::{Swim, properties};
 use crate::detection::Status;
-use consistory_kernel::{Body, MessageId, Payload, ProcessId, StepId, StepKind, Time, Violation, World};
+use consistory_kernel::{Body, MessageId, Payload, ProcessId, StepId, StepKind, StepRecord, Time, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::why::{alive, is_paused, node_text, nodes, number};
@@ -104,9 +104,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Swim>) -> Diagram {
     // messages to a stopped subject get an arrow too.
     let traffic = Traffic::new(cx, |flight, message| {
         // The state that the receiver believes the subject to have. The subject always believes itself alive.
-        let believed = world
-            .node(flight.to)
-            .map(|node| if flight.to == subject { (node.incarnation, Status::Alive) } else { node.state(subject) });
+        let belief =
+            |node: &Node| if flight.to == subject { (node.incarnation, Status::Alive) } else { node.state(subject) };
+        let believed = world.node(flight.to).map(belief);
         let is_news =
             |update: &Update| update.subject == subject && believed.is_some_and(|believed| update.state > believed);
         let is_hop =
@@ -256,9 +256,8 @@ impl Probe {
         // A prober records the note `ASKS` when it starts an indirect probe. The note's fact "other" is the target.
         let indirect_probes_within = |periods: u64| {
             let recently = history.now.saturating_sub(periods * world.config().period);
-            history
-                .noted(notes::ASKS)
-                .filter(move |note| note.time() > recently && is_wanted(note.actor(), note.process("other")))
+            let asks = history.noted(notes::ASKS);
+            asks.filter(move |note| note.time() > recently && is_wanted(note.actor(), note.process("other")))
         };
         // The notes are ordered from oldest to newest. Take the oldest indirect probe of the last period.
         let mut indirect = indirect_probes_within(1).next();
@@ -288,20 +287,13 @@ impl Probe {
     /// the step `timeout` in which the direct ping timed out.
     fn collect_hops(&mut self, world: &World<Swim>, history: &History<'_>, start: StepId, timeout: Option<StepId>) {
         let ended = history.steps.iter().filter(|step| step.id > start).filter_map(|step| {
-            let record = step.record;
-            let fate = match record.kind {
+            let StepRecord { cause, peer: from, actor: to, detail: kind, .. } = *step.record;
+            let fate = match step.record.kind {
                 StepKind::Deliver => Fate::Delivered,
                 StepKind::Lose => Fate::Lost,
                 _ => return None,
             };
-            Some(Sent {
-                cause: record.cause,
-                end: step.id,
-                from: record.peer,
-                to: record.actor,
-                kind: record.detail,
-                fate,
-            })
+            Some(Sent { cause, end: step.id, from, to, kind, fate })
         });
         let in_flight = world.flights().filter_map(|flight| {
             let Body::Peer { kind, .. } = flight.body else { return None };
@@ -356,17 +348,15 @@ fn caption(world: &World<Swim>, history: &History<'_>) -> (Text, Tone) {
             _ if is_paused(world, member) => "swim.diagram.note.paused",
             _ => "swim.diagram.note.false_suspect",
         };
-        let text = node_text(key, observer).with("other", Arg::Process(member));
         let refuting_incarnation = incarnation_of(entry.state) + 1;
-        return (text.with("count", number(refuting_incarnation)), Tone::Bad);
+        return (text!(key, node = observer, other = member, count = refuting_incarnation), Tone::Bad);
     }
     let recently = history.now.saturating_sub(RECENT_PERIODS * world.config().period);
     let sentence = if let Some(crashed) = nodes(world).find(|id| world.node(*id).is_none()) {
         let suspect = count_believers(world, crashed, Status::Suspect);
         let dead = count_believers(world, crashed, Status::Dead);
         let key = if suspect + dead == 0 { "swim.diagram.note.undetected" } else { "swim.diagram.note.crashed" };
-        let text = node_text(key, crashed).with("suspect", number(suspect)).with("dead", number(dead));
-        text.with("total", number(alive(world).count()))
+        text!(key, node = crashed, suspect, dead, total = alive(world).count())
     } else if let Some(note) = history.noted(notes::REFUTES).next_back().filter(|note| note.time() >= recently) {
         node_text("swim.diagram.note.refuted", note.actor()).with("count", number(note.number("count").unwrap_or(0)))
     } else {
@@ -391,7 +381,7 @@ pub(super) fn message_label(world: &World<Swim>, message: &Message) -> Text {
     let name = message.look().name;
     if let Some(update) = worst_update(message) {
         let is_outdated = false;
-        let news = Arg::Text(Box::new(opinion(update.subject, update.state, is_outdated)));
+        let news = opinion(update.subject, update.state, is_outdated);
         return text!("swim.diagram.message.news", name = name.to_owned(), news);
     }
     let name = match (flight_of(world, message), MessageKind::from_index(message.kind())) {
@@ -403,10 +393,9 @@ pub(super) fn message_label(world: &World<Swim>, message: &Message) -> Text {
 }
 
 pub(super) fn violation(world: &World<Swim>, violation: &Violation) -> Option<Alert> {
-    let member_text = |key, observer, member| node_text(key, observer).with("other", Arg::Process(member));
     match (violation.property, &violation.nodes[..]) {
         (properties::SUSPECTED_FIRST, &[observer, member]) => {
-            let sentence = member_text("swim.diagram.violation.unsuspected", observer, member);
+            let sentence = text!("swim.diagram.violation.unsuspected", node = observer, other = member);
             Some(Alert::new(sentence).marking([observer]).despite(
                 "swim.conflict.unsuspected",
                 worded("swim.conflict.suspected", "swim.conflict.nobody"),
@@ -417,10 +406,9 @@ pub(super) fn violation(world: &World<Swim>, violation: &Violation) -> Option<Al
             let Unhashed(events) = &world.node(observer)?.monitor_events;
             events.iter().find_map(|event| {
                 let MonitorEvent::Applied { before, update } = event else { return None };
-                let sentence = member_text("swim.diagram.violation.reverted", observer, update.subject);
-                let old = incarnation_of(*before);
-                let new = incarnation_of(update.state);
-                let sentence = sentence.with("old", number(old)).with("new", number(new));
+                let (old, new) = (incarnation_of(*before), incarnation_of(update.state));
+                let sentence =
+                    text!("swim.diagram.violation.reverted", node = observer, other = update.subject, old, new);
                 (new < old).then(|| {
                     Alert::new(sentence).marking([observer]).between(
                         "swim.conflict.reverted",

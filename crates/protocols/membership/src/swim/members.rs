@@ -6,8 +6,7 @@ use crate::detection::Status;
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::numbers::{round_to_u64, to_f64};
-use consistory_protocol_api::decisions::{Decision, because};
-use consistory_scene::{Arg, text};
+use consistory_protocol_api::decisions::because;
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -45,7 +44,14 @@ pub(super) struct Member {
 impl Member {
     /// Returns for how long the member may be suspected before it is declared dead.
     pub(super) fn timeout(&self, config: &Config, nodes: u16) -> Time {
-        suspicion_timeout(config, nodes, self.suspecters.len())
+        let least = to_f64(config.period * u64::from(config.suspicion)) * libm::log10(nodes.into()).max(1.0);
+        let wanted = CONFIRMATIONS.min(nodes.saturating_sub(2));
+        if !config.lifeguard || wanted == 0 {
+            return round_to_u64(least);
+        }
+        let suspecters = to_f64(self.suspecters.len() as u64);
+        let reduction = (SUSPICION_MAX_MULTIPLIER - 1.0) * libm::log(suspecters) / libm::log(f64::from(wanted + 1));
+        round_to_u64(least * (SUSPICION_MAX_MULTIPLIER - reduction).max(1.0))
     }
 }
 
@@ -154,17 +160,15 @@ impl Node {
     /// suspected, that update comes first.
     pub(super) fn piggyback(&mut self, cx: &Cx<'_, Swim>, to: ProcessId) -> Vec<Update> {
         let least = if cx.config().lifeguard { Status::Suspect } else { Status::Dead };
-        let mut piggybacked = Vec::from_iter(
-            Some(Update { subject: to, state: self.state(to), source: cx.me() })
-                .filter(|update| update.state.1 >= least),
-        );
-        let taken: Vec<_> =
-            self.pending_updates.drain(..self.pending_updates.len().min(PIGGYBACK_MAX - piggybacked.len())).collect();
+        let about_recipient = Update { subject: to, state: self.state(to), source: cx.me() };
+        let mut piggybacked = Vec::from_iter((about_recipient.state.1 >= least).then_some(about_recipient));
+        let count = self.pending_updates.len().min(PIGGYBACK_MAX - piggybacked.len());
+        let taken: Vec<_> = self.pending_updates.drain(..count).collect();
         for (sent, update) in taken {
             piggybacked.push(update);
             if sent + 1 < RETRANSMIT_MULTIPLIER * (cx.node_count().ilog2() + 1) {
-                self.pending_updates
-                    .insert(self.pending_updates.partition_point(|(other, _)| *other <= sent + 1), (sent + 1, update));
+                let index = self.pending_updates.partition_point(|(other, _)| *other <= sent + 1);
+                self.pending_updates.insert(index, (sent + 1, update));
             }
         }
         trace!(cx, "piggyback", piggybacked.len());
@@ -172,26 +176,13 @@ impl Node {
     }
 
     pub(super) fn expire_suspicions(&mut self, cx: &mut Cx<'_, Swim>) {
-        let is_over = |member: &Member| {
-            member.state.1 == Status::Suspect && cx.now() >= member.since + member.timeout(cx.config(), cx.node_count())
-        };
-        let over: Vec<_> = self
-            .members
-            .iter()
-            .filter(|(_, member)| is_over(member))
-            .map(|(id, member)| (*id, member.state.0, member.timeout(cx.config(), cx.node_count())))
-            .collect();
+        let timeout = |member: &Member| member.timeout(cx.config(), cx.node_count());
+        let suspects = self.members.iter().filter(|(_, member)| member.state.1 == Status::Suspect);
+        let over = suspects.filter(|(_, member)| cx.now() >= member.since + timeout(member));
+        let over: Vec<_> = over.map(|(id, member)| (*id, member.state.0, timeout(member))).collect();
         for (subject, incarnation, timeout) in over {
             trace!(cx, "declare", subject);
-            because(cx, || {
-                let decision = Decision::step(text!("swim.why.declares", other = subject, time = Arg::Time(timeout)));
-                why::entry(
-                    cx,
-                    decision.suspecting(subject).uses((cx.me(), subject)),
-                    subject,
-                    (incarnation, Status::Dead),
-                )
-            });
+            because(cx, || why::declares(cx, subject, incarnation, timeout));
             cx.note("swim.declares", &[("other", Fact::Process(subject))]);
             self.apply_update(cx, Update { subject, state: (incarnation, Status::Dead), source: cx.me() });
         }
@@ -205,20 +196,4 @@ pub(super) fn symbol(status: Status) -> &'static str {
         Status::Suspect => "suspect",
         Status::Dead => "dead",
     }
-}
-
-/// Returns the suspicion timeout for a member that `suspecters` nodes suspect independently.
-fn suspicion_timeout(config: &Config, nodes: u16, suspecters: usize) -> Time {
-    let least = to_f64(config.period * u64::from(config.suspicion)) * libm::log10(nodes.into()).max(1.0);
-    let wanted = CONFIRMATIONS.min(nodes.saturating_sub(2));
-    if !config.lifeguard || wanted == 0 {
-        return round_to_u64(least);
-    }
-    round_to_u64(
-        least
-            * (SUSPICION_MAX_MULTIPLIER
-                - (SUSPICION_MAX_MULTIPLIER - 1.0) * libm::log(to_f64(suspecters as u64))
-                    / libm::log(f64::from(wanted + 1)))
-            .max(1.0),
-    )
 }

@@ -13,17 +13,15 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Never, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Never, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Swim);
 
-/// The SWIM membership protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Swim;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "swim")]
 pub(crate) struct Config {
@@ -91,11 +89,5 @@ impl Protocol for Swim {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

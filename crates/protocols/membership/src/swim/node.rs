@@ -16,6 +16,9 @@ use std::rc::Rc;
 /// The upper limit of Lifeguard's local health multiplier (S).
 pub(super) const HEALTH_MULTIPLIER_MAX: u32 = 8;
 
+/// The prober, and its number for the probe.
+type ProbeId = (ProcessId, u32);
+
 /// The fields common to all messages: the probe's identity and the piggybacked updates.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Packet {
@@ -25,7 +28,6 @@ pub(crate) struct Packet {
     pub(super) updates: Vec<Update>,
 }
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "swim", kinds = MessageKind, bytes = 30 + 9 * self.packet().updates.len())]
 pub(crate) enum Message {
@@ -46,7 +48,6 @@ impl Message {
     }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Period,
@@ -169,13 +170,8 @@ impl Node {
         }
     }
 
-    fn send(
-        &mut self,
-        cx: &mut Cx<'_, Swim>,
-        to: ProcessId,
-        (prober, number): (ProcessId, u32),
-        kind: impl Fn(Packet) -> Message,
-    ) {
+    fn send(&mut self, cx: &mut Cx<'_, Swim>, to: ProcessId, probe: ProbeId, kind: impl Fn(Packet) -> Message) {
+        let (prober, number) = probe;
         cx.send(to, kind(Packet { prober, number, incarnation: self.incarnation, updates: self.piggyback(cx, to) }));
     }
 

@@ -1,5 +1,6 @@
 //! Renders each node's probe target and suspicions, and the dissemination of a crash.
 
+use super::members::Update;
 use super::node::{HEALTH_MULTIPLIER_MAX, Message, Node, Timer};
 use super::{Swim, diagram};
 use crate::detection;
@@ -59,22 +60,17 @@ impl Render for Swim {
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        message
-            .packet()
-            .updates
-            .iter()
-            .map(|update| Field {
-                name: detection::status_text(update.subject, update.state.1),
-                value: count_badge("swim.incarnation", update.state.0),
-            })
-            .collect()
+        let updates = message.packet().updates.iter();
+        let field = |update: &Update| Field {
+            name: detection::status_text(update.subject, update.state.1),
+            value: count_badge("swim.incarnation", update.state.0),
+        };
+        updates.map(field).collect()
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
-        world
-            .monitor()
-            .last_crashed
-            .map(|_| world.monitor().curve.curve(Text::key("swim.says.curve"), Some(u32::from(world.node_count()) - 1)))
+        world.monitor().last_crashed?;
+        Some(world.monitor().curve.curve(Text::key("swim.says.curve"), Some(u32::from(world.node_count()) - 1)))
     }
 
     fn board(world: &World<Self>) -> Option<Board> {

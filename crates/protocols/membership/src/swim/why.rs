@@ -4,9 +4,9 @@ use super::Swim;
 use super::members::{MemberState, Update};
 use super::node::{MonitorEvent, Node};
 use crate::detection::{self, Status};
-use consistory_kernel::{Cx, ProcessId};
+use consistory_kernel::{Cx, ProcessId, Time};
 use consistory_protocol_api::decisions::{Decision, because};
-use consistory_scene::text;
+use consistory_scene::{Arg, text};
 
 /// Makes a decision the source of this node's entry for a member, and of the updates that it originates.
 pub(super) fn entry(cx: &Cx<'_, Swim>, decision: Decision, member: ProcessId, state: MemberState) -> Decision {
@@ -22,6 +22,12 @@ pub(super) fn probe_fails(cx: &Cx<'_, Swim>, other: ProcessId, state: MemberStat
     };
     let decision = entry(cx, Decision::step(text!(key, other)).suspecting(other), other, state);
     if was_indirect { decision.uses(cx.me()) } else { decision }
+}
+
+/// Explains the verdict on a member that has been suspected for as long as `timeout`.
+pub(super) fn declares(cx: &Cx<'_, Swim>, other: ProcessId, incarnation: u32, timeout: Time) -> Decision {
+    let decision = Decision::step(text!("swim.why.declares", other, time = Arg::Time(timeout)));
+    entry(cx, decision.suspecting(other).uses((cx.me(), other)), other, (incarnation, Status::Dead))
 }
 
 /// Explains a new incarnation that answers an update about this node.

@@ -14,7 +14,7 @@ use consistory_protocol_api::ClientOp;
 use consistory_protocol_api::blocks::cards::tone_of;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::labels::{named, plain_label};
-use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
+use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes};
 use consistory_protocol_api::diagram::DiagramContext;
 use consistory_scene::diagram::{Alert, CardDetail, Chip, Diagram, Gestures, LaneEvent, SpaceTime, Stroke};
 use consistory_scene::{Arg, Text, Tone, text};
@@ -29,13 +29,11 @@ type Event = TraceEvent<(Rc<Post>, Action)>;
 
 impl Event {
     fn post(&self) -> &Post {
-        let (post, _) = &self.data;
-        post
+        &self.data.0
     }
 
     fn action(&self) -> &Action {
-        let (_, action) = &self.data;
-        action
+        &self.data.1
     }
 }
 
@@ -51,10 +49,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Broadcast>) -> Diagram {
     let world = cx.world;
     let trace = &history(world).trace;
     let final_trace = &history(cx.end()).trace;
-    let style = |message: &TraceMessage<PostId>| {
-        let (sender, _) = message.data;
-        Stroke::thin(tone_of(sender)).into()
-    };
+    let style = |&TraceMessage { data: (sender, _), .. }: &TraceMessage<PostId>| Stroke::thin(tone_of(sender)).into();
     let posts = flights_where(world, |message| matches!(message, Message::Post(_)));
     let mut lanes =
         trace.lanes(final_trace, cx, &posts, ["broadcast.diagram.crash", "broadcast.diagram.restart"], style);
@@ -107,10 +102,8 @@ fn timestamp(world: &World<Broadcast>, post: &Post) -> Option<String> {
 fn lane_event(world: &World<Broadcast>, event: &Event) -> LaneEvent {
     let (post, action) = &event.data;
     let name = Text::plain(history(world).name(post.id()));
-    let chip = Chip::new(name.clone())
-        .tone(tone_of(post.sender))
-        .named(name)
-        .tag(Text::plain(timestamp(world, post).unwrap_or_default()));
+    let tag = Text::plain(timestamp(world, post).unwrap_or_default());
+    let chip = Chip::new(name.clone()).tone(tone_of(post.sender)).named(name).tag(tag);
     // Outside scripted runs, the label shows the client's operation that the post carries.
     let operation = (!world.config().scripted).then(|| Chip::from(post.op.caption()).tone(Tone::Client));
     match action {
@@ -125,11 +118,7 @@ fn lane_event(world: &World<Broadcast>, event: &Event) -> LaneEvent {
 /// Returns a label with a node's vector of delivered posts, if `post` is the first post that the node holds back.
 fn own_vector(world: &World<Broadcast>, id: ProcessId, post: &Post) -> Option<Chip> {
     let has_vectors = world.config().order == Order::Causal && world.node_count() <= VECTORS_MAX;
-    if !has_vectors {
-        return None;
-    }
-    let (first_held, _) = first_held_back(world, id)?;
-    if first_held.id() != post.id() {
+    if !has_vectors || first_held_back(world, id)?.0.id() != post.id() {
         return None;
     }
     let vector = Arg::Plain(world.disk(id)?.delivered_up_to.text(world.node_count()));
@@ -143,7 +132,7 @@ fn add_waits(world: &World<Broadcast>, id: ProcessId, lanes: &mut SpaceTime) {
     let mut previous_end = 0;
     for event in trace.events().filter(|event| event.node == id) {
         let (post, Action::Held | Action::Posted { is_held: true }) = &event.data else { continue };
-        let delivery_row = delivery(world, id, post.id()).map(|delivery| delivery.row);
+        let delivery_row = deliveries(world, id, post.id()).last().map(|delivery| delivery.row);
         let is_delivered = delivery_row.is_some();
         let end = delivery_row.unwrap_or(trace.present()) + 1;
         // An overlapping interval is left out if its post has been delivered, or if the previous interval covers it
@@ -174,11 +163,10 @@ fn awaited(world: &World<Broadcast>, id: ProcessId, post: &Post, delivery_row: O
         // Under total order, the post waited for acknowledgements, which the trace does not record.
         Some(_) if order == Order::Total => None,
         // The post waited for its predecessors. Name the last predecessor that this node handled before the delivery.
-        Some(row) => history(world)
-            .trace
-            .events()
-            .rfind(|cause| cause.node == id && cause.row < row && must_precede(order, cause.post(), post))
-            .map(|cause| name(world, cause.post().id())),
+        Some(row) => {
+            let mut earlier = history(world).trace.events().filter(|cause| cause.node == id && cause.row < row);
+            earlier.rfind(|cause| must_precede(order, cause.post(), post)).map(|cause| name(world, cause.post().id()))
+        }
         // The post waits for acknowledgements. Name the peers that have yet to acknowledge it.
         None if order == Order::Total => (!peers.is_empty()).then(|| names(world, &peers)),
         // The post waits for its predecessors. Name a missing predecessor.
@@ -192,11 +180,6 @@ fn must_precede(order: Order, earlier: &Post, later: &Post) -> bool {
         return earlier.number < later.number;
     }
     order == Order::Causal && earlier.number <= later.dependencies.get(earlier.sender)
-}
-
-/// Returns the latest event in which a node delivered a post.
-fn delivery(world: &World<Broadcast>, node: ProcessId, post: PostId) -> Option<&Event> {
-    deliveries(world, node, post).last()
 }
 
 fn deliveries(world: &World<Broadcast>, node: ProcessId, post: PostId) -> impl Iterator<Item = &Event> {
@@ -227,17 +210,12 @@ fn last_delivered(world: &World<Broadcast>, id: ProcessId) -> Vec<PostId> {
 /// Says why a node holds back a post.
 fn waiting_note(world: &World<Broadcast>, id: ProcessId) -> Option<Text> {
     let (post, peers) = first_held_back(world, id)?;
-    let post_text = |key| node_text(key, id).with("post", name(world, post.id()));
     let missing = name(world, next_from(world, id, *peers.first()?));
-    let sender = Arg::Process(post.sender);
+    let (sender, stamp, post) = (post.sender, post.time, name(world, post.id()));
     Some(match world.config().order {
-        Order::Any | Order::Fifo => {
-            post_text("broadcast.diagram.waits.fifo").with("missing", missing).with("sender", sender)
-        }
-        Order::Causal => post_text("broadcast.diagram.waits.causal").with("missing", missing).with("sender", sender),
-        Order::Total => post_text("broadcast.diagram.waits.total")
-            .with("nodes", names(world, &peers))
-            .with("stamp", number(post.time)),
+        Order::Any | Order::Fifo => text!("broadcast.diagram.waits.fifo", node = id, post, missing, sender),
+        Order::Causal => text!("broadcast.diagram.waits.causal", node = id, post, missing, sender),
+        Order::Total => text!("broadcast.diagram.waits.total", node = id, post, nodes = names(world, &peers), stamp),
     })
 }
 
@@ -245,12 +223,8 @@ fn waiting_note(world: &World<Broadcast>, id: ProcessId) -> Option<Text> {
 fn inversion(one: &[PostId], other: &[PostId]) -> Option<(PostId, PostId)> {
     let position_in_other = |post: &PostId| other.iter().position(|candidate| candidate == post);
     let shared: Vec<(PostId, usize)> = one.iter().filter_map(|post| Some((*post, position_in_other(post)?))).collect();
-    shared.windows(2).find_map(|pair| match *pair {
-        [(first, first_position), (second, second_position)] if first_position > second_position => {
-            Some((first, second))
-        }
-        _ => None,
-    })
+    let [(first, _), (second, _)] = shared.array_windows().find(|[(_, earlier), (_, later)]| earlier > later)?;
+    Some((*first, *second))
 }
 
 /// Names two nodes that have recently delivered two posts in opposite orders.
@@ -279,10 +253,8 @@ fn progress_note(world: &World<Broadcast>) -> Text {
         let post = next_posts.find(was_posted)?;
         Some(node_text("broadcast.diagram.outstanding", id).with("post", name(world, post)))
     });
-    let post_count = history(world).count;
-    let is_idle = post_count == 0;
-    outstanding
-        .unwrap_or_else(|| Text::key(if is_idle { "broadcast.diagram.idle" } else { "broadcast.diagram.agreed" }))
+    let key = if history(world).count == 0 { "broadcast.diagram.idle" } else { "broadcast.diagram.agreed" };
+    outstanding.unwrap_or_else(|| Text::key(key))
 }
 
 pub(super) fn message_label(world: &World<Broadcast>, message: &Message) -> Option<Text> {
@@ -312,13 +284,12 @@ pub(super) fn violation(world: &World<Broadcast>, violation: &Violation) -> Opti
             let key = if order == Order::Total { "broadcast.diagram.diverges" } else { "broadcast.diagram.premature" };
             let first_event_of_skipped = history(world).trace.events().find(|event| event.post().id() == skipped);
             let (skipped_sender, _) = skipped;
-            alert(node_text(key, node).with("skipped", name(world, skipped)), post)
-                .contrasting(first_event_of_skipped.map(Event::key))
-                .despite(
-                    "broadcast.conflict.premature",
-                    stated("broadcast.conflict.due", "skipped").tone(tone_of(skipped_sender)),
-                    stated("broadcast.conflict.delivers", "post"),
-                )
+            let alert = alert(text!(key, node, skipped = name(world, skipped)), post);
+            alert.contrasting(first_event_of_skipped.map(Event::key)).despite(
+                "broadcast.conflict.premature",
+                stated("broadcast.conflict.due", "skipped").tone(tone_of(skipped_sender)),
+                stated("broadcast.conflict.delivers", "post"),
+            )
         }
         _ => return None,
     })

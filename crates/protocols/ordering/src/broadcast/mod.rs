@@ -11,16 +11,14 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(Broadcast);
 
-/// The ordered broadcast protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Broadcast;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "broadcast")]
 pub(crate) struct Config {
@@ -75,11 +73,5 @@ impl Protocol for Broadcast {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

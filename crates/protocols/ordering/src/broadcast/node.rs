@@ -60,7 +60,6 @@ pub(super) enum MonitorEvent {
     Delivered(Rc<Post>),
 }
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "broadcast")]
 pub(crate) enum Message {
@@ -144,12 +143,8 @@ impl Node {
         trace!(cx, "start");
         Self::schedule_retransmit(cx);
         let acks = vec![(VectorClock::default(), 0); usize::from(cx.node_count())];
-        let node = Self {
-            durable: durable.clone(),
-            acks,
-            overdue: durable.received.counts().clone(),
-            monitor_events: Unhashed::default(),
-        };
+        let overdue = durable.received.counts().clone();
+        let node = Self { durable: durable.clone(), acks, overdue, monitor_events: Unhashed::default() };
         if cx.is_explaining() {
             why::report_waits(cx, &node);
         }
@@ -219,14 +214,8 @@ impl Node {
         let durable = &mut self.durable;
         let sender = cx.me();
         let number = durable.received.counts().get(sender) + 1;
-        let post = Rc::new(Post {
-            sender,
-            number,
-            dependencies: durable.delivered_up_to.clone(),
-            time: durable.time + 1,
-            op,
-            request,
-        });
+        let dependencies = durable.delivered_up_to.clone();
+        let post = Rc::new(Post { sender, number, dependencies, time: durable.time + 1, op, request });
         trace!(cx, "broadcast", number, post.time);
         because(cx, || Decision::cause(why::about(cx, "broadcast.why.posts", &post)).for_request(request.0, request.1));
         for peer in cx.peers() {

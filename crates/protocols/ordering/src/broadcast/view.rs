@@ -58,9 +58,8 @@ impl Render for Broadcast {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message
-            .look()
-            .glyph(Sign::None, if let Message::Post(post) = message { tone_of(post.sender) } else { Tone::Neutral })
+        let tone = if let Message::Post(post) = message { tone_of(post.sender) } else { Tone::Neutral };
+        message.look().glyph(Sign::None, tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {

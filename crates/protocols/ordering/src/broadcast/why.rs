@@ -4,7 +4,6 @@ use super::node::{Durable, MonitorEvent, Node, Post};
 use super::{Broadcast, Order};
 use consistory_kernel::{Cx, ProcessId, World};
 use consistory_protocol_api::ClientOp;
-use consistory_protocol_api::blocks::kv::{Key, Op};
 use consistory_protocol_api::blocks::labels::{self, key_value};
 use consistory_protocol_api::blocks::why::nodes;
 use consistory_protocol_api::decisions::{Decision, VALUE_LENGTH_MAX, Weight, because, by_value, joined, listed};
@@ -63,7 +62,7 @@ pub(super) fn delivers(cx: &Cx<'_, Broadcast>, node: &Node, post: &Post) -> Deci
     let has_seen = |one: &Post, other: &Post| one.dependencies.get(other.sender) >= other.number;
     let rival = delivered.last().filter(|last| {
         let is_concurrent = last.sender != post.sender && !has_seen(post, last) && !has_seen(last, post);
-        is_concurrent && cx.config().order != Order::Total && !post.is_scripted() && key_of(last) == key_of(post)
+        is_concurrent && cx.config().order != Order::Total && !post.is_scripted() && last.op.key() == post.op.key()
     });
     let decision = if delivered.iter_from(0).any(|earlier| earlier.id() == post.id()) {
         Decision::step(about(cx, "broadcast.why.delivers_again", post))
@@ -105,19 +104,13 @@ pub(super) fn report_waits(cx: &Cx<'_, Broadcast>, node: &Node) {
 
 /// Returns whether the node has broadcast or received a post in this step.
 fn is_new(node: &Node, post: &Post) -> bool {
-    let mut events = node.monitor_events.0.iter();
-    events.any(
+    node.monitor_events.0.iter().any(
         |event| matches!(event, MonitorEvent::Posted(new) | MonitorEvent::Received(_, new) if new.id() == post.id()),
     )
 }
 
 fn store(disk: &Durable) -> String {
     labels::listed(disk.store.values().map(|(key, value)| key_value(key, Some(value))), usize::MAX)
-}
-
-fn key_of(post: &Post) -> Key {
-    let (Op::Read(key) | Op::Write(key, _) | Op::Append(key, _) | Op::CompareAndSet(key, ..)) = post.op;
-    key
 }
 
 fn name(cx: &Cx<'_, Broadcast>, post: &Post) -> Text {

@@ -11,7 +11,6 @@ use super::node::{Message, SnapshotId};
 use super::{ChandyLamport, properties};
 use crate::space_time::{TraceEvent, TraceMessage, Trail, flights_where};
 use consistory_kernel::{ProcessId, Violation, World};
-use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::conflict::{Contradiction, stated, worded};
 use consistory_protocol_api::blocks::labels::named;
 use consistory_protocol_api::blocks::why::{names, node_text, nodes};
@@ -29,8 +28,7 @@ pub(super) const PAYMENT: Tone = Tone::Epoch(2);
 const TERMS_MAX: u16 = 3;
 
 fn ledger(world: &World<ChandyLamport>) -> &Ledger {
-    let Unhashed(ledger) = &world.monitor().ledger;
-    ledger
+    &world.monitor().ledger.0
 }
 
 /// Returns whether this is the snapshot that the diagram shows.
@@ -38,12 +36,8 @@ fn is_shown_snapshot(world: &World<ChandyLamport>, id: SnapshotId) -> bool {
     ledger(world).snapshot.as_ref().is_some_and(|snapshot| snapshot.id == id)
 }
 
-fn with_amount(key: &'static str, amount: i64) -> Text {
-    text!(key, amount = Arg::Number(amount))
-}
-
 fn channel_text(key: &'static str, from: ProcessId, to: ProcessId, amount: i64) -> Text {
-    with_amount(key, amount).with("from", Arg::Process(from)).with("to", Arg::Process(to))
+    text!(key, amount, from, to)
 }
 
 pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
@@ -71,9 +65,8 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
     if world.config().scripted {
         // The user sends a payment by dragging from one lane to another, and starts a snapshot by clicking on a lane.
         // Each gesture runs a statement of the scenario language.
-        lanes.accept(
-            Gestures::new("send {from} {to} 10", Text::key("chandy-lamport.diagram.gestures")).click("snapshot {from}"),
-        );
+        let gestures = Gestures::new("send {from} {to} 10", Text::key("chandy-lamport.diagram.gestures"));
+        lanes.accept(gestures.click("snapshot {from}"));
     }
     let note = snapshot.map_or_else(|| Text::key("chandy-lamport.diagram.idle"), |snapshot| note(world, snapshot));
     let others = flights_where(world, |message| !is_traced(message));
@@ -84,7 +77,7 @@ pub(super) fn diagram(cx: &DiagramContext<'_, ChandyLamport>) -> Diagram {
 /// Styles the arrow of a message. Payments that cross the cut are emphasised.
 fn trail(world: &World<ChandyLamport>, message: &TraceMessage<Sent>) -> Trail {
     let emphasised =
-        |key, amount, tone| (Stroke::thick(tone), Some(Chip::new(with_amount(key, amount)).tone(tone).solid()));
+        |key, amount: i64, tone| (Stroke::thick(tone), Some(Chip::new(text!(key, amount)).tone(tone).solid()));
     let (stroke, label) = match message.data {
         Sent::Marker(id) if is_shown_snapshot(world, id) => (Stroke::thin(RECORDED), None),
         Sent::Marker(_) => (Stroke::FAINT, None),
@@ -157,22 +150,17 @@ fn sum(world: &World<ChandyLamport>, snapshot: Option<&Snapshot>) -> Chips {
     let balance = |id| snapshot?.records.get(&id).map(|(_, balance)| *balance);
     // The sum is `None` until every branch has recorded its balance.
     let in_branches: Option<i64> = nodes(world).map(balance).sum();
-    let term = |amount: Option<i64>, placeholder| match amount {
-        Some(amount) => Chip::plain(amount).tone(RECORDED).solid(),
-        None => placeholder,
+    let term = |amount: Option<i64>, placeholder| {
+        amount.map_or(placeholder, |amount| Chip::plain(amount).tone(RECORDED).solid())
     };
     let terms = if world.node_count() > TERMS_MAX {
         vec![term(in_branches, unknown())]
     } else {
         nodes(world).map(|id| term(balance(id), Chip::from(id).tone(Tone::Muted).dashed())).collect()
     };
-    let mut chips = Vec::new();
-    for term in terms {
-        chips.push(term);
-        chips.push(Chip::plain("+").bare());
-    }
+    let mut chips: Vec<Chip> = terms.into_iter().flat_map(|term| [term, Chip::plain("+").bare()]).collect();
     let in_channels: i64 = snapshot.iter().flat_map(|snapshot| snapshot.channels.values()).sum();
-    let channels = Chip::new(with_amount("chandy-lamport.diagram.in_flight", in_channels)).tone(PAYMENT);
+    let channels = Chip::new(text!("chandy-lamport.diagram.in_flight", amount = in_channels)).tone(PAYMENT);
     let is_complete = snapshot.is_some_and(|snapshot| snapshot.is_complete);
     let (channels, total) = match in_branches {
         Some(in_branches) if is_complete => {
@@ -222,14 +210,9 @@ pub(super) fn message_label(world: &World<ChandyLamport>, message: &Message) -> 
     let name = message.look().name;
     Some(match message {
         Message::Money(_, amount) | Message::Report(.., amount) => named(name, amount),
-        Message::Marker(_, id) if is_shown_snapshot(world, *id) => {
-            let (_initiator, number) = id;
-            named(name, format_args!("#{number}"))
-        }
+        Message::Marker(_, id @ (_, number)) if is_shown_snapshot(world, *id) => named(name, format_args!("#{number}")),
         Message::Marker(_, (initiator, _)) => node_text("chandy-lamport.diagram.marker_label", *initiator),
-        Message::Relay(.., node, amount) => {
-            node_text("chandy-lamport.diagram.relay_label", *node).with("amount", Arg::Number(*amount))
-        }
+        Message::Relay(.., node, amount) => text!("chandy-lamport.diagram.relay_label", node, amount),
         Message::Ack(sequence) => named(name, format_args!("#{sequence}")),
         Message::Command(_) => return None,
     })
@@ -251,10 +234,8 @@ pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> 
             } else {
                 // The offending payment does not cross the shown cut, so the alert refers to another cut.
                 // The monitor remembers the sender and the receiver of the offending payment.
-                let Unhashed(sender_and_receiver) = world.monitor().backward;
-                let [from, to] = sender_and_receiver?.map(Arg::Process);
-                let sentence = text!("chandy-lamport.diagram.other_cut", from, to);
-                (Alert::new(sentence), "chandy-lamport.conflict.other_cut")
+                let [from, to] = world.monitor().backward.0?;
+                (Alert::new(text!("chandy-lamport.diagram.other_cut", from, to)), "chandy-lamport.conflict.other_cut")
             };
             Some(alert.despite(
                 title_key,
@@ -263,11 +244,9 @@ pub(super) fn violation(world: &World<ChandyLamport>, violation: &Violation) -> 
             ))
         }
         properties::MONEY_KEPT => {
-            let Unhashed(last_snapshot) = &world.monitor().last;
-            let (cut, _payments, recorded_total, _completed_at) = last_snapshot.as_ref()?;
+            let (cut, _payments, recorded_total, _completed_at) = world.monitor().last.0.as_ref()?;
             let deposited = Arg::Number(cut.values().map(|branch| branch.deposited).sum());
-            let sentence =
-                with_amount("chandy-lamport.diagram.wrong_total", *recorded_total).with("deposited", deposited);
+            let sentence = text!("chandy-lamport.diagram.wrong_total", amount = recorded_total, deposited);
             let missed =
                 latest_crossing(world, Crossing::Forward).into_iter().flat_map(|(message, _)| event_keys(message));
             Some(Alert::new(sentence).marking(missed).between(

@@ -15,16 +15,14 @@ mod topology;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Parameter, Protocol, Time};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(ChandyLamport);
 
-/// The Chandy-Lamport snapshot protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ChandyLamport;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "chandy-lamport")]
 pub(crate) struct Config {
@@ -60,13 +58,7 @@ impl Protocol for ChandyLamport {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 
     fn times_out(timer: node::Timer) -> bool {
         timer == node::Timer::Pay

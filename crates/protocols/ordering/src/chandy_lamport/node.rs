@@ -1,7 +1,7 @@
 //! A bank branch: payments, the marker-sending and marker-receiving rules, and the collection of local snapshots.
 
 use super::channel::Channel;
-use super::{ChandyLamport, Mutant, why};
+use super::{ChandyLamport, Config, Mutant, why};
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Request, Response, trace};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
@@ -58,7 +58,6 @@ impl Message {
     }
 }
 
-/// The timers of a branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Pay,
@@ -275,10 +274,8 @@ impl Node {
                         record.in_flight += amount;
                         trace!(cx, "catch");
                         self.monitor_events.0.push(MonitorEvent::Caught(*snapshot, from, amount));
-                        cx.note(
-                            "chandy-lamport.catches",
-                            &[("amount", Fact::Number(amount)), ("from", Fact::Process(from))],
-                        );
+                        let facts = [("amount", Fact::Number(amount)), ("from", Fact::Process(from))];
+                        cx.note("chandy-lamport.catches", &facts);
                     }
                 }
             }
@@ -312,11 +309,8 @@ impl Node {
             for peer in cx.peers().filter(|peer| channels.has(me, *peer)) {
                 cx.send(peer, self.channel(peer).enqueue(|number| Message::Marker(number, snapshot)));
             }
-            LocalSnapshot {
-                balance: self.state.balance,
-                in_flight: 0,
-                open: cx.peers().filter(|peer| channels.has(*peer, me)).collect(),
-            }
+            let open = cx.peers().filter(|peer| channels.has(*peer, me)).collect();
+            LocalSnapshot { balance: self.state.balance, in_flight: 0, open }
         });
         record.open.remove(from);
         if is_from_peer {
@@ -379,16 +373,11 @@ impl Node {
     }
 
     fn schedule(cx: &mut Cx<'_, ChandyLamport>, timer: Timer) {
-        let config = cx.config();
-        if config.scripted {
-            return;
+        let Config { every, retry, scripted, .. } = *cx.config();
+        match timer {
+            _ if scripted => {}
+            Timer::Pay => cx.set_timer(timer, every / 2..=every),
+            Timer::Retransmit => cx.set_timer(timer, retry..=retry),
         }
-        cx.set_timer(
-            timer,
-            match timer {
-                Timer::Pay => config.every / 2..=config.every,
-                Timer::Retransmit => config.retry..=config.retry,
-            },
-        );
     }
 }

@@ -10,7 +10,6 @@ use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::lists::ListParameter;
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{MutantInfo, Names, Property, Spec, folder, forward, names_of, sticky_setup};
-use consistory_scene::Text;
 
 /// The greatest amount in a statement.
 const AMOUNT_MAX: i64 = 1_000_000;
@@ -36,7 +35,7 @@ impl Spec for ChandyLamport {
             "all",
         )],
         get: |config, _| config.channels.entries(),
-        set: set_list,
+        set: |config, _, entries| Topology::parse(entries).map(|channels| config.channels = channels),
         check_nodes: |count, config| config.channels.check(count),
         ..Lists::DEFAULT
     };
@@ -89,9 +88,4 @@ impl Spec for ChandyLamport {
     }
 
     forward!(oracle => oracle::check);
-}
-
-fn set_list(config: &mut Config, _: &str, entries: &[&str]) -> Result<(), Text> {
-    config.channels = Topology::parse(entries)?;
-    Ok(())
 }

@@ -20,10 +20,8 @@ impl Topology {
                 let (from, to) = entry.split_once(arrow)?;
                 Some((parse_node(from)?, parse_node(to)?, is_both)).filter(|(from, to, _)| from != to)
             };
-            let (from, to, is_both) = arrows
-                .into_iter()
-                .find_map(read)
-                .ok_or_else(|| entry_problem("chandy-lamport.problem.channel", entry))?;
+            let channel = arrows.into_iter().find_map(read);
+            let (from, to, is_both) = channel.ok_or_else(|| entry_problem("chandy-lamport.problem.channel", entry))?;
             channels.insert((from, to));
             channels.extend(is_both.then_some((to, from)));
         }
@@ -63,12 +61,8 @@ impl Topology {
             if self.has(from, nearest) {
                 return Some(nearest);
             }
-            queue.extend(
-                self.0
-                    .iter()
-                    .filter(|(sender, end)| *end == nearest && seen.insert(*sender))
-                    .map(|(sender, _)| *sender),
-            );
+            let senders = self.0.iter().filter(|(_, end)| *end == nearest).map(|(sender, _)| *sender);
+            queue.extend(senders.filter(|sender| seen.insert(*sender)));
         }
         None
     }

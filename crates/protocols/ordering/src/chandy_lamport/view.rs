@@ -6,7 +6,7 @@ use super::{ChandyLamport, diagram, why};
 use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{arc, count_badge, field, plain_card, process_text};
 use consistory_protocol_api::blocks::replica_table;
-use consistory_protocol_api::blocks::why::{armed_timer, number};
+use consistory_protocol_api::blocks::why::{armed_timer, nodes, number};
 use consistory_protocol_api::capabilities::Narration;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
@@ -33,9 +33,7 @@ impl Render for ChandyLamport {
             (None, Some(_)) => ("chandy-lamport.role.counting", Emphasis::Strong),
             (None, None) => ("chandy-lamport.role.branch", Emphasis::Plain),
         };
-        let total = (0..world.node_count())
-            .map(|peer| u16::from(world.config().channels.has(ProcessId(peer), id)))
-            .sum::<u16>();
+        let total: u16 = nodes(world).map(|peer| u16::from(world.config().channels.has(peer, id))).sum();
         Card {
             tone: if record.is_some() { Tone::epoch(1) } else { Tone::Neutral },
             badge: count_badge("chandy-lamport.badge", node.state.balance),
@@ -61,14 +59,12 @@ impl Render for ChandyLamport {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(
-            Sign::None,
-            match message {
-                Message::Money(..) => diagram::PAYMENT,
-                Message::Marker(..) | Message::Report(..) | Message::Relay(..) => Tone::epoch(1),
-                Message::Ack(_) | Message::Command(_) => Tone::Muted,
-            },
-        )
+        let tone = match message {
+            Message::Money(..) => diagram::PAYMENT,
+            Message::Marker(..) | Message::Report(..) | Message::Relay(..) => Tone::epoch(1),
+            Message::Ack(_) | Message::Command(_) => Tone::Muted,
+        };
+        message.look().glyph(Sign::None, tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -85,17 +81,15 @@ impl Render for ChandyLamport {
         let last = monitor.last.0.as_ref().map(|(cut, payments, _, end)| (cut, payments, *end));
         let shown = open.map(|(_, cut)| (cut, &monitor.payments.0, world.time())).or(last);
         let row = |id| {
-            let record = shown
-                .and_then(|(cut, ..)| cut.get(&id)?.record)
-                .or_else(|| world.disk(id)?.records.get(open?.0).copied());
+            let closed = shown.and_then(|(cut, ..)| cut.get(&id)?.record);
+            let record = closed.or_else(|| world.disk(id)?.records.get(open?.0).copied());
             let strip = |cell| Strip::set("chandy-lamport.cells", [cell].into_iter());
             record.map(|record| cells(&record).map(strip)).unwrap_or_default().into()
         };
         let mut board =
             replica_table::table("chandy-lamport.cells", world.node_count(), PARTS.map(Text::key).into(), &row);
-        board
-            .exhibits
-            .extend(shown.map(|(cut, payments, end)| Widget::Plot(plot(world.node_count(), cut, payments, end))));
+        let plot = shown.map(|(cut, payments, end)| plot(world.node_count(), cut, payments, end));
+        board.exhibits.extend(plot.map(Widget::Plot));
         if world.client(ProcessId(world.node_count())).is_some() {
             board.exhibits.push(Widget::Offers(vec![("chandy-lamport.says.take", "client c1 read".to_owned())]));
         }

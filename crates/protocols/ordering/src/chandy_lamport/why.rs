@@ -97,16 +97,9 @@ pub(super) fn out_of_order(cx: &Cx<'_, ChandyLamport>, from: ProcessId, message:
 }
 
 /// Makes a decision about a snapshot a cause of the request for it, if this branch is its initiator.
-pub(super) fn for_initiator(
-    cx: &Cx<'_, ChandyLamport>,
-    state: &State,
-    snapshot: SnapshotId,
-    decision: Decision,
-) -> Decision {
+pub(super) fn for_initiator(cx: &Cx<'_, ChandyLamport>, state: &State, id: SnapshotId, decision: Decision) -> Decision {
     match state.count {
-        Some(Collection { request: (client, serial), .. }) if snapshot.0 == cx.me() => {
-            decision.for_request(client, serial)
-        }
+        Some(Collection { request: (client, serial), .. }) if id.0 == cx.me() => decision.for_request(client, serial),
         _ => decision,
     }
 }

@@ -65,8 +65,7 @@ impl History {
 }
 
 fn trace_of(world: &World<Clocks>) -> &Trace<Stamped, u64> {
-    let Unhashed(history) = &world.monitor().history;
-    &history.trace
+    &world.monitor().history.0.trace
 }
 
 /// Returns an event's letter. The letters repeat after `t`.
@@ -142,12 +141,8 @@ fn lane_event(world: &World<Clocks>, event: &Event, focus: &Event, has_vectors: 
     let is_latest = trace_of(world).latest(event.node).is_some_and(|latest| latest.row == event.row);
     let remark = if let MonitorEvent::Wrote { key, value, wins } = kind {
         let write = format!("{key} = {value}");
-        let discarded = text!("clocks.diagram.discarded", write = write.clone());
-        Some(if *wins {
-            Chip::plain(write).bare().tone(Tone::Client)
-        } else {
-            Chip::new(discarded).tone(Tone::Bad).solid()
-        })
+        let discarded = Chip::new(text!("clocks.diagram.discarded", write = &write)).tone(Tone::Bad).solid();
+        Some(if *wins { Chip::plain(write).bare().tone(Tone::Client) } else { discarded })
     } else {
         let is_faulty = world.violations().iter().any(|violation| violation.property == properties::CLOCK_CONDITION);
         let text = text!("clocks.diagram.concurrent_with", event = name(focus));
@@ -225,9 +220,9 @@ pub(super) fn message_label(world: &World<Clocks>, message: &Message) -> Option<
     Some(timestamps_label(world, stamps))
 }
 
-pub(super) fn label_without_vector(world: &World<Clocks>, message: &Message) -> Option<Text> {
+pub(super) fn label_without(world: &World<Clocks>, message: &Message, detail: &str) -> Option<Text> {
     let Message::Sync(stamps, _) = message else { return None };
-    Some(plain_label(timestamp(world, stamps)))
+    (detail == VECTORS).then(|| plain_label(timestamp(world, stamps)))
 }
 
 /// Formats the timestamps that a message carries.
@@ -241,7 +236,6 @@ pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<
     let trace = trace_of(world);
     let event = trace.latest(*violation.nodes.first()?)?;
     let stamps = &event.data.stamps;
-    let event_text = |key| text!(key, event = name(event));
     match violation.property {
         properties::CLOCK_CONDITION => {
             let previous = trace.events().rfind(|other| other.node == event.node && other.row < event.row);
@@ -260,8 +254,7 @@ pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<
             } else {
                 ("clocks.diagram.not_later.vector", earlier.vector.text(count), stamps.vector.text(count))
             };
-            let sentence = event_text(key).with("cause", Arg::Plain(name(cause)));
-            let sentence = sentence.with("before", Arg::Plain(before)).with("after", Arg::Plain(after));
+            let sentence = text!(key, event = name(event), cause = name(cause), before, after);
             Some(Alert::new(sentence).marking([cause.key(), event.key()]).not_increasing(
                 "clocks.conflict.not_later",
                 stated("clocks.conflict.cause", "before").shown_by(cause.key()),
@@ -269,7 +262,7 @@ pub(super) fn violation(world: &World<Clocks>, violation: &Violation) -> Option<
             ))
         }
         properties::NEAR_PHYSICAL => {
-            let sentence = event_text("clocks.diagram.drifted").with("hybrid", number(stamps.hybrid.time));
+            let sentence = text!("clocks.diagram.drifted", event = name(event), hybrid = number(stamps.hybrid.time));
             Some(Alert::new(sentence).marking([event.key()]).between(
                 "clocks.conflict.drifted",
                 fact("clocks.conflict.physical", number(stamps.physical)),

@@ -10,16 +10,14 @@ mod spec;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, MS, Parameter, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Parameter, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 
 consistory_protocol_api::register!(Clocks);
 
-/// The clock comparison protocol.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Clocks;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "clocks")]
 pub(crate) struct Config {
@@ -69,11 +67,5 @@ impl Protocol for Clocks {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, durable)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }

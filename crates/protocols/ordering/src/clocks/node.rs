@@ -43,7 +43,6 @@ pub(super) fn unpack(packed: u64) -> HybridClock {
     HybridClock { time: packed >> COUNTER_BITS, count: u32::try_from(packed % (1 << COUNTER_BITS)).unwrap_or(0) }
 }
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Message)]
 #[message(prefix = "clocks")]
 pub(crate) enum Message {
@@ -149,12 +148,10 @@ impl Node {
                 }
                 if !cx.has_mutant(Mutant::IgnoreStamps) {
                     trace!(cx, "merge", last.lamport, stamps.lamport);
-                    trace!(
-                        cx,
-                        "merge-hybrid", last.hybrid.time, last.hybrid.count, stamps.hybrid.time, stamps.hybrid.count
-                    );
+                    let (ours, theirs) = (last.hybrid, stamps.hybrid);
+                    trace!(cx, "merge-hybrid", ours.time, ours.count, theirs.time, theirs.count);
                     last.lamport = last.lamport.max(stamps.lamport);
-                    last.hybrid = last.hybrid.max(stamps.hybrid);
+                    last.hybrid = ours.max(theirs);
                     last.vector.join(&stamps.vector);
                 }
                 trace!(cx, "receive-tick");
@@ -163,14 +160,8 @@ impl Node {
                     self.store(cx, version, None);
                 }
                 because(cx, || why::receives(cx, from, [&own, &stamps, &self.state.last]));
-                cx.note(
-                    "clocks.receives",
-                    &[
-                        ("from", Fact::Process(from)),
-                        ("theirs", Fact::count(stamps.lamport)),
-                        ("mine", Fact::count(self.state.last.lamport)),
-                    ],
-                );
+                let [theirs, mine] = [stamps.lamport, self.state.last.lamport].map(Fact::count);
+                cx.note("clocks.receives", &[("from", Fact::Process(from)), ("theirs", theirs), ("mine", mine)]);
                 Some(MonitorEvent::Received(from, stamps))
             }
         });
@@ -180,16 +171,10 @@ impl Node {
         }
     }
 
-    fn on_request(
-        &mut self,
-        cx: &mut Cx<'_, Clocks>,
-        &Request { client, serial, op }: &Request<Clocks>,
-    ) -> Option<MonitorEvent> {
-        cx.reply(
-            client,
-            serial,
-            Response::Done(if op.is_write() { Reply::Written } else { self.state.values.read(op.key()) }),
-        );
+    fn on_request(&mut self, cx: &mut Cx<'_, Clocks>, request: &Request<Clocks>) -> Option<MonitorEvent> {
+        let Request { client, serial, op } = *request;
+        let reply = if op.is_write() { Reply::Written } else { self.state.values.read(op.key()) };
+        cx.reply(client, serial, Response::Done(reply));
         let found = self.state.values.for_key(op.key()).cloned().collect();
         let Op::Write(key, value) = op else {
             trace!(cx, "read", op.key().fact());

@@ -1,5 +1,6 @@
 //! Renders the timestamps of each node's last event.
 
+use super::diagram::label_without;
 use super::node::{Message, Node, State, Timestamps};
 use super::{ClockKind, Clocks, diagram, why};
 use consistory_kernel::{ProcessId, World};
@@ -68,10 +69,6 @@ impl Render for Clocks {
         let exhibits = vec![Widget::Offers(offers.map(|(name, statement)| (name, statement.to_owned())).into())];
         Some(Board { exhibits, ..replica_table::table("clocks.says.board", world.node_count(), columns, &row) })
     }
-}
-
-fn label_without(world: &World<Clocks>, message: &Message, detail: &str) -> Option<Text> {
-    if detail == diagram::VECTORS { diagram::label_without_vector(world, message) } else { None }
 }
 
 fn readings(stamps: &Timestamps, nodes: u16) -> [(&'static str, String); 4] {

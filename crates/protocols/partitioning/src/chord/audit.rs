@@ -12,10 +12,7 @@ pub(super) fn member<'a>(observation: &Observation<'a, Chord>, id: ProcessId) ->
 }
 
 /// Iterates over the ring members clockwise, starting at `position`.
-pub(super) fn members<'a>(
-    observation: &'a Observation<'_, Chord>,
-    position: u32,
-) -> impl Iterator<Item = ProcessId> + 'a {
+pub(super) fn members(observation: &Observation<'_, Chord>, position: u32) -> impl Iterator<Item = ProcessId> {
     observation.config.ids.circle.successors(position).filter(|id| member(observation, *id).is_some())
 }
 
@@ -67,12 +64,8 @@ pub(super) fn incorrect_nodes(observation: &Observation<'_, Chord>) -> usize {
     let is_correct = |index: &usize| {
         member(observation, ring[*index]).is_some_and(|node| {
             let after = |steps| ring[(index + steps) % ring.len()];
-            node.predecessor == Some(after(ring.len() - 1))
-                && node
-                    .successors
-                    .iter()
-                    .copied()
-                    .eq((1..=observation.config.replication_factor().min(ring.len())).map(after))
+            let successors = (1..=observation.config.replication_factor().min(ring.len())).map(after);
+            node.predecessor == Some(after(ring.len() - 1)) && node.successors.iter().copied().eq(successors)
         })
     };
     observation.up().count() - (0..ring.len()).filter(is_correct).count()
@@ -81,17 +74,10 @@ pub(super) fn incorrect_nodes(observation: &Observation<'_, Chord>) -> usize {
 /// Returns whether a key is on all nodes that should replicate it, or `None` if no node has it.
 pub(super) fn is_placed(observation: &Observation<'_, Chord>, key: Key, item: Item) -> Option<bool> {
     let has = |id: ProcessId| {
-        observation.nodes[id.index()]
-            .as_ref()
-            .and_then(|node| node.keys.get(&key))
-            .is_some_and(|replica| replica.item >= item)
+        let node = observation.nodes[id.index()].as_ref();
+        node.and_then(|node| node.keys.get(&key)).is_some_and(|replica| replica.item >= item)
     };
     let position = dht::key_position(key);
-    observation
-        .config
-        .ids
-        .circle
-        .successors(position)
-        .any(has)
-        .then(|| members(observation, position).take(observation.config.replication_factor()).all(has))
+    let exists = observation.config.ids.circle.successors(position).any(has);
+    exists.then(|| members(observation, position).take(observation.config.replication_factor()).all(has))
 }

@@ -11,7 +11,7 @@ use crate::dht;
 use crate::dht::diagram::{ROUTE, TARGET, key_at, target_chip};
 use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
-use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, worded};
+use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, fact, stated, worded};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::labels::{key_value, named, named_list};
 use consistory_protocol_api::blocks::why::{alive, names, node_text, nodes, number};
@@ -57,14 +57,11 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Chord>) -> Diagram {
     let key = trace.as_ref().and_then(|trace| key_at(cx, trace.position));
     // The closure selects the messages in flight that get an arrow. The other messages are drawn as small dots.
     let traffic = Traffic::new(cx, |flight, message| match message {
-        Message::FindSuccessor { query, .. } | Message::Found { query, .. } => {
-            let origin = query.path[0];
-            match &trace {
-                Some(trace) => trace.position == query.position,
-                // If no lookup is drawn, select the lookups of nodes that are joining.
-                None => !view.is_member(origin),
-            }
-        }
+        Message::FindSuccessor { query, .. } | Message::Found { query, .. } => match &trace {
+            Some(trace) => trace.position == query.position,
+            // If no lookup is drawn, select the lookups of nodes that are joining.
+            None => !view.is_member(query.path[0]),
+        },
         Message::GetNeighbours | Message::Neighbours { .. } | Message::Notify => {
             trace.is_none() && under_repair.is_some_and(|id| id == flight.from || id == flight.to)
         }
@@ -130,10 +127,9 @@ struct View<'a> {
 
 impl<'a> View<'a> {
     fn new(world: &'a World<Chord>) -> Self {
-        let start_position = 0;
         // An observation names the node that has just taken a step. That node does not affect the list of members.
         let observation = world.observation(ProcessId(0));
-        Self { world, members: audit::members(&observation, start_position).collect() }
+        Self { world, members: audit::members(&observation, 0).collect() }
     }
 
     fn member(&self, id: ProcessId) -> Option<&'a Node> {
@@ -154,7 +150,7 @@ impl<'a> View<'a> {
     }
 
     fn identifier_of(&self, node: ProcessId) -> u32 {
-        self.identifier_at(self.position(node))
+        self.world.config().shown_id(node)
     }
 
     /// Returns the position at which an identifier is drawn: the identifier's bits, followed by zeros.
@@ -196,8 +192,7 @@ impl<'a> View<'a> {
         if let Some(id) = self.members.iter().find(|id| self.has_wrong_successor(**id)) {
             return Some(*id);
         }
-        let is_ring_ideal = self.world.monitor().ideal_since.is_some();
-        if is_ring_ideal {
+        if self.world.monitor().ideal_since.is_some() {
             return None;
         }
         let changed_at = |id: &ProcessId| self.member(*id).map(|node| node.neighbours_changed_at.0);
@@ -219,10 +214,8 @@ impl<'a> View<'a> {
             };
             // A caption that uses one of these phrases is linked to the node.
             let mentions = text!("chord.diagram.words.node", id = number(self.identifier_of(id)));
-            ring.peer(
-                self.drawn_position(id),
-                Peer::new(id).number(self.identifier_of(id)).filled(tone).named(mentions),
-            );
+            let peer = Peer::new(id).number(self.identifier_of(id)).filled(tone).named(mentions);
+            ring.peer(self.drawn_position(id), peer);
         }
         ring
     }
@@ -253,10 +246,8 @@ impl<'a> View<'a> {
             if *finger != id && self.position_of_identifier(offset) >= OFFSET_MIN {
                 let label =
                     Chip::plain(format!("+{offset}")).bare().strong().tone(tone(*finger)).title(space.caption());
-                ring.key(
-                    self.drawn_position(id).wrapping_add(self.position_of_identifier(offset)),
-                    label.named(Text::key("chord.diagram.words.finger")),
-                );
+                let position = self.drawn_position(id).wrapping_add(self.position_of_identifier(offset));
+                ring.key(position, label.named(Text::key("chord.diagram.words.finger")));
             }
         }
     }
@@ -280,11 +271,8 @@ impl<'a> View<'a> {
         // responded.
         match trace.progress {
             Progress::Concluded(owner) | Progress::Found(owner) if is_outdated(owner) => {
-                let text = node_text("chord.diagram.believed", trace.last_node());
-                ring.tag(
-                    owner,
-                    Chip::new(text).or_shorter(Text::key("chord.diagram.believed_briefly")).tone(Tone::Bad),
-                );
+                let chip = Chip::new(node_text("chord.diagram.believed", trace.last_node()));
+                ring.tag(owner, chip.or_shorter(Text::key("chord.diagram.believed_briefly")).tone(Tone::Bad));
             }
             Progress::Concluded(owner) => ring.tag(owner, successor),
             Progress::Found(owner) => ring.ties([Tie::trail(trace.last_node(), owner, TARGET).label(successor.bare())]),
@@ -312,9 +300,7 @@ impl<'a> View<'a> {
 
     /// Returns the member before a node on the circle, or `None` if the node is not a member.
     fn previous_member(&self, id: ProcessId) -> Option<ProcessId> {
-        if !self.is_member(id) {
-            return None;
-        }
+        self.member(id)?;
         self.predecessor_and_owner(self.position(id)).map(|(before, _)| before)
     }
 
@@ -334,10 +320,8 @@ impl<'a> View<'a> {
     /// Says which arc of the circle a node owns.
     fn ownership_note(&self, id: ProcessId) -> Text {
         let Some(before) = self.previous_member(id) else { return node_text("chord.diagram.outside", id) };
-        let text = node_text(if self.has_keys() { "chord.diagram.owns_replicated" } else { "chord.diagram.owns" }, id);
-        text.with("count", number(self.replicas()))
-            .with("from", number(self.identifier_of(before)))
-            .with("to", number(self.identifier_of(id)))
+        let key = if self.has_keys() { "chord.diagram.owns_replicated" } else { "chord.diagram.owns" };
+        text!(key, node = id, count = self.replicas(), from = self.identifier_of(before), to = self.identifier_of(id))
     }
 
     /// Returns the live nodes that store a key, starting with its owner.
@@ -404,14 +388,9 @@ impl<'a> View<'a> {
 pub(super) fn message_label(world: &World<Chord>, message: &Message) -> Option<Text> {
     let name = message.look().name;
     Some(match message {
-        Message::FindSuccessor { query, .. } => {
-            let Unhashed(identifier) = query.shown;
-            named(name, identifier)
-        }
+        Message::FindSuccessor { query, .. } => named(name, query.shown.0),
         Message::LookupId(id) => named(name, id),
-        Message::Found { successors, .. } => {
-            named(name, world.config().space.shown(world.config().position(*successors.first()?)))
-        }
+        Message::Found { successors, .. } => named(name, world.config().shown_id(*successors.first()?)),
         Message::Neighbours { predecessor: Some(node), .. } => node_text("chord.diagram.neighbours_label", *node),
         Message::Neighbours { predecessor: None, .. } => Text::key("chord.diagram.no_predecessor_label"),
         Message::Goodbye { successors, .. } => node_text("chord.diagram.leave_label", *successors.first()?),
@@ -437,10 +416,8 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             }
             let listed = &successors[..successors.len().min(LISTED_MAX)];
             let sentence = node_text("chord.diagram.dead_end", id).with("successors", names(world, listed));
-            let mut listed_fact = stated("chord.conflict.listed", "successors");
-            for successor in listed {
-                listed_fact = listed_fact.shown_by(*successor);
-            }
+            let listed_fact =
+                listed.iter().copied().fold(stated("chord.conflict.listed", "successors"), Fact::shown_by);
             Some(Alert::new(sentence).marking(listed.iter().copied()).between(
                 "chord.conflict.dead_end",
                 fact("chord.conflict.next", Arg::Process(view.next_member(id).unwrap_or(id))),
@@ -451,8 +428,7 @@ pub(super) fn violation(world: &World<Chord>, violation: &Violation) -> Option<A
             let Unhashed(events) = &world.node(id)?.monitor_events;
             let (position, found) = events.iter().find_map(|event| {
                 let MonitorEvent::LookupResult { result, .. } = event else { return None };
-                let position = result.place;
-                Some((position, result.found?))
+                Some((result.place, result.found?))
             })?;
             let (_, owner) = view.predecessor_and_owner(position)?;
             let sentence = text!("chord.diagram.wrong_owner", key = number(view.identifier_at(position)));

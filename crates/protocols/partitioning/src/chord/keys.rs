@@ -3,10 +3,10 @@
 
 use super::lookup::Purpose;
 use super::node::{Message, MonitorEvent, Node};
-use super::{Chord, Config, Mutant};
+use super::{Chord, Config, Cx, Mutant};
 use crate::dht;
 use crate::dht::Item;
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Request, Response, trace};
+use consistory_kernel::{Fact, MarkKind, ProcessId, Request, Response, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::{Op, Reply};
 use consistory_protocol_api::decisions::{Decision, because};
@@ -25,17 +25,16 @@ pub(super) struct Replica {
 }
 
 impl Node {
-    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Chord>, &Request { client, serial, op }: &Request<Chord>) {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_>, &Request { client, serial, op }: &Request<Chord>) {
         if !self.is_member() {
             because(cx, || Decision::cause(text!("chord.why.outside")).for_request(client, serial));
             return cx.reply(client, serial, Response::Redirect(None));
         }
-        let (note, place) = cx.config().note_at(dht::key_position(op.key()), "chord.hashes", "chord.hashes_id");
+        let position = dht::key_position(op.key());
+        let (note, place) = cx.config().note_at(position, "chord.hashes", "chord.hashes_id");
         cx.note(note, &[("key", op.key().fact()), place]);
-        because(cx, || {
-            let id = cx.config().space.shown(dht::key_position(op.key()));
-            Decision::cause(text!("chord.why.hashes", key = op.key().to_string(), id)).for_request(client, serial)
-        });
+        let hashes = || text!("chord.why.hashes", key = op.key().to_string(), id = cx.config().space.shown(position));
+        because(cx, || Decision::cause(hashes()).for_request(client, serial));
         let purpose = match op {
             Op::Read(key) => Purpose::Get(key, (client, serial)),
             Op::Write(key, value) => Purpose::Put(key, Item { written: cx.now(), value }, Some((client, serial))),
@@ -43,7 +42,7 @@ impl Node {
         self.start_lookup(cx, purpose);
     }
 
-    pub(super) fn on_done(&mut self, cx: &mut Cx<'_, Chord>, number: u32, value: Option<i64>) {
+    pub(super) fn on_done(&mut self, cx: &mut Cx<'_>, number: u32, value: Option<i64>) {
         trace!(cx, "done");
         let finished = self.finish_lookup(cx, number).inspect(|_| trace!(cx, "finish"));
         match finished.map(|lookup| lookup.purpose) {
@@ -68,8 +67,8 @@ impl Node {
             self.monitor_events.0.push(MonitorEvent::Changed);
         }
         self.keys.insert(key, Replica { item: existing.unwrap_or(item).max(item), age: 0, is_backup: false });
-        self.pending_lookups
-            .retain(|_, lookup| !matches!(lookup.purpose, Purpose::Put(moved, _, None) if moved == key));
+        let moves_key = |purpose| matches!(purpose, Purpose::Put(moved, _, None) if moved == key);
+        self.pending_lookups.retain(|_, lookup| !moves_key(lookup.purpose));
     }
 
     /// Stores the keys of a leaving node that is not the predecessor. Like other misplaced replicas, they are deleted
@@ -89,7 +88,7 @@ impl Node {
         self.keys.get(&key).is_none_or(|replica| replica.is_backup)
     }
 
-    pub(super) fn receive_keys(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId, keys: &[(Key, Item)]) {
+    pub(super) fn receive_keys(&mut self, cx: &mut Cx<'_>, from: ProcessId, keys: &[(Key, Item)]) {
         trace!(cx, "keys");
         trace!(cx, "store-keys");
         let new = keys.iter().filter(|(key, _)| self.lacks(*key)).count();
@@ -107,7 +106,7 @@ impl Node {
     }
 
     /// Stores replicas, and returns to the sender those of which this node has a newer version.
-    pub(super) fn on_keys(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId, keys: &[(Key, Item)]) {
+    pub(super) fn on_keys(&mut self, cx: &mut Cx<'_>, from: ProcessId, keys: &[(Key, Item)]) {
         self.receive_keys(cx, from, keys);
         let newer = |(key, item): &(Key, Item)| Some((*key, self.keys.get(key)?.item)).filter(|(_, own)| own > item);
         let newer: Vec<_> = keys.iter().filter_map(newer).collect();
@@ -121,7 +120,7 @@ impl Node {
     }
 
     /// Sends the keys that `filter` selects. Its argument is whether this node owns the key.
-    fn send_keys(&self, cx: &mut Cx<'_, Chord>, to: ProcessId, filter: fn(bool) -> bool) {
+    fn send_keys(&self, cx: &mut Cx<'_>, to: ProcessId, filter: fn(bool) -> bool) {
         let keys = self.keys.iter().filter(|(key, _)| filter(self.owns(cx.config(), cx.me(), **key)));
         let keys: Vec<_> = keys.map(|(key, replica)| (*key, replica.item)).collect();
         if !keys.is_empty() && to != cx.me() {
@@ -130,7 +129,7 @@ impl Node {
     }
 
     /// Transfers all keys that this node does not own to a new predecessor, which is closer to them.
-    pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId) {
+    pub(super) fn hand_over(&mut self, cx: &mut Cx<'_>, predecessor: ProcessId) {
         self.send_keys(cx, predecessor, |is_own| !is_own);
         if cx.has_mutant(Mutant::HandOverBeforeCopy) {
             self.keys.retain(|key, _| cx.config().is_within(predecessor, dht::key_position(*key), cx.me()));
@@ -138,7 +137,7 @@ impl Node {
     }
 
     /// Sends all keys to the successor, and backups to other nodes in case the successor leaves before they arrive.
-    pub(super) fn hand_over_all(&self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn hand_over_all(&self, cx: &mut Cx<'_>) {
         let keys: Vec<_> = self.keys.iter().map(|(key, replica)| (*key, replica.item)).collect();
         if keys.is_empty() {
             return;
@@ -149,7 +148,7 @@ impl Node {
         }
     }
 
-    pub(super) fn maintain_keys(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn maintain_keys(&mut self, cx: &mut Cx<'_>) {
         for next in self.successors.iter().take(cx.config().replication_factor() - 1) {
             self.send_keys(cx, *next, |is_own| is_own);
         }

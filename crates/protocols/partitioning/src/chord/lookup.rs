@@ -1,10 +1,10 @@
 //! Recursive lookups. Each node forwards a query to its closest preceding finger, and to the next best after a timeout.
 
 use super::node::{Message, MonitorEvent, Node, Timer};
-use super::{Chord, why};
+use super::{Cx, why};
 use crate::dht;
-use crate::dht::{Item, LookupResult};
-use consistory_kernel::{Cx, Fact, ProcessId, Time, trace};
+use crate::dht::{ClientRequest, Item, LookupResult};
+use consistory_kernel::{Fact, ProcessId, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::{Decision, because};
@@ -45,10 +45,6 @@ pub(super) struct Hop {
     deadline: Time,
 }
 
-/// A client and the serial number of its request.
-pub(super) type ClientRequest = (ProcessId, u32);
-
-/// The purpose of a lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Purpose {
     Join,
@@ -89,11 +85,11 @@ pub(super) struct PendingLookup {
 }
 
 impl Node {
-    pub(super) fn start_lookup(&mut self, cx: &mut Cx<'_, Chord>, purpose: Purpose) {
+    pub(super) fn start_lookup(&mut self, cx: &mut Cx<'_>, purpose: Purpose) {
         self.attempt_lookup(cx, PendingLookup { purpose, started_at: cx.now(), attempts: 1, deadline: 0 });
     }
 
-    fn attempt_lookup(&mut self, cx: &mut Cx<'_, Chord>, lookup: PendingLookup) {
+    fn attempt_lookup(&mut self, cx: &mut Cx<'_>, lookup: PendingLookup) {
         let purpose = lookup.purpose;
         let me = cx.me();
         let number = self.next_number();
@@ -127,7 +123,7 @@ impl Node {
         }
     }
 
-    pub(super) fn finish_lookup(&mut self, cx: &mut Cx<'_, Chord>, number: u32) -> Option<PendingLookup> {
+    pub(super) fn finish_lookup(&mut self, cx: &mut Cx<'_>, number: u32) -> Option<PendingLookup> {
         let lookup = self.pending_lookups.remove(&number);
         if self.pending_lookups.is_empty() {
             cx.cancel_timer(Timer::PendingLookup);
@@ -135,7 +131,7 @@ impl Node {
         lookup
     }
 
-    pub(super) fn on_lookup_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn on_lookup_timeout(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "lookup-timeout");
         while let Some((&number, &PendingLookup { deadline, .. })) = self.pending_lookups.first_key_value() {
             if deadline > cx.now() {
@@ -146,31 +142,23 @@ impl Node {
         }
     }
 
-    fn retry_lookup(&mut self, cx: &mut Cx<'_, Chord>, number: u32) {
+    fn retry_lookup(&mut self, cx: &mut Cx<'_>, number: u32) {
         let Some(lookup) = self.finish_lookup(cx, number) else { return };
         if lookup.purpose.is_requested() {
             let key = if lookup.attempts < ATTEMPTS_MAX { "chord.why.retries" } else { "chord.why.abandons" };
-            because(cx, || {
-                why::for_lookup(
-                    Decision::step(text!(key, max = u32::from(ATTEMPTS_MAX))),
-                    lookup.purpose,
-                    cx.me(),
-                    number,
-                )
-            });
+            let retries = || Decision::step(text!(key, max = u32::from(ATTEMPTS_MAX)));
+            because(cx, || why::for_lookup(retries(), lookup.purpose, cx.me(), number));
         }
         if lookup.attempts < ATTEMPTS_MAX || lookup.purpose == Purpose::Join {
             self.attempt_lookup(cx, PendingLookup { attempts: lookup.attempts.saturating_add(1), ..lookup });
         } else if let Purpose::Place(position) = lookup.purpose {
-            self.monitor_events.0.push(MonitorEvent::LookupResult {
-                result: Rc::new(LookupResult { place: position, path: Vec::new(), found: None, took: 0 }),
-                is_counted: true,
-            });
+            let result = Rc::new(LookupResult { place: position, path: Vec::new(), found: None, took: 0 });
+            self.monitor_events.0.push(MonitorEvent::LookupResult { result, is_counted: true });
         }
     }
 
     /// Performs one step of the paper's `find_predecessor`.
-    pub(super) fn route(&mut self, cx: &mut Cx<'_, Chord>, query: Query, unresponsive: Vec<ProcessId>) {
+    pub(super) fn route(&mut self, cx: &mut Cx<'_>, query: Query, unresponsive: Vec<ProcessId>) {
         let config = cx.config();
         let me = cx.me();
         let live_successors = self.successors.iter().copied().filter(|id| !unresponsive.contains(id));
@@ -183,11 +171,8 @@ impl Node {
             trace!(cx, "ends-here");
             if query.is_join || next == me {
                 trace!(cx, "send-list");
-                return self.send_or_handle(
-                    cx,
-                    query.path[0],
-                    Message::Found { successors: live_successors.collect(), query },
-                );
+                let successors = live_successors.collect();
+                return self.send_or_handle(cx, query.path[0], Message::Found { successors, query });
             }
             trace!(cx, "to-successor", next);
             because(cx, || why::routes(cx, "chord.why.to_owner", &query, next));
@@ -208,14 +193,7 @@ impl Node {
         self.forward(cx, query, to, false, unresponsive);
     }
 
-    fn forward(
-        &mut self,
-        cx: &mut Cx<'_, Chord>,
-        query: Query,
-        to: ProcessId,
-        is_last: bool,
-        unresponsive: Vec<ProcessId>,
-    ) {
+    fn forward(&mut self, cx: &mut Cx<'_>, query: Query, to: ProcessId, is_last: bool, unresponsive: Vec<ProcessId>) {
         let hop = self.next_number();
         if self.hops.is_empty() {
             cx.set_timer_after(Timer::Hop, cx.config().timeout);
@@ -224,7 +202,7 @@ impl Node {
         cx.send(to, Message::FindSuccessor { hop, query, is_last });
     }
 
-    pub(super) fn on_hop_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn on_hop_timeout(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "ack-timeout");
         while let Some((&hop, &Hop { deadline, .. })) = self.hops.first_key_value() {
             if deadline > cx.now() {
@@ -234,7 +212,7 @@ impl Node {
         }
     }
 
-    fn reroute(&mut self, cx: &mut Cx<'_, Chord>, hop: u32) {
+    fn reroute(&mut self, cx: &mut Cx<'_>, hop: u32) {
         let Some(Hop { query, to, mut unresponsive, .. }) = self.hops.remove(&hop) else { return };
         if self.pending_lookups.get(&query.number).is_some_and(|lookup| lookup.purpose == Purpose::Join) {
             let fails = || Decision::attempt(text!("chord.why.join_fails", other = to), "chord.why.join_attempts");
@@ -243,9 +221,8 @@ impl Node {
             return self.retry_lookup(cx, query.number);
         }
         trace!(cx, "hop-timeout", to);
-        because(cx, || {
-            Decision::cause(text!("chord.why.detours", other = to)).suspecting(to).uses(query.id()).sets(query.id())
-        });
+        let detours = || Decision::cause(text!("chord.why.detours", other = to));
+        because(cx, || detours().suspecting(to).uses(query.id()).sets(query.id()));
         unresponsive.push(to);
         self.drop_fingers(cx.me(), &unresponsive);
         self.route(cx, query, unresponsive);
@@ -257,22 +234,13 @@ impl Node {
         }
     }
 
-    pub(super) fn on_found(
-        &mut self,
-        cx: &mut Cx<'_, Chord>,
-        from: ProcessId,
-        Query { number, position, path, .. }: Query,
-        successors: &[ProcessId],
-    ) {
+    pub(super) fn on_found(&mut self, cx: &mut Cx<'_>, from: ProcessId, query: Query, successors: &[ProcessId]) {
+        let Query { number, position, path, .. } = query;
         trace!(cx, "found");
         let Some(&PendingLookup { purpose, started_at, .. }) = self.pending_lookups.get(&number) else { return };
         let owner = successors[0];
-        let result = Rc::new(LookupResult {
-            place: position,
-            path: path.to_vec(),
-            found: Some(owner),
-            took: cx.now().saturating_sub(started_at),
-        });
+        let took = cx.now().saturating_sub(started_at);
+        let result = Rc::new(LookupResult { place: position, path: path.to_vec(), found: Some(owner), took });
         if purpose.is_requested() {
             because(cx, || why::for_lookup(why::found(cx, purpose, &result, owner), purpose, cx.me(), number));
             let (key, place) = cx.config().note_at(position, "chord.found", "chord.found_id");
@@ -293,11 +261,8 @@ impl Node {
             }
             Purpose::Put(key, item, _) => {
                 trace!(cx, "access", key.fact());
-                self.send_or_handle(
-                    cx,
-                    owner,
-                    Message::Put { origin: cx.me(), number, key, item, holders: Vec::new() },
-                );
+                let put = Message::Put { origin: cx.me(), number, key, item, holders: Vec::new() };
+                self.send_or_handle(cx, owner, put);
             }
             Purpose::Join => self.join(cx, from, successors),
             Purpose::Finger { bit, all } => {
@@ -312,7 +277,7 @@ impl Node {
     }
 
     /// Refreshes the next finger, from the farthest down. Fingers that the successor covers need no lookup.
-    pub(super) fn fix_finger(&mut self, cx: &mut Cx<'_, Chord>, all: bool) {
+    pub(super) fn fix_finger(&mut self, cx: &mut Cx<'_>, all: bool) {
         let bit = self.next_finger;
         let Some(&next) = self.successors.first() else {
             trace!(cx, "joining");

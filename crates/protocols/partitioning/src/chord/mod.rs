@@ -19,18 +19,18 @@ mod view;
 mod why;
 
 use crate::dht;
-use consistory_kernel::{Cx, Event, Fact, MS, Membership, Parameter, ProcessId, Protocol, Time};
+use consistory_kernel::{Fact, MS, Membership, Parameter, ProcessId, Protocol, Time};
 use consistory_protocol_api::blocks::kv::Key;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Chord);
 
-/// The Chord protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, Chord>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Chord;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "chord")]
 pub(crate) struct Config {
@@ -94,6 +94,11 @@ impl Config {
         node.0 < if self.stable { self.ids.founders } else { 1 }
     }
 
+    /// Iterates over the initial members clockwise, starting at `position`.
+    fn initial_members_from(&self, position: u32) -> impl Iterator<Item = ProcessId> {
+        self.ids.circle.successors(position).filter(|id| self.is_initial_member(*id))
+    }
+
     /// Returns whether `position` lies in (from, to]. If `from == to`, the interval is the whole ring.
     fn is_within(&self, from: ProcessId, position: u32, to: ProcessId) -> bool {
         let first = self.position(from).wrapping_add(1);
@@ -107,12 +112,7 @@ impl Config {
 
     /// Returns the key of a note about a position, and the fact for that position: `with_id` and the identifier if the
     /// user sees it in full, and otherwise `released` and the angle in degrees, which released transcripts record.
-    fn note_at(
-        &self,
-        position: u32,
-        released: &'static str,
-        with_id: &'static str,
-    ) -> (&'static str, (&'static str, Fact)) {
+    fn note_at<'a>(&self, position: u32, released: &'a str, with_id: &'a str) -> (&'a str, (&'static str, Fact)) {
         if self.space.is_shown_in_full() {
             (with_id, ("id", Fact::count(self.space.id(position))))
         } else {
@@ -155,24 +155,12 @@ impl Protocol for Chord {
         config.ids = Rc::new(ids);
         let mut initial_keys = vec![Vec::new(); nodes.into()];
         for (value, key) in (1..).zip((1..=config.keys).filter_map(|number| Key::parse(&format!("k{number}")))) {
-            for holder in config
-                .ids
-                .circle
-                .successors(dht::key_position(key))
-                .filter(|id| config.is_initial_member(*id))
-                .take(config.replication_factor())
-            {
+            for holder in config.initial_members_from(dht::key_position(key)).take(config.replication_factor()) {
                 initial_keys[holder.index()].push((key, dht::Item { written: 0, value }));
             }
         }
         config.initial_keys = Rc::new(initial_keys);
     }
 
-    fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {
-        node::Node::start(cx)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => |cx, &()| node::Node::start(cx), step => node::Node::step);
 }

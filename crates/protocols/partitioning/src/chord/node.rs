@@ -2,10 +2,10 @@
 
 use super::keys::Replica;
 use super::lookup::{Hop, PendingLookup, Purpose, Query};
-use super::{Chord, Config, why};
+use super::{Chord, Config, Cx, why};
 use crate::dht;
 use crate::dht::{Item, LookupResult};
-use consistory_kernel::{Cx, Event, Fact, Map, ProcessId, Time, trace};
+use consistory_kernel::{Event, Fact, Map, ProcessId, Time, trace};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
@@ -14,7 +14,6 @@ use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 use std::rc::Rc;
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "chord", bytes = 32)]
 pub(crate) enum Message {
@@ -62,7 +61,6 @@ pub(crate) enum Message {
     LookupId(u32),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Stabilise,
@@ -125,7 +123,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, Chord>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>) -> Self {
         let mut node = Self {
             successors: Vec::new(),
             predecessor: None,
@@ -160,7 +158,7 @@ impl Node {
         node
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Chord>, event: Event<Chord>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Chord>) {
         self.monitor_events.0.clear();
         match event {
             Event::Client(request) => self.on_request(cx, &request),
@@ -202,7 +200,7 @@ impl Node {
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId, message: Message) {
+    fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Lookup => self.queued_lookups += 1,
             Message::LookupId(id) => {
@@ -239,11 +237,8 @@ impl Node {
             }
             Message::GetNeighbours => {
                 trace!(cx, "get-neighbours", from);
-                self.send_or_handle(
-                    cx,
-                    from,
-                    Message::Neighbours { predecessor: self.predecessor, successors: self.successors.clone() },
-                );
+                let (predecessor, successors) = (self.predecessor, self.successors.clone());
+                self.send_or_handle(cx, from, Message::Neighbours { predecessor, successors });
             }
             Message::Neighbours { predecessor, successors } => self.on_neighbours(cx, from, predecessor, &successors),
             Message::Notify => self.rectify(cx, from),
@@ -272,7 +267,7 @@ impl Node {
     }
 
     /// Sends a message, or handles it directly if it is addressed to this node.
-    pub(super) fn send_or_handle(&mut self, cx: &mut Cx<'_, Chord>, to: ProcessId, message: Message) {
+    pub(super) fn send_or_handle(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {

@@ -16,22 +16,17 @@ pub(super) fn check(state: &FinalState<'_, Chord>) -> Result<(), OracleError> {
     let mut writes = oracle::client_writes(state);
     let newest = oracle::newest_items(items);
     let initial_keys = state.config().initial_keys.iter().flatten();
-    writes.extend(initial_keys.map(|&(key, item)| Write {
-        key,
-        value: item.value,
-        invoked_at: 0,
-        is_acknowledged: true,
-    }));
+    let initial_write =
+        |&(key, item): &(Key, Item)| Write { key, value: item.value, invoked_at: 0, is_acknowledged: true };
+    writes.extend(initial_keys.map(initial_write));
     oracle::require_written_values(state, &writes, &newest)?;
     let durable = oracle::require_durable_writes(state, &writes, &newest, |node| node.started_at.0)?;
 
     let mut ring: Vec<_> = state.nodes().collect();
     ring.sort_by_key(|(id, _)| state.config().position(*id));
     require_ideal_ring(state, &ring)?;
-    require(
-        newest.iter().all(|(key, item)| is_on_its_successors(state, &ring, *key, *item)),
-        "the placement of each key on its successors",
-    )?;
+    let are_placed = newest.iter().all(|(key, item)| is_on_its_successors(state, &ring, *key, *item));
+    require(are_placed, "the placement of each key on its successors")?;
     require_final_reads(state, &durable, &newest)
 }
 
@@ -77,10 +72,8 @@ fn require_final_reads(
         let Some(last) = durable.iter().rfind(|write| write.key == key) else { continue };
         if oracle::invoked_at(&history, read.op) > ideal_since {
             let expected = [Some(last.value), newest.get(&key).map(|item| item.value)];
-            require(
-                matches!(read.outcome, Outcome::Ok(Reply::Read(value)) if expected.contains(&value)),
-                "the visibility of acknowledged writes",
-            )?;
+            let is_visible = matches!(read.outcome, Outcome::Ok(Reply::Read(value)) if expected.contains(&value));
+            require(is_visible, "the visibility of acknowledged writes")?;
         }
     }
     Ok(())

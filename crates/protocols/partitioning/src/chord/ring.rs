@@ -2,18 +2,18 @@
 
 use super::lookup::Purpose;
 use super::node::{Message, MonitorEvent, Node, Timer};
-use super::{Chord, Mutant, why};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, trace};
+use super::{Cx, Mutant, why};
+use consistory_kernel::{Fact, MarkKind, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 
 impl Node {
     /// Initialises the successors, predecessor, fingers and keys as they would be in a stable ring.
-    pub(super) fn init_stable(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn init_stable(&mut self, cx: &mut Cx<'_>) {
         let (config, me) = (cx.config(), cx.me());
         let (circle, own) = (&config.ids.circle, config.position(me));
-        let from = |position| circle.successors(position).filter(|id| config.is_initial_member(*id));
+        let from = |position| config.initial_members_from(position);
         self.set_successors(cx, &from(own.wrapping_add(1)).take(config.replication_factor()).collect::<Vec<_>>());
         let (before, after) = circle.points.split_at(circle.points.partition_point(|(position, _)| *position < own));
         self.predecessor = after.iter().chain(before).map(|(_, id)| *id).rfind(|id| config.is_initial_member(*id));
@@ -28,7 +28,7 @@ impl Node {
     }
 
     /// Sets the successor list, truncating it where it would wrap past this node.
-    fn set_successors(&mut self, cx: &Cx<'_, Chord>, list: &[ProcessId]) {
+    fn set_successors(&mut self, cx: &Cx<'_>, list: &[ProcessId]) {
         let (config, me) = (cx.config(), cx.me());
         let length = if cx.has_mutant(Mutant::NoSuccessorList) { 1 } else { config.replication_factor() };
         let mut successors: Vec<ProcessId> = Vec::with_capacity(length);
@@ -45,14 +45,14 @@ impl Node {
         }
     }
 
-    fn on_neighbours_changed(&mut self, cx: &Cx<'_, Chord>) {
+    fn on_neighbours_changed(&mut self, cx: &Cx<'_>) {
         self.neighbours_changed_at = Unhashed(cx.now());
         self.monitor_events.0.push(MonitorEvent::Changed);
     }
 
     /// Completes a join by copying the predecessor's successor list, which may still name this node's previous
     /// incarnation.
-    pub(super) fn join(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId, list: &[ProcessId]) {
+    pub(super) fn join(&mut self, cx: &mut Cx<'_>, predecessor: ProcessId, list: &[ProcessId]) {
         let mut list: Vec<ProcessId> = list.iter().copied().filter(|id| *id != cx.me()).collect();
         if list.is_empty() {
             return cx.set_timer_after(Timer::Join, cx.config().stabilise);
@@ -69,20 +69,19 @@ impl Node {
         self.fix_finger(cx, true);
         self.stabilise(cx);
         let key = if cx.has_mutant(Mutant::Original) { "chord.why.joins_with_one" } else { "chord.why.joins" };
-        because(cx, || {
-            Decision::step(text!(key, own = cx.config().shown_id(cx.me()), predecessor, next = list[0])).on_card()
-        });
+        let joins = || text!(key, own = cx.config().shown_id(cx.me()), predecessor, next = list[0]);
+        because(cx, || Decision::step(joins()).on_card());
     }
 
     /// Creates a new ring that contains only this node.
-    pub(super) fn create(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn create(&mut self, cx: &mut Cx<'_>) {
         self.monitor_events.0.push(MonitorEvent::Isolated);
         self.set_successors(cx, &[cx.me()]);
         because(cx, || Decision::step(text!("chord.why.creates")).on_card());
         cx.mark(MarkKind::Milestone, "chord.creates", &[]);
     }
 
-    pub(super) fn stabilise(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn stabilise(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "may-stabilise");
         if self.awaited_successor.is_none() && !cx.has_mutant(Mutant::NoStabilise) {
             trace!(cx, "stabilise", self.successors[0]);
@@ -90,7 +89,7 @@ impl Node {
         }
     }
 
-    fn request_neighbours(&mut self, cx: &mut Cx<'_, Chord>, peer: ProcessId) {
+    fn request_neighbours(&mut self, cx: &mut Cx<'_>, peer: ProcessId) {
         self.awaited_successor = Some(peer);
         cx.set_timer_after(Timer::Successor, cx.config().timeout);
         self.send_or_handle(cx, peer, Message::GetNeighbours);
@@ -98,7 +97,7 @@ impl Node {
 
     pub(super) fn on_neighbours(
         &mut self,
-        cx: &mut Cx<'_, Chord>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         predecessor: Option<ProcessId>,
         successors: &[ProcessId],
@@ -117,13 +116,8 @@ impl Node {
             cx.note("chord.adopts", &[("next", Fact::Process(from))]);
         }
         self.set_successors(cx, &[&[from], successors].concat());
-        trace!(
-            cx,
-            "is-closer",
-            predecessor.map(|id| cx.config().shown_id(id)),
-            cx.config().shown_id(cx.me()),
-            cx.config().shown_id(from)
-        );
+        let shown = |id| cx.config().shown_id(id);
+        trace!(cx, "is-closer", predecessor.map(shown), shown(cx.me()), shown(from));
         if let Some(closer) = predecessor.filter(|closer| cx.config().is_between(cx.me(), *closer, from)) {
             trace!(cx, "closer", closer);
             if !cx.has_mutant(Mutant::Original) {
@@ -136,7 +130,7 @@ impl Node {
         self.send_or_handle(cx, self.successors[0], Message::Notify);
     }
 
-    pub(super) fn on_successor_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn on_successor_timeout(&mut self, cx: &mut Cx<'_>) {
         let Some(unresponsive) = self.awaited_successor.take() else { return };
         if unresponsive != self.successors[0] {
             trace!(cx, "closer-timeout");
@@ -150,10 +144,8 @@ impl Node {
             self.monitor_events.0.push(MonitorEvent::Isolated);
             if cx.has_mutant(Mutant::Original) {
                 // The published protocol has no rule for this case, so the node keeps trying its failed successor.
-                because(cx, || {
-                    Decision::step(text!("chord.why.keeps", old = unresponsive)).missing([unresponsive]).on_card()
-                });
-                return;
+                let keeps = || Decision::step(text!("chord.why.keeps", old = unresponsive));
+                return because(cx, || keeps().missing([unresponsive]).on_card());
             }
         } else {
             trace!(cx, "next-successor", self.successors.get(1).copied());
@@ -164,9 +156,8 @@ impl Node {
         if !self.is_member() {
             // The guarantees no longer hold. Fall back to any known node: its predecessors may still lead to the right
             // successor.
-            self.successors.extend(
-                self.fingers.into_iter().chain(self.predecessor).find(|id| ![cx.me(), unresponsive].contains(id)),
-            );
+            let mut known = self.fingers.into_iter().chain(self.predecessor);
+            self.successors.extend(known.find(|id| ![cx.me(), unresponsive].contains(id)));
         }
         because(cx, || why::drops(self, unresponsive, is_last));
         self.on_neighbours_changed(cx);
@@ -180,15 +171,10 @@ impl Node {
 
     /// Handles a notification. The sender becomes the predecessor if it is closer than the current one, or if that one
     /// has failed.
-    pub(super) fn rectify(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId) {
+    pub(super) fn rectify(&mut self, cx: &mut Cx<'_>, from: ProcessId) {
         trace!(cx, "notified", from);
-        trace!(
-            cx,
-            "rectify",
-            cx.config().shown_id(from),
-            self.predecessor.map(|id| cx.config().shown_id(id)),
-            cx.config().shown_id(cx.me())
-        );
+        let shown = |id| cx.config().shown_id(id);
+        trace!(cx, "rectify", shown(from), self.predecessor.map(shown), shown(cx.me()));
         match self.predecessor {
             Some(present) if present == from => trace!(cx, "is-other"),
             Some(present) if !cx.config().is_between(present, from, cx.me()) => {
@@ -206,7 +192,7 @@ impl Node {
         }
     }
 
-    pub(super) fn set_predecessor(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId) {
+    pub(super) fn set_predecessor(&mut self, cx: &mut Cx<'_>, predecessor: ProcessId) {
         trace!(cx, "set-predecessor", predecessor);
         (self.predecessor, self.candidate_predecessor) = (Some(predecessor), None);
         self.on_neighbours_changed(cx);
@@ -215,7 +201,7 @@ impl Node {
     }
 
     /// Leaves gracefully: hands over all keys and introduces the two neighbours to each other.
-    pub(super) fn leave(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn leave(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "leave");
         self.monitor_events.0.push(MonitorEvent::Leaving);
         self.hand_over_all(cx);
@@ -227,7 +213,7 @@ impl Node {
 
     pub(super) fn on_goodbye(
         &mut self,
-        cx: &mut Cx<'_, Chord>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         predecessor: Option<ProcessId>,
         successors: &[ProcessId],

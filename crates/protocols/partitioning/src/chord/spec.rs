@@ -11,7 +11,7 @@ use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::{LiveMetric, SampledMetric};
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{FailureModel, MutantInfo, Names, Property, Spec, folder, forward, names_of};
-use consistory_scene::{KeyRing, Placement, Text};
+use consistory_scene::{KeyRing, Placement};
 
 impl Spec for Chord {
     folder!("chord" and dht);
@@ -28,7 +28,7 @@ impl Spec for Chord {
     const LISTS: Lists<Self> = Lists {
         parameters: dht::LISTS,
         get: |config, _| config.chosen_ids.iter().map(u32::to_string).collect(),
-        set: set_list,
+        set: |config, _, entries| dht::parse_ids(entries).map(|ids| config.chosen_ids = ids),
         check: |config| dht::check_ids(config.bits, &config.chosen_ids),
         ..Lists::DEFAULT
     };
@@ -63,23 +63,16 @@ impl Spec for Chord {
         if config.successors > members.into() {
             notes.adjust("successors", "chord.setting.successors");
         }
-        dht::note_spare_limit(node_count, config.spare, notes);
-        dht::note_id_limits(node_count, config.bits, &config.chosen_ids, notes);
+        dht::note_limits(node_count, config.spare, config.bits, &config.chosen_ids, notes);
     }
 
     fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
-        let chosen = dht::parse_lookup(words, names).map(|(node, id)| (node, Message::LookupId(id)));
-        chosen.or_else(|| Some((dht::parse_command(words)?, Message::Lookup)))
+        dht::parse_order(words, names, Message::Lookup, Message::LookupId)
     }
 
     fn place(world: &World<Self>) -> Placement {
-        let keys = world
-            .monitor()
-            .acknowledged
-            .keys()
-            .take(64)
-            .map(|key| (dht::key_position(*key), key.to_string()))
-            .collect();
+        let shown = world.monitor().acknowledged.keys().take(64);
+        let keys = shown.map(|key| (dht::key_position(*key), key.to_string())).collect();
         Placement::Ring(KeyRing { nodes: world.config().ids.of.clone(), keys })
     }
 
@@ -117,11 +110,6 @@ impl Spec for Chord {
     }
 
     forward!(oracle => oracle::check);
-}
-
-fn set_list(config: &mut Config, _: &str, entries: &[&str]) -> Result<(), Text> {
-    config.chosen_ids = dht::parse_ids(entries)?.into();
-    Ok(())
 }
 
 /// A ring that breaks Zave's operating assumption must still become ideal, unless it has split.

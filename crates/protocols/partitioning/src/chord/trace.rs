@@ -3,8 +3,10 @@
 use super::Chord;
 use super::lookup::Query;
 use super::node::Message;
-use consistory_kernel::{Body, ProcessId, World};
+use crate::dht::LookupResult;
+use consistory_kernel::{ProcessId, World};
 use consistory_protocol_api::blocks::why::alive;
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 
 /// A lookup that a client or a scenario requested.
 pub(super) struct Trace {
@@ -39,20 +41,15 @@ impl Trace {
             let is_sought = (query.path[0], query.number) == (origin, number);
             is_sought.then(|| Self { position, path: query.path.to_vec(), progress })
         };
-        let travelling = world.flights().filter_map(|flight| {
-            let Body::Peer { message, .. } = &flight.body else { return None };
-            match message.get::<Message>() {
-                Message::FindSuccessor { query, is_last: false, .. } => trace(query, Progress::Forwarded(flight.to)),
-                Message::FindSuccessor { query, is_last: true, .. } => trace(query, Progress::Concluded(flight.to)),
-                Message::Found { query, successors } => trace(query, Progress::Found(*successors.first()?)),
-                _ => None,
-            }
+        let travelling = in_flight(world).filter_map(|(flight, message)| match message {
+            Message::FindSuccessor { query, is_last: false, .. } => trace(query, Progress::Forwarded(flight.to)),
+            Message::FindSuccessor { query, is_last: true, .. } => trace(query, Progress::Concluded(flight.to)),
+            Message::Found { query, successors } => trace(query, Progress::Found(*successors.first()?)),
+            _ => None,
         });
         // A read or a write is still pending after its lookup has finished.
-        let finished = || {
-            let result = world.node(origin)?.last.0.as_deref().filter(|result| result.place == position)?;
-            Some(Self { position, path: result.path.clone(), progress: Progress::Found(result.found?) })
-        };
+        let finished =
+            || Self::finished(world.node(origin)?.last.0.as_deref().filter(|result| result.place == position)?);
         let unacknowledged = || {
             alive(world).flat_map(|(_, node)| node.hops.values().map(move |hop| (node, hop))).find_map(|(node, hop)| {
                 let is_last = world.config().is_within(*hop.query.path.last()?, position, hop.to);
@@ -66,7 +63,10 @@ impl Trace {
 
     /// Returns the lookup that finished last.
     pub(super) fn last(world: &World<Chord>) -> Option<Self> {
-        let result = world.monitor().lookups.last.as_deref()?;
+        Self::finished(world.monitor().lookups.last.as_deref()?)
+    }
+
+    fn finished(result: &LookupResult) -> Option<Self> {
         Some(Self { position: result.place, path: result.path.clone(), progress: Progress::Found(result.found?) })
     }
 

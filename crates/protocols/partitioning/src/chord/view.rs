@@ -9,7 +9,7 @@ use consistory_kernel::{ProcessId, Time, World};
 use consistory_protocol_api::blocks::cards::{data_field, field, plain_card, text_field, timer_arc};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::numbers::round_to_u64;
-use consistory_protocol_api::blocks::why::{alive, names, node_text, number};
+use consistory_protocol_api::blocks::why::{alive, names};
 use consistory_protocol_api::capabilities::{LargeCluster, Narration};
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::steps::Goal;
@@ -36,7 +36,7 @@ impl Render for Chord {
         };
         let role = dht::LOOKS[usize::from(look_of(world, id, node))].says;
         Card {
-            badge: Text::plain(shown_id(world, id).to_string()),
+            badge: Text::plain(world.config().shown_id(id).to_string()),
             timer: timer_arc(world, id, Timer::Stabilise, "chord.timer"),
             strip: Some(Strip::set("chord.cells", node.keys.iter().map(cell))),
             ties: fingers(id, node),
@@ -64,14 +64,12 @@ impl Render for Chord {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(
-            Sign::None,
-            match message {
-                Message::FindSuccessor { .. } | Message::Found { .. } => Tone::Epoch(1),
-                Message::Put { .. } | Message::Get { .. } | Message::Done { .. } => Tone::Epoch(2),
-                _ => Tone::Muted,
-            },
-        )
+        let tone = match message {
+            Message::FindSuccessor { .. } | Message::Found { .. } => Tone::Epoch(1),
+            Message::Put { .. } | Message::Get { .. } | Message::Done { .. } => Tone::Epoch(2),
+            _ => Tone::Muted,
+        };
+        message.look().glyph(Sign::None, tone)
     }
 
     forward! {
@@ -105,12 +103,8 @@ impl Render for Chord {
     fn board(world: &World<Self>) -> Option<Board> {
         let expected = round_to_u64(500.0 * libm::log2(world.members().into()));
         let says = text!("chord.says.chart", mean = Metric::format("mean_hops_milli", Some(expected)));
-        let widgets = [
-            Some(dht::buttons()),
-            lookup_plot(world),
-            world.monitor().lookups.chart(says, Some(expected)),
-            Some(metrics::widget(world)),
-        ];
+        let chart = world.monitor().lookups.chart(says, Some(expected));
+        let widgets = [Some(dht::buttons()), lookup_plot(world), chart, Some(metrics::widget(world))];
         Some(metrics::board("chord.says.board", widgets.into_iter().flatten().collect()))
     }
 }
@@ -127,11 +121,7 @@ fn data(world: &World<Chord>) -> Option<Text> {
 }
 
 fn look_of(_: &World<Chord>, _: ProcessId, node: &Node) -> u8 {
-    if node.is_member() {
-        2 * u8::from(node.pending_lookups.values().any(|lookup| lookup.purpose.is_requested()))
-    } else {
-        1
-    }
+    dht::look(!node.is_member(), node.pending_lookups.values().any(|lookup| lookup.purpose.is_requested()))
 }
 
 fn thread(world: &World<Chord>, id: ProcessId) -> Vec<(ProcessId, Time)> {
@@ -147,10 +137,6 @@ fn bar_chart(world: &World<Chord>) -> Option<BarChart> {
     // A lookup goes clockwise to the last node before the key.
     let distance = |id| lookup.position.wrapping_sub(world.config().position(id)).wrapping_sub(1);
     Some(dht::closer_nodes(world, &lookup.path, distance))
-}
-
-fn shown_id(world: &World<Chord>, id: ProcessId) -> u32 {
-    world.config().space.shown(world.config().position(id))
 }
 
 fn fingers(id: ProcessId, node: &Node) -> Vec<ProcessId> {
@@ -172,9 +158,8 @@ fn lookup_plot(world: &World<Chord>) -> Option<Widget> {
         let at = consistory_scene::layout::on_circle(f64::from(position) / f64::from(u32::MAX));
         (round_to_u64(500.0 + 480.0 * at.x), round_to_u64(500.0 + 480.0 * at.y))
     };
-    let says = node_text("chord.says.chords", last.found?)
-        .with("place", number(world.config().space.shown(last.place)))
-        .with("nodes", names(world, &last.path));
+    let place = world.config().space.shown(last.place);
+    let says = text!("chord.says.chords", node = last.found?, place, nodes = names(world, &last.path));
     let mut plot = Plot { is_square: true, ..Plot::new(says) };
     plot.lines.push((LineStyle::Thin, Tone::Muted, (0..=64_u32).map(|step| point(step << 26)).collect()));
     let stops: Vec<_> = last.path.iter().map(|id| point(world.config().position(*id))).collect();

@@ -11,6 +11,7 @@ use consistory_protocol_api::settings::SettingNotes;
 use consistory_scene::{Arg, Text, text};
 use core::ops::RangeInclusive;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// How many bits are shown of identifiers that are too long to show in full.
 const SHOWN_BITS: RangeInclusive<u32> = 8..=16;
@@ -71,10 +72,10 @@ fn least_bits(nodes: usize, chosen: &[u32]) -> u32 {
 }
 
 /// Parses the entries of `ids`, which are distinct numbers.
-pub(crate) fn parse_ids(entries: &[&str]) -> Result<Vec<u32>, Text> {
+pub(crate) fn parse_ids(entries: &[&str]) -> Result<Rc<[u32]>, Text> {
     let parse = |entry: &&str| entry.parse().map_err(|_| entry_problem("dht.problem.id", entry));
     let ids = entries.iter().map(parse).collect::<Result<Vec<u32>, _>>()?;
-    first_duplicate(ids.iter().copied()).map_or(Ok(ids), |id| Err(entry_problem("dht.problem.duplicate", &id)))
+    first_duplicate(ids.iter().copied()).map_or(Ok(ids.into()), |id| Err(entry_problem("dht.problem.duplicate", &id)))
 }
 
 /// Checks that the chosen identifiers fit into `bits` bits.
@@ -85,8 +86,10 @@ pub(crate) fn check_ids(bits: u32, chosen: &[u32]) -> Result<(), Text> {
     Err(text.with("last", Arg::Plain(((1_u32 << bits) - 1).to_string())))
 }
 
-/// Records where `bits` and the statement `lookup` do not take effect as written.
-pub(crate) fn note_id_limits(node_count: u16, bits: u32, chosen: &[u32], notes: &mut SettingNotes) {
+/// Records where `spare`, `bits` and the statement `lookup` do not take effect as written.
+pub(crate) fn note_limits(node_count: u16, spare: u32, bits: u32, chosen: &[u32], notes: &mut SettingNotes) {
+    // One node must be an initial member.
+    notes.limit("spare", spare, node_count.saturating_sub(super::initial_members(node_count, spare)).into(), "nodes");
     if least_bits(1, chosen) > bits {
         notes.adjust("bits", "dht.setting.bits");
     }

@@ -13,7 +13,6 @@ use consistory_protocol_api::blocks::statistics::Histogram;
 use consistory_protocol_api::blocks::why::{alive, number};
 use consistory_protocol_api::decisions::listed;
 use consistory_protocol_api::internal::axes;
-use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{Names, Spec, default_setup};
 use consistory_scene::diagram::Chart;
 use consistory_scene::{
@@ -22,7 +21,7 @@ use consistory_scene::{
 use std::rc::Rc;
 
 pub(crate) use ids::NodeIds;
-pub(crate) use ids::{IdSpace, LISTS, check_ids, note_id_limits, parse_ids};
+pub(crate) use ids::{IdSpace, LISTS, check_ids, note_limits, parse_ids};
 
 /// The translations needed to display a run.
 pub(crate) const WORDS: consistory_protocol_api::Words = consistory_protocol_api::words!("dht");
@@ -46,14 +45,14 @@ pub(crate) const LOOKS: &[NodeStyle] = &[
     NodeStyle { says: "dht.role.seeks", tone: Tone::Epoch(1), sign: NodeGlyph::Full },
 ];
 
+/// Returns a node's index in [`LOOKS`].
+pub(crate) fn look(is_joining: bool, has_requested_lookup: bool) -> u8 {
+    if is_joining { 1 } else { 2 * u8::from(has_requested_lookup) }
+}
+
 /// Returns the number of initial members, which is at least 1.
 pub(crate) fn initial_members(nodes: u16, spare: u32) -> u16 {
     nodes.saturating_sub(u16::try_from(spare).unwrap_or(nodes)).max(1)
-}
-
-/// Records that `spare` is limited, because one node must be an initial member.
-pub(crate) fn note_spare_limit(node_count: u16, spare: u32, notes: &mut SettingNotes) {
-    notes.limit("spare", spare, node_count.saturating_sub(initial_members(node_count, spare)).into(), "nodes");
 }
 
 /// Returns the members to which a leaving node sends its keys: those in `known` first, then other bootstrap nodes.
@@ -83,16 +82,15 @@ pub(crate) fn random_position<P: Protocol>(cx: &mut Cx<'_, P>) -> u32 {
     saturating_u32(cx.random_duration(&Latency::Uniform(0, u32::MAX.into())))
 }
 
-/// Parses a command such as `lookups 2000` and returns its recipients.
-pub(crate) fn parse_command(words: &[&str]) -> Option<Recipients> {
-    let ["lookups", count] = words else { return None };
-    count.parse().ok().filter(|count| (1..=200_000).contains(count)).map(Recipients::Any)
-}
-
-/// Parses a command such as `lookup n2 54`, and returns its recipient and the identifier.
-pub(crate) fn parse_lookup(words: &[&str], names: Names) -> Option<(Recipients, u32)> {
-    let ["lookup", node, id] = words else { return None };
-    Some((Recipients::Node(names.parse(0, node)?), id.parse().ok()?))
+/// Parses one of the [`ORDERS`]. `random` and `chosen` are the messages for `lookups 2000` and for `lookup n2 54`.
+pub(crate) fn parse_order<M>(words: &[&str], names: Names, random: M, chosen: fn(u32) -> M) -> Option<(Recipients, M)> {
+    Some(match words {
+        ["lookups", count] => {
+            (Recipients::Any(count.parse().ok().filter(|count| (1..=200_000).contains(count))?), random)
+        }
+        ["lookup", node, id] => (Recipients::Node(names.parse(0, node)?), chosen(id.parse().ok()?)),
+        _ => return None,
+    })
 }
 
 /// Returns the default setup, with limits high enough for the maintenance traffic of a large cluster.
@@ -105,12 +103,14 @@ pub(crate) fn setup<P: Spec>(config: P::Config) -> Setup<P> {
     }
 }
 
+/// A client and the serial number of its request.
+pub(crate) type ClientRequest = (ProcessId, u32);
+
 /// A timestamped value. The greater of two items is the newer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Item {
     /// The local time at the node that received the write.
     pub written: Time,
-    /// The written value.
     pub value: i64,
 }
 
@@ -159,16 +159,10 @@ impl LookupStats {
     pub(crate) fn chart(&self, says: Text, expected: Option<u64>) -> Option<Widget> {
         let highest = self.hops.buckets().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
         let right = (self.hops.percentile(100)? + 1).next_multiple_of(2) * 1_000;
-        let mut chart = Chart::new(
-            "chart",
-            says,
-            (axes::end(right), axes::end(highest)),
-            [|hops| axes::count(hops / 1_000), axes::count],
-        );
+        let ends = (axes::end(right), axes::end(highest));
+        let mut chart = Chart::new("chart", says, ends, [|hops| axes::count(hops / 1_000), axes::count]);
         for (hops, count) in self.hops.buckets() {
-            let left = (hops * 1_000).saturating_sub(350);
-            let right = hops * 1_000 + 350;
-            chart.bar(axes::MEASURED, [left, right], count);
+            chart.bar(axes::MEASURED, [(hops * 1_000).saturating_sub(350), hops * 1_000 + 350], count);
         }
         if let Some(mean) = expected {
             chart.line(axes::theory(), [(mean, 0), (mean, u64::MAX)]);
@@ -214,9 +208,7 @@ pub(crate) fn closer_nodes<P: Protocol>(
         let own = distance(*id);
         Bar::new(*id, saturating_u32(distances.iter().filter(|other| **other < own).count()), Tone::Epoch(1))
     };
-    let title = Text::key("dht.chart.closer");
-    let axis = Text::key("dht.chart.hops");
-    BarChart::new(title, axis, path.iter().map(bar).collect(), 1)
+    BarChart::new(Text::key("dht.chart.closer"), Text::key("dht.chart.hops"), path.iter().map(bar).collect(), 1)
 }
 
 /// Returns a lookup's route for the large-cluster view. `note` gets the arguments `from`, `to`, `hops` and `nodes`, and
@@ -244,9 +236,6 @@ pub(crate) fn buttons() -> Widget {
 
 /// Returns the cell that shows a key on a node's card.
 pub(crate) fn cell(key: Key, item: Item) -> Cell {
-    Cell::new(
-        key.to_string(),
-        Tone::epoch(u64::from(key_position(key)) + 1),
-        Text::plain(format!("{key} = {}", item.value)),
-    )
+    let tone = Tone::epoch(u64::from(key_position(key)) + 1);
+    Cell::new(key.to_string(), tone, Text::plain(format!("{key} = {}", item.value)))
 }

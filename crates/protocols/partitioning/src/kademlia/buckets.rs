@@ -5,9 +5,9 @@
 
 use super::lookup::Purpose;
 use super::node::{Message, MonitorEvent, Node, Timer};
-use super::{Kademlia, Mutant};
+use super::{Cx, Mutant};
 use crate::dht;
-use consistory_kernel::{Cx, Fact, ProcessId, trace};
+use consistory_kernel::{Fact, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -18,7 +18,7 @@ const STALE_AFTER_TIMEOUTS: u8 = 5;
 
 impl Node {
     /// Fills each bucket with up to k random nodes from its subtree, as in a long-running network.
-    pub(super) fn fill_buckets(&mut self, cx: &mut Cx<'_, Kademlia>) {
+    pub(super) fn fill_buckets(&mut self, cx: &mut Cx<'_>) {
         let config = cx.config().clone();
         for bucket in 0..32 {
             let subtree = config.subtree(config.position(cx.me()) ^ 1 << (31 - bucket), bucket + 1);
@@ -26,11 +26,8 @@ impl Node {
             for _ in 0..subtree.len().min(config.k as usize) {
                 let (before, after) = subtree.split_at(cx.random_index(subtree.len()));
                 let known = &self.contacts[full - config.k as usize..];
-                let new = after
-                    .iter()
-                    .chain(before)
-                    .map(|(_, id)| *id)
-                    .find(|id| id.0 < config.ids.founders && !known.contains(id));
+                let mut candidates = after.iter().chain(before).map(|(_, id)| *id);
+                let new = candidates.find(|id| id.0 < config.ids.founders && !known.contains(id));
                 self.contacts.extend(new);
             }
         }
@@ -38,7 +35,7 @@ impl Node {
 
     /// Updates the routing table for the sender of a message. `may_ping` is false for pings and pongs, which could
     /// otherwise trigger each other forever.
-    pub(super) fn observe_contact(&mut self, cx: &mut Cx<'_, Kademlia>, sender: ProcessId, may_ping: bool) {
+    pub(super) fn observe_contact(&mut self, cx: &mut Cx<'_>, sender: ProcessId, may_ping: bool) {
         if sender == cx.me() {
             return;
         }
@@ -79,14 +76,14 @@ impl Node {
         self.contacts.push(sender);
     }
 
-    fn probe(&mut self, cx: &mut Cx<'_, Kademlia>, contact: ProcessId) {
+    fn probe(&mut self, cx: &mut Cx<'_>, contact: ProcessId) {
         self.monitor_events.0.push(MonitorEvent::Probed(contact));
         cx.send(contact, Message::Ping);
         cx.set_timer_after(Timer::Ping(contact), cx.config().timeout);
     }
 
     /// Pings a contact again until it is stale, and then replaces it.
-    pub(super) fn on_ping_timeout(&mut self, cx: &mut Cx<'_, Kademlia>, contact: ProcessId) {
+    pub(super) fn on_ping_timeout(&mut self, cx: &mut Cx<'_>, contact: ProcessId) {
         trace!(cx, "ping-timeout", contact);
         self.record_timeout(cx, contact);
         let Some(replacement) = self.pinged.remove(&contact) else { return };
@@ -96,9 +93,8 @@ impl Node {
         trace!(cx, "is-stale", self.timeouts.get(&contact).copied(), STALE_AFTER_TIMEOUTS);
         if self.is_stale(contact) {
             trace!(cx, "evict", replacement);
-            let evicts = || {
-                text!("kademlia.why.evicts", old = contact, new = replacement, count = u32::from(STALE_AFTER_TIMEOUTS))
-            };
+            let count = u32::from(STALE_AFTER_TIMEOUTS);
+            let evicts = || text!("kademlia.why.evicts", old = contact, new = replacement, count);
             because(cx, || Decision::step(evicts()).suspecting(contact).on_card());
             self.evict(cx, contact);
             self.observe_contact(cx, replacement, false);
@@ -110,7 +106,7 @@ impl Node {
     }
 
     /// Counts an RPC that timed out, if its recipient is a contact.
-    pub(super) fn record_timeout(&mut self, cx: &mut Cx<'_, Kademlia>, contact: ProcessId) {
+    pub(super) fn record_timeout(&mut self, cx: &mut Cx<'_>, contact: ProcessId) {
         if !self.contacts.contains(&contact) || self.is_stale(contact) {
             return;
         }
@@ -121,7 +117,7 @@ impl Node {
         }
     }
 
-    fn evict(&mut self, cx: &mut Cx<'_, Kademlia>, contact: ProcessId) {
+    fn evict(&mut self, cx: &mut Cx<'_>, contact: ProcessId) {
         self.contacts.retain(|known| *known != contact);
         self.timeouts.remove(&contact);
         self.monitor_events.0.push(MonitorEvent::Evicted(contact));
@@ -129,7 +125,7 @@ impl Node {
     }
 
     /// Returns the k contacts closest to `position`. Stale contacts are included only if there are too few others.
-    pub(super) fn closest(&mut self, cx: &Cx<'_, Kademlia>, position: u32) -> Vec<ProcessId> {
+    pub(super) fn closest(&mut self, cx: &Cx<'_>, position: u32) -> Vec<ProcessId> {
         self.monitor_events.0.push(MonitorEvent::Consulted(position));
         let rank = |id: &ProcessId| (self.is_stale(*id), cx.config().position(*id) ^ position, *id);
         let mut all: Vec<_> = self.contacts.iter().map(rank).collect();
@@ -147,12 +143,12 @@ impl Node {
     }
 
     /// Returns the bucket index of the closest contact.
-    pub(super) fn depth(&self, cx: &Cx<'_, Kademlia>) -> u32 {
+    pub(super) fn depth(&self, cx: &Cx<'_>) -> u32 {
         self.contacts.iter().map(|id| cx.config().bucket(cx.me(), *id)).max().unwrap_or(0)
     }
 
     /// Refreshes a bucket by looking up a random identifier in its range.
-    pub(super) fn refresh(&mut self, cx: &mut Cx<'_, Kademlia>, bucket: u32) {
+    pub(super) fn refresh(&mut self, cx: &mut Cx<'_>, bucket: u32) {
         let away = (dht::random_position(cx) | 1 << 31) >> bucket;
         self.start_lookup(cx, cx.config().position(cx.me()) ^ away, Purpose::Refresh);
     }

@@ -75,13 +75,9 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Kademlia>) -> Diagram {
         is_traced.then(|| (flight.id, vec![Chip::plain(format!("{}?", view.binary(*position))).tone(TARGET).solid()]))
     });
     let diagram = Diagram::new(root).payloads(queries).cards(CardDetail::Name).note(view.note());
-    if view.is_finished {
-        // The messages that get no arrow become small dots, but only while some other message is in flight.
-        diagram.receding(traffic.receding)
-    } else {
-        // During a lookup, the messages that get no arrow are always small dots.
-        diagram.unrelated(traffic.receding)
-    }
+    // During a lookup, the messages that get no arrow are always small dots. After it, they are dots only while some
+    // other message is in flight.
+    if view.is_finished { diagram.receding(traffic.receding) } else { diagram.unrelated(traffic.receding) }
 }
 
 /// Returns a chip with the text that `key` translates, which includes a distance. If the text does not fit, the chip
@@ -95,7 +91,7 @@ fn key_of(lookup: &PendingLookup) -> Option<Key> {
 }
 
 /// Returns a pending lookup that a client or a scenario has requested. Lookups for routine maintenance are ignored.
-fn requested_lookup(node: &Node) -> Option<&PendingLookup> {
+pub(super) fn requested_lookup(node: &Node) -> Option<&PendingLookup> {
     node.pending_lookups.values().find(|lookup| lookup.purpose.is_requested())
 }
 
@@ -208,9 +204,7 @@ impl<'a> View<'a> {
     /// Returns whether a query to this node can still be answered: the node is reachable, or a message between the two
     /// is in flight.
     fn can_still_answer(&self, id: ProcessId) -> bool {
-        let is_between = |flight: &Flight| {
-            (flight.from == self.focus && flight.to == id) || (flight.from == id && flight.to == self.focus)
-        };
+        let is_between = |flight: &Flight| [(self.focus, id), (id, self.focus)].contains(&(flight.from, flight.to));
         let is_reachable = self.world.node(id).is_some() && self.world.network().can_reach(self.focus, id);
         is_reachable || self.world.flights().any(is_between)
     }
@@ -255,8 +249,7 @@ impl<'a> View<'a> {
             }
             // The lookup ended before all candidates had responded, because one candidate returned the value.
             Some(_) if self.is_finished => {
-                let Unhashed(last_result) = &node.last;
-                ("kademlia.diagram.value", last_result.iter().filter_map(|result| result.found).collect())
+                ("kademlia.diagram.value", node.last.0.iter().filter_map(|result| result.found).collect())
             }
             Some(_) if unqueried.is_empty() => ("kademlia.diagram.awaits", awaited),
             Some(_) => ("kademlia.diagram.continues", unqueried),
@@ -271,8 +264,7 @@ fn listed(world: &World<Kademlia>, ids: &[ProcessId]) -> Arg {
         return names(world, ids);
     }
     let (first, others) = ids.split_at(NAMES_MAX);
-    let text = text!("kademlia.diagram.more", nodes = names(world, first));
-    Arg::Text(Box::new(text.with("count", number(others.len()))))
+    Arg::Text(Box::new(text!("kademlia.diagram.more", nodes = names(world, first), count = others.len())))
 }
 
 pub(super) fn message_label(world: &World<Kademlia>, message: &Message) -> Option<Text> {
@@ -298,22 +290,17 @@ pub(super) fn violation(world: &World<Kademlia>, violation: &Violation) -> Optio
             let found = result.found?;
             let target = result.place;
             let closest = properties::closest(&world.observation(id), target)?;
-            let sentence = node_text("kademlia.diagram.missed", id).with("found", Arg::Process(found));
+            let alert = Alert::new(text!("kademlia.diagram.missed", node = id, found, closest));
             let distance_fact = |heading, id| {
                 let distance = world.config().space.shown(world.config().position(id) ^ target);
                 let node_fact = fact(heading, Arg::Process(id)).with("distance", number(distance));
                 node_fact.detail("kademlia.conflict.distance")
             };
-            Some(
-                Alert::new(sentence.with("closest", Arg::Process(closest)))
-                    .marking([found])
-                    .contrasting([closest])
-                    .between(
-                        "kademlia.conflict.missed",
-                        distance_fact("kademlia.conflict.closest", closest),
-                        distance_fact("kademlia.conflict.found", found),
-                    ),
-            )
+            Some(alert.marking([found]).contrasting([closest]).between(
+                "kademlia.conflict.missed",
+                distance_fact("kademlia.conflict.closest", closest),
+                distance_fact("kademlia.conflict.found", found),
+            ))
         }
         (properties::KEEPS_THE_LIVING, &[id, other]) => {
             Some(Alert::new(node_text("kademlia.diagram.evicted", id).with("other", Arg::Process(other))).despite(

@@ -1,11 +1,11 @@
 //! Stored values: replication to new contacts, republishing (§2.5), expiry (§2.3), and a leaving node's hand-over.
 
-use super::Kademlia;
+use super::Cx;
 use super::lookup::Purpose;
 use super::node::{Message, Node};
 use crate::dht;
 use crate::dht::Item;
-use consistory_kernel::{Cx, ProcessId, trace};
+use consistory_kernel::{ProcessId, trace};
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -37,7 +37,7 @@ impl Node {
     }
 
     /// Sends a new contact the keys for which it is among the k closest nodes and this node was the closest.
-    pub(super) fn replicate_to(&self, cx: &mut Cx<'_, Kademlia>, new: ProcessId) {
+    pub(super) fn replicate_to(&self, cx: &mut Cx<'_>, new: ProcessId) {
         for (key, replica) in self.keys.iter() {
             let distance = |id: ProcessId| cx.config().position(id) ^ dht::key_position(*key);
             let closer =
@@ -48,7 +48,7 @@ impl Node {
         }
     }
 
-    pub(super) fn republish(&mut self, cx: &mut Cx<'_, Kademlia>) {
+    pub(super) fn republish(&mut self, cx: &mut Cx<'_>) {
         for (key, item) in self.items() {
             self.start_lookup(cx, dht::key_position(key), Purpose::Put(key, item, None));
         }
@@ -56,21 +56,19 @@ impl Node {
 
     /// Ages a replica that was republished to k closer nodes. Slow lookups cannot expire a value, because only finished
     /// ones count.
-    pub(super) fn age_stray_replica(&mut self, cx: &mut Cx<'_, Kademlia>, key: Key) {
+    pub(super) fn age_stray_replica(&mut self, cx: &mut Cx<'_>, key: Key) {
         let Some(replica) = self.keys.get_mut(&key) else { return };
         replica.stray_rounds += 1;
         if replica.stray_rounds == EXPIRY_ROUNDS {
             self.keys.remove(&key);
-            because(cx, || {
-                Decision::step(text!("kademlia.why.expires", key = key.to_string(), count = u32::from(EXPIRY_ROUNDS)))
-                    .on_card()
-            });
+            let expires = || text!("kademlia.why.expires", key = key.to_string(), count = u32::from(EXPIRY_ROUNDS));
+            because(cx, || Decision::step(expires()).on_card());
             cx.note("kademlia.expires", &[("key", key.fact())]);
         }
     }
 
     /// Hands over all keys. A leaving node has no time for lookups, so the recipients perform them.
-    pub(super) fn leave(&self, cx: &mut Cx<'_, Kademlia>) {
+    pub(super) fn leave(&self, cx: &mut Cx<'_>) {
         if self.keys.is_empty() {
             return;
         }
@@ -80,7 +78,7 @@ impl Node {
         }
     }
 
-    pub(super) fn on_hand_over(&mut self, cx: &mut Cx<'_, Kademlia>, items: Vec<(Key, Item)>) {
+    pub(super) fn on_hand_over(&mut self, cx: &mut Cx<'_>, items: Vec<(Key, Item)>) {
         for (key, item) in items {
             let replica = self.keys.entry(key).or_insert(Replica { item, stray_rounds: 0, is_backup: true });
             replica.item = replica.item.max(item);

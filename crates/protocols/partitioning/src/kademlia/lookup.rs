@@ -1,9 +1,9 @@
 //! The node lookup (§2.3): α concurrent queries, until the k closest known nodes have all responded.
 
 use super::node::{Message, MonitorEvent, Node, Timer};
-use super::{Config, Kademlia, Mutant, why};
-use crate::dht::{Item, LookupResult};
-use consistory_kernel::{Cx, Fact, Map, ProcessId, Response, Time, trace};
+use super::{Config, Cx, Mutant, why};
+use crate::dht::{ClientRequest, Item, LookupResult};
+use consistory_kernel::{Fact, Map, ProcessId, Response, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::kv::Key;
 use consistory_protocol_api::blocks::register::Reply;
@@ -12,14 +12,13 @@ use consistory_scene::LARGE_CLUSTER_MIN;
 use consistory_scene::text;
 use std::rc::Rc;
 
-/// The purpose of a lookup. A client request is identified by the client and its serial number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Purpose {
     Join,
     Refresh,
     Scenario,
-    Get(Key, (ProcessId, u32)),
-    Put(Key, Item, Option<(ProcessId, u32)>),
+    Get(Key, ClientRequest),
+    Put(Key, Item, Option<ClientRequest>),
 }
 
 impl Purpose {
@@ -42,6 +41,12 @@ pub(super) struct Candidate {
     pub(super) id: ProcessId,
     pub(super) state: QueryState,
     returned_by: Option<ProcessId>,
+}
+
+impl Candidate {
+    fn unqueried(id: ProcessId, returned_by: ProcessId) -> Self {
+        Self { id, state: QueryState::Unqueried, returned_by: Some(returned_by) }
+    }
 }
 
 /// The originator's state for a pending lookup.
@@ -77,7 +82,7 @@ impl PendingLookup {
 }
 
 impl Node {
-    pub(super) fn start_lookup(&mut self, cx: &mut Cx<'_, Kademlia>, position: u32, purpose: Purpose) {
+    pub(super) fn start_lookup(&mut self, cx: &mut Cx<'_>, position: u32, purpose: Purpose) {
         trace!(cx, "lookup", cx.config().space.shown(position));
         self.number += 1;
         let me = cx.me();
@@ -87,42 +92,32 @@ impl Node {
         candidates.insert(cx.config().position(me) ^ position, Candidate { id: me, state, returned_by: None });
         // Stale contacts are queried too: it may be this node that was disconnected.
         for id in &self.contacts {
-            candidates.insert(
-                cx.config().position(*id) ^ position,
-                Candidate { id: *id, state: QueryState::Unqueried, returned_by: Some(me) },
-            );
+            candidates.insert(cx.config().position(*id) ^ position, Candidate::unqueried(*id, me));
         }
         self.monitor_events.0.push(MonitorEvent::Consulted(position));
-        self.pending_lookups.insert(
-            self.number,
-            PendingLookup { purpose, position, started_at: cx.now(), candidates, without_progress: 0 },
-        );
-        match purpose {
-            Purpose::Get(key, _) if self.stored(key).is_some() => {
-                self.finish_lookup(cx, self.number, me, self.stored(key).map(|item| item.value));
-            }
-            _ => {
-                trace!(cx, "begin");
-                self.advance_lookup(cx, self.number);
-            }
+        let lookup = PendingLookup { purpose, position, started_at: cx.now(), candidates, without_progress: 0 };
+        self.pending_lookups.insert(self.number, lookup);
+        if let Purpose::Get(key, _) = purpose
+            && let Some(item) = self.stored(key)
+        {
+            return self.finish_lookup(cx, self.number, me, Some(item.value));
         }
+        trace!(cx, "begin");
+        self.advance_lookup(cx, self.number);
     }
 
     /// Handles the contacts that a queried node returned, or its timeout if `contacts` is `None`.
     pub(super) fn on_response(
         &mut self,
-        cx: &mut Cx<'_, Kademlia>,
+        cx: &mut Cx<'_>,
         number: u32,
         from: ProcessId,
         contacts: Option<&[ProcessId]>,
     ) {
         trace!(cx, "response", from);
         cx.cancel_timer(Timer::Query(number, from));
-        let Some(PendingLookup { purpose, position, candidates, without_progress, .. }) =
-            self.pending_lookups.get_mut(&number)
-        else {
-            return;
-        };
+        let Some(lookup) = self.pending_lookups.get_mut(&number) else { return };
+        let PendingLookup { purpose, position, candidates, without_progress, .. } = lookup;
         let Some(sender) = candidates.get_mut(&(cx.config().position(from) ^ *position)) else { return };
         trace!(cx, "has-responded");
         sender.state = if contacts.is_some() { QueryState::Responded } else { QueryState::Failed };
@@ -141,30 +136,19 @@ impl Node {
             if candidates.keys().next() > Some(&distance) {
                 *without_progress = 0;
             }
-            candidates.entry(distance).or_insert(Candidate {
-                id: *id,
-                state: QueryState::Unqueried,
-                returned_by: Some(from),
-            });
+            candidates.entry(distance).or_insert(Candidate::unqueried(*id, from));
         }
         trace!(cx, "continue");
         self.advance_lookup(cx, number);
     }
 
-    fn advance_lookup(&mut self, cx: &mut Cx<'_, Kademlia>, number: u32) {
-        let (Some(lookup), Config { k, alpha, timeout, .. }) =
-            (self.pending_lookups.get_mut(&number), cx.config().clone())
-        else {
-            return;
-        };
+    fn advance_lookup(&mut self, cx: &mut Cx<'_>, number: u32) {
+        let Some(lookup) = self.pending_lookups.get_mut(&number) else { return };
+        let Config { k, alpha, timeout, .. } = *cx.config();
         trace!(cx, "advance");
-        trace!(
-            cx,
-            "all-responded",
-            lookup.closest_k(k).filter(|candidate| candidate.state == QueryState::Responded).count(),
-            lookup.closest_k(k).count()
-        );
-        if lookup.closest_k(k).all(|candidate| candidate.state == QueryState::Responded) {
+        let has_responded = |candidate: &&mut Candidate| candidate.state == QueryState::Responded;
+        trace!(cx, "all-responded", lookup.closest_k(k).filter(has_responded).count(), lookup.closest_k(k).count());
+        if lookup.closest_k(k).all(|candidate| has_responded(&candidate)) {
             let closest = lookup.closest_k(k).next().map_or(cx.me(), |candidate| candidate.id);
             trace!(cx, "converged", closest);
             return self.finish_lookup(cx, number, closest, None);
@@ -172,9 +156,8 @@ impl Node {
         // After a round without progress, query all of the k closest.
         let width = if lookup.without_progress >= alpha { k } else { alpha } as usize;
         trace!(cx, "width", width);
-        let room = width.saturating_sub(
-            lookup.candidates.values().filter(|candidate| candidate.state == QueryState::InFlight).count(),
-        );
+        let in_flight = lookup.candidates.values().filter(|candidate| candidate.state == QueryState::InFlight).count();
+        let room = width.saturating_sub(in_flight);
         let query = if let Purpose::Get(key, _) = lookup.purpose {
             Message::FindValue { number, key }
         } else {
@@ -193,26 +176,14 @@ impl Node {
         }
     }
 
-    pub(super) fn finish_lookup(
-        &mut self,
-        cx: &mut Cx<'_, Kademlia>,
-        number: u32,
-        found: ProcessId,
-        value: Option<i64>,
-    ) {
+    pub(super) fn finish_lookup(&mut self, cx: &mut Cx<'_>, number: u32, found: ProcessId, value: Option<i64>) {
         let Some(mut lookup) = self.pending_lookups.remove(&number) else { return };
-        let result = Rc::new(LookupResult {
-            place: lookup.position,
-            path: lookup.path_to(cx.config(), found),
-            found: Some(found),
-            took: cx.now().saturating_sub(lookup.started_at),
-        });
+        let (path, took) = (lookup.path_to(cx.config(), found), cx.now().saturating_sub(lookup.started_at));
+        let result = Rc::new(LookupResult { place: lookup.position, path, found: Some(found), took });
         if lookup.purpose.is_requested() {
             because(cx, || why::ends(cx, &lookup, number, found, value));
-            cx.note(
-                "kademlia.found",
-                &[("other", Fact::Process(found)), ("count", Fact::count(result.path.len() - 1))],
-            );
+            let hops = Fact::count(result.path.len() - 1);
+            cx.note("kademlia.found", &[("other", Fact::Process(found)), ("count", hops)]);
             self.last = Unhashed(Some(Rc::clone(&result)));
             self.last_lookup = Unhashed((cx.node_count() < LARGE_CLUSTER_MIN).then(|| Rc::new(lookup.clone())));
             let failed = lookup.candidates.values().filter(|candidate| candidate.state == QueryState::Failed);

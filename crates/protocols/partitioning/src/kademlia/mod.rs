@@ -15,17 +15,17 @@ mod view;
 mod why;
 
 use crate::dht;
-use consistory_kernel::{Cx, Event, MS, Membership, Parameter, ProcessId, Protocol, Time};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{MS, Membership, Parameter, ProcessId, Protocol, Time};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Kademlia);
 
-/// The Kademlia protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, Kademlia>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Kademlia;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "kademlia")]
 pub(crate) struct Config {
@@ -106,11 +106,5 @@ impl Protocol for Kademlia {
         config.ids = Rc::new(ids);
     }
 
-    fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {
-        node::Node::start(cx)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => |cx, &()| node::Node::start(cx), step => node::Node::step);
 }

@@ -1,11 +1,11 @@
 //! A node and the paper's four RPCs. Nothing is durable, so a restarted node joins again.
 
-use super::Kademlia;
 use super::keys::Replica;
 use super::lookup::{PendingLookup, Purpose};
+use super::{Cx, Kademlia};
 use crate::dht;
 use crate::dht::{Item, LookupResult};
-use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Request, Response, Time, trace};
+use consistory_kernel::{Event, Fact, Map, MarkKind, ProcessId, Request, Response, Time, trace};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::deduplication::DedupTable;
@@ -16,7 +16,6 @@ use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
 use std::rc::Rc;
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "kademlia", bytes = 40)]
 pub(crate) enum Message {
@@ -52,7 +51,6 @@ pub(crate) enum Message {
     LookupId(u32),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Refresh,
@@ -107,15 +105,14 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, Kademlia>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>) -> Self {
         let number = saturating_u32(cx.random_index(1 << 30));
         let now = Unhashed(cx.now());
         let mut node = Self { number, started_at: now, table_changed_at: now, ..Self::default() };
         if cx.is_initial_boot() {
             node.fill_buckets(cx);
-            because(cx, || {
-                Decision::cause(text!("kademlia.why.starts", count = node.contacts.len(), k = cx.config().k)).on_card()
-            });
+            let starts = || text!("kademlia.why.starts", count = node.contacts.len(), k = cx.config().k);
+            because(cx, || Decision::cause(starts()).on_card());
         } else {
             node.contact_bootstrap(cx);
         }
@@ -123,7 +120,7 @@ impl Node {
         node
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Kademlia>, event: Event<Kademlia>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Kademlia>) {
         self.monitor_events.0.clear();
         match event {
             Event::Client(Request { client, serial, op }) => {
@@ -170,19 +167,18 @@ impl Node {
     }
 
     /// Pings the next candidate bootstrap node to obtain a first contact.
-    fn contact_bootstrap(&mut self, cx: &mut Cx<'_, Kademlia>) {
+    fn contact_bootstrap(&mut self, cx: &mut Cx<'_>) {
         self.bootstrap = cx.peer_after(self.bootstrap.unwrap_or(cx.me()));
         if let Some(bootstrap) = self.bootstrap {
             trace!(cx, "bootstrap", bootstrap);
-            because(cx, || {
-                Decision::cause(text!("kademlia.why.bootstraps", bootstrap)).awaiting([bootstrap]).on_card()
-            });
+            let bootstraps = || Decision::cause(text!("kademlia.why.bootstraps", bootstrap));
+            because(cx, || bootstraps().awaiting([bootstrap]).on_card());
             cx.send(bootstrap, Message::Ping);
             cx.set_timer_after(Timer::Join, cx.config().timeout);
         }
     }
 
-    pub(super) fn on_message(&mut self, cx: &mut Cx<'_, Kademlia>, from: ProcessId, message: Message) {
+    pub(super) fn on_message(&mut self, cx: &mut Cx<'_>, from: ProcessId, message: Message) {
         match message {
             Message::Lookup => self.queued_lookups += 1,
             Message::LookupId(id) => {
@@ -227,10 +223,8 @@ impl Node {
                 self.store(key, item);
                 trace!(cx, "keep-newer");
                 let value = || self.stored(key).unwrap_or(item).value;
-                because(cx, || {
-                    Decision::cause(text!("kademlia.why.stores", key = key.to_string(), value = value(), from))
-                        .on_card()
-                });
+                let stores = || text!("kademlia.why.stores", key = key.to_string(), value = value(), from);
+                because(cx, || Decision::cause(stores()).on_card());
                 if let Some(request) = request {
                     self.send_or_handle(cx, from, Message::Stored { key, request });
                 }
@@ -251,7 +245,7 @@ impl Node {
     }
 
     /// Sends a message, or handles it directly if it is addressed to this node.
-    pub(super) fn send_or_handle(&mut self, cx: &mut Cx<'_, Kademlia>, to: ProcessId, message: Message) {
+    pub(super) fn send_or_handle(&mut self, cx: &mut Cx<'_>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {

@@ -22,10 +22,8 @@ pub(super) fn check(state: &FinalState<'_, Kademlia>) -> Result<(), OracleError>
     }
     let stable_since = state.nodes().map(|(_, node)| node.table_changed_at.0).max().unwrap_or(0);
     let mut stable_items = newest.iter().filter(|(_, item)| item.written > stable_since);
-    require(
-        stable_items.all(|(key, item)| is_on_closest_nodes(state, *key, *item)),
-        "the placement of each value on the k closest nodes",
-    )?;
+    let are_placed = stable_items.all(|(key, item)| is_on_closest_nodes(state, *key, *item));
+    require(are_placed, "the placement of each value on the k closest nodes")?;
     let operations = state.operations();
     let history = state.history();
     let mut stable_writes = operations.iter().filter(|write| {

@@ -107,12 +107,8 @@ impl Monitor {
 /// Returns the live node closest to `position`.
 pub(super) fn closest(observation: &Observation<'_, Kademlia>, position: u32) -> Option<ProcessId> {
     let within = |bits| {
-        observation
-            .config
-            .subtree(position, bits)
-            .iter()
-            .filter(|(_, id)| observation.nodes[id.index()].is_some())
-            .min_by_key(|(at, _)| at ^ position)
+        let subtree = observation.config.subtree(position, bits).iter();
+        subtree.filter(|(_, id)| observation.nodes[id.index()].is_some()).min_by_key(|(at, _)| at ^ position)
     };
     (0..=observation.nodes.len().ilog2()).rev().find_map(within).map(|(_, id)| *id)
 }

@@ -11,7 +11,6 @@ use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::{LiveMetric, SampledMetric};
 use consistory_protocol_api::settings::SettingNotes;
 use consistory_protocol_api::{FailureModel, MutantInfo, Names, Property, Spec, folder, forward, names_of};
-use consistory_scene::Text;
 
 impl Spec for Kademlia {
     folder!("kademlia" and dht);
@@ -28,7 +27,7 @@ impl Spec for Kademlia {
     const LISTS: Lists<Self> = Lists {
         parameters: dht::LISTS,
         get: |config, _| config.chosen_ids.iter().map(u32::to_string).collect(),
-        set: set_list,
+        set: |config, _, entries| dht::parse_ids(entries).map(|ids| config.chosen_ids = ids),
         check: |config| dht::check_ids(config.bits, &config.chosen_ids),
         ..Lists::DEFAULT
     };
@@ -58,13 +57,11 @@ impl Spec for Kademlia {
         if config.alpha > k {
             notes.adjust("alpha", "kademlia.setting.alpha");
         }
-        dht::note_spare_limit(node_count, config.spare, notes);
-        dht::note_id_limits(node_count, config.bits, &config.chosen_ids, notes);
+        dht::note_limits(node_count, config.spare, config.bits, &config.chosen_ids, notes);
     }
 
     fn order(words: &[&str], names: Names) -> Option<(Recipients, Message)> {
-        let chosen = dht::parse_lookup(words, names).map(|(node, id)| (node, Message::LookupId(id)));
-        chosen.or_else(|| Some((dht::parse_command(words)?, Message::Lookup)))
+        dht::parse_order(words, names, Message::Lookup, Message::LookupId)
     }
 
     /// Supports `knows n1 n4`, `stale n1 n4` and `stores n1 x`.
@@ -80,9 +77,4 @@ impl Spec for Kademlia {
     }
 
     forward!(oracle => oracle::check);
-}
-
-fn set_list(config: &mut Config, _: &str, entries: &[&str]) -> Result<(), Text> {
-    config.chosen_ids = dht::parse_ids(entries)?.into();
-    Ok(())
 }

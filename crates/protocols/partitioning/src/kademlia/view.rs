@@ -42,9 +42,7 @@ impl Render for Kademlia {
             Timer::Refresh => Text::key("kernel.timer.periodic"),
             Timer::Join => Text::key("kernel.timer.join"),
             Timer::Leave => Text::key("kernel.timer.leave"),
-            Timer::Ping(node) | Timer::Query(_, node) => {
-                text!("kernel.timer.timeout_for", node)
-            }
+            Timer::Ping(node) | Timer::Query(_, node) => text!("kernel.timer.timeout_for", node),
         })
     }
 
@@ -107,11 +105,7 @@ fn data(world: &World<Kademlia>) -> Option<Text> {
 }
 
 fn look_of(_: &World<Kademlia>, _: ProcessId, node: &Node) -> u8 {
-    if node.bootstrap.is_some() {
-        1
-    } else {
-        2 * u8::from(node.pending_lookups.values().any(|lookup| lookup.purpose.is_requested()))
-    }
+    dht::look(node.bootstrap.is_some(), diagram::requested_lookup(node).is_some())
 }
 
 fn thread(world: &World<Kademlia>, id: ProcessId) -> Vec<(ProcessId, Time)> {
@@ -134,14 +128,8 @@ pub(super) fn bits(position: u32, count: u32) -> String {
 
 fn tree(world: &World<Kademlia>) -> Widget {
     let branch = |position: u32| {
-        (0..=LEVELS)
-            .map(|level| {
-                (
-                    ((2 * (u64::from(position) >> (32 - level)) + 1) * Plot::SIDE) >> (level + 1),
-                    u64::from(level) * Plot::SIDE / u64::from(LEVELS),
-                )
-            })
-            .collect()
+        let x = |level: u32| ((2 * (u64::from(position) >> (32 - level)) + 1) * Plot::SIDE) >> (level + 1);
+        (0..=LEVELS).map(|level| (x(level), u64::from(level) * Plot::SIDE / u64::from(LEVELS))).collect()
     };
     let mut plot = Plot::new(Text::key("kademlia.says.tree"));
     let leaves = (0..1 << LEVELS)
@@ -149,9 +137,8 @@ fn tree(world: &World<Kademlia>) -> Widget {
         .filter(|position| world.config().subtree(*position, LEVELS).iter().any(|(_, id)| world.node(*id).is_some()));
     plot.lines.extend(leaves.map(|position| (LineStyle::Thin, Tone::Muted, branch(position))));
     if let Some(last) = &world.monitor().lookups.last {
-        plot.lines.extend(
-            last.path.iter().map(|id| (LineStyle::Thick, Tone::Epoch(1), branch(world.config().position(*id)))),
-        );
+        let path = last.path.iter().map(|id| world.config().position(*id));
+        plot.lines.extend(path.map(|position| (LineStyle::Thick, Tone::Epoch(1), branch(position))));
         plot.lines.push((LineStyle::Dashed, Tone::Warning, branch(last.place)));
     }
     Widget::Plot(plot)

@@ -3,8 +3,8 @@
 
 use super::ewma::PeakEwma;
 use super::node::{Attempt, Command, FIRST_SERVER, Message, MonitorEvent, Timer, USERS};
-use super::{Config, LoadBalancing, policy};
-use consistory_kernel::{Cx, Event, Fact, MarkKind, PPM, Ppm, ProcessId, Time, trace};
+use super::{Config, Cx, LoadBalancing, policy};
+use consistory_kernel::{Event, Fact, MarkKind, PPM, Ppm, ProcessId, Time, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::hashing::HashRing;
 use consistory_protocol_api::decisions::{Decision, because};
@@ -63,12 +63,12 @@ pub(super) struct Balancer {
     parameters: Option<(Time, Time, Ppm)>,
 }
 
-fn servers(cx: &Cx<'_, LoadBalancing>) -> impl Iterator<Item = ProcessId> + use<> {
+fn servers(cx: &Cx<'_>) -> impl Iterator<Item = ProcessId> + use<> {
     (FIRST_SERVER..cx.node_count()).map(ProcessId)
 }
 
 impl Balancer {
-    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>) -> Self {
         let backends =
             vec![Backend { weight: 100, is_listed_idle: true, ..Backend::default() }; cx.node_count().into()];
         let mut balancer = Self { backends, idle: servers(cx).collect(), ..Self::default() };
@@ -76,7 +76,7 @@ impl Balancer {
         balancer
     }
 
-    fn reload_parameters(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
+    fn reload_parameters(&mut self, cx: &mut Cx<'_>) {
         let Config { checks, stale, panic, .. } = *cx.config();
         if self.parameters.replace((checks, stale, panic)) == self.parameters {
             return;
@@ -96,7 +96,7 @@ impl Balancer {
 
     pub(super) fn step(
         &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
+        cx: &mut Cx<'_>,
         event: &Event<LoadBalancing>,
         monitor_events: &mut Vec<MonitorEvent>,
     ) {
@@ -125,7 +125,7 @@ impl Balancer {
 
     fn on_message(
         &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         message: &Message,
         monitor_events: &mut Vec<MonitorEvent>,
@@ -197,7 +197,7 @@ impl Balancer {
     }
 
     /// Stops counting an attempt as outstanding, and returns its server.
-    fn close_attempt(&mut self, cx: &Cx<'_, LoadBalancing>, attempt: Attempt) -> Option<ProcessId> {
+    fn close_attempt(&mut self, cx: &Cx<'_>, attempt: Attempt) -> Option<ProcessId> {
         let (server, since) = self.open.remove(&attempt)?;
         let backend = &mut self.backends[server.index()];
         backend.open -= 1;
@@ -206,7 +206,7 @@ impl Balancer {
     }
 
     /// Records the outcome of an attempt, which serves as a passive health check.
-    fn finish_attempt(&mut self, cx: &mut Cx<'_, LoadBalancing>, attempt: Attempt, is_success: bool) {
+    fn finish_attempt(&mut self, cx: &mut Cx<'_>, attempt: Attempt, is_success: bool) {
         trace!(cx, "outcome");
         let Some(server) = self.close_attempt(cx, attempt) else { return };
         let backend = &mut self.backends[server.index()];
@@ -226,7 +226,7 @@ impl Balancer {
         }
     }
 
-    fn check_all(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
+    fn check_all(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "check");
         for server in servers(cx) {
             let backend = &mut self.backends[server.index()];
@@ -247,7 +247,7 @@ impl Balancer {
     }
 
     /// Returns a server to service, unless something else keeps it out. `reason` is a translation key.
-    fn restore(&mut self, cx: &mut Cx<'_, LoadBalancing>, server: ProcessId, reason: &'static str) {
+    fn restore(&mut self, cx: &mut Cx<'_>, server: ProcessId, reason: &'static str) {
         if self.backends[server.index()].is_out_of_service() {
             return;
         }
@@ -265,7 +265,7 @@ impl Balancer {
             < all.len() as u64 * u64::from(config.panic)
     }
 
-    fn update_usable(&mut self, cx: &Cx<'_, LoadBalancing>) {
+    fn update_usable(&mut self, cx: &Cx<'_>) {
         let is_in_panic = self.is_in_panic(cx.config());
         self.usable = servers(cx).filter(|id| is_in_panic || !self.backends[id.index()].is_out_of_service()).collect();
         let weights = self.usable.iter().map(|id| self.backends[id.index()].weight as usize);

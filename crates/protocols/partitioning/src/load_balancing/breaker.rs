@@ -1,13 +1,12 @@
 //! The users' circuit breaker. It opens after consecutive failures, rejects every request for a fixed interval, and then
 //! lets a trial request decide whether it closes or opens again.
 
-use super::LoadBalancing;
+use super::Cx;
 use super::node::Timer;
-use consistory_kernel::{Cx, MarkKind, trace};
+use consistory_kernel::{MarkKind, trace};
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::{Arg, text};
 
-/// The state of the circuit breaker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum BreakerState {
     #[default]
@@ -30,7 +29,7 @@ pub(super) struct Breaker {
 
 impl Breaker {
     /// Returns whether a new request may be sent.
-    pub(super) fn admit(&mut self, cx: &mut Cx<'_, LoadBalancing>) -> bool {
+    pub(super) fn admit(&mut self, cx: &mut Cx<'_>) -> bool {
         match self.state {
             BreakerState::Closed => true,
             BreakerState::Open | BreakerState::AwaitingTrial => false,
@@ -43,7 +42,7 @@ impl Breaker {
         }
     }
 
-    pub(super) fn on_timer(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
+    pub(super) fn on_timer(&mut self, cx: &mut Cx<'_>) {
         trace!(cx, "cooled-down");
         match self.state {
             BreakerState::Open => {
@@ -61,7 +60,7 @@ impl Breaker {
     }
 
     /// Records the outcome of an attempt that was admitted in `generation`.
-    pub(super) fn on_outcome(&mut self, cx: &mut Cx<'_, LoadBalancing>, generation: u32, is_success: bool) {
+    pub(super) fn on_outcome(&mut self, cx: &mut Cx<'_>, generation: u32, is_success: bool) {
         if generation != self.generation {
             return;
         }
@@ -75,15 +74,14 @@ impl Breaker {
             cx.mark(MarkKind::Milestone, "load-balancing.closes", &[]);
         } else if is_trial || (1..=self.failures).contains(&cx.config().breaker) {
             trace!(cx, "trip");
-            because(cx, || {
-                let time = Arg::Time(cx.config().rest);
-                Decision::step(if is_trial {
-                    text!("load-balancing.why.reopens", time)
-                } else {
-                    text!("load-balancing.why.trips", time, count = self.failures)
-                })
-                .on_card()
-            });
+            let time = Arg::Time(cx.config().rest);
+            if is_trial {
+                because(cx, || Decision::step(text!("load-balancing.why.reopens", time)).on_card());
+            } else {
+                because(cx, || {
+                    Decision::step(text!("load-balancing.why.trips", time, count = self.failures)).on_card()
+                });
+            }
             self.enter(BreakerState::Open);
             cx.set_timer_after(Timer::Breaker, cx.config().rest);
             cx.mark(MarkKind::Milestone, "load-balancing.trips", &[]);

@@ -13,6 +13,8 @@ use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated, wor
 use consistory_protocol_api::blocks::labels::ok;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_scene::diagram::{
     Alert, Amount, Arrow, Block, CardDetail, Chip, Chips, Diagram, Fan, FanRow, Frame, Label, Stroke,
 };
@@ -50,7 +52,7 @@ struct State<'a> {
     policy: Policy,
 }
 
-pub(super) fn diagram(world: &World<LoadBalancing>) -> Diagram {
+pub(super) fn diagram(&DiagramContext { world, .. }: &DiagramContext<'_, LoadBalancing>) -> Diagram {
     let balancer = world.node(BALANCER).and_then(Node::balancer);
     let decision = balancer.and_then(|balancer| balancer.decision.0.as_ref());
     let policy = decision.map_or(world.config().policy, |decision| decision.policy);
@@ -94,17 +96,13 @@ impl State<'_> {
 
     /// Returns whether the balancer's load data is refreshed only periodically, and so may be out of date.
     fn has_stale_loads(&self) -> bool {
-        let refresh_interval = self.world.config().stale;
-        refresh_interval > 0
+        self.world.config().stale > 0
     }
 
     /// Returns all messages in flight except the request of the last decision.
     fn other_messages(&self) -> Vec<MessageId> {
-        let requests = self.world.flights().filter(|flight| {
-            let is_request = flight.body.message().is_some_and(|message| matches!(message.get(), Message::Request(_)));
-            is_request && self.is_selected(flight.to)
-        });
-        let last = requests.map(|flight| flight.id).max();
+        let requests = in_flight(self.world).filter(|(_, message)| matches!(message, Message::Request(_)));
+        let last = requests.filter(|(flight, _)| self.is_selected(flight.to)).map(|(flight, _)| flight.id).max();
         self.world.flights().map(|flight| flight.id).filter(|id| Some(*id) != last).collect()
     }
 
@@ -187,11 +185,9 @@ impl State<'_> {
         // For example, "5 + 2" means five requests at the server and two on their way.
         let count_with_travelling =
             if travelling.is_empty() { count.clone() } else { format!("{count} + {}", travelling.len()) };
-        let is_overfull = self
-            .world
-            .violations()
-            .iter()
-            .any(|violation| violation.property == properties::BOUNDED_QUEUES && violation.nodes.contains(&id));
+        let mut overflows =
+            self.world.violations().iter().filter(|violation| violation.property == properties::BOUNDED_QUEUES);
+        let is_overfull = overflows.any(|violation| violation.nodes.contains(&id));
         let queued_and_in_service = count_badge("load-balancing.diagram.parts", server.queue.len())
             .with("served", number(server.serving.len()));
         let label = if is_overfull { Chip::new(queued_and_in_service) } else { Chip::plain(count_with_travelling) };
@@ -219,8 +215,7 @@ impl State<'_> {
     /// Returns whether the user no longer waits for a job's request.
     fn is_abandoned(&self, job: &Job) -> bool {
         let (request, _) = job.attempt;
-        let pending_requests = &self.world.monitor().open;
-        !pending_requests.contains(&request)
+        !self.world.monitor().open.contains(&request)
     }
 
     /// Returns what is unusual about a running server.
@@ -300,15 +295,10 @@ impl State<'_> {
 
 pub(super) fn message_label(message: &Message) -> Option<Text> {
     Some(match message {
-        Message::Request(job) => {
-            let (_request, attempt) = job.attempt;
-            let is_retry = attempt >= 2;
-            if is_retry {
-                count_badge("load-balancing.diagram.attempt", attempt)
-            } else {
-                count_badge("load-balancing.diagram.ms", job.work.div_ceil(MS))
-            }
+        Message::Request(Job { attempt: (_, retry @ 2..), .. }) => {
+            count_badge("load-balancing.diagram.attempt", *retry)
         }
+        Message::Request(job) => count_badge("load-balancing.diagram.ms", job.work.div_ceil(MS)),
         Message::Response { is_success: true, .. } => ok(),
         Message::Response { is_success: false, .. } => Text::key("diagram.rejection"),
         _ => return None,

@@ -22,17 +22,17 @@ mod users;
 mod view;
 mod why;
 
-use consistory_kernel::{Cx, Event, Latency, MS, Never, PPM, Parameter, Ppm, Protocol, Time, choices};
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_kernel::{Latency, MS, Never, PPM, Parameter, Ppm, Protocol, Time, choices};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(LoadBalancing);
 
-/// The load balancing protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, LoadBalancing>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LoadBalancing;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "load-balancing")]
 pub(crate) struct Config {
@@ -156,11 +156,8 @@ impl Protocol for LoadBalancing {
 
     const PARAMETERS: &'static [Parameter<Config>] = Config::PARAMETERS;
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, &event);
+    forward! {
+        start => node::Node::start,
+        step => |node, cx, event| node::Node::step(node, cx, &event),
     }
 }

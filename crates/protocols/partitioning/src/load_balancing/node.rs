@@ -1,10 +1,10 @@
 //! The three roles and their messages.
 
-use super::LoadBalancing;
 use super::balancer::Balancer;
 use super::server::Server;
 use super::users::Users;
-use consistory_kernel::{Cx, Event, ProcessId, Time};
+use super::{Cx, LoadBalancing};
+use consistory_kernel::{Event, ProcessId, Time};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use std::rc::Rc;
@@ -34,7 +34,6 @@ pub(crate) enum Command {
     Weight(ProcessId, u32),
 }
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "load-balancing", bytes = 64)]
 pub(crate) enum Message {
@@ -59,7 +58,6 @@ pub(crate) enum Message {
     Abort(Attempt),
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Arrival,
@@ -99,7 +97,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, incarnations: &Rc<u32>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, incarnations: &Rc<u32>) -> Self {
         let role = match cx.me() {
             USERS => Role::Users(Users::start(cx, **incarnations).into()),
             BALANCER => Role::Balancer(Balancer::start(cx).into()),
@@ -108,7 +106,7 @@ impl Node {
         Self { role, monitor_events: Unhashed(vec![MonitorEvent::Booted]) }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: &Event<LoadBalancing>) {
         let monitor_events = &mut self.monitor_events.0;
         monitor_events.clear();
         match &mut self.role {

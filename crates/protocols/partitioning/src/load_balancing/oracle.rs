@@ -16,10 +16,8 @@ pub(super) fn check(state: &FinalState<'_, LoadBalancing>) -> Result<(), OracleE
 
     let outstanding = |id| balancer.open.values().filter(|(server, _)| *server == id).count();
     let mut backends = (0..).map(ProcessId).zip(&balancer.backends);
-    require(
-        backends.all(|(id, backend)| backend.open as usize == outstanding(id)),
-        "the balancer's count of outstanding requests",
-    )?;
+    let are_counted = backends.all(|(id, backend)| backend.open as usize == outstanding(id));
+    require(are_counted, "the balancer's count of outstanding requests")?;
 
     // A backlog of abandoned requests can outlast the faults by minutes.
     let has_backlog = state.nodes().filter_map(|(_, node)| node.server()).all(|server| !server.queue.is_empty());

@@ -2,8 +2,8 @@
 
 use super::balancer::{Backend, Balancer};
 use super::node::{FIRST_SERVER, Job};
-use super::{Config, LoadBalancing, Mutant, Policy, why};
-use consistory_kernel::{Cx, ProcessId, trace};
+use super::{Config, Cx, Mutant, Policy, why};
+use consistory_kernel::{ProcessId, trace};
 use consistory_protocol_api::blocks::hashing::{HashRing, is_below_load_bound};
 use consistory_protocol_api::blocks::numbers::{index, permille};
 use consistory_protocol_api::decisions::{self, because};
@@ -57,7 +57,7 @@ impl Backend {
 impl Balancer {
     /// Selects a server by the policy. Falls back to a random server if the selected one already has an attempt of this
     /// request or, with decreasing probability, is in slow start.
-    pub(super) fn choose(&mut self, cx: &mut Cx<'_, LoadBalancing>, job: Job) -> Option<ProcessId> {
+    pub(super) fn choose(&mut self, cx: &mut Cx<'_>, job: Job) -> Option<ProcessId> {
         self.decision.0 = None;
         trace!(cx, "request");
         if self.usable.is_empty() {
@@ -71,16 +71,15 @@ impl Balancer {
         self.trace_policy(cx, preferred);
         let server = self.confirm_or_divert(cx, job, preferred);
         if server == preferred {
-            because(cx, || {
-                why::picks(cx.config(), server, self.backends[server.index()].load(cx.config())).sets(job.attempt)
-            });
+            let load = || self.backends[server.index()].load(cx.config());
+            because(cx, || why::picks(cx.config(), server, load()).sets(job.attempt));
         }
         self.decision.0 = Some(Decision { policy, preferred, server, compared });
         Some(server)
     }
 
     /// Passes the marker of the policy that has just selected `server`.
-    fn trace_policy(&self, cx: &Cx<'_, LoadBalancing>, server: ProcessId) {
+    fn trace_policy(&self, cx: &Cx<'_>, server: ProcessId) {
         let load = || self.backends[server.index()].load(cx.config());
         match cx.config().policy {
             Policy::Random => trace!(cx, "random", server),
@@ -112,7 +111,7 @@ impl Balancer {
         }
     }
 
-    fn confirm_or_divert(&self, cx: &mut Cx<'_, LoadBalancing>, job: Job, chosen: ProcessId) -> ProcessId {
+    fn confirm_or_divert(&self, cx: &mut Cx<'_>, job: Job, chosen: ProcessId) -> ProcessId {
         let has_attempt = self.open.range((job.attempt.0, 0)..job.attempt).any(|(_, (server, _))| *server == chosen);
         let ramp = self.backends[chosen.index()]
             .recovered_at
@@ -131,12 +130,7 @@ impl Balancer {
         server
     }
 
-    fn by_policy(
-        &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
-        key: u32,
-        compared: &mut Vec<(ProcessId, i128)>,
-    ) -> Option<ProcessId> {
+    fn by_policy(&mut self, cx: &mut Cx<'_>, key: u32, compared: &mut Vec<(ProcessId, i128)>) -> Option<ProcessId> {
         match cx.config().policy {
             Policy::Random => Some(self.draw_by_weight(cx)),
             Policy::RoundRobin => {
@@ -170,11 +164,7 @@ impl Balancer {
     }
 
     /// Selects the lowest cost among distinct random servers, as Finagle does with two.
-    fn least_latency(
-        &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
-        compared: &mut Vec<(ProcessId, i128)>,
-    ) -> Option<ProcessId> {
+    fn least_latency(&mut self, cx: &mut Cx<'_>, compared: &mut Vec<(ProcessId, i128)>) -> Option<ProcessId> {
         let mut drawn: Vec<usize> = Vec::new();
         let sample = (0..self.usable.len().min(cx.config().choices as usize)).map(|count| {
             let rank = cx.random_index(self.usable.len() - count);
@@ -193,7 +183,7 @@ impl Balancer {
         self.idle.remove(position).inspect(|id| self.backends[id.index()].is_listed_idle = false)
     }
 
-    fn by_hash(&mut self, cx: &Cx<'_, LoadBalancing>, key: u32) -> Option<ProcessId> {
+    fn by_hash(&mut self, cx: &Cx<'_>, key: u32) -> Option<ProcessId> {
         let (config, backends) = (cx.config(), &self.backends);
         let circle = self.circle.0.get_or_insert_with(|| {
             let virtual_nodes = |id: ProcessId| (id, (VIRTUAL_NODES * backends[id.index()].weight).div_ceil(100));
@@ -213,7 +203,7 @@ impl Balancer {
         })
     }
 
-    fn least_connections(&self, cx: &mut Cx<'_, LoadBalancing>) -> Option<ProcessId> {
+    fn least_connections(&self, cx: &mut Cx<'_>) -> Option<ProcessId> {
         // Fast path for large clusters: a few random draws usually find an idle server, which has the minimum load.
         for _ in 0..self.usable.len() / 16 {
             let server = self.draw(cx);
@@ -234,12 +224,12 @@ impl Balancer {
     }
 
     /// Draws a usable server uniformly.
-    fn draw(&self, cx: &mut Cx<'_, LoadBalancing>) -> ProcessId {
+    fn draw(&self, cx: &mut Cx<'_>) -> ProcessId {
         self.usable[cx.random_index(self.usable.len())]
     }
 
     /// Draws a usable server with a probability proportional to its weight.
-    fn draw_by_weight(&self, cx: &mut Cx<'_, LoadBalancing>) -> ProcessId {
+    fn draw_by_weight(&self, cx: &mut Cx<'_>) -> ProcessId {
         let Some(total) = self.cumulative_weights.0.last() else { return self.draw(cx) };
         let point = cx.random_index(*total);
         self.usable[self.cumulative_weights.0.partition_point(|end| *end <= point)]

@@ -2,11 +2,11 @@
 //! times out.
 
 use super::node::{Attempt, BALANCER, Command, Job, Message, MonitorEvent, Timer};
-use super::{LoadBalancing, Mutant, Policy, why};
-use consistory_kernel::{Cx, Event, Fact, Map, Time, trace};
+use super::{Cx, LoadBalancing, Mutant, Policy, why};
+use consistory_kernel::{Event, Fact, Map, Time, trace};
 use consistory_protocol_api::blocks::numbers::{permille, saturating_u32};
 use consistory_protocol_api::decisions::{Decision, because};
-use consistory_scene::{Arg, text};
+use consistory_scene::text;
 use std::collections::VecDeque;
 
 /// A job that is being processed.
@@ -31,7 +31,7 @@ pub(super) struct Server {
 }
 
 impl Server {
-    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>) -> Self {
         if !cx.is_initial_boot() {
             cx.send(BALANCER, Message::Hello);
         }
@@ -40,7 +40,7 @@ impl Server {
 
     pub(super) fn step(
         &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
+        cx: &mut Cx<'_>,
         event: &Event<LoadBalancing>,
         monitor_events: &mut Vec<MonitorEvent>,
     ) {
@@ -76,15 +76,7 @@ impl Server {
             Event::Timer(Timer::Finish(number)) => {
                 let Some(RunningJob { job, takes, .. }) = self.serving.remove(&number) else { return };
                 trace!(cx, "finish");
-                because(cx, || {
-                    let text = text!(
-                        "load-balancing.why.finishes",
-                        time = Arg::Time(takes),
-                        speed = format!("{}%", self.speed),
-                        count = self.queue.len()
-                    );
-                    Decision::cause(text).on_card().uses(cx.me())
-                });
+                because(cx, || why::finishes(self, takes).on_card().uses(cx.me()));
                 monitor_events.push(MonitorEvent::Worked { request: job.attempt.0, took: takes });
                 cx.send(BALANCER, Message::Response { attempt: job.attempt, is_success: true });
                 self.maybe_report_idle(cx);
@@ -100,10 +92,9 @@ impl Server {
                 cx.send(BALANCER, Message::Healthy(check));
             }
             // A cold server starts at a quarter of its speed.
-            let warmth = self
-                .restarted_at
-                .and_then(|since| permille(cx.now().saturating_sub(since), cx.config().warm_up))
-                .map_or(1_000, |share| 250 + share.min(1_000) * 3 / 4);
+            let uptime = self.restarted_at.map(|since| cx.now().saturating_sub(since));
+            let warmed_up = uptime.and_then(|uptime| permille(uptime, cx.config().warm_up));
+            let warmth = warmed_up.map_or(1_000, |share| 250 + share.min(1_000) * 3 / 4);
             let takes = job.work * 100_000 / (u64::from(self.speed) * warmth);
             trace!(cx, "serve", Fact::Time(takes));
             self.started += 1;
@@ -113,7 +104,7 @@ impl Server {
     }
 
     /// Drops an attempt, whether it is waiting or running.
-    fn abort(&mut self, cx: &mut Cx<'_, LoadBalancing>, attempt: Attempt, monitor_events: &mut Vec<MonitorEvent>) {
+    fn abort(&mut self, cx: &mut Cx<'_>, attempt: Attempt, monitor_events: &mut Vec<MonitorEvent>) {
         trace!(cx, "abort");
         trace!(cx, "end-aborted");
         if let Some(position) = self.queue.iter().position(|(job, _)| job.attempt == attempt) {
@@ -136,7 +127,7 @@ impl Server {
         self.maybe_report_idle(cx);
     }
 
-    fn maybe_report_idle(&self, cx: &mut Cx<'_, LoadBalancing>) {
+    fn maybe_report_idle(&self, cx: &mut Cx<'_>) {
         if self.queue.is_empty() && cx.config().policy == Policy::IdleQueue {
             cx.send(BALANCER, Message::Idle);
         }

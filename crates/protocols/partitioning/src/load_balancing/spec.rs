@@ -55,17 +55,11 @@ impl Spec for LoadBalancing {
         ("failed", "load-balancing.says.failed", |world| Some(world.monitor().failed)),
         ("unanswered", "load-balancing.says.unanswered", |world| Some(world.monitor().open.len() as u64)),
         ("busy_permille", "load-balancing.says.busy_permille", |world| {
-            permille(
-                world.monitor().work(),
-                world.time() * u64::from(world.node_count() - FIRST_SERVER) * u64::from(world.config().capacity),
-            )
+            permille(world.monitor().work(), world.time() * server_count(world) * u64::from(world.config().capacity))
         }),
         ("imbalance_milli", "load-balancing.says.imbalance_milli", |world| {
-            permille(
-                world.monitor().loads.iter().map(|(_, work)| work).max()?
-                    * u64::from(world.node_count() - FIRST_SERVER),
-                world.monitor().work(),
-            )
+            let busiest = world.monitor().loads.iter().map(|(_, work)| work).max()?;
+            permille(busiest * server_count(world), world.monitor().work())
         }),
         ("longest_queue", "load-balancing.says.longest_queue", |world| Some(world.monitor().longest.into())),
         ("waiting", "load-balancing.says.waiting", |world| Some(world.monitor().waiting.into())),
@@ -168,4 +162,8 @@ impl Spec for LoadBalancing {
     }
 
     forward!(oracle => oracle::check);
+}
+
+fn server_count(world: &World<LoadBalancing>) -> u64 {
+    u64::from(world.node_count() - FIRST_SERVER)
 }

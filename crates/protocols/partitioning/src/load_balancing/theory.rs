@@ -10,14 +10,10 @@ pub(super) fn mean(distribution: &Latency) -> Time {
         Latency::Constant(time) | Latency::Exponential(time) => *time,
         Latency::Uniform(low, high) => low.midpoint(*high),
         Latency::Pareto { scale, shape_milli } => {
-            let (reach, flat) = (
-                libm::log(to_f64(3_600_000 * MS) / to_f64(*scale).max(1.0)).max(0.0),
-                1.0 - f64::from(*shape_milli) / 1_000.0,
-            );
-            round_to_u64(
-                to_f64(*scale)
-                    * (1.0 + if *shape_milli == 1_000 { reach } else { (libm::exp(flat * reach) - 1.0) / flat }),
-            )
+            let reach = libm::log(to_f64(3_600_000 * MS) / to_f64(*scale).max(1.0)).max(0.0);
+            let flat = 1.0 - f64::from(*shape_milli) / 1_000.0;
+            let tail = if *shape_milli == 1_000 { reach } else { (libm::exp(flat * reach) - 1.0) / flat };
+            round_to_u64(to_f64(*scale) * (1.0 + tail))
         }
         Latency::Mixture(parts) => {
             parts.iter().map(|(weight, part)| u64::from(*weight) * mean(part)).sum::<u64>() / u64::from(PPM)
@@ -37,10 +33,8 @@ fn queue_tail(config: &Config) -> Option<impl Iterator<Item = f64>> {
         && (config.capacity, config.queue, config.timeout, config.hedge) == (1, 0, 0, 0)
         && config.utilisation <= 990_000;
     let load = f64::from(config.utilisation) / f64::from(PPM);
-    fits.then(|| {
-        core::iter::successors(Some(1.0), move |last| Some(libm::exp(f64::from(choices) * libm::log(load * last))))
-            .take_while(|share| *share > 1e-7)
-    })
+    let next = move |last: &f64| Some(libm::exp(f64::from(choices) * libm::log(load * last)));
+    fits.then(|| core::iter::successors(Some(1.0), next).take_while(|share| *share > 1e-7))
 }
 
 /// Returns the mean latency of a request's four network hops.

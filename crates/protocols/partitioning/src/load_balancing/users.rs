@@ -2,8 +2,8 @@
 
 use super::breaker::Breaker;
 use super::node::{Attempt, BALANCER, Command, FIRST_SERVER, Job, Message, MonitorEvent, Timer};
-use super::{LoadBalancing, Mutant};
-use consistory_kernel::{Chooser, Cx, Event, Fact, Latency, MS, PPM, Purpose, Time, trace};
+use super::{Cx, LoadBalancing, Mutant};
+use consistory_kernel::{Chooser, Event, Fact, Latency, MS, PPM, Purpose, Time, trace};
 use consistory_protocol_api::blocks::hashing::hash_of;
 use consistory_protocol_api::blocks::numbers::{round_to_u64, saturating_u32, to_f64};
 use consistory_protocol_api::decisions::{Decision, because};
@@ -52,7 +52,7 @@ pub(super) struct Users {
 }
 
 impl Users {
-    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, incarnations: u32) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, incarnations: u32) -> Self {
         let incarnation = incarnations + u32::from(!cx.is_initial_boot());
         if incarnation > 0 {
             trace!(cx, "user-restart", incarnation);
@@ -65,7 +65,7 @@ impl Users {
 
     pub(super) fn step(
         &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
+        cx: &mut Cx<'_>,
         event: &Event<LoadBalancing>,
         monitor_events: &mut Vec<MonitorEvent>,
     ) {
@@ -109,7 +109,7 @@ impl Users {
         }
     }
 
-    fn schedule_arrival(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
+    fn schedule_arrival(&mut self, cx: &mut Cx<'_>) {
         let config = cx.config();
         let servers = u64::from(cx.node_count() - FIRST_SERVER);
         let mean = config.mean();
@@ -117,18 +117,14 @@ impl Users {
         if offered == 0 {
             return cx.set_timer_after(Timer::Arrival, mean.max(10 * MS));
         }
-        let gap = self.carry
-            + round_to_u64(
-                1_000.0 * to_f64(cx.random_duration(&Latency::Exponential(PPM.into()))) * to_f64(mean)
-                    / to_f64(offered),
-            )
-            .min(1_000 * Latency::MAX);
+        let draw = to_f64(cx.random_duration(&Latency::Exponential(PPM.into())));
+        let gap = self.carry + round_to_u64(1_000.0 * draw * to_f64(mean) / to_f64(offered)).min(1_000 * Latency::MAX);
         self.carry = gap % 1_000;
         cx.set_timer_after(Timer::Arrival, gap / 1_000);
     }
 
     /// Starts a request. It draws from a separate random stream, so that every policy sees the same workload.
-    fn start_request(&mut self, cx: &mut Cx<'_, LoadBalancing>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn start_request(&mut self, cx: &mut Cx<'_>, monitor_events: &mut Vec<MonitorEvent>) {
         self.last += 1;
         let request = self.last;
         let work = cx.random_duration(&cx.config().service());
@@ -142,16 +138,9 @@ impl Users {
             trace!(cx, "fail-fast");
             return self.complete(request, None, monitor_events);
         }
-        self.open.insert(
-            request,
-            PendingRequest {
-                started_at: cx.now(),
-                job: Job { attempt: (request, 0), work, key: key_hash(key) },
-                awaited: 0,
-                retries: 0,
-                generation: self.breaker.generation,
-            },
-        );
+        let job = Job { attempt: (request, 0), work, key: key_hash(key) };
+        let generation = self.breaker.generation;
+        self.open.insert(request, PendingRequest { started_at: cx.now(), job, awaited: 0, retries: 0, generation });
         trace!(cx, "send");
         self.send(cx, request, work);
         if cx.config().hedge > 0 {
@@ -159,7 +148,7 @@ impl Users {
         }
     }
 
-    fn send(&mut self, cx: &mut Cx<'_, LoadBalancing>, request: u64, work: Time) {
+    fn send(&mut self, cx: &mut Cx<'_>, request: u64, work: Time) {
         let Some(PendingRequest { job, awaited, generation, .. }) = self.open.get_mut(&request) else { return };
         job.attempt.1 += 1;
         *awaited |= 1 << job.attempt.1;
@@ -173,7 +162,7 @@ impl Users {
     /// Sends another attempt with service time `work` if the budget and the circuit breaker allow it. Returns whether it did.
     fn try_resend(
         &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
+        cx: &mut Cx<'_>,
         request: u64,
         work: Time,
         monitor_events: &mut Vec<MonitorEvent>,
@@ -198,7 +187,7 @@ impl Users {
         self.open.get(&request).is_some_and(|open| open.awaited >> number & 1 == 1)
     }
 
-    fn on_deadline(&mut self, cx: &mut Cx<'_, LoadBalancing>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn on_deadline(&mut self, cx: &mut Cx<'_>, monitor_events: &mut Vec<MonitorEvent>) {
         let Some((_, attempt, is_hedge)) = self.deadlines.pop_first() else { return };
         if is_hedge {
             trace!(cx, "hedge");
@@ -215,11 +204,12 @@ impl Users {
 
     fn on_outcome(
         &mut self,
-        cx: &mut Cx<'_, LoadBalancing>,
-        attempt @ (request, number): Attempt,
+        cx: &mut Cx<'_>,
+        attempt: Attempt,
         is_success: bool,
         monitor_events: &mut Vec<MonitorEvent>,
     ) {
+        let (request, number) = attempt;
         if !self.awaits(attempt) {
             trace!(cx, "ended");
             return;
@@ -274,7 +264,7 @@ impl Users {
 
 /// Draws the service time of a hedged request. The workload's random stream is not used, so that runs with and without
 /// hedging see the same requests.
-fn hedge_service_time(cx: &mut Cx<'_, LoadBalancing>) -> Time {
+fn hedge_service_time(cx: &mut Cx<'_>) -> Time {
     Chooser::seeded(cx.random_index(1 << 30) as u64).latency(Purpose::Protocol, &cx.config().service())
 }
 

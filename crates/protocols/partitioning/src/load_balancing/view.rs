@@ -10,11 +10,9 @@ use consistory_protocol_api::blocks::cards::{arc, count_badge, field, plain_card
 use consistory_protocol_api::blocks::numbers::{permille, saturating_u32};
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::{LargeCluster, Narration};
-use consistory_protocol_api::diagram::DiagramContext;
 use consistory_protocol_api::internal::axes;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_protocol_api::{Glyph, Render, forward, metrics};
-use consistory_scene::diagram::Diagram;
 use consistory_scene::diagram::{Chart, Stroke};
 use consistory_scene::{
     Bar, BarChart, Board, Card, Cell, Curve, Emphasis, Field, NodeGlyph, NodeStyle, Sign, Strip, Text, Tone, Widget,
@@ -45,16 +43,19 @@ impl Render for LoadBalancing {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         match &node.role {
-            Role::Users(users) => Card {
-                fields: vec![field("load-balancing.open", users.open.len())],
-                ..match users.breaker.state {
-                    BreakerState::Closed => plain_card(world, id, "load-balancing.role.users", Emphasis::Plain),
-                    BreakerState::Open => plain_card(world, id, "load-balancing.role.tripped", Emphasis::Tentative),
+            Role::Users(users) => {
+                let (role, emphasis) = match users.breaker.state {
+                    BreakerState::Closed => ("load-balancing.role.users", Emphasis::Plain),
+                    BreakerState::Open => ("load-balancing.role.tripped", Emphasis::Tentative),
                     BreakerState::HalfOpen | BreakerState::AwaitingTrial => {
-                        plain_card(world, id, "load-balancing.role.half_open", Emphasis::Tentative)
+                        ("load-balancing.role.half_open", Emphasis::Tentative)
                     }
+                };
+                Card {
+                    fields: vec![field("load-balancing.open", users.open.len())],
+                    ..plain_card(world, id, role, emphasis)
                 }
-            },
+            }
             Role::Balancer(balancer) => Card {
                 fields: vec![field("load-balancing.usable", balancer.usable.len())],
                 ..plain_card(world, id, "load-balancing.role.balancer", Emphasis::Strong)
@@ -83,24 +84,16 @@ impl Render for LoadBalancing {
         message.look().glyph(sign, tone)
     }
 
-    fn diagram(cx: &DiagramContext<'_, Self>) -> Option<Diagram> {
-        Some(diagram::diagram(cx.world))
-    }
-
     forward! {
+        diagram => diagram::diagram,
         message_label => |_, message| diagram::message_label(message),
         violation => diagram::violation,
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        if let Message::Request(job) = message {
-            vec![
-                text_field("load-balancing.parameter.service", axes::time(job.work)),
-                field("load-balancing.says.attempt", job.attempt.1),
-            ]
-        } else {
-            Vec::new()
-        }
+        let Message::Request(job) = message else { return Vec::new() };
+        let service = text_field("load-balancing.parameter.service", axes::time(job.work));
+        vec![service, field("load-balancing.says.attempt", job.attempt.1)]
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
@@ -114,11 +107,8 @@ impl Render for LoadBalancing {
             ("load-balancing.says.restore", "speed n1 100%"),
             ("load-balancing.says.weight", "weight n1 50%"),
         ];
-        let widgets = [
-            Some(Widget::Offers(offers.map(|(name, statement)| (name, statement.into())).into())),
-            times(world),
-            Some(metrics::widget(world)),
-        ];
+        let offers = Widget::Offers(offers.map(|(name, statement)| (name, statement.into())).into());
+        let widgets = [Some(offers), times(world), Some(metrics::widget(world))];
         Some(metrics::board("load-balancing.says.board", widgets.into_iter().flatten().collect()))
     }
 }
@@ -127,13 +117,8 @@ impl Render for LoadBalancing {
 fn requests(world: &World<LoadBalancing>) -> Option<Text> {
     let (monitor, config) = (world.monitor(), world.config());
     let open = world.node(USERS)?.users()?.open.len();
-    let text = text!(
-        "load-balancing.end.requests",
-        good = monitor.times.count(),
-        failed = monitor.failed,
-        open,
-        queued = monitor.waiting
-    );
+    let (good, failed, queued) = (monitor.times.count(), monitor.failed, monitor.waiting);
+    let text = text!("load-balancing.end.requests", good, failed, open, queued);
     let held =
         alive(world).filter_map(|(_, node)| node.server()).map(|server| server.queue.len() + server.serving.len());
     let messages = world.flights().filter_map(|flight| flight.body.message());
@@ -177,71 +162,49 @@ pub(super) fn tone(job: &Job) -> Tone {
 
 fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> Card {
     let cell = |job: &Job| Cell::new((job.work / MS).to_string(), tone(job), axes::time(job.work));
-    let cells = server
-        .serving
-        .values()
-        .map(|running| cell(&running.job))
-        .chain(server.queue.iter().map(|(job, _)| cell(job).uncommitted()));
+    let running = server.serving.values().map(|running| cell(&running.job));
+    let cells = running.chain(server.queue.iter().map(|(job, _)| cell(job).uncommitted()));
     let mut strip =
         Strip::queue("load-balancing.cells", cells.take(Strip::CELLS_MAX as usize).collect::<Vec<_>>().into_iter());
     strip.hidden = saturating_u32(server.serving.len() + server.queue.len() - strip.cells.len());
     let (role, emphasis) = if backend(world, id).is_some_and(Backend::is_out_of_service) {
         ("load-balancing.role.out", Emphasis::Tentative)
+    } else if server.serving.is_empty() {
+        ("load-balancing.role.idle", Emphasis::Plain)
     } else {
-        (
-            if server.serving.is_empty() { "load-balancing.role.idle" } else { "load-balancing.role.busy" },
-            Emphasis::Plain,
-        )
+        ("load-balancing.role.busy", Emphasis::Plain)
     };
     let mean = world.config().mean();
     let speed = (server.speed != 100).then(|| field("load-balancing.speed", format!("{}%", server.speed)));
+    let is_long = server.queue.len() > QUEUE_SHORT && emphasis == Emphasis::Plain;
+    let height = |job: &Job| saturating_u32(job.work * 1_000 / (mean * u64::from(server.speed))).clamp(1, 1_000);
+    // Only the balancer knows how many requests it has assigned.
+    let sent = backend(world, id).filter(|_| !world.is_node_view()).map(|backend| backend.sent);
     Card {
         badge: count_badge("load-balancing.queue", server.queue.len()),
-        tone: if server.queue.len() > QUEUE_SHORT && emphasis == Emphasis::Plain {
-            Tone::Warning
-        } else {
-            Tone::Neutral
-        },
+        tone: if is_long { Tone::Warning } else { Tone::Neutral },
         strip: Some(strip),
-        pile: server
-            .queue
-            .iter()
-            .take(200)
-            .map(|(job, _)| saturating_u32(job.work * 1_000 / (mean * u64::from(server.speed))).clamp(1, 1_000))
-            .collect(),
+        pile: server.queue.iter().take(200).map(|(job, _)| height(job)).collect(),
         timer: world.timers(id).first().map(|armed| arc("load-balancing.timer", armed)),
-        // Only the balancer knows how many requests it has assigned.
-        fields: backend(world, id)
-            .filter(|_| !world.is_node_view())
-            .map(|backend| field("load-balancing.sent", backend.sent))
-            .into_iter()
-            .chain(speed)
-            .collect(),
+        fields: sent.map(|sent| field("load-balancing.sent", sent)).into_iter().chain(speed).collect(),
         ..plain_card(world, id, role, emphasis)
     }
 }
 
 fn times(world: &World<LoadBalancing>) -> Option<Widget> {
     let times = &world.monitor().times;
-    let says = if theory::expected(world).is_some() {
-        "load-balancing.says.chart_theory"
-    } else {
-        "load-balancing.says.chart"
-    };
+    let has_theory = theory::expected(world).is_some();
+    let says = if has_theory { "load-balancing.says.chart_theory" } else { "load-balancing.says.chart" };
     let right = axes::end(times.percentile(99)?);
     let mut chart = Chart::new("chart", Text::key(says), (right, 1_000), [axes::time, axes::share]);
-    chart.line(
-        axes::theory(),
-        (0..=40).map(|step| right * step / 40).filter_map(|time| Some((time, theory::response_time_cdf(world, time)?))),
-    );
+    let samples = (0..=40).map(|step| right * step / 40);
+    chart.line(axes::theory(), samples.filter_map(|time| Some((time, theory::response_time_cdf(world, time)?))));
     let all = times.count() + world.monitor().failed + world.monitor().open.len() as u64;
     let first = times.buckets().take(1).map(|(time, _)| (time, 0));
-    chart.line(
-        Stroke::thick(axes::MEASURED),
-        first.chain(times.buckets()).scan(0, |below, (time, count)| {
-            *below += count;
-            Some((time, permille(*below, all)?))
-        }),
-    );
+    let measured = first.chain(times.buckets()).scan(0, |below, (time, count)| {
+        *below += count;
+        Some((time, permille(*below, all)?))
+    });
+    chart.line(Stroke::thick(axes::MEASURED), measured);
     Some(chart.into_widget())
 }

@@ -3,7 +3,7 @@
 use super::node::Attempt;
 use super::server::Server;
 use super::{Config, Policy};
-use consistory_kernel::ProcessId;
+use consistory_kernel::{ProcessId, Time};
 use consistory_protocol_api::decisions::Decision;
 use consistory_scene::{Arg, text};
 
@@ -25,6 +25,12 @@ pub(super) fn picks(config: &Config, server: ProcessId, load: u64) -> Decision {
     });
     let key = if config.stale > 0 { "load-balancing.why.picks_stale" } else { "load-balancing.why.picks" };
     Decision::cause(text!(key, server, load, rule))
+}
+
+/// Explains the end of a job that has taken this long.
+pub(super) fn finishes(server: &Server, took: Time) -> Decision {
+    let (time, speed) = (Arg::Time(took), format!("{}%", server.speed));
+    Decision::cause(text!("load-balancing.why.finishes", time, speed, count = server.queue.len()))
 }
 
 /// Explains the queue of a server that is about to add an attempt to it.

@@ -5,8 +5,8 @@ use super::diagram::Change;
 use super::node::{Message, MonitorEvent, Timer};
 use super::schemes::{Layout, Owners};
 use super::store::Store;
-use super::{Config, Placement, why};
-use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, trace};
+use super::{Config, Cx, Placement, why};
+use consistory_kernel::{Event, Fact, Map, MarkKind, NodeSet, ProcessId, trace};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::MissedHeartbeats;
 use consistory_protocol_api::decisions::{Decision, because};
@@ -32,11 +32,13 @@ pub(crate) struct View {
 }
 
 impl View {
-    pub(super) fn new(config: &Config, epoch: u32, layout: Layout, before: NodeSet) -> Rc<Self> {
-        Self::replacing(None, config, epoch, layout, before)
-    }
-
-    fn replacing(previous: Option<Layout>, config: &Config, epoch: u32, layout: Layout, before: NodeSet) -> Rc<Self> {
+    pub(super) fn new(
+        config: &Config,
+        epoch: u32,
+        layout: Layout,
+        before: NodeSet,
+        previous: Option<Layout>,
+    ) -> Rc<Self> {
         let (owners, previous) = (Unhashed(layout.owners(config)), Unhashed(previous));
         let (compared, change) = Default::default();
         Rc::new(Self { epoch, layout, before, owners, compared, previous, change })
@@ -58,7 +60,7 @@ pub(super) struct Master {
 }
 
 impl Master {
-    pub(super) fn start(cx: &mut Cx<'_, Placement>, epoch: &Rc<u32>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, epoch: &Rc<u32>) -> Self {
         cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
         let store = Store::start(cx);
         let incarnations = store.view.iter().flat_map(|view| view.layout.members.nodes()).map(|id| (id, 0)).collect();
@@ -73,12 +75,7 @@ impl Master {
         }
     }
 
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_, Placement>,
-        event: Event<Placement>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>, monitor_events: &mut Vec<MonitorEvent>) {
         match event {
             Event::Message { from, message: Message::Heartbeat { incarnation, epoch } }
                 if self.departed.get(&from) != Some(&incarnation) =>
@@ -127,7 +124,7 @@ impl Master {
         self.store.step(cx, event, monitor_events);
     }
 
-    fn announce(&mut self, cx: &mut Cx<'_, Placement>) {
+    fn announce(&mut self, cx: &mut Cx<'_>) {
         if self.recovery_ticks > 0 || self.incarnations.is_empty() {
             return;
         }
@@ -144,7 +141,7 @@ impl Master {
             if view.layout.members == layout.members { view.before } else { view.layout.members }
         });
         let previous = self.store.view.as_ref().map(|view| view.layout);
-        let view = View::replacing(previous, cx.config(), self.epoch, layout, before);
+        let view = View::new(cx.config(), self.epoch, layout, before, previous);
         because(cx, || why::announces(cx.config(), self.store.view.as_deref(), &view));
         cx.mark(MarkKind::Milestone, "placement.announces", &[("count", Fact::count(layout.members.count()))]);
         for member in layout.members.nodes() {

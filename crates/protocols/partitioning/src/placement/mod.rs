@@ -18,23 +18,22 @@ mod view;
 mod why;
 
 use crate::dht;
-use consistory_kernel::{Cx, Event, MS, Membership, Never, Parameter, Protocol, Time, choices};
+use consistory_kernel::{MS, Membership, Never, Parameter, Protocol, Time, choices};
 use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
-use consistory_protocol_api::{Parameters, mutants};
+use consistory_protocol_api::{Parameters, forward, mutants};
 use std::rc::Rc;
 
 consistory_protocol_api::register!(Placement);
 
-/// The key placement protocol.
+type Cx<'a> = consistory_kernel::Cx<'a, Placement>;
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Placement;
 
-/// Protocol parameters.
 #[derive(Clone, Debug, Parameters)]
 #[parameters(prefix = "placement")]
 pub(crate) struct Config {
-    /// The hashing scheme.
     #[parameter(live, choice, default = Scheme::Ring)]
     scheme: Scheme,
     /// The number of virtual nodes per server.
@@ -43,7 +42,6 @@ pub(crate) struct Config {
     /// The replication factor.
     #[parameter(live, number = 1..=9, default = 1)]
     replicas: u32,
-    /// The number of keys.
     #[parameter(fixed, number = 1..=20_000, default = 24)]
     keys: u32,
     /// Whether keys are hashed. Otherwise they are consecutive integers starting at 1.
@@ -113,16 +111,10 @@ impl Protocol for Placement {
             config.keys = saturating_u32(config.exercise.keys.len());
         }
         let members = servers(founders(config, count)).collect();
-        config.first = Some(master::View::new(config, 1, schemes::Layout::new(config, members), members));
+        config.first = Some(master::View::new(config, 1, schemes::Layout::new(config, members), members, None));
     }
 
-    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
-        node::Node::start(cx, disk)
-    }
-
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
-        node.step(cx, event);
-    }
+    forward!(start => node::Node::start, step => node::Node::step);
 }
 
 /// Returns the number of initial members, including the master.

@@ -1,16 +1,15 @@
 //! The two roles and their messages. Keys are integers and are stored only in memory.
 
-use super::Placement;
 use super::master::{Master, View};
 use super::server::Server;
 use super::store::Store;
-use consistory_kernel::{Cx, Event, Meter, ProcessId};
+use super::{Cx, Placement};
+use consistory_kernel::{Event, Meter, ProcessId};
 use consistory_protocol_api::Message;
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use std::rc::Rc;
 
-/// Messages between nodes.
 #[derive(Clone, Debug, Hash, Message)]
 #[message(prefix = "placement", bytes = 32, measure = Self::measure_shared)]
 pub(crate) enum Message {
@@ -46,7 +45,6 @@ impl Message {
     }
 }
 
-/// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
     Tick,
@@ -87,13 +85,13 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, Placement>, disk: &Rc<u32>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>, disk: &Rc<u32>) -> Self {
         let role =
             if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Server(Server::start(cx)) };
         Self { role, monitor_events: Unhashed::default() }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: Event<Placement>) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>) {
         self.monitor_events.0.clear();
         match &mut self.role {
             Role::Master(master) => master.step(cx, event, &mut self.monitor_events.0),

@@ -1,7 +1,7 @@
 //! The six schemes that map keys to servers.
 
-use super::{Config, Placement, Scheme};
-use consistory_kernel::{Cx, NodeSet, ProcessId, trace};
+use super::{Config, Cx, Scheme};
+use consistory_kernel::{NodeSet, ProcessId, trace};
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::hashing::{HashRing, hash_of, load_bound};
 use consistory_protocol_api::blocks::numbers::index;
@@ -73,10 +73,8 @@ impl Layout {
             Scheme::Jump => hashes.map(|hash| starting_with(members[jump(hash, members.len())], hash)).collect(),
             Scheme::Maglev => {
                 let permutation = |id: &ProcessId| {
-                    (
-                        index(hash_of(config.salt, id.0.into(), 0), MAGLEV_TABLE_SIZE),
-                        1 + index(hash_of(config.salt, id.0.into(), 1), MAGLEV_TABLE_SIZE - 1),
-                    )
+                    let [offset, skip] = [0, 1].map(|which| hash_of(config.salt, id.0.into(), which));
+                    (index(offset, MAGLEV_TABLE_SIZE), 1 + index(skip, MAGLEV_TABLE_SIZE - 1))
                 };
                 let table = maglev(members.iter().map(permutation).collect(), MAGLEV_TABLE_SIZE);
                 hashes.map(|hash| starting_with(members[table[index(hash, MAGLEV_TABLE_SIZE)]], hash)).collect()
@@ -88,7 +86,7 @@ impl Layout {
     }
 
     /// Passes the marker of the scheme's pseudocode. [`Self::owners`] cannot, because it also runs outside a step.
-    pub(super) fn trace_scheme(self, cx: &Cx<'_, Placement>) {
+    pub(super) fn trace_scheme(self, cx: &Cx<'_>) {
         let count = self.members.count();
         match self.scheme {
             Scheme::Modulo => trace!(cx, "modulo", count),
@@ -106,10 +104,8 @@ impl Layout {
         let old = Self { members: before, ..self }.owners(config);
         let new = self.owners(config);
         let fullest = self.members.nodes().map(|id| new.iter().filter(|owners| owners.all.contains(id)).count()).max();
-        [
-            old.iter().zip(&new).map(|(old, new)| u64::from((new.all - old.all).count())).sum(),
-            fullest.unwrap_or(0) as u64,
-        ]
+        let moved = old.iter().zip(&new).map(|(old, new)| u64::from((new.all - old.all).count())).sum();
+        [moved, fullest.unwrap_or(0) as u64]
     }
 }
 

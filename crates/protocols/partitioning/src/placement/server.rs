@@ -2,8 +2,8 @@
 
 use super::node::{Message, MonitorEvent, Timer};
 use super::store::Store;
-use super::{Placement, why};
-use consistory_kernel::{Cx, Event};
+use super::{Cx, Placement, why};
+use consistory_kernel::Event;
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::numbers::saturating_u32;
 use consistory_protocol_api::decisions::because;
@@ -16,19 +16,14 @@ pub(super) struct Server {
 }
 
 impl Server {
-    pub(super) fn start(cx: &mut Cx<'_, Placement>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_>) -> Self {
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
         let store = Store::start(cx);
         because(cx, || why::starts(cx.config(), &store));
         Self { incarnation: if store.view.is_some() { 0 } else { 1 + saturating_u32(cx.random_index(1 << 30)) }, store }
     }
 
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_, Placement>,
-        event: Event<Placement>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>, monitor_events: &mut Vec<MonitorEvent>) {
         let incarnation = self.incarnation;
         match event {
             Event::Timer(Timer::Tick) => cx.send(MASTER, Message::Heartbeat { incarnation, epoch: self.store.epoch() }),

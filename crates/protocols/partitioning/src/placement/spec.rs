@@ -9,6 +9,7 @@ use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::blocks::numbers::permille;
 use consistory_protocol_api::blocks::why::alive;
 use consistory_protocol_api::capabilities::{Lists, SettingResults, Testing};
+use consistory_protocol_api::internal::overlay_diagram;
 use consistory_protocol_api::key_settings::KeySetting;
 use consistory_protocol_api::metrics::{LiveMetric, SampledMetric};
 use consistory_protocol_api::notation::unquoted;
@@ -155,8 +156,8 @@ struct Unheld {
 fn count_unheld(world: &World<Placement>) -> Unheld {
     let mut is_lost: Vec<bool> = world.monitor().keys.iter().map(|copies| copies.holders.is_empty()).collect();
     let mut in_flight = 0;
-    for message in world.flights().filter_map(|flight| flight.body.message()) {
-        if let Message::Keys(keys) | Message::Handoff(_, keys) = message.get::<Message>() {
+    for (_, message) in overlay_diagram::in_flight(world) {
+        if let Message::Keys(keys) | Message::Handoff(_, keys) = message {
             for key in keys {
                 in_flight += u64::from(core::mem::take(&mut is_lost[*key as usize]));
             }

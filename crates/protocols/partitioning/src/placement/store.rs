@@ -4,8 +4,8 @@
 use super::master::View;
 use super::node::{Message, MonitorEvent, Timer, Transfer};
 use super::schemes::Layout;
-use super::{Mutant, Placement, why};
-use consistory_kernel::{Cx, Event, Fact, Map, NodeSet, ProcessId, trace};
+use super::{Cx, Mutant, Placement, why};
+use consistory_kernel::{Event, Fact, Map, NodeSet, ProcessId, trace};
 use consistory_protocol_api::blocks::control_nodes::MASTER;
 use consistory_protocol_api::decisions::{Decision, because};
 use consistory_scene::text;
@@ -21,7 +21,7 @@ pub(super) struct Store {
 }
 
 impl Store {
-    pub(super) fn start(cx: &Cx<'_, Placement>) -> Self {
+    pub(super) fn start(cx: &Cx<'_>) -> Self {
         let view = cx.config().first.clone().filter(|_| cx.is_initial_boot());
         if let Some(view) = &view {
             trace!(cx, "start");
@@ -41,12 +41,7 @@ impl Store {
     }
 
     /// Does the work that the master and the servers have in common, after their own part of the step.
-    pub(super) fn step(
-        &mut self,
-        cx: &mut Cx<'_, Placement>,
-        event: Event<Placement>,
-        monitor_events: &mut Vec<MonitorEvent>,
-    ) {
+    pub(super) fn step(&mut self, cx: &mut Cx<'_>, event: Event<Placement>, monitor_events: &mut Vec<MonitorEvent>) {
         match event {
             Event::Timer(Timer::Tick) => {
                 cx.set_timer_after(Timer::Tick, cx.config().heartbeat);
@@ -59,7 +54,7 @@ impl Store {
 
     fn on_message(
         &mut self,
-        cx: &mut Cx<'_, Placement>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         message: Message,
         monitor_events: &mut Vec<MonitorEvent>,
@@ -110,7 +105,7 @@ impl Store {
         }
     }
 
-    fn insert(&mut self, cx: &mut Cx<'_, Placement>, transfer: Transfer, monitor_events: &mut Vec<MonitorEvent>) {
+    fn insert(&mut self, cx: &mut Cx<'_>, transfer: Transfer, monitor_events: &mut Vec<MonitorEvent>) {
         let mut count = 0_usize;
         for key in &transfer.keys {
             self.held[*key as usize].get_or_insert_with(|| {
@@ -130,7 +125,7 @@ impl Store {
 
     fn on_receipt(
         &mut self,
-        cx: &mut Cx<'_, Placement>,
+        cx: &mut Cx<'_>,
         from: ProcessId,
         mut has: Vec<u32>,
         mut lacks: Vec<u32>,
@@ -163,11 +158,10 @@ impl Store {
     }
 
     /// Offers each owner the keys that it is not known to hold.
-    fn offer(&self, cx: &mut Cx<'_, Placement>) {
+    fn offer(&self, cx: &mut Cx<'_>) {
         trace!(cx, "tick");
         let Some(view) = &self.view else { return };
-        let mut batches = self.unconfirmed(cx.me(), view);
-        while let Some((owner, keys)) = batches.pop_first() {
+        for (owner, keys) in self.unconfirmed(cx.me(), view) {
             trace!(cx, "offer", owner, keys.len());
             let offers =
                 || text!("placement.why.offers", owner, keys = why::names(cx.config(), &keys), epoch = view.epoch);
@@ -178,19 +172,19 @@ impl Store {
 
     /// Sends the keys to their next owners, in the last step of a node that leaves. It cannot wait for receipts, and the
     /// owners may be leaving too, so the master gets a copy and waits in its place.
-    fn hand_off(&self, cx: &mut Cx<'_, Placement>, monitor_events: &mut Vec<MonitorEvent>) {
+    fn hand_off(&self, cx: &mut Cx<'_>, monitor_events: &mut Vec<MonitorEvent>) {
         trace!(cx, "leave");
         because(cx, || Decision::cause(text!("placement.why.hands_off")));
         let (me, epoch) = (cx.me(), self.epoch());
         let rest = self.view.as_ref().map(|view| Layout { members: view.layout.members.without(me), ..view.layout });
         let mut batches = match rest.filter(|rest| !rest.members.is_empty()) {
-            Some(rest) => self.unconfirmed(me, &View::new(cx.config(), epoch, rest, rest.members)),
+            Some(rest) => self.unconfirmed(me, &View::new(cx.config(), epoch, rest, rest.members, None)),
             None => Map::new(),
         };
         if me != MASTER && self.keys().next().is_some() {
             batches.insert(MASTER, self.keys().collect());
         }
-        while let Some((to, keys)) = batches.pop_first() {
+        for (to, keys) in batches {
             send(cx, Transfer { from: me, to, handoff: Some(epoch), keys }, monitor_events);
         }
         monitor_events.push(MonitorEvent::Leaving);
@@ -220,7 +214,7 @@ impl Store {
     }
 }
 
-fn send(cx: &mut Cx<'_, Placement>, transfer: Transfer, monitor_events: &mut Vec<MonitorEvent>) {
+fn send(cx: &mut Cx<'_>, transfer: Transfer, monitor_events: &mut Vec<MonitorEvent>) {
     let keys = transfer.keys.clone();
     let message = match transfer.handoff {
         Some(epoch) => Message::Handoff(epoch, keys),

@@ -37,9 +37,8 @@ impl Render for Placement {
         };
         let have = saturating_u32(server.store.keys().count());
         let config = world.config();
-        let even = (config.keys * config.replicas
-            / server.store.view.as_ref().map_or(1, |view| view.layout.members.count().into()))
-        .min(config.keys);
+        let members = server.store.view.as_ref().map_or(1, |view| view.layout.members.count().into());
+        let even = (config.keys * config.replicas / members).min(config.keys);
         let says = count_badge("placement.share", even);
         Card {
             tone: diagram::tone(id),
@@ -57,22 +56,15 @@ impl Render for Placement {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(
-            if let Message::Receipt { lacks, .. } = message { sign(lacks.is_empty()) } else { Sign::None },
-            match message {
-                Message::Heartbeat { .. } | Message::Members(_) => Tone::Muted,
-                _ => Tone::Neutral,
-            },
-        )
+        let outcome = if let Message::Receipt { lacks, .. } = message { sign(lacks.is_empty()) } else { Sign::None };
+        let is_control = matches!(message, Message::Heartbeat { .. } | Message::Members(_));
+        message.look().glyph(outcome, if is_control { Tone::Muted } else { Tone::Neutral })
     }
 
     forward! {
         diagram => diagram::diagram,
+        message_label => diagram::message_label,
         violation => diagram::violation,
-    }
-
-    fn message_label(world: &World<Self>, message: &Message) -> Option<Text> {
-        diagram::message_label(world.config(), message)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -95,10 +87,9 @@ impl Render for Placement {
             ("placement.says.join", "join", servers(world.node_count()).find(is_absent)),
             ("placement.says.leave", "leave", servers(world.node_count()).filter(|id| !is_absent(id)).skip(1).last()),
         ];
-        let offers = offers
-            .into_iter()
-            .filter_map(|(name, verb, id)| Some((name, format!("{verb} {}", names_of(world).name(id?)))))
-            .collect();
+        let names = names_of(world);
+        let offer = |(name, verb, id): (_, _, Option<_>)| Some((name, format!("{verb} {}", names.name(id?))));
+        let offers = offers.into_iter().filter_map(offer).collect();
         let widgets =
             [Some(Widget::Offers(offers)), Some(key_plot(world)), compared(world), Some(metrics::widget(world))];
         Some(metrics::board("placement.says.board", widgets.into_iter().flatten().collect()))
@@ -128,9 +119,8 @@ fn key_plot(world: &World<Placement>) -> Widget {
     let mut plot = Plot::new(Text::key("placement.says.band"));
     let config = world.config();
     let lane = consistory_protocol_api::blocks::control_nodes::lanes(&mut plot, world.node_count());
-    for ((key, copies), initial) in
-        (0..300).zip(&world.monitor().keys).zip(config.first.iter().flat_map(|view| &view.owners.0))
-    {
+    let initial_owners = config.first.iter().flat_map(|view| &view.owners.0);
+    for ((key, copies), initial) in (0..300).zip(&world.monitor().keys).zip(initial_owners) {
         let x = (u64::from(config.position(config.hash(key))) * Plot::SIDE) >> 32;
         for id in copies.holders.without(MASTER).nodes() {
             plot.line(LineStyle::Thick, diagram::tone(initial.first), &[(x, lane(id).0), (x, lane(id).1)]);
@@ -141,12 +131,8 @@ fn key_plot(world: &World<Placement>) -> Widget {
 
 fn compared(world: &World<Placement>) -> Option<Widget> {
     let view = current_view(world)?;
-    let all = view.compared.0.get_or_init(|| {
-        Scheme::VALUES
-            .iter()
-            .map(|scheme| Layout { scheme: *scheme, ..view.layout }.compare(world.config(), view.before))
-            .collect()
-    });
+    let compare = |&scheme| Layout { scheme, ..view.layout }.compare(world.config(), view.before);
+    let all = view.compared.0.get_or_init(|| Scheme::VALUES.iter().map(compare).collect());
     let mut table = Table::new("schemes", []);
     for (index, (scheme, [moved, fullest])) in Scheme::CHOICES.iter().zip(all).enumerate() {
         table.push([Text::key(scheme.label).into(), Chip::plain(moved), Chip::plain(fullest)]);

@@ -3,8 +3,8 @@
 use super::master::View;
 use super::node::MonitorEvent;
 use super::store::Store;
-use super::{Config, Placement, Scheme};
-use consistory_kernel::{ChoiceEnum, Cx};
+use super::{Config, Cx, Scheme};
+use consistory_kernel::ChoiceEnum;
 use consistory_protocol_api::decisions::{Decision, because, joined, listed};
 use consistory_scene::{Arg, IntoArg, Text, text};
 
@@ -43,7 +43,7 @@ pub(super) fn announces(config: &Config, old: Option<&View>, view: &View) -> Dec
 }
 
 /// Reports the keys that this step has stored or deleted, if any, in a sentence that gets the argument `keys`.
-pub(super) fn report_keys(cx: &Cx<'_, Placement>, events: &[MonitorEvent], text: impl FnOnce() -> Text) {
+pub(super) fn report_keys(cx: &Cx<'_>, events: &[MonitorEvent], text: impl FnOnce() -> Text) {
     let key = |event: &MonitorEvent| match event {
         MonitorEvent::Stored(key) | MonitorEvent::Deleted(key) => Some(*key),
         MonitorEvent::Sent(_) | MonitorEvent::Received(_) | MonitorEvent::Leaving => None,

@@ -4,7 +4,7 @@
 //! timers and sends the response.
 
 use super::log::{Command, Log, Position, RaftEntry};
-use crate::blocks::kv::Op;
+use crate::blocks::kv::{Key, Op};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Protocol, trace};
 use core::hash::Hash;
 use std::rc::Rc;
@@ -226,24 +226,17 @@ pub fn mark_commit<P: Protocol>(cx: &mut Cx<'_, P>, entry: Position) {
 
 /// Notes that the leader has appended `entry` at `index`.
 pub fn note_append<P: Protocol>(cx: &mut Cx<'_, P>, entry: RaftEntry, index: u32) {
-    let position = [("index", number(index)), ("term", number(entry.term))];
-    let [index, term] = position;
-    match entry.command {
-        Command::NoOp => cx.note("raft.appends.no_op", &position),
-        Command::Client { op, .. } => match op {
-            Op::Read(key) => cx.note("raft.appends.read", &[index, term, ("key", key.fact())]),
-            Op::Write(key, value) => {
-                cx.note("raft.appends.write", &[index, term, ("key", key.fact()), ("value", Fact::Number(value))]);
-            }
-            Op::CompareAndSet(key, old, new) => {
-                let old = ("old", Fact::Number(old));
-                let new = ("new", Fact::Number(new));
-                cx.note("raft.appends.cas", &[index, term, ("key", key.fact()), old, new]);
-            }
-            Op::Append(key, value) => {
-                cx.note("raft.appends.append", &[index, term, ("key", key.fact()), ("value", Fact::Number(value))]);
-            }
-        },
+    let (index, term) = (("index", number(index)), ("term", number(entry.term)));
+    let Command::Client { op, .. } = entry.command else { return cx.note("raft.appends.no_op", &[index, term]) };
+    let name = |key: Key| ("key", key.fact());
+    let fact = |label, value| (label, Fact::Number(value));
+    match op {
+        Op::Read(key) => cx.note("raft.appends.read", &[index, term, name(key)]),
+        Op::Write(key, value) => cx.note("raft.appends.write", &[index, term, name(key), fact("value", value)]),
+        Op::CompareAndSet(key, old, new) => {
+            cx.note("raft.appends.cas", &[index, term, name(key), fact("old", old), fact("new", new)]);
+        }
+        Op::Append(key, value) => cx.note("raft.appends.append", &[index, term, name(key), fact("value", value)]),
     }
 }
 

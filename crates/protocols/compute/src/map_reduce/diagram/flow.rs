@@ -142,8 +142,7 @@ impl Flow<'_> {
     /// Returns whether the worker `id` has produced the committed output of a reduce task.
     fn is_committed(&self, id: ProcessId, reduce: u32) -> bool {
         let partition = reduce - self.world.config().maps;
-        let reducer_by_partition = &self.world.monitor().reducers.0;
-        reducer_by_partition.get(&partition) == Some(&id)
+        self.world.monitor().reducers.0.get(&partition) == Some(&id)
     }
 
     /// Draws the title of a reduce task above its sums.

@@ -13,6 +13,8 @@ use consistory_protocol_api::blocks::conflict::{Contradiction, stated};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::labels::{named, named_list, plain_list};
 use consistory_protocol_api::blocks::why::{comma_list, node_text, number};
+use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_protocol_api::message_style::StyledMessage;
 use consistory_scene::diagram::{Alert, Block, CardDetail, Chip, Diagram, Fan, FanRow, Frame, Stroke};
 use consistory_scene::{Arg, Text, Tone, text};
@@ -37,15 +39,14 @@ const LABEL_LETTERS_MAX: usize = 8;
 /// The greatest number of letters of a word in an alert.
 const ALERT_LETTERS_MAX: usize = 16;
 
-pub(super) fn diagram(world: &World<MapReduce>) -> Option<Diagram> {
+pub(super) fn diagram(&DiagramContext { world, .. }: &DiagramContext<'_, MapReduce>) -> Option<Diagram> {
     let mut flow = Flow { world, disk: world.disk(MASTER)?, transfers: Vec::new(), arrows: Vec::new() };
     // The task whose assignment is in flight to each worker.
     let mut assigned = Map::new();
     // The messages that are drawn only as small dots.
     let mut receding = Vec::new();
-    for flight in world.flights() {
-        let Some(message) = flight.body.message() else { continue };
-        match message.get() {
+    for (flight, message) in in_flight(world) {
+        match message {
             Message::Part(_, parts) if parts.iter().any(|(_, counts)| !counts.is_empty()) => {
                 flow.transfers.push([flight.from, flight.to]);
             }
@@ -132,11 +133,7 @@ fn worker_that_lost_output(world: &World<MapReduce>, task: u32) -> Option<Proces
     let mut attempts = world.monitor().spans.iter().filter(|span| span.attempt.task == task);
     let has_output = |id| flow::worker(world, id).is_some_and(|worker| worker.outputs.contains_key(&task));
     let last = attempts.clone().next_back()?;
-    let is_lost = attempts.all(|span| {
-        let has_ended = span.ended_at.is_some();
-        has_ended && !has_output(span.worker)
-    });
-    is_lost.then_some(last.worker)
+    attempts.all(|span| span.ended_at.is_some() && !has_output(span.worker)).then_some(last.worker)
 }
 
 /// Returns the colour of a reduce task and of its pairs.
@@ -146,8 +143,7 @@ pub(super) fn reduce_tone(task: u32) -> Tone {
 
 /// Returns the colour of any task.
 pub(super) fn task_tone(config: &Config, task: u32) -> Tone {
-    let is_map_task = task < config.maps;
-    if is_map_task { Tone::Neutral } else { reduce_tone(task) }
+    if task < config.maps { Tone::Neutral } else { reduce_tone(task) }
 }
 
 fn task_name(config: &Config, task: u32) -> Arg {
@@ -197,8 +193,8 @@ fn note(world: &World<MapReduce>) -> (Text, Tone) {
     (sentence, Tone::Neutral)
 }
 
-pub(super) fn message_label(config: &Config, message: &Message) -> Option<Text> {
-    let name = message.look().name;
+pub(super) fn message_label(world: &World<MapReduce>, message: &Message) -> Option<Text> {
+    let (config, name) = (world.config(), message.look().name);
     Some(match message {
         Message::Done(attempt, TaskOutcome::Missing(_)) => named("Failed", config.name(attempt.task)),
         Message::Assign(attempt, _) => Text::plain(config.name(attempt.task).to_string()),
@@ -225,15 +221,12 @@ pub(super) fn violation(world: &World<MapReduce>, violation: &Violation) -> Opti
         let mut expected_counts = expected[*part as usize].iter();
         let (token, &expected_count) =
             expected_counts.find(|(token, expected_count)| counts.get(*token) != Some(*expected_count))?;
-        let count = counts.get(token).copied();
+        let count = counts.get(token).copied().unwrap_or(0);
         let reduce_task = config.maps + part;
-        // `count_badge` sets the sentence's argument `count`.
-        let sentence = count_badge("map-reduce.diagram.miscounted", count.unwrap_or(0))
-            .with("task", task_name(config, reduce_task))
-            .with("word", Arg::Plain(clipped(token, ALERT_LETTERS_MAX)))
-            .with("expected", number(expected_count));
-        let reducer_by_part = &world.monitor().reducers.0;
-        let reducer = reducer_by_part.get(part);
+        let task = task_name(config, reduce_task);
+        let sentence = text!("map-reduce.diagram.miscounted", count, task, word = clipped(token, ALERT_LETTERS_MAX));
+        let sentence = sentence.with("expected", number(expected_count));
+        let reducer = world.monitor().reducers.0.get(part);
         let output = reducer.map(|id| flow::word_key(*id, reduce_task, counts, token));
         Some(Alert::new(sentence).marking(output).between(
             "map-reduce.conflict.miscounted",

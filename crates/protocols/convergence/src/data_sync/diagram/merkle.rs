@@ -6,7 +6,7 @@
 //! root is 1, and the children of branch `b` are `2b` and `2b + 1`. So the level of `b` is `b.ilog2()`, its parent is
 //! `b / 2`, and its sibling is `b ^ 1`.
 
-use super::{DIFFERS, SENT, WIDE_CARD, entry_tile, messages, stored};
+use super::{DIFFERS, SENT, WIDE_CARD, entry_tile, stored};
 use crate::data_sync::DataSync;
 use crate::data_sync::node::Message;
 use crate::data_sync::notes;
@@ -14,10 +14,11 @@ use crate::data_sync::properties::TreeComparison;
 use crate::data_sync::table::Table;
 use consistory_kernel::{Map, ProcessId, World};
 use consistory_protocol_api::blocks::versions::Version;
-use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::blocks::why::number;
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_scene::diagram::{Block, Chip, Stroke, Tree};
-use consistory_scene::{Arg, Text, Tone, text};
+use consistory_scene::{Text, Tone, text};
 use core::cell::RefCell;
 use core::cmp::Reverse;
 use core::ops::Range;
@@ -71,7 +72,7 @@ impl<'a> Comparison<'a> {
         // A comparison starts with the root's hash alone. A message with several hashes therefore means that the
         // comparison is still descending the tree.
         let is_descending =
-            messages(world).any(|(_, message)| matches!(message, Message::Hashes(hashes, _) if hashes.len() > 1));
+            in_flight(world).any(|(_, message)| matches!(message, Message::Hashes(hashes, _) if hashes.len() > 1));
         // A finished comparison is outdated once a write or bit rot has changed a table.
         let mut since_comparison = cx.notes().take_while(|note| note.key != notes::COMPARES);
         let is_outdated =
@@ -96,19 +97,14 @@ impl<'a> Comparison<'a> {
         written.min_by_key(|index| (is_equal(*index), *index)).unwrap_or(0)
     }
 
-    /// Returns the compared branches that were found to differ.
+    /// Returns the compared branches that were found to differ or, if `differed` is false, to be equal.
+    fn compared_branches(&self, differed: bool) -> impl Iterator<Item = u32> + use<'a> {
+        let all = self.record.into_iter().flat_map(|record| &record.branches);
+        all.filter(move |(_, outcome)| **outcome == differed).map(|(branch, _)| *branch)
+    }
+
     fn differing_branches(&self) -> impl Iterator<Item = u32> + use<'a> {
-        self.compared_branches().filter(|(_, differed)| **differed).map(|(branch, _)| *branch)
-    }
-
-    /// Returns the compared branches that were found to be equal.
-    fn equal_branches(&self) -> impl Iterator<Item = u32> + use<'a> {
-        self.compared_branches().filter(|(_, differed)| !**differed).map(|(branch, _)| *branch)
-    }
-
-    /// Returns each compared branch, and whether it differed.
-    fn compared_branches(&self) -> impl Iterator<Item = (&'a u32, &'a bool)> + use<'a> {
-        self.record.into_iter().flat_map(|record| &record.branches)
+        self.compared_branches(true)
     }
 
     /// Returns whether a branch differed, or `None` if it has not been compared.
@@ -146,6 +142,12 @@ impl<'a> Comparison<'a> {
         first.min(entries)..(first + leaves_below).min(entries)
     }
 
+    /// Returns the versions that the two replicas store in an entry.
+    fn versions(&self, index: u32) -> impl Iterator<Item = &Version> {
+        let entries = self.pair.iter().filter_map(move |id| stored(self.world.disk(*id)?, index));
+        entries.flat_map(|entry| &entry.versions.0)
+    }
+
     /// Counts the differing entries that have been found below a branch.
     fn count_differences(&self, branch: u32) -> usize {
         let span = self.span(branch);
@@ -168,7 +170,7 @@ impl<'a> Comparison<'a> {
     pub(super) fn bytes(&self) -> u64 {
         // The record counts only the hashes that have arrived, so we add the hashes in flight. A message with only the
         // root's hash starts a new comparison. We count that message only if there is no record and the trees differ.
-        let travelling = messages(self.world).find_map(|(_, message)| {
+        let travelling = in_flight(self.world).find_map(|(_, message)| {
             let Message::Hashes(hashes, initiator) = message else { return None };
             let is_below_root = hashes.len() > 1;
             let starts_this_comparison = || self.record.is_none() && !self.is_equal(ROOT);
@@ -199,13 +201,9 @@ impl<'a> Comparison<'a> {
         } else {
             "data-sync.diagram.found_many"
         };
-        let skipped_entries: usize = self.equal_branches().map(|branch| self.span(branch).len()).sum();
-        node_text(key, self.pair[0])
-            .with("other", Arg::Process(self.pair[1]))
-            .with("entry", number(self.span(self.focus).start))
-            .with("count", number(differences))
-            .with("skipped", number(skipped_entries))
-            .with("total", number(self.world.config().entries))
+        let skipped: usize = self.compared_branches(false).map(|branch| self.span(branch).len()).sum();
+        let ([node, other], entry) = (self.pair, self.span(self.focus).start);
+        text!(key, node, other, entry, count = differences, skipped, total = self.world.config().entries)
     }
 }
 
@@ -263,8 +261,7 @@ impl Drawing<'_> {
         if versions.0.is_empty() {
             return None;
         }
-        let entries = self.comparison.pair.iter().filter_map(|id| stored(self.comparison.world.disk(*id)?, index));
-        let mut keys = entries.flat_map(|entry| &entry.versions.0).map(|version| version.key);
+        let mut keys = self.comparison.versions(index).map(|version| version.key);
         let key = keys.find(|key| versions.0.iter().all(|version| version.key != *key))?;
         let text = Text::key("data-sync.diagram.without").with("key", key.fact().into());
         Some(Chip::new(text).or_shorter(Text::plain("∅")).missing().key(super::entry_key(self.id, index)))
@@ -273,12 +270,9 @@ impl Drawing<'_> {
     /// Returns whether the other replica has a version of an entry that this replica has not seen.
     fn is_stale(&self, index: u32) -> bool {
         let versions = self.table.entry(index).versions;
-        let entries = self.comparison.pair.iter().filter_map(|id| stored(self.comparison.world.disk(*id)?, index));
         // A corrupt copy has a wrong value, but still counts as a copy of the version.
-        let has_copy = |version: &Version| {
-            versions.0.iter().any(|copy| copy.writer == version.writer && copy.number == version.number)
-        };
-        entries.flat_map(|entry| &entry.versions.0).any(|version| !versions.covers(version) && !has_copy(version))
+        let has_copy = |version: &Version| versions.0.iter().any(|copy| copy.dot() == version.dot());
+        self.comparison.versions(index).any(|version| !versions.covers(version) && !has_copy(version))
     }
 
     /// Draws the children of a branch. In a large tree, only the child on the path to the focus is expanded.
@@ -318,7 +312,7 @@ impl Drawing<'_> {
     /// Returns a chip with a branch's hash, styled according to the branch's verdict.
     fn styled_hash(&self, branch: u32) -> Chip {
         let hash = self.comparison.hash(self.id, branch);
-        let carrier = messages(self.comparison.world).find(|(flight, message)| {
+        let carrier = in_flight(self.comparison.world).find(|(flight, message)| {
             [flight.from, flight.to].contains(&self.id)
                 && matches!(message, Message::Hashes(hashes, _) if hashes.iter().any(|(sent, _)| *sent == branch))
         });

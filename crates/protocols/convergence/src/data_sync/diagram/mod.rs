@@ -10,12 +10,13 @@ use super::table::{Table, TableEntry};
 use super::view::short as short_hash;
 use super::{DataSync, Direction, Method, properties, wire};
 use crate::crdt::NARROW_CARD;
-use consistory_kernel::{Flight, ProcessId, Violation, World};
+use consistory_kernel::{ProcessId, Violation, World};
 use consistory_protocol_api::blocks::conflict::{Contradiction, fact, stated};
 use consistory_protocol_api::blocks::labels::{plain_list, shortened};
 use consistory_protocol_api::blocks::versions::{Version, Versions};
 use consistory_protocol_api::blocks::why::{node_text, nodes, number};
 use consistory_protocol_api::diagram::DiagramContext;
+use consistory_protocol_api::internal::overlay_diagram::in_flight;
 use consistory_scene::diagram::{Alert, Amount, Block, CardDetail, Chip, Diagram, Frame, Label};
 use consistory_scene::{Arg, Text, Tone, text};
 use merkle::Comparison;
@@ -74,8 +75,8 @@ fn arrange(world: &World<DataSync>, content: &dyn Fn(ProcessId, &Table) -> Block
         Frame::card(id, content(id, world.disk(id).unwrap_or(&Table::default())).heights(LINES, lines_min).width(width))
     };
     let replicas = Block::peers(nodes(world).map(frame));
-    let small = messages(world).filter(|(_, message)| message.size() <= PAYLOAD_BYTES_MAX);
-    let routine = messages(world)
+    let small = in_flight(world).filter(|(_, message)| message.size() <= PAYLOAD_BYTES_MAX);
+    let routine = in_flight(world)
         .filter(|(_, message)| matches!(message, Message::Ack(_) | Message::Request(Selection::Since(_))));
     Diagram::new(Block::column([replicas, cost(world, sent)]))
         .cards(CardDetail::Name)
@@ -84,16 +85,11 @@ fn arrange(world: &World<DataSync>, content: &dyn Fn(ProcessId, &Table) -> Block
         .receding(routine.map(|(flight, _)| flight.id))
 }
 
-fn messages(world: &World<DataSync>) -> impl Iterator<Item = (&Flight, &Message)> {
-    world.flights().filter_map(|flight| Some((flight, flight.body.message()?.get())))
-}
-
 /// Returns the tiles that are drawn on a message in flight.
 fn carried(message: &Message) -> Vec<Chip> {
     match message {
         Message::Hashes(hashes, _) => {
-            let no_prefix = "";
-            hashes.iter().map(|(_, hash)| merkle::hash_chip(*hash, no_prefix, SENT).solid()).collect()
+            hashes.iter().map(|(_, hash)| merkle::hash_chip(*hash, "", SENT).solid()).collect()
         }
         Message::Entries(batch, _) => batch.entries().iter().map(|entry| content_tile(entry, SENT).solid()).collect(),
         Message::Request(_) | Message::Ack(_) => Vec::new(),
@@ -166,11 +162,8 @@ fn content_tile(entry: &TableEntry, tone: Tone) -> Chip {
     let fitting_form = forms.and_then(|forms| forms.into_iter().find(|form| form.len() <= SHORT_LENGTH));
     let short = fitting_form.unwrap_or_else(|| shortened(&text, LENGTH_BEFORE_ELLIPSIS));
     let tile = Chip::plain(&text).or_shorter(Text::plain(short));
-    if entry.is_intact() {
-        tile.tone(tone)
-    } else {
-        tile.tone(Tone::Bad).title(Text::key("data-sync.diagram.bad_checksum"))
-    }
+    let bad_checksum = Text::key("data-sync.diagram.bad_checksum");
+    if entry.is_intact() { tile.tone(tone) } else { tile.tone(Tone::Bad).title(bad_checksum) }
 }
 
 /// Returns the tile for a replica's entry. The tile has a solid colour if the entry is highlighted or corrupt.
@@ -199,17 +192,15 @@ fn damage(world: &World<DataSync>) -> Option<Text> {
 }
 
 pub(super) fn message_label(message: &Message) -> Text {
-    let counted = |key, count: usize| text!(key, count = number(count));
-    let request_one = |index: u32| text!("data-sync.diagram.request_one", entry = number(index));
+    let counted = |key, count: usize| text!(key, count);
+    let request_one = |entry: u32| text!("data-sync.diagram.request_one", entry);
     match message {
         Message::Hashes(hashes, _) => match hashes[..] {
             [(_, root)] => text!("data-sync.diagram.root", hash = short_hash(root)),
             _ => counted("data-sync.diagram.hashes", hashes.len()),
         },
         Message::Request(Selection::All) => Text::key("data-sync.diagram.request_all"),
-        Message::Request(Selection::Since(change)) => {
-            text!("data-sync.diagram.request_since", change = number(*change))
-        }
+        Message::Request(Selection::Since(change)) => text!("data-sync.diagram.request_since", change),
         Message::Request(Selection::Repair(index, _)) => request_one(*index),
         Message::Request(Selection::Indices(indices)) => match indices[..] {
             [index] => request_one(index),

@@ -8,7 +8,7 @@ use consistory_kernel::ProcessId;
 use consistory_protocol_api::blocks::cards::{count_badge, process_text};
 use consistory_protocol_api::blocks::control_nodes::{MASTER, servers};
 use consistory_protocol_api::blocks::numbers::{index, saturating_u32};
-use consistory_protocol_api::blocks::why::{node_text, number};
+use consistory_protocol_api::blocks::why::node_text;
 use consistory_scene::diagram::{Amount, Block, Chip, Chips, Frame, Label, Priority, Table};
 use consistory_scene::{Text, text};
 
@@ -140,10 +140,7 @@ fn derivation(state: &State<'_>, shown: &[u32]) -> Block {
         });
     }
     let has_hash_row = has_hashes || layout.scheme == Scheme::Modulo;
-    if has_hash_row {
-        lines += 1;
-    }
-    Block::of(table.elastic(1..1 + shown.len())).height(lines)
+    Block::of(table.elastic(1..1 + shown.len())).height(lines + u16::from(has_hash_row))
 }
 
 fn bucket_number(layout: Layout, id: ProcessId) -> usize {
@@ -172,15 +169,11 @@ fn bucket(state: &State<'_>, id: ProcessId, shown: &[u32], is_narrow: bool) -> B
     let keys = Chips::new(format!("keys/{}", id.0), stored.chain(lacking));
     let traffic = match state.change.traffic[id.index()] {
         KeyTraffic { gained: 0, given: 0 } => Text::plain(""),
-        KeyTraffic { gained, given } => {
-            text!("placement.diagram.traffic", gained = number(gained), given = number(given))
-        }
+        KeyTraffic { gained, given } => text!("placement.diagram.traffic", gained, given),
     };
     let label_lines = if is_narrow { 2 } else { 1 };
     let [label, traffic] = [label, traffic].map(|text| Block::of(Label::new(text)).height(label_lines));
-    let frame = Block::of(Frame::card(
-        id,
-        Block::list([label, Block::of(keys).height(2).or_abridged(Block::space(0, 0)), traffic]).weight(0),
-    ));
+    let keys = Block::of(keys).height(2).or_abridged(Block::space(0, 0));
+    let frame = Block::of(Frame::card(id, Block::list([label, keys, traffic]).weight(0)));
     if is_narrow { frame.width(7) } else { frame }
 }

@@ -15,7 +15,7 @@ use super::{Config, Placement, Scheme, properties};
 use consistory_kernel::{ChoiceEnum, MessageId, NodeSet, ProcessId, StepId, Violation, World};
 use consistory_protocol_api::blocks::applied_log::Unhashed;
 use consistory_protocol_api::blocks::cards::count_badge;
-use consistory_protocol_api::blocks::conflict::{Contradiction, worded};
+use consistory_protocol_api::blocks::conflict::{Contradiction, Fact, worded};
 use consistory_protocol_api::blocks::control_nodes::servers;
 use consistory_protocol_api::blocks::labels::{named_list, named_text};
 use consistory_protocol_api::blocks::why::{alive, node_text, number};
@@ -62,17 +62,13 @@ pub(super) struct Change {
 
 impl Change {
     fn new(config: &Config, view: &View) -> Self {
-        let Unhashed(previous_layout) = view.previous;
-        let Unhashed(new_owners) = &view.owners;
-        let from = previous_layout.unwrap_or(view.layout);
+        let from = view.previous.0.unwrap_or(view.layout);
         let owners = from.owners(config);
         let mut moved = 0;
         let mut traffic = vec![KeyTraffic::default(); NodeSet::CAPACITY.into()];
-        for (old, new) in owners.iter().zip(new_owners) {
+        for (old, new) in owners.iter().zip(&view.owners.0) {
             let gainers = new.all - old.all;
-            if !gainers.is_empty() {
-                moved += 1;
-            }
+            moved += usize::from(!gainers.is_empty());
             for id in gainers.nodes() {
                 traffic[id.index()].gained += 1;
             }
@@ -289,18 +285,12 @@ pub(super) fn diagram(cx: &DiagramContext<'_, Placement>) -> Option<Diagram> {
     let figure =
         if ring::is_used_by(view.layout) { ring::figure(&state, messages.live) } else { buckets::figure(&state) };
     let (sentence, note_tone) = state.note();
-    Some(
-        Diagram::new(figure)
-            .payloads(state.payloads())
-            .cards(CardDetail::Name)
-            .slim_below(SLIM_WIDTH)
-            .receding(messages.receding)
-            .toned_note(sentence, note_tone),
-    )
+    let diagram = Diagram::new(figure).payloads(state.payloads()).cards(CardDetail::Name).slim_below(SLIM_WIDTH);
+    Some(diagram.receding(messages.receding).toned_note(sentence, note_tone))
 }
 
-pub(super) fn message_label(config: &Config, message: &Message) -> Option<Text> {
-    let name = message.look().name;
+pub(super) fn message_label(world: &World<Placement>, message: &Message) -> Option<Text> {
+    let (config, name) = (world.config(), message.look().name);
     let carrying = |name: &str, keys: &[u32]| match keys.len() {
         0..=NAMED_KEYS_MAX => named_list(name, keys.iter().map(|key| config.key_name(*key))),
         count => named_text(name, count_badge("placement.diagram.keys", count)),
@@ -327,8 +317,7 @@ fn dropped_key(world: &World<Placement>, violation: &Violation) -> Option<(Proce
     let has_no_holder =
         |key: &u32| world.monitor().keys.get(*key as usize).is_some_and(|copies| copies.holders.is_empty());
     // Prefer a key that the server has deleted in its latest step. Otherwise take any key that nobody holds.
-    let all_keys = 0..world.config().keys;
-    let key = deleted.chain(all_keys).find(has_no_holder)?;
+    let key = deleted.chain(0..world.config().keys).find(has_no_holder)?;
     Some((id, key))
 }
 
@@ -349,21 +338,13 @@ pub(super) fn violation(world: &World<Placement>, violation: &Violation) -> Opti
     let old_owner_fact =
         worded("placement.conflict.old_owner", "placement.conflict.gave_up").shown_by(id).tone(Tone::Bad);
     // The second fact has a line to the key's chip, and a line to each of the key's new owners.
-    let mut new_owner_fact = worded("placement.conflict.new_owner", "placement.conflict.lacks").shown_by(chip_key(key));
-    for owner in owners {
-        new_owner_fact = new_owner_fact.shown_by(owner);
-    }
-    Some(Alert::new(sentence).marking([chip_key(key)]).despite(
-        "placement.conflict.dropped",
-        old_owner_fact,
-        new_owner_fact,
-    ))
+    let lacking = worded("placement.conflict.new_owner", "placement.conflict.lacks").shown_by(chip_key(key));
+    let alert = Alert::new(sentence).marking([chip_key(key)]);
+    Some(alert.despite("placement.conflict.dropped", old_owner_fact, owners.fold(lacking, Fact::shown_by)))
 }
 
 /// Returns the newest view that a running node has, or else the initial view.
 fn latest_view(world: &World<Placement>) -> Option<&View> {
     let views = alive(world).filter_map(|(_, node)| node.store().view.as_ref());
-    let initial_view = world.config().first.as_ref();
-    let latest = views.max_by_key(|view| view.epoch).or(initial_view)?;
-    Some(latest.as_ref())
+    views.max_by_key(|view| view.epoch).or(world.config().first.as_ref()).map(AsRef::as_ref)
 }
